@@ -1,5 +1,7 @@
 // The programs that search for a bug. Each of them runs in a sandbox, and returns `{ after, rule }`: how long the search took, and what was
 // wrong. If it finds nothing, it returns undefined.
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const campaign = fileURLToPath(new URL('./campaign.mjs', import.meta.url));
@@ -52,33 +54,55 @@ function lastLine(output) {
   return output.trim().split('\n').at(-1) ?? '';
 }
 
+/**
+ * One detector for each test file of core's protocol and node. `protocol/transcripts` and `protocol/fingerprint` are left out, because
+ * they can fail after any change to the protocol, not only if there is a bug.
+ */
+const coreTestFiles = ['protocol', 'hazards', 'node'].flatMap((folder) => {
+  const url = new URL(`../../packages/core/test/${folder}/`, import.meta.url);
+  return readdirSync(url)
+    .filter((file) => file.endsWith('.test.ts') && !/^(transcripts|fingerprint)\./.test(file))
+    .map((file) => {
+      const name = basename(file, '.test.ts');
+      const cited = readFileSync(new URL(file, url), 'utf8').match(/\b[HP]\d+\b/g) ?? [];
+      return { name, cited, detector: tests('core', `${folder}/${name}`) };
+    });
+});
+
+/** Returns the test files that are named after the mutated source, and then those that cite the rule of the mutant most often. */
+function likelyTestsOf({ file, title }) {
+  const [rule] = title.split(' ');
+  const citations = ({ cited }) => cited.filter((each) => each === rule).length;
+  const named = coreTestFiles.filter(({ name }) => name === basename(file, '.ts'));
+  const citing = coreTestFiles.filter((each) => citations(each) > 0).sort((a, b) => citations(b) - citations(a));
+  return [...new Set([...named, ...citing])].map(({ detector }) => detector);
+}
+
 const simulator = seeded('simulator', campaign, 'simulator', 40);
 const ofCore = [
-  // `protocol/transcripts` is left out. These tests fail after any change to the protocol, not only if there is a bug.
+  tests('core', 'protocol/rules*'),
   tests(
     'core',
-    'protocol/{rules,claims,message-filter,strangers,lives,incarnations,numbers,learner,window,peers,promise,outdated,hazards,rejections,choose,slow-disk,reads}*',
+    'protocol/{claims,message-filter,strangers,lives,incarnations,numbers,learner,window,peers,promise,outdated,hazards,rejections,choose,slow-disk,reads}*',
     'hazards/*',
   ),
+  tests('core', 'node/{base-snapshot,storage,snapshot*,starting,membership,members,read-history,reads}'),
   simulator,
   explorer(20_000),
   seeded('random runs', randomRuns, 'core', 300),
-  tests('core', 'node/{base-snapshot,storage,snapshot*,starting,membership,members,read-history,reads}'),
   tests('core', 'campaigns/faults'),
   explorer(150_000),
 ];
 const ofStorage = [
-  simulator,
   tests('storage-fs', 'poison', 'retention'),
   tests('storage-fs', 'damage'),
-  tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),
   tests('storage-fs', 'conformance*', 'fs-storage', 'golden'),
+  tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),
   tests('storage-fs', 'faults/processes', 'faults/kill-loop'),
+  simulator,
 ];
 
-/** Returns the detectors for a mutant. They run in this order until one of them finds the bug. */
-export function detectorsOf({ file }) {
-  return file.startsWith('packages/storage-fs/') ? ofStorage : ofCore;
+/** Returns the detectors for a mutant, the cheapest first. They run in this order until one of them finds the bug. */
+export function detectorsOf(mutant) {
+  return mutant.file.startsWith('packages/storage-fs/') ? ofStorage : [...likelyTestsOf(mutant), ...ofCore];
 }
-
-export const allDetectors = [...new Set([...ofCore, ...ofStorage])];

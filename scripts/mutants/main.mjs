@@ -3,7 +3,7 @@
 //
 //   npm run mutants -- [--jobs=2] [words of a title ...]
 import { allMutants } from './all-mutants.mjs';
-import { allDetectors, detectorsOf } from './detectors.mjs';
+import { detectorsOf } from './detectors.mjs';
 import { MutantSandbox } from './mutant-sandbox.mjs';
 
 const args = process.argv.slice(2);
@@ -23,10 +23,9 @@ process.on('exit', () => {
 });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
 
-/** Runs the detectors without a mutant. A detector that fails here would also fail with every mutant, and prove nothing. */
+/** Runs each detector that found a bug again, without a mutant. A detector that fails here has proven nothing. */
 async function checkDetectors() {
-  const detectors = [...new Set(chosen.flatMap(detectorsOf))];
-  const queue = allDetectors.filter((detector) => detectors.includes(detector));
+  const queue = [...new Set([...verdicts.values()].flatMap((verdict) => verdict?.detector ?? []))];
   const check = async (sandbox) => {
     for (let detector = queue.shift(); detector !== undefined; detector = queue.shift()) {
       const found = await detector.detect(sandbox);
@@ -42,7 +41,7 @@ async function judge(sandbox, mutant) {
   try {
     for (const detector of detectorsOf(mutant)) {
       const found = await detector.detect(sandbox);
-      if (found !== undefined) return { detector: detector.name, ...found };
+      if (found !== undefined) return { detector, ...found };
     }
     return undefined;
   } finally {
@@ -54,7 +53,7 @@ async function work(sandbox, queue) {
   for (let mutant = queue.shift(); mutant !== undefined; mutant = queue.shift()) {
     const verdict = await judge(sandbox, mutant);
     verdicts.set(mutant, verdict);
-    const how = verdict === undefined ? 'SURVIVED' : `${verdict.detector} ${verdict.after}: ${verdict.rule}`;
+    const how = verdict === undefined ? 'SURVIVED' : `${verdict.detector.name} ${verdict.after}: ${verdict.rule}`;
     console.log(`${verdicts.size}/${chosen.length} ${mutant.title} — ${how}`);
   }
 }
@@ -62,14 +61,15 @@ async function work(sandbox, queue) {
 function printTable() {
   console.log('\n| mutant | killed by | after | reported problem |\n|---|---|---|---|');
   for (const mutant of chosen) {
-    const { detector = 'NONE', after = '', rule = '' } = verdicts.get(mutant) ?? {};
-    console.log(`| ${[mutant.title, detector, after, rule].map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
+    const { detector, after = '', rule = '' } = verdicts.get(mutant) ?? {};
+    const cells = [mutant.title, detector?.name ?? 'NONE', after, rule];
+    console.log(`| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
   }
 }
 
-await checkDetectors();
 const queue = [...chosen];
 await Promise.all(sandboxes.map((sandbox) => work(sandbox, queue)));
+await checkDetectors();
 printTable();
 const survivors = chosen.filter((mutant) => verdicts.get(mutant) === undefined);
 console.log(`\n${chosen.length - survivors.length} of ${chosen.length} mutants are killed`);
