@@ -109,6 +109,9 @@ importers:
       '@paxakos/conformance':
         specifier: workspace:^
         version: link:../packages/conformance
+      '@paxakos/coordination':
+        specifier: workspace:^
+        version: link:../packages/coordination
       '@paxakos/delegation':
         specifier: workspace:^
         version: link:../packages/decorations/delegation
@@ -279,6 +282,43 @@ importers:
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  packages/coordination:
+    dependencies:
+      '@paxakos/leaser':
+        specifier: workspace:^
+        version: link:../decorations/leaser
+      '@paxakos/releaser':
+        specifier: workspace:^
+        version: link:../decorations/releaser
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../core
+      '@paxakos/delegation':
+        specifier: workspace:^
+        version: link:../decorations/delegation
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../testing
+      '@paxakos/track-leadership':
+        specifier: workspace:^
+        version: link:../decorations/track-leadership
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       typescript:
         specifier: 7.0.2
         version: 7.0.2
@@ -586,6 +626,9 @@ importers:
       '@paxakos/catch-up':
         specifier: workspace:^
         version: link:../decorations/catch-up
+      '@paxakos/coordination':
+        specifier: workspace:^
+        version: link:../coordination
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
@@ -598,15 +641,9 @@ importers:
       '@paxakos/heartbeats':
         specifier: workspace:^
         version: link:../decorations/heartbeats
-      '@paxakos/leaser':
-        specifier: workspace:^
-        version: link:../decorations/leaser
       '@paxakos/master-leases':
         specifier: workspace:^
         version: link:../decorations/master-leases
-      '@paxakos/releaser':
-        specifier: workspace:^
-        version: link:../decorations/releaser
       '@paxakos/storage-fs':
         specifier: workspace:^
         version: link:../storage-fs
@@ -623,6 +660,12 @@ importers:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@paxakos/leaser':
+        specifier: workspace:^
+        version: link:../decorations/leaser
+      '@paxakos/releaser':
+        specifier: workspace:^
+        version: link:../decorations/releaser
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../../testing

@@ -26,11 +26,11 @@ const start = (id: string) =>
     .start();
 const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
 
-// Node a stops while it holds a lease. After the lease has expired, another node clears it. Then node b, which waits, gets the lease.
+// Node a is cut off while it holds a lease. After the lease has expired, another node clears it, and node b gets it.
 const former = await a.leaser.takeLease('report');
-await a.stop();
+network.cut('a');
 const lease = await b.leaser.takeLease('report');
 console.log(`b holds the lease, with a greater token: ${lease.token > former.token}`);
 await lease.release();
 console.log(`cleared ${b.releaser.cleared + c.releaser.cleared} time`);
-await Promise.all([b.stop(), c.stop()]);
+await Promise.all([a.stop(), b.stop(), c.stop()]);

@@ -23,6 +23,14 @@ test('catch-up sample: repairs a node that fell too far behind', async (t) => {
   t.regex(stdout, /the other nodes no longer have round 2\nc has a snapshot of round \d+\nc reads 100\n$/);
 });
 
+test('config-store sample: watches a value, and changes it only if nobody else has changed it', async (t) => {
+  t.deepEqual((await run('config-store')).trim().split('\n'), ['b uses the limit 10', 'b uses the limit 20']);
+});
+
+test('cron-leader sample: one node runs the job, and another one takes over when it stops', async (t) => {
+  t.regex(await run('cron-leader'), /^([abc]) runs the job, and stops\n(?!\1)[abc] has taken over\n$/);
+});
+
 test('delegation sample: appends at a follower, and the leader stays the same', async (t) => {
   const stdout = await run('delegation');
   t.is(stdout.trim(), 'the sum is 3 after round 2; a is leading');
@@ -47,12 +55,17 @@ test('leaser sample: two nodes hold the lease in turn, and a third one times out
   ]);
 });
 
+test('lock sample: two nodes write the report, one after the other', async (t) => {
+  const lines = (await run('lock')).trim().split('\n');
+  t.deepEqual(lines.sort(), ['a writes the report', 'b writes the report']);
+});
+
 test('master-leases sample: only the leader reads from memory', async (t) => {
   const stdout = await run('master-leases');
   t.deepEqual(stdout.trim().split('\n'), ['a reads 1 from memory', 'b: PAXAKOS_NO_LEASE']);
 });
 
-test('releaser sample: clears the lease of a stopped node, and another node takes it', async (t) => {
+test('releaser sample: clears the lease of a node that is cut off, and another node takes it', async (t) => {
   const stdout = await run('releaser');
   t.deepEqual(stdout.trim().split('\n'), ['b holds the lease, with a greater token: true', 'cleared 1 time']);
 });

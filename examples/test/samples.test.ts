@@ -26,6 +26,10 @@ test('in-memory sample: appends, reads, and prints the effect of a failed append
   ]);
 });
 
+test('ready-made sample: a node holds a lock, and another node reads a shared value', async (t) => {
+  t.deepEqual(await run('ready-made'), ['a writes the report', 'c uses the limit 10']);
+});
+
 test('start-node sample: any node accepts appends, and knows the leader', async (t) => {
   t.regex((await run('start-node'))[0] ?? '', /^the sum is 7; [abc] leads$/);
 });

@@ -180,6 +180,17 @@ export const importRules = [
     ],
   }),
   importRule({
+    title: 'coordination imports only core/contracts, core/plugin-kit, leaser and releaser',
+    where: isOf('coordination'),
+    refuses: ({ specifier }) =>
+      isOurs(specifier) && ![...pluginEntryPoints, '@paxakos/leaser', '@paxakos/releaser'].includes(specifier),
+    bad: [
+      ['packages/coordination/src/a.ts', "import { a } from '@paxakos/core';"],
+      ['packages/coordination/src/a.ts', "import type { a } from '@paxakos/verify';"],
+    ],
+    good: [['packages/coordination/src/a.ts', "import { a } from '@paxakos/leaser';"]],
+  }),
+  importRule({
     title: 'conformance imports no test runner, and no package of the project except core',
     where: isOf('conformance'),
     refuses: ({ specifier }) =>

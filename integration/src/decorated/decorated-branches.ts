@@ -14,7 +14,7 @@ const ofDecorations: readonly string[] = [
   'a lease read is refused',
   'a lease is taken',
   'a lease is lost',
-  'a lease is cleared',
+  'a lease session is cleared',
   'a resource is used under a lease',
   'catchUp installs a fetched snapshot',
   'an append is delegated',

@@ -1,4 +1,5 @@
-import type { LeaseTable } from '@paxakos/leaser';
+import { type LeaseTable, leaser } from '@paxakos/leaser';
+import { releaser } from '@paxakos/releaser';
 import type { Features } from 'paxakos';
 import type { DecoratedState } from './decorated-state.ts';
 
@@ -21,7 +22,7 @@ export interface FeatureParts {
 }
 
 /**
- * Returns options for all ten decorations. All times are short compared to the eight seconds in which faults happen.
+ * Returns options for all features of `paxakos`. All times are short compared to the eight seconds in which faults happen.
  *
  * Clocks can jump, and can run much faster or slower than the maximum drift of master leases (0.1) permits. Master leases
  * therefore also have a wall clock that is always correct, and no read may ever be stale. The leases of the leaser have no such
@@ -37,7 +38,6 @@ export function decoratedFeatures({
   measuresDrift,
   appendsHeartbeats,
 }: FeatureParts): Features<DecoratedState> {
-  const table = ({ leases }: DecoratedState): LeaseTable => leases;
   const entry = () => ({ id: nextId(), type: 'beat' }) as never;
   return {
     trackLeadership: true,
@@ -57,7 +57,13 @@ export function decoratedFeatures({
     verify: { everyRounds: 50, intervalMs: 500, answerMs: 250 },
     masterLeases: { leaseMs: 1_200, driftMax: 0.1, measuresDrift, wallClock: worldMs },
     delegation: { answerMs: 600, cancelMs: 200, resendMs: 80 },
-    leaser: { table, driftMax },
-    releaser: { table, driftMax, marginMs: 0, checkMs: 40, staggerMs: 200 },
   };
 }
+
+const table = ({ leases }: DecoratedState): LeaseTable => leases;
+
+/** The decorations that each node has in addition to the features. */
+export const leaseDecorations: readonly object[] = [
+  leaser({ table, driftMax }),
+  releaser({ table, driftMax, marginMs: 0, checkMs: 40, staggerMs: 200 }),
+];

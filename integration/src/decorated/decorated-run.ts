@@ -52,7 +52,7 @@ export class DecoratedRun {
     let cleared = 0;
     const look = (): void => {
       if (signal.aborted) return;
-      if (node.releaser.cleared > cleared) count('a lease is cleared', node.releaser.cleared - cleared);
+      if (node.releaser.cleared > cleared) count('a lease session is cleared', node.releaser.cleared - cleared);
       cleared = node.releaser.cleared;
       const all = [...this.#watchedNodes];
       for (const watch of this.#watches) watch.look?.(watched, all);

@@ -11,7 +11,7 @@ import {
 } from '@paxakos/simulator';
 import { loadFeatures } from 'paxakos';
 import { decoratedBranches } from './decorated-branches.ts';
-import { decoratedFeatures } from './decorated-features.ts';
+import { decoratedFeatures, leaseDecorations } from './decorated-features.ts';
 import { DecoratedRun } from './decorated-run.ts';
 import { type DecoratedState, decoratedFactory } from './decorated-state.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';
@@ -22,15 +22,15 @@ import type { FullyDecoratedNode } from './decoration-watch.ts';
  */
 export async function decoratedSimulation(): Promise<CampaignOptions> {
   let run = new DecoratedRun();
-  const load = (measuresDrift: boolean) =>
-    loadFeatures(
-      decoratedFeatures({
-        worldMs: () => run.worldMs(),
-        nextId: () => run.nextId(),
-        measuresDrift,
-        appendsHeartbeats: !measuresDrift,
-      }),
-    );
+  const load = async (measuresDrift: boolean) => {
+    const features = decoratedFeatures({
+      worldMs: () => run.worldMs(),
+      nextId: () => run.nextId(),
+      measuresDrift,
+      appendsHeartbeats: !measuresDrift,
+    });
+    return [...(await loadFeatures(features)), ...leaseDecorations];
+  };
   const [trusting, measuring] = [await load(false), await load(true)];
   return {
     state(founders, window) {

@@ -1,17 +1,13 @@
 import type { PaxakosNode } from '@paxakos/core';
-import type { LeaserOptions } from '@paxakos/leaser';
-import type { ReleaserOptions } from '@paxakos/releaser';
+import type { LeaserApi } from '@paxakos/leaser';
+import type { ReleaserApi } from '@paxakos/releaser';
 import type { DriveContext } from '@paxakos/simulator';
 import type { FeatureApis } from 'paxakos';
 import type { DecoratedEntry, DecoratedState } from './decorated-state.ts';
 
 /** A node with all ten decorations. */
 export type FullyDecoratedNode = PaxakosNode<DecoratedEntry, DecoratedState> &
-  FeatureApis<{
-    readonly masterLeases: true;
-    readonly leaser: LeaserOptions<DecoratedState>;
-    readonly releaser: ReleaserOptions<DecoratedState>;
-  }>;
+  FeatureApis<{ readonly masterLeases: true }> & { readonly leaser: LeaserApi; readonly releaser: ReleaserApi };
 
 /** One life of a node, with its access to the simulated world. */
 export interface WatchedNode {

@@ -1,5 +1,5 @@
-// Holders: only one node at a time holds the lease with a given name, and each new holder has a greater token than all earlier
-// ones. These rules do not apply after a clock has run faster or slower than declared.
+// Holders: only one node at a time holds the lease with a given name, unless all holders share it. Each new exclusive holder has a
+// greater token than all earlier holders. These rules do not apply after a clock has run faster or slower than declared.
 //
 // Regardless of the clocks, each token has only one owner. If a resource refuses smaller tokens, it never serves an earlier
 // holder after a later one.
@@ -10,6 +10,9 @@ import type { DecorationWatch, WatchedNode } from './decoration-watch.ts';
 const sampleEveryMs = 20;
 /** The time after which it is certain whether a clock has run at a wrong rate, in ms. */
 const clockCheckMs = 150;
+
+/** The value of the leases that several nodes may hold at the same time. */
+export const sharedValue = 'shared';
 
 interface Holding {
   readonly lease: Lease;
@@ -58,36 +61,48 @@ export class HolderWatch implements DecorationWatch {
   }
 
   taken(lease: Lease, by: WatchedNode): void {
-    const { name, token } = lease;
+    for (const name of lease.names) this.#takenOne(name, lease, by);
+  }
+
+  #takenOne(name: string, lease: Lease, by: WatchedNode): void {
+    const { token } = lease;
     const { reportViolation } = by.context;
     const who = `${by.context.id} with token ${token}`;
     const owner = this.#owners.get(`${token} ${name}`);
     if (owner !== undefined && owner !== lease) reportViolation(`holders: token ${token} of ${name} has two owners`);
     this.#owners.set(`${token} ${name}`, lease);
     const greatest = this.#greatest.get(name) ?? 0;
-    if (token <= greatest) this.#suspect(by, `${who} has taken ${name} after token ${greatest}`);
+    if (token <= greatest && !isShared(lease)) this.#suspect(by, `${who} has taken ${name} after token ${greatest}`);
     this.#greatest.set(name, Math.max(greatest, token));
     const others = (this.#holdings.get(name) ?? []).filter(isHolding);
-    const [other] = others;
+    const other = others.find((holding) => !isShared(holding.lease) || !isShared(lease));
     if (other !== undefined)
       this.#suspect(by, `${other.by.context.id} with token ${other.lease.token} and ${who} hold ${name}`);
     this.#holdings.set(name, [...others, { lease, by }]);
   }
 
-  /** Called when the holder of a lease uses the resource that the lease protects. */
-  act(lease: Lease, by: WatchedNode): void {
-    const { name, token } = lease;
-    const seen = this.#seen.get(name) ?? 0;
-    this.#seen.set(name, Math.max(seen, token));
-    if (token >= seen) return by.context.count('a resource is used under a lease');
-    by.context.count('a resource refuses an older owner');
-    this.#suspect(by, `${by.context.id} uses ${name} with token ${token} after token ${seen}`);
+  /** Called when the exclusive holder of a lease uses the resource that the lease protects. */
+  act({ names, token }: Lease, by: WatchedNode): void {
+    for (const name of names) {
+      const seen = this.#seen.get(name) ?? 0;
+      this.#seen.set(name, Math.max(seen, token));
+      if (token >= seen) {
+        by.context.count('a resource is used under a lease');
+      } else {
+        by.context.count('a resource refuses an older owner');
+        this.#suspect(by, `${by.context.id} uses ${name} with token ${token} after token ${seen}`);
+      }
+    }
   }
 
   /** Reports a problem after a delay, unless a clock with a wrong rate may have caused it. */
   #suspect({ context: { worldMs } }: WatchedNode, problem: string): void {
     this.#suspicions.push({ problem, at: worldMs() });
   }
+}
+
+function isShared({ value }: Lease): boolean {
+  return value === sharedValue;
 }
 
 /**

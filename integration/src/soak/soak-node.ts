@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { type LeaseTable, leaser } from '@paxakos/leaser';
+import { releaser } from '@paxakos/releaser';
 import { startNode } from 'paxakos';
 import { type SoakEntry, SoakState, textOf } from './soak-state.ts';
 
@@ -211,6 +213,8 @@ function threadCpuMs(): number {
   }
 }
 
+const table = ({ leases }: SoakState): LeaseTable => leases;
+
 function startSoakNode({ id, ids, bus, directory }: SoakSetup) {
   return startNode({
     id,
@@ -218,6 +222,6 @@ function startSoakNode({ id, ids, bus, directory }: SoakSetup) {
     state: { create: () => new SoakState(), thaw: (frozen) => new SoakState(frozen) },
     transport: bus,
     storage: directory,
-    features: { leaser: { table: (state: SoakState) => state.leases } },
+    decorations: [leaser({ table }), releaser({ table })],
   });
 }

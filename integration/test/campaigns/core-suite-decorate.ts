@@ -2,7 +2,8 @@
 // package `paxakos`.
 import type { CatchUp } from '@paxakos/catch-up';
 import { type AnyState, defineDecoration, required } from '@paxakos/core';
-import { LeaseTable } from '@paxakos/leaser';
+import { LeaseTable, leaser } from '@paxakos/leaser';
+import { releaser } from '@paxakos/releaser';
 import { type Features, loadFeatures } from 'paxakos';
 
 /** The states of these tests contain no leases. So each state gets an empty lease table, which is stored here. */
@@ -22,7 +23,6 @@ const usual: Features<AnyState> = {
   // The master leases are short. Heartbeats that are frequent enough to renew them would slow down the tests.
   heartbeats: { leaderIntervalMs: 1_000 },
   masterLeases: { leaseMs: 10 },
-  leaser: { table: tableOf },
 };
 
 /** With these options, the decorations append nothing by themselves, and most appends stay on the node where they are made. */
@@ -36,7 +36,11 @@ const quiet: Features<AnyState> = {
   delegation: { delegatee: ({ leader, attempts }) => (attempts > 3 ? leader : undefined) },
 };
 
-const decorations = await loadFeatures<AnyState>(process.env['PAXAKOS_TEST_QUIET'] === undefined ? usual : quiet);
+const decorations = [
+  ...(await loadFeatures<AnyState>(process.env['PAXAKOS_TEST_QUIET'] === undefined ? usual : quiet)),
+  leaser({ table: tableOf }),
+  releaser({ table: tableOf }),
+];
 
 /** A decoration that keeps all nodes from sending snapshots, because the tests look at a broken node before they repair it. */
 const keeping = defineDecoration()({

@@ -1,3 +1,4 @@
+export type * from '@paxakos/coordination';
 export * from '@paxakos/core';
 export * from '@paxakos/storage-fs';
 export {

@@ -1,9 +1,18 @@
 // Goal: nodes from `startNode` elect a leader, all accept appends, and load only the packages of features that are on.
-import { applyWith, createNode, InvalidError, type LogEntry, type State } from '@paxakos/core';
+import {
+  applyWith,
+  createNode,
+  defineDecoration,
+  InvalidError,
+  type LogEntry,
+  required,
+  type State,
+} from '@paxakos/core';
+import type { MasterLeases } from '@paxakos/master-leases';
 import { ApplicationFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { connectTransport } from '../src/bus/connect-transport.ts';
-import { type Features, startNode } from '../src/index.ts';
+import { type Features, type Locks, startNode } from '../src/index.ts';
 
 type Op = LogEntry<'add', { value: number }, number>;
 
@@ -48,7 +57,7 @@ test('startNode: by default, any node accepts appends, one node leads, and optio
   await t.notThrowsAsync(until('one node leads, and the others see it', () => leading() === 1 && leaders().size === 1));
   for (const name of ['heartbeats', 'autofill', 'ensureLeadership', 'catchUp', 'verify', 'delegation'])
     t.true(name in a, name);
-  for (const name of ['masterLeases', 'leaser', 'releaser']) t.false(name in a, name);
+  for (const name of ['masterLeases', 'locks', 'elections', 'maps']) t.false(name in a, name);
   await Promise.all(nodes.map((node) => node.stop()));
 });
 
@@ -67,64 +76,92 @@ test('startNode: a stopped leader is replaced even if nothing is appended', asyn
   await Promise.all(left.map((node) => node.stop()));
 });
 
-test('startNode: the leaser feature also installs the releaser, and takeLease rejects if the leaser flag is off', async (t) => {
-  const { LeaseTable } = await import('@paxakos/leaser');
-  type Entry = import('@paxakos/leaser').LeaseEntry;
-  class Locks implements State<Entry, import('@paxakos/leaser').FrozenLeases> {
-    readonly leases: InstanceType<typeof LeaseTable>;
-    constructor(frozen?: import('@paxakos/leaser').FrozenLeases) {
-      this.leases = new LeaseTable(frozen);
-    }
-    readonly apply: State<Entry>['apply'] = (entry) => this.leases.apply(entry) as never;
-    freeze(): import('@paxakos/leaser').FrozenLeases {
-      return this.leases.freeze();
-    }
-  }
-  const start = (flags: Record<string, boolean>, transport: string) =>
-    startNode({
-      id: 'a',
-      members: [{ id: 'a' }],
-      state: { create: () => new Locks(), thaw: (frozen) => new Locks(frozen) },
-      transport,
-      flags,
-      features: { leaser: { table: ({ leases }) => leases }, masterLeases: true },
-    });
-  const node = await start({}, 'memory:leases');
-  const lease = await node.leaser.takeLease('job');
-  t.true(lease.isHeld);
-  t.true('releaser' in node);
-  await lease.release();
-  t.is(await node.read(({ leases }) => leases !== undefined, { consistency: 'linearizable' }), true);
+test('startNode: adds further decorations last and in their order, so that they can use all others', async (t) => {
+  const installed: string[] = [];
+  const lister = defineDecoration()({
+    name: 'lister',
+    needs: { locks: required<Locks>(), masterLeases: required<MasterLeases>() },
+    install({ uses }) {
+      installed.push('lister');
+      return { holders: async (name: string) => (await uses.locks.holdersOf(name)).map(({ node }) => node) };
+    },
+  });
+  const last = defineDecoration()({
+    name: 'last',
+    needs: { lister: required<{ holders(name: string): Promise<readonly string[]> }>() },
+    install: () => ({ order: installed.push('last') }),
+    inert: { order: 0 },
+  });
+  const options = { id: 'a', members: membersOf('a'), transport: 'memory:added', features: { masterLeases: true } };
+  const node = await startNode({ ...options, locks: true, decorations: [lister, last] });
+  const lock = await node.locks.take('report');
+  t.deepEqual(await node.lister.holders('report'), ['a']);
+  await lock.release();
+  t.is(node.last.order, 2);
   await node.stop();
-  const off = await start({ leaser: false }, 'memory:leases-off');
-  await t.throwsAsync(off.leaser.takeLease('job'), { code: 'PAXAKOS_DECORATION_DISABLED' });
-  await off.stop();
+  const withoutLocks = startNode({ ...options, state, decorations: [lister] });
+  await t.throwsAsync(withoutLocks, { code: 'PAXAKOS_DECORATION_MISSING', message: /"lister" needs "locks"/ });
+  const twice = startNode({ ...options, locks: true, decorations: [lister, lister] });
+  await t.throwsAsync(twice, { code: 'PAXAKOS_DECORATION_TWICE' });
 });
 
-const refused = async (t: ExecutionContext, features: unknown, message: RegExp): Promise<void> => {
-  const options = { id: 'a', members: membersOf('a'), state, transport: 'memory:refused', features };
-  await t.throwsAsync(startNode(options as never), { instanceOf: InvalidError, message });
+const refused = async (t: ExecutionContext, invalid: object, message: RegExp): Promise<void> => {
+  const options = { id: 'a', members: membersOf('a'), state, transport: 'memory:refused', ...invalid };
+  await t.throwsAsync(startNode(options as never), { instanceOf: InvalidError, message }, String(message));
 };
 
 test('startNode: rejects unknown features, invalid values and missing options', async (t) => {
+  const missing = 'this feature does not exist; the features are trackLeadership';
+  await refused(t, { features: { heartbeat: true } }, RegExp(`^features\\.heartbeat is true: ${missing}`));
+  await refused(t, { features: { leasr: false } }, RegExp(`^features\\.leasr is false: ${missing}`));
   await refused(
     t,
-    { heartbeat: true },
-    /^features\.heartbeat is true: this feature does not exist; the features are trackLeadership/,
+    { features: { heartbeats: 'on' } },
+    /^features\.heartbeats is "on": pass true, false, or its options/,
   );
-  await refused(t, { heartbeats: 'on' }, /^features\.heartbeats is "on": pass true, false, or its options/);
-  await refused(t, { leaser: true }, /^features\.leaser is true: pass \{ table:/);
   await refused(
     t,
-    { trackLeadership: false, delegation: true },
+    { features: { trackLeadership: false, delegation: true } },
     /^features\.trackLeadership is false: delegation needs this feature; enable it/,
   );
-  await refused(t, { heartbeats: { intervalMs: -1 } }, /intervalMs is -1/);
-  await refused(t, null, /^features is null: pass an object/);
+  await refused(t, { features: null }, /^features is null: pass an object/);
+  await refused(t, { lock: true }, /^options\.lock is true: this option does not exist/);
+  await refused(t, { locks: 'on' }, /^locks is "on": pass an object/);
+  await refused(t, { locks: false, elections: true }, /^locks is false: elections need locks; leave this option out/);
+  await refused(t, { elections: {} }, /^elections is an object: pass true or false/);
+  await refused(t, { maps: true }, /^maps is true: pass the names of the maps/);
+  await refused(t, { maps: { config: 5 } }, /^maps\.config is 5: pass true, or a schema/);
+  await refused(t, { state: 5, locks: true }, /^state is 5: pass a state factory/);
+  await refused(t, { state: undefined }, /^state is undefined: pass a state factory/);
+  await refused(t, { decorations: {} }, /^decorations is an object: pass an array/);
+  await refused(t, { decorations: [{}] }, /^decoration\.name is undefined: pass a decoration/);
   await t.throwsAsync(startNode(undefined as never), { instanceOf: InvalidError, message: /^options is undefined/ });
 });
 
-test('startNode: does not load the package of a feature that is off', (t) => {
+test('startNode: an error about an option of a decoration names the decoration', async (t) => {
+  const invalid = {
+    trackLeadership: { rangesMax: 0 },
+    heartbeats: { intervalMs: 0 },
+    autofill: { delayMs: 0 },
+    ensureLeadership: { intervalMs: 0 },
+    catchUp: { checkMs: 0 },
+    verify: { intervalMs: 0 },
+    masterLeases: { leaseMs: 0 },
+    delegation: { answerMs: 0 },
+  };
+  for (const [name, options] of Object.entries<object>(invalid satisfies Required<Features>)) {
+    const [option] = Object.keys(options);
+    await refused(t, { features: { [name]: options } }, RegExp(`^${name}\\.${option} is 0: `));
+    await refused(
+      t,
+      { features: { [name]: { extra: 5 } } },
+      RegExp(`^${name}\\.extra is 5: this option does not exist`),
+    );
+  }
+  await refused(t, { locks: { extra: 5 } }, /^locks\.extra is 5: this option does not exist/);
+});
+
+test('startNode: does not load the package of a decoration that is off', (t) => {
   const application = new ApplicationFolder(t);
   const off: Features = {
     trackLeadership: false,
@@ -142,19 +179,21 @@ test('startNode: does not load the package of a feature that is off', (t) => {
     'catch-up',
     'verify',
     'delegation',
+    'coordination',
   ])
     application.unlink(`@paxakos/${name}`);
-  const program = (features: Features): string => `
+  const program = (features: Features, more: object = {}): string => `
     import { startNode } from 'paxakos';
     const state = { apply: () => {}, freeze: () => null };
     const features = ${JSON.stringify(features)};
     const states = { create: () => state, thaw: () => state };
-    const node = await startNode({ id: 'a', members: [{ id: 'a' }], transport: 'memory:', state: states, features });
+    const node = await startNode({ id: 'a', members: [{ id: 'a' }], transport: 'memory:', state: states, features, ...${JSON.stringify(more)} });
     await node.append({ id: '1', type: 'x' });
     console.log(node.status);
     await node.stop();`;
   t.is(application.run(program(off)), 'leading');
   t.regex(application.run(program({ ...off, verify: true })), /Cannot find package '@paxakos\/verify'/);
+  t.regex(application.run(program(off, { locks: true })), /Cannot find package '@paxakos\/coordination'/);
 });
 
 test('startNode: accepts a transport object, and if there is no transport, rejects with the error of createNode', async (t) => {

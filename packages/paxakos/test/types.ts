@@ -1,6 +1,16 @@
 // This file is only compiled. It checks which options `startNode` accepts, and which it refuses with a compile error.
+import { locks } from '@paxakos/coordination';
 import type { Delegation } from '@paxakos/delegation';
-import { type LogEntry, type StateFactory, startNode } from '../src/index.ts';
+import {
+  defineDecoration,
+  type LockHolder,
+  type Locks,
+  type LogEntry,
+  type MapsOptions,
+  type StateFactory,
+  startNode,
+  type ValueSchema,
+} from '../src/index.ts';
 
 type Op = LogEntry<'add', { value: number }, number>;
 
@@ -34,12 +44,12 @@ export async function chosen(): Promise<void> {
 }
 
 /** If the compiler cannot tell whether a feature is on, its API is optional. */
-export async function open(isOn: boolean, leaser: false | { table: never }): Promise<void> {
-  const features = { autofill: isOn, masterLeases: isOn, trackLeadership: isOn, leaser };
-  const node = await startNode({ id: 'a', members, state, transport: 'memory:', features });
+export async function open(isOn: boolean): Promise<void> {
+  const features = { autofill: isOn, masterLeases: isOn, trackLeadership: isOn };
+  const node = await startNode({ id: 'a', members, state, transport: 'memory:', features, locks: isOn });
   const filled: number | undefined = node.autofill?.filled;
   const forMs: number | undefined = node.masterLeases?.strictForMs;
-  const held: number | undefined = node.leaser?.held.length;
+  const nodeLocks: Locks | undefined = node.locks;
   await node.catchUp.now();
   // @ts-expect-error: autofill may be off
   void node.autofill.filled;
@@ -47,7 +57,61 @@ export async function open(isOn: boolean, leaser: false | { table: never }): Pro
   void node.masterLeases.strictForMs;
   // @ts-expect-error: delegation may be off, because trackLeadership may be off
   void node.delegation.inFlight;
-  void [filled, forMs, held];
+  // @ts-expect-error: locks may be off
+  void node.locks.take;
+  // @ts-expect-error: the state has a property `own` only if locks are on
+  await node.read(({ own }) => own, { consistency: 'stale' });
+  void [filled, forMs, nodeLocks];
+}
+
+/** Locks, elections and maps need no state. */
+export async function readyMade(schema: ValueSchema<{ readonly max: number }>): Promise<void> {
+  const common = { id: 'a', members, transport: 'memory:' };
+  const node = await startNode({ ...common, elections: true, maps: { config: true, limits: schema } });
+  const token: number = await node.locks.using('report', (lock) => lock.token);
+  const leader: LockHolder | undefined = await node.elections.leaderOf('cron');
+  const value: unknown = (await node.maps.config.get('cpu'))?.value;
+  const max: number | undefined = (await node.maps.limits.get('cpu'))?.value.max;
+  const own: undefined = await node.read((all) => all.own, { consistency: 'stale' });
+  // @ts-expect-error: there is no such map
+  void node.maps.confg;
+  // @ts-expect-error: there is no state that handles such an entry
+  await node.append({ id: '1', type: 'add', value: 1 });
+
+  const typed = await startNode({ ...common, maps: { limits: true } as MapsOptions<{ limits: number }> });
+  const limit: number | undefined = (await typed.maps.limits.get('cpu'))?.value;
+  // @ts-expect-error: locks are off
+  void typed.locks;
+  void [token, leader, value, max, own, limit];
+}
+
+/** If locks are on, the state of the application is `own`, also for the functions in `features`. */
+export async function combined(): Promise<void> {
+  const features = { verify: { digest: ({ own }: { own: { sum: number } }) => `${own.sum}` } };
+  const node = await startNode({ id: 'a', members, state, transport: 'memory:', locks: true, features });
+  const sum: number = await node.read(({ own }) => own.sum, { consistency: 'stale' });
+  const outcome: number = await (await node.append({ id: '1', type: 'add', value: 1 })).applied();
+  void [sum, outcome];
+  const heartbeats = { intervalMs: 5 };
+  await startNode({
+    id: 'a',
+    members,
+    state,
+    transport: 'memory:',
+    locks: true,
+    // @ts-expect-error: the state of the application is `own`
+    features: { heartbeats, verify: { digest: (all) => `${all.sum}` } },
+  });
+}
+
+/** The APIs of further decorations are in the type of the node. */
+export async function decorated(): Promise<void> {
+  const greeter = defineDecoration()({ name: 'greeter', install: () => ({ greet: async () => 'hello' }) });
+  const node = await startNode({ id: 'a', members, state, transport: 'memory:', decorations: [greeter] });
+  const greeting: string = await node.greeter.greet();
+  void greeting;
+  // @ts-expect-error: this decoration appends entries that the state does not handle
+  await startNode({ id: 'a', members, state, transport: 'memory:', decorations: [locks()] });
 }
 
 export async function refused(): Promise<void> {
@@ -63,6 +127,17 @@ export async function refused(): Promise<void> {
     // @ts-expect-error: the state has no `total`
     features: { verify: { digest: ({ total }) => `${total}` } },
   });
-  // @ts-expect-error: leaser needs the `table` option
-  await startNode({ id: 'a', members, state, transport: 'memory:', features: { leaser: true } });
+  // @ts-expect-error: the feature is unknown, even if it is off
+  await startNode({ id: 'a', members, state, transport: 'memory:', features: { leasr: false } });
+  // @ts-expect-error: the option is called `intervalMs`
+  await startNode({ id: 'a', members, state, transport: 'memory:', features: { heartbeats: { intervalMS: 5 } } });
+  const trackLeadership = false;
+  // @ts-expect-error: delegation needs trackLeadership
+  await startNode({ id: 'a', members, state, transport: 'memory:', features: { delegation: true, trackLeadership } });
+  // @ts-expect-error: the option is called `locks`
+  await startNode({ id: 'a', members, state, transport: 'memory:', lock: true });
+  // @ts-expect-error: the option is called `durationMs`
+  await startNode({ id: 'a', members, transport: 'memory:', locks: { durationMS: 5 } });
+  // @ts-expect-error: without locks, elections and maps, a node needs a state
+  await startNode({ id: 'a', members, transport: 'memory:' });
 }

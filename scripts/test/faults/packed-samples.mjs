@@ -26,6 +26,7 @@ export const sampleOutputs = {
 
 /** The outputs of the samples in the README of `paxakos`. These samples run with all packages installed. */
 export const paxakosSampleOutputs = {
+  'ready-made': /^a writes the report\nc uses the limit 10\n$/,
   'start-node': /^the sum is 7; [abc] leads\n$/,
   'any-bus': /^the sum is 2\n$/,
 };

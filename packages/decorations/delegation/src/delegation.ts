@@ -33,13 +33,15 @@ export interface Delegation {
 }
 
 /**
- * Delegation uses `trackLeadership` to find the leader. `leaser` and `releaser` must be added after `delegation`, so that their
- * entries go to the leader.
+ * Delegation uses `trackLeadership` to find the leader. `leaser`, `releaser`, `locks` and `maps` must be added after `delegation`,
+ * so that their entries go to the leader.
  */
 export type DelegationNeeds = {
   readonly trackLeadership: Need<TrackLeadership, false>;
   readonly leaser: Later;
   readonly releaser: Later;
+  readonly locks: Later;
+  readonly maps: Later;
 };
 
 /**
@@ -60,7 +62,13 @@ export function delegation<S = unknown>(
   const { delegatee, queuedBytesMax, ...wanted } = checkedDelegation(options);
   return defineDecoration()({
     name: 'delegation',
-    needs: { trackLeadership: required<TrackLeadership>(), leaser: later(), releaser: later() },
+    needs: {
+      trackLeadership: required<TrackLeadership>(),
+      leaser: later(),
+      releaser: later(),
+      locks: later(),
+      maps: later(),
+    },
     inert: { leader: undefined, inFlight: 0, inFlightBytes: 0, working: 0, remembered: 0 },
     install(host): Delegation {
       const ms = (name: keyof typeof defaultTimes): (() => number) =>

@@ -360,7 +360,7 @@ test('delegation: start() rejects if delegation is installed twice, in the wrong
   const missing = await t.throwsAsync(start(delegation()));
   t.is((missing as DecorationError).code, 'PAXAKOS_DECORATION_MISSING');
   t.regex(missing?.message ?? '', /needs "trackLeadership"/);
-  for (const early of ['leaser', 'releaser']) {
+  for (const early of ['leaser', 'releaser', 'locks', 'maps']) {
     const plain = defineDecoration()({ name: early, install: () => ({}) });
     const order = await t.throwsAsync(start(trackLeadership(), plain, delegation()));
     t.is((order as DecorationError).code, 'PAXAKOS_DECORATION_ORDER');

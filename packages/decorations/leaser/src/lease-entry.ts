@@ -1,52 +1,70 @@
 import type { LogEntry } from '@paxakos/core/contracts';
 
-/** A claim in the lease table. It either holds a lease or waits for it. */
+/** A claim in the lease table. It either holds its leases or waits for them. */
 export interface LeaseClaim {
-  readonly name: string;
+  /** The names of the leases. The claim gets all of them at once. */
+  readonly names: readonly string[];
   /** The id of the claim. No other claim has this id. */
   readonly claim: string;
+  /** The id of the lease session to which the claim belongs. */
+  readonly session: string;
   /** The id of the node that made the claim. */
   readonly holder: string;
-  /** The time for which the claim is valid after it is made or extended, in milliseconds. */
-  readonly durationMs: number;
-  /**
-   * The number of the last extension of this claim. Making the claim counts as its first extension. A table never uses a number
-   * twice.
-   */
-  readonly extension: number;
-  /** The fencing token, if the claim holds the lease. It is greater than all earlier tokens of the table. */
+  /** The number of claims that may hold each of the leases at the same time as this one, including this one. */
+  readonly limit: number;
+  /** The fencing token, if the claim holds its leases. It is greater than all earlier tokens of the table. */
   readonly token?: number;
+  /** The value that the claim publishes, if there is one. */
+  readonly value?: unknown;
 }
 
-/** Makes a claim, or extends it if it exists. The outcome is the claim, or `undefined` if the claim was refused. */
+/** A lease session: all claims of one node that have the same duration. The table forgets a session that has no claims. */
+export interface LeaseSession {
+  /** The id of the session. No other session has this id. */
+  readonly session: string;
+  /** The id of the node that made the claims. */
+  readonly holder: string;
+  /** The time for which the claims are valid after each renewal, in milliseconds. */
+  readonly durationMs: number;
+  /** The number of the last renewal. A table never uses a number twice. */
+  readonly renewal: number;
+}
+
+/** A claim to make. */
+export interface ClaimRequest extends Pick<LeaseClaim, 'names' | 'claim' | 'limit' | 'value'> {
+  /** If false, the claim is refused unless it gets its leases immediately. */
+  readonly queue: boolean;
+}
+
+/** The outcome for one claim: the claim itself, or the reason why it was refused. */
+export type TakeResult = LeaseClaim | 'busy' | 'full';
+
+/** Makes claims, in order, and renews their session. The outcome has one result for each claim. A known claim does not change. */
 export type TakeEntry = LogEntry<
   'lease/take',
   {
-    readonly name: string;
-    readonly claim: string;
+    readonly session: string;
     readonly holder: string;
     readonly durationMs: number;
-    /** If true, the claim may wait in line while another claim holds the lease. */
-    readonly queue: boolean;
+    readonly claims: readonly ClaimRequest[];
   },
-  LeaseClaim | undefined
+  readonly TakeResult[]
 >;
 
-/** Extends a held lease. The outcome is the claim, or `undefined` if no current holder of the lease has this token. */
-export type ExtendEntry = LogEntry<
-  'lease/extend',
-  { readonly name: string; readonly token: number },
-  LeaseClaim | undefined
->;
+/** Renews a session, and so all its claims. The outcome is false if the table does not know the session. */
+export type ExtendEntry = LogEntry<'lease/extend', { readonly session: string }, boolean>;
 
-/** Removes a claim, whether it holds the lease or waits for it. The outcome is true if the claim existed. */
-export type ReleaseEntry = LogEntry<'lease/release', { readonly name: string; readonly claim: string }, boolean>;
+/** Removes claims, whether they hold their leases or wait. The outcome is the number of claims that existed. */
+export type ReleaseEntry = LogEntry<'lease/release', { readonly claims: readonly string[] }, number>;
+
+/** Removes all claims of a session whose node has stopped. The outcome is false if the table does not know the session. */
+export type EndEntry = LogEntry<'lease/end', { readonly session: string }, boolean>;
 
 /**
- * Clears the claim whose last extension has the number `extension`. If the claim has been extended since then, it stays. The
- * outcome is true if a claim was cleared.
+ * Removes all claims of a session that was not renewed in time. If the session has been renewed since the renewal with this number,
+ * nothing changes, and the outcome is false.
  */
-export type ClearEntry = LogEntry<'lease/clear', { readonly name: string; readonly extension: number }, boolean>;
+export type ClearEntry = LogEntry<'lease/clear', { readonly session: string; readonly renewal: number }, boolean>;
 
 /** The entries that a lease table applies. The type of the application's log entries must include them. */
-export type LeaseEntry = TakeEntry | ExtendEntry | ReleaseEntry | ClearEntry;
+export type LeaseEntry = TakeEntry | ExtendEntry | ReleaseEntry | EndEntry | ClearEntry;

@@ -1,50 +1,73 @@
-import { type ApplyHandlers, type EntryOfType, type OutcomeOf, UnknownEntryError } from '@paxakos/core/contracts';
-import type { ClearEntry, ExtendEntry, LeaseClaim, LeaseEntry, TakeEntry } from './lease-entry.ts';
+import {
+  type ApplyHandlers,
+  type EntryOfType,
+  InvalidError,
+  type OutcomeOf,
+  UnknownEntryError,
+} from '@paxakos/core/contracts';
+import { isClaimRequest, isText } from './is-claim-request.ts';
+import type { ClaimRequest, LeaseClaim, LeaseEntry, LeaseSession, TakeEntry, TakeResult } from './lease-entry.ts';
+import { LeaseLine } from './lease-line.ts';
 
-/** The maximum number of claims in a table. A full table refuses further claims. */
-const claimsMax = 65_536;
-/** The greatest length of a name, a claim or a holder, in characters. */
-const textMax = 1_024;
+/** The maximum number of claims in a table. A claim for several leases counts once for each of them. */
+const placesMax = 65_536;
+const sessionsMax = 4_096;
 /** The longest duration that timers support, in milliseconds. */
 const durationMsMax = 2 ** 31 - 1;
 
 /** The result of `LeaseTable.freeze`. It is plain data that every codec can encode. */
 export interface FrozenLeases {
-  /** The greatest number that was used as a token or for an extension. */
+  /** The version of this format. */
+  readonly version: 1;
+  /** The greatest number that was used as a token or for a renewal. */
   readonly last: number;
-  /** All claims, grouped by lease. In each group, the holder comes first, followed by the waiters in order. */
+  readonly sessions: readonly LeaseSession[];
+  /** All claims, in the order in which they were made. */
   readonly claims: readonly LeaseClaim[];
 }
 
+interface Session {
+  about: LeaseSession;
+  readonly claims: Set<string>;
+}
+
 /**
- * Records the leases of a cluster as a part of its state: the holder of each lease, and the claims that wait for it, in order.
+ * Records the leases of a cluster as a part of its state: the claims that hold each lease, and those that wait for it, in order.
  *
- * The table is deterministic and has no clock. A claim stays until an entry releases or clears it. Tokens always increase, even
- * after the table is restored from the result of `freeze`. Malformed entries have no effect. The table holds at most 65,536
- * claims, and refuses further ones.
+ * The table is deterministic and has no clock. A claim stays until an entry removes it. Tokens always increase, even after the table
+ * is restored from the result of `freeze`. Malformed entries have no effect. The table holds at most 65,536 claims and 4,096
+ * sessions, and refuses further ones.
  */
 export class LeaseTable {
   #last: number;
-  /** The claims of each lease by their ids: first the holder, then the waiters. */
-  readonly #lines = new Map<string, Map<string, LeaseClaim>>();
-  /** All claims by the numbers of their last extensions. */
-  readonly #claims = new Map<number, LeaseClaim>();
-  /** The keys of `#claims` in ascending order, mixed with numbers that are no longer in use. */
-  #extensions: number[] = [];
+  /** All claims by their ids, in the order in which they were made. */
+  readonly #claims = new Map<string, LeaseClaim>();
+  readonly #sessions = new Map<string, Session>();
+  readonly #lines = new Map<string, LeaseLine>();
+  #places = 0;
+  #changed: LeaseClaim[] = [];
 
-  /** Creates an empty table, or restores one from the result of `freeze`. */
-  constructor(frozen: FrozenLeases = { last: 0, claims: [] }) {
-    this.#last = frozen.last;
-    for (const claim of frozen.claims) this.#set(claim);
-    this.#extensions.sort((a, b) => a - b);
+  /**
+   * Creates an empty table, or restores one from the result of `freeze`.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the frozen table has a format that this version of the package does not know.
+   */
+  constructor(frozen: FrozenLeases = { version: 1, last: 0, sessions: [], claims: [] }) {
+    const { version, last, sessions, claims } = frozen;
+    if (version !== 1)
+      throw new InvalidError('FrozenLeases.version', version, 'only version 1 can be restored: update @paxakos/leaser');
+    this.#last = last;
+    for (const about of sessions) this.#sessions.set(about.session, { about, claims: new Set() });
+    for (const claim of claims) this.#add(claim);
   }
 
   /** The handlers for all entries about leases, for `applyWith({ …, ...leases.handlers })`. */
   readonly handlers: ApplyHandlers<LeaseEntry> = {
-    'lease/take': (entry) => this.#take(entry),
-    'lease/extend': (entry) => this.#extend(entry),
-    'lease/release': ({ name, claim }) => this.#remove(this.find(name, claim)),
-    'lease/clear': (entry) => this.#clear(entry),
+    'lease/take': (entry) => this.#begin().#take(entry),
+    'lease/extend': ({ session }) => this.#begin().#extend(session),
+    'lease/release': ({ claims }) => this.#begin().#release(claims),
+    'lease/end': ({ session }) => this.#begin().#remove(this.claimsOf(session)) > 0,
+    'lease/clear': ({ session, renewal }) => this.#begin().#clear(session, renewal),
   };
 
   /**
@@ -58,42 +81,50 @@ export class LeaseTable {
     return handler(entry);
   }
 
-  /** Returns the claim that holds a lease. */
+  /** Returns the claims that hold a lease, the earliest one first. */
+  holdersOf(name: string): readonly LeaseClaim[] {
+    return this.#all(this.#lines.get(name)?.holders);
+  }
+
+  /** Returns the claim that holds a lease, or the earliest one if there are several. */
   holderOf(name: string): LeaseClaim | undefined {
-    return this.#lines.get(name)?.values().next().value;
+    const first = this.#lines.get(name)?.holders.values().next().value;
+    return first === undefined ? undefined : this.#claims.get(first);
   }
 
   /** Returns the claims that wait for a lease, the next one first. */
   waitersFor(name: string): readonly LeaseClaim[] {
-    return [...(this.#lines.get(name)?.values() ?? [])].slice(1);
+    return this.#all(this.#lines.get(name)?.waiters);
   }
 
-  /** Returns a claim by its id, whether it holds the lease or waits. */
-  find(name: string, claim: string): LeaseClaim | undefined {
-    return this.#lines.get(name)?.get(claim);
+  /** Returns a claim by its id, whether it holds its leases or waits. */
+  find(claim: string): LeaseClaim | undefined {
+    return this.#claims.get(claim);
   }
 
-  /** Returns all claims, both those that hold a lease and those that wait. */
-  *claims(): IterableIterator<LeaseClaim> {
-    for (const line of this.#lines.values()) yield* line.values();
+  /** Returns all claims, both those that hold their leases and those that wait, in the order in which they were made. */
+  claims(): IterableIterator<LeaseClaim> {
+    return this.#claims.values();
   }
 
-  /**
-   * Returns the claims that were made or extended after the extension with this number, in the order of their last extensions. The
-   * cost does not depend on the number of other claims.
-   */
-  *extendedAfter(extension: number): IterableIterator<LeaseClaim> {
-    let first = this.#extensions.length;
-    while (first > 0 && (this.#extensions[first - 1] as number) > extension) first -= 1;
-    for (const number of this.#extensions.slice(first)) {
-      const claim = this.#claims.get(number);
-      if (claim !== undefined) yield claim;
-    }
+  /** Returns the ids of a session's claims. */
+  claimsOf(session: string): ReadonlySet<string> {
+    return this.#sessions.get(session)?.claims ?? new Set();
   }
 
-  /** Returns true if the last extension of a claim has this number. */
-  hasExtension(extension: number): boolean {
-    return this.#claims.has(extension);
+  /** Returns all sessions. */
+  *sessions(): IterableIterator<LeaseSession> {
+    for (const { about } of this.#sessions.values()) yield about;
+  }
+
+  /** Returns a session by its id. */
+  session(session: string): LeaseSession | undefined {
+    return this.#sessions.get(session)?.about;
+  }
+
+  /** The claims that the last entry made, gave their leases or removed. */
+  get changed(): readonly LeaseClaim[] {
+    return this.#changed;
   }
 
   /** The number of all claims. */
@@ -103,69 +134,124 @@ export class LeaseTable {
 
   /** Returns the content of the table as a value that does not change afterwards. */
   freeze(): FrozenLeases {
-    return { last: this.#last, claims: [...this.claims()] };
+    return { version: 1, last: this.#last, sessions: [...this.sessions()], claims: [...this.claims()] };
   }
 
-  #take({ name, claim, holder, durationMs, queue }: TakeEntry): LeaseClaim | undefined {
+  #all(claims: Iterable<string> = []): readonly LeaseClaim[] {
+    return Array.from(claims, (claim) => this.#claims.get(claim) as LeaseClaim);
+  }
+
+  #begin(): this {
+    this.#changed = [];
+    return this;
+  }
+
+  #take({ session, holder, durationMs, claims }: TakeEntry): readonly TakeResult[] {
     const isDuration = typeof durationMs === 'number' && durationMs > 0 && durationMs <= durationMsMax;
-    if (!isText(name) || !isText(claim) || !isText(holder) || !isDuration) return undefined;
-    const known = this.find(name, claim);
-    if (known !== undefined) return this.#renew(known);
-    if ((this.#lines.has(name) && queue !== true) || this.size >= claimsMax) return undefined;
-    const taken = this.#set({ name, claim, holder, durationMs, extension: this.#next() });
-    return this.#promote(name) ?? taken;
+    if (!isText(session) || !isText(holder) || !isDuration || !Array.isArray(claims) || !claims.every(isClaimRequest))
+      return [];
+    const known = this.#sessions.get(session);
+    if (known === undefined && this.#sessions.size >= sessionsMax) return claims.map(() => 'full');
+    if (known !== undefined && (known.about.holder !== holder || known.about.durationMs !== durationMs)) return [];
+    const about = { session, holder, durationMs, renewal: this.#next() };
+    this.#sessions.set(session, { about, claims: known?.claims ?? new Set() });
+    const results = claims.map((request) => this.#takeOne(request, about));
+    if (this.claimsOf(session).size === 0) this.#sessions.delete(session);
+    return results;
   }
 
-  #extend({ name, token }: ExtendEntry): LeaseClaim | undefined {
-    const held = this.holderOf(name);
-    return held !== undefined && held.token === token ? this.#renew(held) : undefined;
+  #takeOne({ names, claim, limit, value, queue }: ClaimRequest, { session, holder }: LeaseSession): TakeResult {
+    const known = this.#claims.get(claim);
+    if (known !== undefined) return known;
+    const isFree = names.every((name) => {
+      const line = this.#lines.get(name);
+      return line === undefined || (line.waiters.size === 0 && line.admits(limit));
+    });
+    if (!isFree && !queue) return 'busy';
+    if (this.#places + names.length > placesMax) return 'full';
+    const made = { names, claim, session, holder, limit, ...(value !== undefined && { value }) };
+    this.#add(made);
+    if (isFree) return this.#grant(made);
+    this.#changed.push(made);
+    return made;
   }
 
-  #clear({ name, extension }: ClearEntry): boolean {
-    const claim = this.#claims.get(extension);
-    return claim?.name === name && this.#remove(claim);
-  }
-
-  #renew(claim: LeaseClaim): LeaseClaim {
-    this.#claims.delete(claim.extension);
-    return this.#set({ ...claim, extension: this.#next() });
-  }
-
-  /** Adds a claim at the end of its line. If the line already contains the claim, replaces it there. */
-  #set(claim: LeaseClaim): LeaseClaim {
-    const line = this.#lines.get(claim.name) ?? new Map<string, LeaseClaim>();
-    this.#lines.set(claim.name, line.set(claim.claim, claim));
-    if (!this.#claims.has(claim.extension)) this.#extensions.push(claim.extension);
-    this.#claims.set(claim.extension, claim);
-    // Removes the numbers that are no longer in use, but only once there are many of them.
-    if (this.#extensions.length > this.size * 2 + 1_024)
-      this.#extensions = this.#extensions.filter((extension) => this.#claims.has(extension));
-    return claim;
-  }
-
-  #remove(claim: LeaseClaim | undefined): boolean {
-    if (claim === undefined) return false;
-    const line = this.#lines.get(claim.name) as Map<string, LeaseClaim>;
-    line.delete(claim.claim);
-    this.#claims.delete(claim.extension);
-    if (line.size === 0) this.#lines.delete(claim.name);
-    else this.#promote(claim.name);
+  #extend(session: string): boolean {
+    const known = this.#sessions.get(session);
+    if (known === undefined) return false;
+    known.about = { ...known.about, renewal: this.#next() };
     return true;
   }
 
-  /** Turns the first claim in line into the holder, with a new token. Returns `undefined` if it already is the holder. */
-  #promote(name: string): LeaseClaim | undefined {
-    const first = this.holderOf(name);
-    if (first === undefined || first.token !== undefined) return undefined;
-    return this.#set({ ...first, token: this.#next() });
+  #release(claims: readonly string[]): number {
+    return Array.isArray(claims) && claims.every(isText) ? this.#remove(claims) : 0;
+  }
+
+  #clear(session: string, renewal: number): boolean {
+    return this.session(session)?.renewal === renewal && this.#remove(this.claimsOf(session)) > 0;
+  }
+
+  /** Adds a claim to its session and its lines, or records there that the claim now holds its leases. */
+  #add(claim: LeaseClaim): void {
+    if (!this.#claims.has(claim.claim)) this.#places += claim.names.length;
+    this.#claims.set(claim.claim, claim);
+    this.#sessions.get(claim.session)?.claims.add(claim.claim);
+    for (const name of claim.names) {
+      const line = this.#lines.get(name) ?? new LeaseLine();
+      this.#lines.set(name, line);
+      line.add(claim);
+    }
+  }
+
+  /** Removes claims, and grants their leases to the next claims in line. Returns the number of claims that existed. */
+  #remove(claims: Iterable<string>): number {
+    const names: string[] = [];
+    for (const id of claims) {
+      const claim = this.#claims.get(id);
+      if (claim === undefined) continue;
+      this.#claims.delete(id);
+      this.#places -= claim.names.length;
+      this.#changed.push(claim);
+      const session = this.#sessions.get(claim.session);
+      session?.claims.delete(id);
+      if (session?.claims.size === 0) this.#sessions.delete(claim.session);
+      for (const name of claim.names) {
+        const line = this.#lines.get(name);
+        line?.remove(claim);
+        if (line?.isEmpty) this.#lines.delete(name);
+        names.push(name);
+      }
+    }
+    const removed = this.#changed.length;
+    this.#promote(names);
+    return removed;
+  }
+
+  /** Grants these leases to the next claims in line, as far as the limits permit. */
+  #promote(names: string[]): void {
+    for (const name of names) {
+      const next = this.#claims.get(this.#lines.get(name)?.next ?? '');
+      if (next === undefined || !next.names.every((each) => this.#isNext(each, next))) continue;
+      this.#grant(next);
+      // The next claim in each of these lines may hold its leases at the same time.
+      names.push(...next.names);
+    }
+  }
+
+  #isNext(name: string, { claim, limit }: LeaseClaim): boolean {
+    const line = this.#lines.get(name);
+    return line?.next === claim && line.admits(limit);
+  }
+
+  #grant(claim: LeaseClaim): LeaseClaim {
+    const held = { ...claim, token: this.#next() };
+    this.#add(held);
+    this.#changed.push(held);
+    return held;
   }
 
   #next(): number {
     this.#last += 1;
     return this.#last;
   }
-}
-
-function isText(value: unknown): boolean {
-  return typeof value === 'string' && value !== '' && value.length <= textMax;
 }

@@ -2,20 +2,25 @@
 import type { NodeId } from '@paxakos/core/contracts';
 
 /**
- * A lease that this process holds until `signal` is aborted. The lease is extended automatically.
+ * A lease that this process holds until `signal` is aborted. The lease is extended automatically. If `takeLease` was called with
+ * several names, the object stands for all these leases.
  *
- * There is only one holder at a time, as long as no clock deviates by more than `driftMax`. Regardless of the clocks, a later
- * holder always has a greater `token`. Pass the token to the resource that the lease protects. The resource must refuse any token
- * that is smaller than one it has seen.
+ * There are never more holders at a time than the limits of the claims permit, as long as no clock deviates by more than `driftMax`.
+ * Regardless of the clocks, a later holder always has a greater `token`. Pass the token to the resource that an exclusive lease
+ * protects. The resource must refuse any token that is smaller than one it has seen.
  */
 export interface Lease extends AsyncDisposable {
+  /** The name of the lease, or the first one if there are several. */
   readonly name: string;
+  readonly names: readonly string[];
   /**
    * The fencing token. It is greater than that of any earlier holder, even after a failover, a snapshot or a restart of all
    * nodes. An earlier token can occur again only if all nodes lose their data.
    */
   readonly token: number;
   readonly holder: NodeId;
+  /** The value that was passed to `takeLease`. The lease table shows it to all nodes. */
+  readonly value: unknown;
   /**
    * Aborted with a `LeaseLostError` as soon as the lease is no longer held, or may no longer be held. This happens if it was
    * released or cleared, if it could not be extended in time, or if the node ejects its state, fails or stops.
@@ -31,6 +36,8 @@ export interface Lease extends AsyncDisposable {
   readonly isHeld: boolean;
   /** The time at which the lease ends unless it is extended, in milliseconds of the node's clock. */
   readonly expiresAt: number;
+  /** The time until the lease ends unless it is extended, in milliseconds; 0 if the lease is no longer held. */
+  readonly remainingMs: number;
   /**
    * Checks that the lease is still held. Call it before each action that the lease protects.
    *

@@ -1,5 +1,6 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
 import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-kit';
+import { isLimit, isNames, isPublishable } from './is-claim-request.ts';
 import type { LeaseTable } from './lease-table.ts';
 
 /** The options of `leaser`. */
@@ -35,6 +36,24 @@ export interface TakeLeaseOptions {
   readonly waitMs?: number;
   /** Cancels the wait. Has no effect once the lease is held. */
   readonly signal?: AbortSignal;
+  /**
+   * The number of holders that the lease may have at the same time as this one, including this one. 1 makes the lease exclusive, and
+   * `Number.MAX_SAFE_INTEGER` shares it with any number of others. Each holder's limit counts, so a shared lease never has an
+   * exclusive holder.
+   * @defaultValue 1
+   */
+  readonly limit?: number;
+  /**
+   * A value that every node can see in the lease table, for example the address of this process. It must be plain data of at most
+   * 1,024 characters as JSON.
+   * @defaultValue none
+   */
+  readonly value?: unknown;
+  /**
+   * Called with the place in line whenever it changes while the call waits. 1 means that the call is the next one. For several
+   * leases, it is the greatest of the places.
+   */
+  readonly onPlace?: (place: number) => void;
 }
 
 /** The options with every default filled in. */
@@ -58,14 +77,28 @@ export function checkedLeaser<S>(options: LeaserOptions<S>): CheckedLeaserOption
   return { table: table as CheckedLeaserOptions['table'], durationMs: durationMs as OfState<unknown>, driftMax };
 }
 
-/** Throws an `InvalidError` if an argument of `takeLease` is invalid. */
-export function checkTakeLease(name: unknown, options: TakeLeaseOptions): void {
-  if (typeof name !== 'string' || name === '' || name.length > 1_024)
-    throw new InvalidError('takeLease: name', name, 'pass a string of 1 to 1,024 characters');
-  checkNames('takeLease', options, ['durationMs', 'waitMs', 'signal']);
-  const { durationMs, waitMs, signal } = options;
+const takeLeaseNames: readonly string[] = ['durationMs', 'waitMs', 'signal', 'limit', 'value', 'onPlace'];
+
+/** Returns the names as a list. Throws an `InvalidError` if an argument of `takeLease` is invalid. */
+export function checkedNames(name: unknown, options: TakeLeaseOptions): readonly string[] {
+  const names = Array.isArray(name) ? [...name] : [name];
+  if (!isNames(names))
+    throw new InvalidError(
+      'takeLease: name',
+      name,
+      'pass a string of 1 to 1,024 characters, or a list of 1 to 64 different strings',
+    );
+  checkNames('takeLease', options, takeLeaseNames);
+  const { durationMs, waitMs, signal, limit, value, onPlace } = options;
   if (durationMs !== undefined) checkedMs('takeLease.durationMs', durationMs);
   if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs('takeLease.waitMs', waitMs, 0);
   if (signal !== undefined && !(signal instanceof AbortSignal))
     throw new InvalidError('takeLease.signal', signal, 'pass an AbortSignal');
+  if (limit !== undefined && !isLimit(limit))
+    throw new InvalidError('takeLease.limit', limit, 'pass an integer of 1 or more');
+  if (value !== undefined && !isPublishable(value))
+    throw new InvalidError('takeLease.value', value, 'pass plain data of at most 1,024 characters as JSON');
+  if (onPlace !== undefined && typeof onPlace !== 'function')
+    throw new InvalidError('takeLease.onPlace', onPlace, 'pass a function');
+  return names;
 }

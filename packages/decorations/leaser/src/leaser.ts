@@ -9,41 +9,42 @@ import {
   StoppedError,
 } from '@paxakos/core/contracts';
 import { checkedMs } from '@paxakos/core/plugin-kit';
-import { ExpiryWatch } from './expiry-watch.ts';
 import type { Lease } from './lease.ts';
 import type { LeaseEntry } from './lease-entry.ts';
-import type { LeaseHandle, LeaseHandleParts } from './lease-handle.ts';
-import { LeaseLine } from './lease-line.ts';
 import type { LeaseTable } from './lease-table.ts';
 import {
   type CheckedLeaserOptions,
   checkedLeaser,
-  checkTakeLease,
+  checkedNames,
   durationMsDefault,
   type LeaserOptions,
   type TakeLeaseOptions,
 } from './leaser-options.ts';
+import { PlaceWatch } from './place-watch.ts';
+import { SessionHandOver } from './session-hand-over.ts';
+import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
 
 /** The API of this decoration: `node.leaser`. */
 export interface LeaserApi {
   /**
-   * Takes a lease. If another claim holds the lease, the call waits in line. The lease is extended automatically until it is
-   * released or lost.
+   * Takes a lease, or several leases at once. If others hold one of them, the call waits in line. It gets either all of its leases
+   * or none. They are extended automatically until they are released or lost.
    *
    * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lease could not be acquired within `waitMs`.
+   * @throws `LeaseTableFullError` (`PAXAKOS_LEASE_TABLE_FULL`) if the lease table is full.
    * @throws `AbortedError` (`PAXAKOS_ABORTED`) if `signal` is aborted. The claim may stay in line until the node has withdrawn it.
    * @throws `StoppedError` (`PAXAKOS_STOPPED`) if the node has stopped, `InvalidError` (`PAXAKOS_INVALID`) if an argument is
    * invalid, and any `AppendError` that retries cannot resolve.
    */
-  takeLease(name: string, options?: TakeLeaseOptions): Promise<Lease>;
+  takeLease(name: string | readonly string[], options?: TakeLeaseOptions): Promise<Lease>;
   /** The leases that this node holds now. */
   readonly held: readonly Lease[];
 }
 
 /**
- * Creates a decoration that lets a node take leases. A table in the state records them. Each lease has one holder at a time, and
- * other calls wait for it in line. Each holder has a fencing token, and tokens always increase. Also add a releaser to every node.
- * Otherwise, the leases of a dead node are never cleared.
+ * Creates a decoration that lets a node take leases. A table in the state records them. By default, each lease has one holder at a
+ * time. Other calls wait for it in line. Each holder has a fencing token, and tokens always increase. Also add a releaser to every
+ * node. Otherwise, the leases of a dead node are never cleared.
  *
  * @returns The decoration. Its API is `node.leaser`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
@@ -73,11 +74,12 @@ class Leaser implements LeaserApi {
   readonly #host: DecorationHost<AnyLogEntry>;
   readonly #options: CheckedLeaserOptions;
   readonly #durationMs: () => number;
-  readonly #parts: LeaseHandleParts;
-  readonly #handles = new Map<string, Set<LeaseHandle>>();
-  /** The waiting calls. The key consists of the duration and the name of the lease. */
-  readonly #lines = new Map<string, LeaseLine>();
-  readonly #expiryWatch = new ExpiryWatch();
+  readonly #parts: SessionKeeperParts;
+  /** The sessions of this node by their ids, and by their durations. */
+  readonly #sessions = new Map<string, SessionKeeper>();
+  readonly #byDuration = new Map<number, SessionKeeper>();
+  readonly #places = new PlaceWatch();
+  readonly #handOver: SessionHandOver;
   #ids = 0;
   #lookedAt = Number.NEGATIVE_INFINITY;
   #unlisten: (() => void) | undefined;
@@ -88,7 +90,7 @@ class Leaser implements LeaserApi {
     const check = (value: unknown): number => checkedMs('leaser.durationMs', value);
     this.#durationMs = host.setting('durationMs', options.durationMs, durationMsDefault, check);
     const { clock, node, random, signal, onEvent } = host;
-    // A random id for each start of the node, so that the ids of claims and entries are unique even after a restart.
+    // A random id for each start of the node, so that the ids of sessions, claims and entries are unique even after a restart.
     const life = [random(), random()].map((part) => Math.floor(part * 2 ** 32).toString(36)).join('');
     this.#parts = {
       clock,
@@ -98,45 +100,74 @@ class Leaser implements LeaserApi {
         this.#ids += 1;
         return `${node.id}/${life}/${this.#ids}`;
       },
+      table: () => {
+        try {
+          return this.#table();
+        } catch {
+          // `takeLease` and the event listeners report this error.
+          return undefined;
+        }
+      },
       append: (entry, how) => node.append(entry as AnyLogEntry, how),
-      onBegin: (handle) => this.#add(handle),
-      onHeld: (handle) => this.#expiryWatch.add(handle),
-      onEnd: (handle) => this.#remove(handle),
+      onEnd: (session) => this.#remove(session),
     };
-    onEvent('eject', ({ reason }) =>
-      this.#each((handle) => {
-        handle.lose('the node ejected its state', reason);
-        handle.forgetExtensions();
-      }),
-    );
-    onEvent('failure', ({ error }) => this.#each((handle) => handle.lose('the node failed', error)));
-    onEvent('install', () => this.#caughtUp());
-    signal.addEventListener('abort', () => this.#stop(), { once: true });
+    this.#handOver = new SessionHandOver(host, this.#parts.table, this.#parts.nextId);
+    onEvent('eject', ({ reason }) => this.#each((session) => session.onEject(reason)));
+    onEvent('install', () => this.#onInstall());
+    onEvent('failure', ({ error }) => this.#close('the node has failed', error));
+    signal.addEventListener('abort', () => this.#close('the node is stopping'), { once: true });
   }
 
   get held(): readonly Lease[] {
-    return this.#all().filter((handle) => handle.isHeld);
+    return [...this.#sessions.values()].flatMap(({ held }) => held);
   }
 
-  async takeLease(name: string, options: TakeLeaseOptions = {}): Promise<Lease> {
-    checkTakeLease(name, options);
+  async takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}): Promise<Lease> {
+    const names = checkedNames(name, options);
     if (this.#host.signal.aborted) throw new StoppedError('takeLease');
     // This throws immediately if the `table` option is invalid. If there is no state yet, a `hookError` event reports the error
     // later.
     this.#table();
-    const { durationMs = this.#durationMs(), waitMs = Number.POSITIVE_INFINITY, signal } = options;
+    const { durationMs = this.#durationMs(), waitMs = Number.POSITIVE_INFINITY, signal, limit = 1, value } = options;
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
-    return this.#lineFor(name, durationMs, waitMs > 0).take(waitMs, signal);
+    const claim = this.#parts.nextId();
+    const request = { names, claim, limit, queue: waitMs > 0, ...(value !== undefined && { value }) };
+    const unwatch = this.#watchPlace(claim, names, options.onPlace);
+    try {
+      return await this.#sessionFor(durationMs).take(request, waitMs, signal);
+    } finally {
+      unwatch();
+    }
   }
 
-  /** Returns the line of the calls that wait for this lease. A call that must not wait has a line of its own. */
-  #lineFor(name: string, durationMs: number, queue: boolean): LeaseLine {
-    const request = { name, durationMs, queue };
-    if (!queue) return new LeaseLine(this.#parts, request, () => {});
-    const key = `${durationMs} ${name}`;
-    const line = this.#lines.get(key) ?? new LeaseLine(this.#parts, request, () => this.#lines.delete(key));
-    this.#lines.set(key, line);
-    return line;
+  #watchPlace(claim: string, names: readonly string[], onPlace: TakeLeaseOptions['onPlace']): () => void {
+    if (onPlace === undefined) return () => {};
+    return this.#places.watch(claim, names, (place) => {
+      try {
+        onPlace(place);
+      } catch (error) {
+        this.#host.reportError('onPlace', error);
+      }
+    });
+  }
+
+  #sessionFor(durationMs: number): SessionKeeper {
+    const known = this.#byDuration.get(durationMs);
+    if (known !== undefined) return known;
+    const session = new SessionKeeper(this.#parts, durationMs);
+    this.#byDuration.set(durationMs, session);
+    this.#sessions.set(session.session, session);
+    // The node listens to `apply` events only while it has claims.
+    this.#unlisten ??= this.#host.node.on('apply', this.#onApply);
+    return session;
+  }
+
+  #remove({ session, durationMs }: SessionKeeper): void {
+    this.#sessions.delete(session);
+    this.#byDuration.delete(durationMs);
+    if (this.#sessions.size > 0) return;
+    this.#unlisten?.();
+    this.#unlisten = undefined;
   }
 
   /** Returns the current table, or `undefined` if there is no state. */
@@ -144,7 +175,7 @@ class Leaser implements LeaserApi {
     let table: LeaseTable | undefined;
     this.#read((state) => {
       table = this.#options.table(state);
-      if (typeof table?.find !== 'function')
+      if (typeof table?.claimsOf !== 'function')
         throw new InvalidError('leaser.table()', table, 'it must return the LeaseTable of the state');
     });
     return table;
@@ -166,64 +197,46 @@ class Leaser implements LeaserApi {
 
   /** Checks for expired leases, but at most once every `lookEveryMs`, because there may be many entries. */
   #lookAtClock(): void {
-    const { clock } = this.#host;
-    const own = clock.now();
-    if (own < this.#lookedAt + lookEveryMs) return;
-    this.#lookedAt = own;
-    this.#expiryWatch.look({ own, wall: clock.wallNow?.() ?? own });
+    const now = this.#host.clock.now();
+    if (now < this.#lookedAt + lookEveryMs) return;
+    this.#lookedAt = now;
+    this.#each((session) => session.lookAtClock());
   }
 
   /**
    * Handles an applied entry. First checks for expired leases, because this event may be the first one after the event loop was
    * blocked.
    */
-  readonly #onApply = ({ entry }: Extract<PaxakosEvent, { type: 'apply' }>): void => {
+  readonly #onApply = ({ entry, outcome }: Extract<PaxakosEvent, { type: 'apply' }>): void => {
     this.#lookAtClock();
     if (entry === undefined || !entry.type.startsWith('lease/')) return;
-    const concerned = this.#handles.get((entry as LeaseEntry).name);
-    if (concerned === undefined) return;
     const table = this.#table();
     if (table === undefined) return;
-    for (const handle of concerned) handle.observe(entry.id, table.find(handle.name, handle.claim));
+    const applied = entry as LeaseEntry;
+    if ('session' in applied) this.#sessions.get(applied.session)?.onOwnEntry(applied, outcome, table);
+    for (const { session, claim } of table.changed) this.#sessions.get(session)?.onChange(claim, table);
+    if (this.#places.isEmpty) return;
+    this.#places.look(
+      table,
+      table.changed.flatMap(({ names }) => names),
+    );
   };
 
-  /** Called after a snapshot was installed. The node may have skipped entries that concern its claims. */
-  #caughtUp(): void {
+  #onInstall(): void {
     const table = this.#table();
-    this.#each((handle) => {
-      if (table !== undefined) handle.observe(undefined, table.find(handle.name, handle.claim));
-      handle.renew();
-    });
+    if (table === undefined) return;
+    this.#each((session) => session.onInstall(table));
+    this.#places.look(table);
   }
 
-  #stop(): void {
-    this.#each((handle) => {
-      handle.lose('the node is stopping');
-      handle.refuse(new StoppedError('takeLease'));
-    });
+  /** Ends all leases, and then tells the other nodes, so that the next waiters get them immediately. */
+  #close(why: string, cause?: unknown): void {
+    const sessions = [...this.#sessions.keys()];
+    this.#each((session) => session.close(why, new StoppedError('takeLease'), cause));
+    for (const session of sessions) this.#handOver.announce(session);
   }
 
-  #all(): LeaseHandle[] {
-    return [...this.#handles.values()].flatMap((handles) => [...handles]);
-  }
-
-  #each(call: (handle: LeaseHandle) => void): void {
-    for (const handle of this.#all()) call(handle);
-  }
-
-  #add(handle: LeaseHandle): void {
-    const handles = this.#handles.get(handle.name) ?? new Set();
-    this.#handles.set(handle.name, handles.add(handle));
-    // The node listens to `apply` events only while it has claims.
-    this.#unlisten ??= this.#host.node.on('apply', this.#onApply);
-  }
-
-  #remove(handle: LeaseHandle): void {
-    const handles = this.#handles.get(handle.name);
-    handles?.delete(handle);
-    if (handles?.size === 0) this.#handles.delete(handle.name);
-    if (this.#handles.size > 0) return;
-    this.#unlisten?.();
-    this.#unlisten = undefined;
+  #each(call: (session: SessionKeeper) => void): void {
+    for (const session of [...this.#sessions.values()]) call(session);
   }
 }

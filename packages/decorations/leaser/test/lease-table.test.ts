@@ -1,227 +1,230 @@
 // Goal: the lease table works as part of a state. Method: apply entries, and check their outcomes and the claims in the table.
-// Property tests apply random entries.
+// lease-table-properties.test.ts applies random entries.
 import test from 'ava';
-import fc from 'fast-check';
-import { type LeaseClaim, type LeaseEntry, LeaseTable, type TakeEntry } from '../src/index.ts';
+import { type ClaimRequest, type FrozenLeases, type LeaseClaim, type LeaseEntry, LeaseTable } from '../src/index.ts';
+import { entryOf, release, take } from './lease-entries.ts';
 
-let ids = 0;
-const id = (): string => {
-  ids += 1;
-  return `e${ids}`;
-};
-const take = (claim: string, { name = 'x', holder = 'a', durationMs = 1_000, queue = true } = {}): TakeEntry => ({
-  id: id(),
-  type: 'lease/take',
-  name,
-  claim,
-  holder,
-  durationMs,
-  queue,
-});
-const extend = (token: number, name = 'x') => ({ id: id(), type: 'lease/extend', name, token }) as const;
-const release = (claim: string, name = 'x') => ({ id: id(), type: 'lease/release', name, claim }) as const;
-const clear = (extension: number, name = 'x') => ({ id: id(), type: 'lease/clear', name, extension }) as const;
+/** Applies an entry that makes one claim. Returns the outcome for this claim. */
+const taken = (table: LeaseTable, claim: string, request: Partial<ClaimRequest> = {}, session = 's'): unknown =>
+  table.apply(take([{ claim, ...request }], session))[0];
 
-/** Applies any value as an entry. */
-const apply = (table: LeaseTable, entry: unknown): unknown => table.apply(entry as LeaseEntry);
+const tokenOf = (table: LeaseTable, claim: string): number | undefined => table.find(claim)?.token;
+const idsOf = (claims: Iterable<LeaseClaim>): readonly string[] => Array.from(claims, ({ claim }) => claim);
+const renewalOf = (table: LeaseTable, session: string): number => table.session(session)?.renewal ?? 0;
+const shared = { limit: Number.MAX_SAFE_INTEGER };
 
 test('LeaseTable: throws an UnknownEntryError for entries of other types, so that the node keeps its state', (t) => {
   for (const type of ['lease/tkae', 'constructor'])
-    t.throws(() => apply(new LeaseTable(), { id: id(), type }), { code: 'PAXAKOS_UNKNOWN_ENTRY' });
+    t.throws(() => new LeaseTable().apply({ id: 'e', type } as never), { code: 'PAXAKOS_UNKNOWN_ENTRY' });
 });
 
 test('LeaseTable: grants a free lease immediately, and passes a released lease to the next waiter in line', (t) => {
   const table = new LeaseTable();
-  const one = table.apply(take('one'));
-  t.like(one, { name: 'x', claim: 'one', holder: 'a', durationMs: 1_000 });
-  t.true((one?.token ?? 0) > 0);
-  for (const claim of ['two', 'three', 'four']) t.is(table.apply(take(claim))?.token, undefined);
-  t.deepEqual(
-    table.waitersFor('x').map(({ claim }) => claim),
-    ['two', 'three', 'four'],
-  );
-  t.true(table.apply(release('three')));
-  t.true(table.apply(release('one')));
+  t.like(taken(table, 'one'), { names: ['x'], claim: 'one', holder: 'a', session: 's', limit: 1, token: 2 });
+  for (const claim of ['two', 'three', 'four']) t.like(taken(table, claim), { claim, token: undefined });
+  t.deepEqual(idsOf(table.waitersFor('x')), ['two', 'three', 'four']);
+  t.is(table.apply(release('three', 'unknown')), 1);
+  t.is(table.apply(release('one')), 1);
   t.is(table.holderOf('x')?.claim, 'two');
-  t.true(table.apply(release('two')));
+  t.is(table.apply(release('two')), 1);
   t.is(table.holderOf('x')?.claim, 'four');
-  t.true(table.apply(release('four')));
+  t.is(table.apply(release('four')), 1);
   t.is(table.holderOf('x'), undefined);
   t.is(table.size, 0);
 });
 
 test('LeaseTable: leases with different names are independent', (t) => {
   const table = new LeaseTable();
-  const tokens = ['x', 'y', '__proto__', 'constructor'].map((name) => table.apply(take('one', { name }))?.token);
-  t.is(new Set(tokens).size, 4);
-  t.false(tokens.includes(undefined));
+  const names = ['x', 'y', '__proto__', 'constructor'];
+  for (const name of names) taken(table, `claim for ${name}`, { names: [name] });
+  t.is(new Set(names.map((name) => table.holderOf(name)?.token)).size, 4);
+  t.false(names.some((name) => table.holderOf(name)?.token === undefined));
 });
 
-test('LeaseTable: a second take entry for the same claim extends the claim', (t) => {
+test('LeaseTable: a shared lease has several holders, each with a greater token', (t) => {
   const table = new LeaseTable();
-  const first = table.apply(take('one'));
-  const again = table.apply(take('one'));
-  t.is(again?.token, first?.token);
-  t.true((again?.extension ?? 0) > (first?.extension ?? 0));
-  t.deepEqual(table.waitersFor('x'), []);
-  const waiting = table.apply(take('two'));
-  t.true((table.apply(take('two'))?.extension ?? 0) > (waiting?.extension ?? 0));
-  t.is(table.size, 2);
+  for (const claim of ['one', 'two', 'three']) taken(table, claim, shared);
+  t.deepEqual(idsOf(table.holdersOf('x')), ['one', 'two', 'three']);
+  t.true((tokenOf(table, 'one') as number) < (tokenOf(table, 'two') as number));
+  t.true((tokenOf(table, 'two') as number) < (tokenOf(table, 'three') as number));
 });
 
-test('LeaseTable: refuses a claim with queue: false if another claim holds the lease', (t) => {
+test('LeaseTable: a later shared claim does not overtake an exclusive claim that waits', (t) => {
   const table = new LeaseTable();
-  t.not(table.apply(take('one', { queue: false })), undefined);
-  t.is(table.apply(take('two', { queue: false })), undefined);
-  t.not(table.apply(take('one', { queue: false })), undefined);
-  t.is(table.size, 1);
-});
-
-test('LeaseTable: an extend entry has no effect unless it contains the token of the current holder', (t) => {
-  const table = new LeaseTable();
-  const one = table.apply(take('one')) as Required<LeaseClaim>;
-  table.apply(take('two'));
-  t.true((table.apply(extend(one.token))?.extension ?? 0) > one.extension);
-  t.is(table.apply(extend(one.token + 1_000)), undefined);
-  t.is(table.apply(extend(one.token, 'y')), undefined);
+  taken(table, 'one', shared);
+  taken(table, 'exclusive');
+  taken(table, 'two', shared);
+  taken(table, 'three', shared);
+  t.deepEqual(idsOf(table.holdersOf('x')), ['one']);
   table.apply(release('one'));
-  t.is(table.apply(extend(one.token)), undefined);
-  t.is(table.apply(extend(undefined as never)), undefined);
+  t.deepEqual(idsOf(table.holdersOf('x')), ['exclusive']);
+  table.apply(release('exclusive'));
+  t.deepEqual(idsOf(table.holdersOf('x')), ['two', 'three']);
 });
 
-test('LeaseTable: a clear entry has no effect if it contains an outdated extension number of the claim', (t) => {
+test('LeaseTable: the smallest limit of all holders and of the next claim decides how many may hold a lease', (t) => {
   const table = new LeaseTable();
-  const one = table.apply(take('one')) as Required<LeaseClaim>;
-  table.apply(take('two'));
-  const later = table.apply(extend(one.token)) as LeaseClaim;
-  t.false(table.apply(clear(one.extension)));
+  for (const [claim, limit] of Object.entries({ one: 3, two: 5, three: 3, four: 9 })) taken(table, claim, { limit });
+  t.deepEqual(idsOf(table.holdersOf('x')), ['one', 'two', 'three']);
+  table.apply(release('one'));
+  t.deepEqual(idsOf(table.holdersOf('x')), ['two', 'three', 'four']);
+  taken(table, 'five', { limit: 3 });
+  table.apply(release('three'));
+  t.deepEqual(idsOf(table.holdersOf('x')), ['two', 'four', 'five']);
+});
+
+test('LeaseTable: a claim for several leases gets all of them at once, or waits for all of them', (t) => {
+  const table = new LeaseTable();
+  taken(table, 'one', { names: ['x'] });
+  taken(table, 'both', { names: ['x', 'y'] });
+  taken(table, 'two', { names: ['y'] });
+  t.is(table.holderOf('y'), undefined, 'the claim for both leases is the first in line for y');
+  table.apply(release('one'));
+  t.is(table.holderOf('x')?.claim, 'both');
+  t.is(table.holderOf('y'), table.holderOf('x'));
+  table.apply(release('both'));
+  t.is(table.holderOf('y')?.claim, 'two');
+});
+
+test('LeaseTable: a second take entry for the same claim only renews its session', (t) => {
+  const table = new LeaseTable();
+  const first = taken(table, 'one');
+  const renewal = renewalOf(table, 's');
+  t.is(taken(table, 'one', { names: ['y'], limit: 5 }), first);
+  t.true(renewalOf(table, 's') > renewal);
+  t.deepEqual(idsOf(table.claims()), ['one']);
+});
+
+test('LeaseTable: refuses a claim with queue: false unless it gets its leases immediately', (t) => {
+  const table = new LeaseTable();
+  t.like(taken(table, 'one', { queue: false }), { claim: 'one' });
+  t.is(taken(table, 'two', { queue: false, names: ['y', 'x'] }), 'busy');
+  taken(table, 'three');
+  table.apply(release('one'));
+  taken(table, 'four', { names: ['z'], ...shared });
+  taken(table, 'five', { names: ['z'] });
+  t.is(taken(table, 'six', { names: ['z'], queue: false, ...shared }), 'busy', 'it must not overtake a waiter');
+  t.deepEqual(idsOf(table.claims()), ['three', 'four', 'five']);
+});
+
+test('LeaseTable: a clear entry has no effect if the session was renewed since the renewal that the entry names', (t) => {
+  const table = new LeaseTable();
+  taken(table, 'one');
+  taken(table, 'two', {}, 'other');
+  const renewal = renewalOf(table, 's');
+  t.true(table.apply(entryOf({ type: 'lease/extend', session: 's' })));
+  const later = renewalOf(table, 's');
+  t.true(later > renewal);
+  t.false(table.apply(entryOf({ type: 'lease/clear', session: 's', renewal })));
   t.is(table.holderOf('x')?.claim, 'one');
-  t.true(table.apply(clear(later.extension)));
-  t.false(table.apply(clear(later.extension)));
+  t.true(table.apply(entryOf({ type: 'lease/clear', session: 's', renewal: later })));
+  t.false(table.apply(entryOf({ type: 'lease/clear', session: 's', renewal: later })));
   t.is(table.holderOf('x')?.claim, 'two');
-  table.apply(take('one'));
-  t.false(table.apply(clear(one.extension)));
-  t.false(table.apply(clear(later.extension)));
-  t.is(table.size, 2);
+  taken(table, 'one');
+  t.false(table.apply(entryOf({ type: 'lease/clear', session: 's', renewal: later })), 'the session is a new one');
 });
 
-test('LeaseTable: a clear entry can remove a waiter from the middle of the queue', (t) => {
+test('LeaseTable: a session ends with all its claims, and is forgotten without claims', (t) => {
   const table = new LeaseTable();
-  table.apply(take('one'));
-  const two = table.apply(take('two')) as LeaseClaim;
-  table.apply(take('three'));
-  t.true(table.apply(clear(two.extension)));
-  table.apply(release('one'));
-  t.is(table.holderOf('x')?.claim, 'three');
+  table.apply(take([{ claim: 'one' }, { claim: 'two', names: ['y'] }, { claim: 'three' }]));
+  taken(table, 'four', {}, 'other');
+  t.deepEqual([...table.claimsOf('s')], ['one', 'two', 'three']);
+  t.true(table.apply(entryOf({ type: 'lease/end', session: 's' })));
+  t.deepEqual(idsOf(table.claims()), ['four']);
+  t.is(table.holderOf('x')?.claim, 'four');
+  t.deepEqual(idsOf(table.changed), ['one', 'two', 'three', 'four']);
+  t.false(table.apply(entryOf({ type: 'lease/end', session: 's' })));
+  t.false(table.apply(entryOf({ type: 'lease/extend', session: 's' })));
+  t.deepEqual(table.changed, []);
+  table.apply(release('four'));
+  t.deepEqual([...table.sessions()], []);
+});
+
+test('LeaseTable: publishes the value of a claim', (t) => {
+  const table = new LeaseTable();
+  taken(table, 'one', { value: { url: 'http://a' } });
+  t.deepEqual(table.holderOf('x')?.value, { url: 'http://a' });
+  t.deepEqual(taken(table, 'two', { value: 'x'.repeat(1_023) }), undefined, 'the value is too long');
 });
 
 test('LeaseTable: ignores malformed entries', (t) => {
   const table = new LeaseTable();
-  table.apply(take('one'));
+  taken(table, 'one');
   const before = table.freeze();
-  const wrong: unknown[] = [undefined, null, 0, -1, Number.NaN, Number.POSITIVE_INFINITY, '', {}, 'x'.repeat(2_000)];
-  for (const value of wrong) {
-    t.is(apply(table, { ...take('two', { name: 'y' }), durationMs: value }), undefined);
-    if (value === 0 || value === -1 || Number.isNaN(value)) continue;
-    for (const field of ['name', 'claim', 'holder'])
-      t.is(apply(table, { ...take('two', { name: 'y' }), [field]: value }), undefined);
-    for (const entry of [extend(1), release('one'), clear(1)])
-      for (const field of ['name', 'token', 'claim', 'extension'])
-        if (field in entry) t.falsy(apply(table, { ...entry, [field]: value }));
-  }
-  t.deepEqual(table.freeze(), before);
-});
-
-test('LeaseTable: refuses a new claim while the table contains 65,536 claims', (t) => {
-  const table = new LeaseTable();
-  for (let at = 0; at < 65_536; at += 1) table.apply(take('one', { name: `n${at}` }));
-  t.is(table.size, 65_536);
-  t.is(table.apply(take('one')), undefined);
-  t.not(table.apply(take('one', { name: 'n5' })), undefined);
-  table.apply(release('one', 'n5'));
-  t.not(table.apply(take('one')), undefined);
-});
-
-const name = fc.constantFrom('x', 'y');
-const claim = fc.constantFrom('one', 'two', 'three', 'four');
-const number = fc.integer({ min: 0, max: 40 });
-const entry: fc.Arbitrary<LeaseEntry> = fc.oneof(
-  fc.record({ name, claim, queue: fc.boolean() }).map(({ claim: who, ...rest }) => take(who, rest)),
-  fc.record({ name, number }).map((of) => extend(of.number, of.name)),
-  fc.record({ name, claim }).map((of) => release(of.claim, of.name)),
-  fc.record({ name, number }).map((of) => clear(of.number, of.name)),
-);
-
-/** Returns the tokens that a table assigns while it applies these entries, in order. */
-function tokensOf(table: LeaseTable, entries: readonly LeaseEntry[], onEach: () => void = () => {}): number[] {
-  const tokens: number[] = [];
-  const held = new Set(['x', 'y'].map((of) => table.holderOf(of)?.token));
-  for (const one of entries) {
-    table.apply(one);
-    onEach();
-    for (const of of ['x', 'y']) {
-      const token = table.holderOf(of)?.token;
-      if (token !== undefined && !held.has(token)) tokens.push(token);
-      held.add(token);
+  const texts: unknown[] = [undefined, null, 0, Number.NaN, '', {}, [], 'x'.repeat(1_025)];
+  const numbers: unknown[] = [undefined, null, 0, -1, Number.NaN, Number.POSITIVE_INFINITY, '1', {}];
+  const lists: unknown[] = [...texts, [''], ['y', 'y'], Array.from({ length: 65 }, (_, at) => `n${at}`)];
+  const wrong: [string, object, string, unknown[]][] = [
+    ['a take entry', take([{ claim: 'two' }]), 'session', texts],
+    ['a take entry', take([{ claim: 'two' }]), 'holder', [...texts, 'b']],
+    ['a take entry', take([{ claim: 'two' }]), 'durationMs', [...numbers, 2 ** 31, 5]],
+    [
+      'a take entry',
+      take([]),
+      'claims',
+      [undefined, null, 5, 'x', {}, [null], [take([{ claim: 'two' }]).claims[0], 5]],
+    ],
+    ['an extend entry', entryOf({ type: 'lease/extend', session: 's' }), 'session', texts],
+    ['an end entry', entryOf({ type: 'lease/end', session: 's' }), 'session', texts],
+    ['a clear entry', entryOf({ type: 'lease/clear', session: 's', renewal: 1 }), 'renewal', numbers],
+    ['a release entry', release('one'), 'claims', [undefined, null, 'one', {}, ['one', 5]]],
+  ];
+  for (const [what, entry, field, values] of wrong)
+    for (const value of values) {
+      table.apply({ ...entry, [field]: value } as LeaseEntry);
+      t.deepEqual(table.freeze(), before, `${what} with ${field}: ${JSON.stringify(value)}`);
     }
-  }
-  return tokens;
-}
-
-test('H26: tokens strictly increase, whatever entries are applied, even if the table is frozen and thawed in between', (t) => {
-  const property = fc.property(fc.array(entry, { maxLength: 60 }), fc.nat(), (entries, cut) => {
-    const at = cut % (entries.length + 1);
-    const table = new LeaseTable();
-    const before = tokensOf(table, entries.slice(0, at));
-    const thawed = new LeaseTable(JSON.parse(JSON.stringify(table.freeze())));
-    const tokens = [...before, ...tokensOf(thawed, entries.slice(at))];
-    t.true(tokens.every((token, index) => index === 0 || token > (tokens[index - 1] as number)));
-    // A table that is never frozen in between ends with the same tokens and claims.
-    const whole = new LeaseTable();
-    t.deepEqual(tokensOf(whole, entries), tokens);
-    t.deepEqual(whole.freeze(), thawed.freeze());
-  });
-  t.notThrows(() => fc.assert(property, { numRuns: 300 }));
+  const inClaims: [keyof ClaimRequest, unknown[]][] = [
+    ['names', lists],
+    ['claim', texts],
+    ['limit', [...numbers, 1.5]],
+    ['queue', [undefined, 1]],
+    ['value', [5n, () => {}, 'x'.repeat(1_023)]],
+  ];
+  for (const [field, values] of inClaims)
+    for (const value of values) {
+      const { claims } = take([{ claim: 'two', names: ['y'] }]);
+      table.apply({ ...take([]), claims: [...claims, { ...claims[0], claim: 'three', [field]: value }] } as LeaseEntry);
+      t.deepEqual(table.freeze(), before, `a claim with a wrong ${field}`);
+    }
 });
 
-test('LeaseTable: each queue has one holder, at its head, and no extension number is used twice', (t) => {
-  const property = fc.property(fc.array(entry, { maxLength: 60 }), (entries) => {
-    const table = new LeaseTable();
-    const uses = new Map<number, string>();
-    let seen = 0;
-    tokensOf(table, entries, () => {
-      const claims = [...table.claims()];
-      const changed = claims.filter(({ extension }) => extension > seen).sort((a, b) => a.extension - b.extension);
-      t.deepEqual([...table.extendedAfter(seen)], changed);
-      if (changed.length > 1) seen = changed[0]?.extension ?? 0;
-      for (const used of uses.keys())
-        t.is(
-          table.hasExtension(used),
-          claims.some(({ extension }) => extension === used),
-        );
-      t.is(claims.length, table.size);
-      t.is(new Set(claims.map((of) => `${of.name}/${of.claim}`)).size, claims.length);
-      for (const of of ['x', 'y']) {
-        const [first, ...rest] = claims.filter((other) => other.name === of);
-        t.true(first === undefined || first.token !== undefined);
-        t.true(rest.every((waiter) => waiter.token === undefined));
-      }
-      for (const { extension, claim: who, name: of } of claims) {
-        t.is(uses.get(extension) ?? `${of}/${who}`, `${of}/${who}`);
-        uses.set(extension, `${of}/${who}`);
-      }
-    });
-  });
-  t.notThrows(() => fc.assert(property, { numRuns: 200 }));
+test('LeaseTable: refuses a new claim while it is full, and counts a claim once for each of its leases', (t) => {
+  const table = new LeaseTable();
+  const names = (from: number): string[] => Array.from({ length: 64 }, (_, at) => `n${from + at}`);
+  for (let at = 0; at < 1_023; at += 1) taken(table, `c${at}`, { names: names(at * 64) });
+  t.like(taken(table, 'one', { names: ['x'] }), { claim: 'one' });
+  t.is(taken(table, 'two', { names: names(65_472) }), 'full');
+  t.like(taken(table, 'one', { names: ['x'] }), { claim: 'one' }, 'a known claim is not refused');
+  table.apply(release('one'));
+  t.like(taken(table, 'two', { names: names(65_472) }), { claim: 'two' });
+  t.is(taken(table, 'three'), 'full');
+});
+
+test('LeaseTable: refuses a new session while it has 4,096 sessions', (t) => {
+  const table = new LeaseTable();
+  for (let at = 0; at < 4_096; at += 1) taken(table, `c${at}`, shared, `s${at}`);
+  t.is(taken(table, 'one', shared, 'new'), 'full');
+  t.like(taken(table, 'one', shared, 's5'), { claim: 'one' });
+  table.apply(release('c7'));
+  t.like(taken(table, 'two', shared, 'new'), { claim: 'two' });
 });
 
 test('LeaseTable: the result of freeze does not change if further entries are applied', (t) => {
   const table = new LeaseTable();
-  table.apply(take('one'));
+  taken(table, 'one');
   const frozen = table.freeze();
   const text = JSON.stringify(frozen);
-  table.apply(take('two'));
-  table.apply(take('one'));
+  taken(table, 'two');
+  table.apply(entryOf({ type: 'lease/extend', session: 's' }));
   table.apply(release('one'));
   t.is(JSON.stringify(frozen), text);
+});
+
+test('LeaseTable: throws an error if the frozen table has an unknown version', (t) => {
+  for (const version of [2, undefined])
+    t.throws(() => new LeaseTable({ ...new LeaseTable().freeze(), version } as unknown as FrozenLeases), {
+      code: 'PAXAKOS_INVALID',
+      message: /^FrozenLeases\.version is (2|undefined): .*update @paxakos\/leaser/,
+    });
 });

@@ -12,10 +12,11 @@ async function taken(cluster: LeaseCluster, id: string, name = 'x', options = {}
   return cluster.clock.run(cluster.node(id).leaser.takeLease(name, { ...duration, ...options }));
 }
 
-/** Clears the claim that holds a lease, as a releaser does. */
+/** Clears the session of the claim that holds a lease, as a releaser does. */
 async function clear(cluster: LeaseCluster, by: string, name = 'x'): Promise<unknown> {
-  const extension = cluster.table(by).holderOf(name)?.extension ?? 0;
-  return cluster.append(by, { id: `clear-${name}-${extension}`, type: 'lease/clear', name, extension });
+  const { session = '', renewal = 0 } =
+    cluster.table(by).session(cluster.table(by).holderOf(name)?.session ?? '') ?? {};
+  return cluster.append(by, { id: `clear-${renewal}`, type: 'lease/clear', session, renewal });
 }
 
 /** The `apply` function of a state whose code handles no entries. */
@@ -169,7 +170,7 @@ test('leaser: a lease is lost if its node ejects its state or stops', async (t) 
   await cluster.stopAll();
 });
 
-test('leaser: waiting nodes get a lease in turn, and on each node, the earliest call gets it first', async (t) => {
+test('leaser: calls get a lease in the order in which they were made, whatever their nodes', async (t) => {
   const cluster = await startedCluster();
   const order: string[] = [];
   const first = await taken(cluster, 'a');
@@ -181,23 +182,17 @@ test('leaser: waiting nodes get a lease in turn, and on each node, the earliest 
   const all: Promise<void>[] = [];
   for (const [id, worker] of [
     ['b', 'b1'],
-    ['b', 'b2'],
-    ['b', 'b3'],
     ['c', 'c1'],
+    ['b', 'b2'],
     ['a', 'a1'],
-    ['a', 'a2'],
+    ['c', 'c2'],
   ] as const) {
     all.push(work(id, worker));
-    await cluster.clock.until(() =>
-      cluster
-        .table('a')
-        .waitersFor('x')
-        .some(({ holder }) => holder === id),
-    );
+    await cluster.clock.until(() => cluster.table('a').waitersFor('x').length === all.length);
   }
   await cluster.clock.run(first.release());
   await cluster.clock.run(Promise.all(all));
-  t.deepEqual(order, ['b1', 'c1', 'a1', 'b2', 'a2', 'b3']);
+  t.deepEqual(order, ['b1', 'c1', 'b2', 'a1', 'c2']);
   t.is(cluster.table('a').size, 0);
   await cluster.stopAll();
 });
@@ -513,6 +508,11 @@ test('leaser: throws an error that names the invalid option or argument', async 
   };
   t.regex(await refused(''), /takeLease: name is ""/);
   t.regex(await refused(5), /takeLease: name is 5/);
+  t.regex(await refused([]), /takeLease: name is /);
+  t.regex(await refused(['x', 'x']), /pass a string of 1 to 1,024 characters, or a list of 1 to 64 different strings/);
+  t.regex(await refused('x', { limit: 0 }), /takeLease\.limit is 0/);
+  t.regex(await refused('x', { value: 'x'.repeat(1_023) }), /takeLease\.value is .*: pass plain data of at most 1,024/);
+  t.regex(await refused('x', { onPlace: 5 }), /takeLease\.onPlace is 5/);
   t.regex(await refused('x', { durationMs: 0 }), /takeLease\.durationMs is 0/);
   t.regex(await refused('x', { waitMs: -1 }), /takeLease\.waitMs is -1/);
   t.regex(await refused('x', { signal: 5 }), /takeLease\.signal is 5/);

@@ -1,7 +1,6 @@
 // Goal: many calls to `takeLease` on one node cost little. Method: nodes on a virtual clock; the log shows the appended entries.
 import { getEventListeners } from 'node:events';
 import test from 'ava';
-import type { Lease } from '../src/index.ts';
 import { startedCluster } from './lease-cluster.ts';
 
 test('leaser: waiters that share a signal add only one listener to it', async (t) => {
@@ -53,7 +52,7 @@ test('leaser: all waiters of one node get the lease, one after the other, each w
   await cluster.stopAll();
 });
 
-test('leaser: if a waiter gives up, the other waiters on its node keep the claim that they share', async (t) => {
+test('leaser: a waiter that gives up leaves the line, and the others keep their places', async (t) => {
   const cluster = await startedCluster();
   const held = await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
   const { leaser } = cluster.node('b');
@@ -61,16 +60,15 @@ test('leaser: if a waiter gives up, the other waiters on its node keep the claim
   const aborted = cluster.failure(leaser.takeLease('x', { ...duration, signal: controller.signal }));
   const late = cluster.failure(leaser.takeLease('x', { ...duration, waitMs: 1_000 }));
   const patient = leaser.takeLease('x', duration);
-  await cluster.clock.until(() => cluster.table('a').size === 2);
-  const [claim] = cluster.table('a').waitersFor('x');
+  await cluster.clock.until(() => cluster.table('a').size === 4);
+  const last = cluster.table('a').waitersFor('x')[2];
   const other = cluster.node('c').leaser.takeLease('x', duration);
-  await cluster.clock.until(() => cluster.table('a').size === 3);
+  await cluster.clock.until(() => cluster.table('a').size === 5);
   controller.abort();
   t.like(await aborted, { code: 'PAXAKOS_ABORTED' });
   t.like(await late, { code: 'PAXAKOS_LEASE_TIMEOUT' });
-  await cluster.clock.pass(1_000);
-  t.is(cluster.table('a').waitersFor('x')[0]?.claim, claim?.claim);
-  t.is(cluster.applied('a', 'lease/release').length, 0);
+  await cluster.clock.until(() => cluster.table('a').size === 3);
+  t.is(cluster.table('a').waitersFor('x')[0], last);
   await cluster.clock.run(held.release());
   const lease = await cluster.clock.run(patient);
   t.is(lease.holder, 'b');
@@ -79,34 +77,45 @@ test('leaser: if a waiter gives up, the other waiters on its node keep the claim
   await cluster.stopAll();
 });
 
-test('leaser: the claim of a node is withdrawn when its last waiter gives up', async (t) => {
+test('leaser: a call that gives up while its claim is being made leaves no claim behind', async (t) => {
   const cluster = await startedCluster();
-  await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
-  const { leaser } = cluster.node('b');
-  const waiting = Array.from({ length: 20 }, () =>
-    cluster.failure(leaser.takeLease('x', { ...duration, waitMs: 1_000 })),
-  );
-  for (const error of await Promise.all(waiting)) t.like(error, { code: 'PAXAKOS_LEASE_TIMEOUT' });
-  await cluster.clock.until(() => cluster.table('a').size === 1);
-  t.is(cluster.applied('a', 'lease/release').length, 1);
+  const held = await cluster.clock.run(cluster.node('b').leaser.takeLease('y', duration));
+  for (const isLast of [false, true]) {
+    if (isLast) await cluster.clock.run(held.release());
+    cluster.network.setAll({ delayMs: 50 });
+    const controller = new AbortController();
+    const taking = cluster.failure(cluster.node('b').leaser.takeLease('x', { ...duration, signal: controller.signal }));
+    await cluster.clock.pass(20);
+    controller.abort();
+    t.like(await taking, { code: 'PAXAKOS_ABORTED' });
+    await cluster.clock.pass(500);
+    t.is(cluster.table('a').holderOf('x'), undefined);
+  }
   await cluster.stopAll();
 });
 
-test('leaser: calls with different durations make separate claims', async (t) => {
+test('leaser: many calls of one turn need only a few entries', async (t) => {
   const cluster = await startedCluster();
   const { leaser } = cluster.node('a');
-  const first = await cluster.clock.run(leaser.takeLease('x', duration));
-  const waiting = [1_000, 2_000].map((durationMs) => leaser.takeLease('x', { durationMs }));
-  await cluster.clock.until(() => cluster.table('a').size === 3);
+  const leases = Array.from({ length: 1_000 }, (_, at) => leaser.takeLease(`n${at}`, duration));
+  const held = await cluster.clock.run(Promise.all(leases));
+  t.true(held.every(({ isHeld }) => isHeld));
+  t.true(cluster.applied('a', 'lease/take').length <= 5);
+  await cluster.stopAll();
+});
+
+test('leaser: leases with the same duration belong to one session, and others do not', async (t) => {
+  const cluster = await startedCluster();
+  for (const [name, durationMs] of Object.entries({ x: 3_000, y: 3_000, z: 2_000 }))
+    await cluster.clock.run(cluster.node('a').leaser.takeLease(name, { durationMs }));
+  const [x, y, z] = ['x', 'y', 'z'].map((name) => cluster.table('a').holderOf(name)?.session ?? '');
+  t.is(x, y);
   t.deepEqual(
-    cluster
-      .table('a')
-      .waitersFor('x')
-      .map(({ durationMs }) => durationMs),
-    [1_000, 2_000],
+    [...cluster.table('a').sessions()].map(({ session, durationMs }) => [session, durationMs]),
+    [
+      [x, 3_000],
+      [z, 2_000],
+    ],
   );
-  await cluster.clock.run(first.release());
-  await cluster.clock.run((await cluster.clock.run(waiting[0] as Promise<Lease>)).release());
-  t.true((await cluster.clock.run(waiting[1] as Promise<Lease>)).isHeld);
   await cluster.stopAll();
 });

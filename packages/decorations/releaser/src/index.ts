@@ -1,2 +1,2 @@
 export { type ReleaserApi, releaser } from './releaser.ts';
-export type { Claim, Claims, ReleaserOptions } from './releaser-options.ts';
+export type { ReleaserOptions } from './releaser-options.ts';

@@ -1,23 +1,6 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
-
-/** A claim that holds a lease or waits for it. */
-export interface Claim {
-  readonly name: string;
-  readonly durationMs: number;
-  /**
-   * The number of the last extension of the claim. Making the claim counts as its first extension. These numbers always increase.
-   */
-  readonly extension: number;
-}
-
-/** The lease table that a releaser watches: a `LeaseTable` of `@paxakos/leaser`, or an object with the same methods. */
-export interface Claims {
-  /** Returns the claims that were made or extended after the extension with this number. */
-  extendedAfter(extension: number): Iterable<Claim>;
-  /** Returns true if the last extension of a claim has this number. */
-  hasExtension(extension: number): boolean;
-}
+import type { LeaseTable } from '@paxakos/leaser';
 
 /**
  * The options of `releaser`. All times are in milliseconds. Each of them can also be a function of the state, which is called at
@@ -25,7 +8,7 @@ export interface Claims {
  */
 export interface ReleaserOptions<S> {
   /** Returns the lease table of the state. */
-  readonly table: (state: S) => Claims;
+  readonly table: (state: S) => LeaseTable;
   /**
    * The largest relative error in the rate of a clock, from 0 to less than 0.5. It must be the same for the leasers and releasers
    * of all nodes.
@@ -33,7 +16,7 @@ export interface ReleaserOptions<S> {
    */
   readonly driftMax?: number;
   /**
-   * The minimum time from the end of a claim until it is cleared.
+   * The minimum time from the end of a lease session until it is cleared.
    * @defaultValue 500
    */
   readonly marginMs?: OfState<S>;
@@ -43,7 +26,7 @@ export interface ReleaserOptions<S> {
    */
   readonly checkMs?: OfState<S>;
   /**
-   * The delay between the attempts of different nodes to clear a claim. The leader tries first, then the others, one by one.
+   * The delay between the attempts of different nodes to clear a session. The leader tries first, then the others, one by one.
    * @defaultValue 1,000
    */
   readonly staggerMs?: OfState<S>;
@@ -54,7 +37,7 @@ export type SettingName = 'marginMs' | 'checkMs' | 'staggerMs';
 
 /** The options with every default filled in. */
 export interface CheckedReleaserOptions {
-  readonly table: (state: unknown) => Claims;
+  readonly table: (state: unknown) => LeaseTable;
   readonly driftMax: number;
   readonly settings: Readonly<Record<SettingName, OfState<unknown>>>;
 }

@@ -6,31 +6,30 @@ import {
   InvalidError,
 } from '@paxakos/core/contracts';
 import { never } from '@paxakos/core/plugin-kit';
-import type { ClearEntry } from '@paxakos/leaser';
-import { ClaimTimer } from './claim-timer.ts';
+import type { ClearEntry, LeaseSession, LeaseTable } from '@paxakos/leaser';
 import {
   type CheckedReleaserOptions,
-  type Claim,
-  type Claims,
   checkedReleaser,
   checkedSetting,
   type ReleaserOptions,
   type SettingName,
   settingDefaults,
 } from './releaser-options.ts';
+import { SessionTimer } from './session-timer.ts';
 
 /** The API of this decoration: `node.releaser`. */
 export interface ReleaserApi {
-  /** The number of claims that this node has cleared since it started. Attempts without effect are not included. */
+  /** The number of lease sessions that this node has cleared since it started. Attempts without effect are not included. */
   readonly cleared: number;
 }
 
 /**
- * Creates a decoration that clears leases that were not extended in time. Add it to every node. The leader clears the claims, and
- * the other nodes clear only those that the leader has missed.
+ * Creates a decoration that clears leases that were not extended in time. Add it to every node. All leases of a node that have the
+ * same duration belong to one lease session, and are cleared together with one entry. The leader clears the sessions, and the other
+ * nodes clear only those that the leader has missed.
  *
- * Each node measures the time with its own clock. It clears a claim only if the duration of the claim has passed since the node
- * applied the last extension. If another extension is committed before the entry that clears the claim, the claim stays.
+ * Each node measures the time with its own clock. It clears a session only if the duration of its leases has passed since the node
+ * applied the last renewal. If another renewal is committed before the entry that clears the session, the session stays.
  *
  * @returns The decoration. Its API is `node.releaser`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
@@ -52,26 +51,22 @@ export function releaser<S>(
   });
 }
 
-/** The maximum number of claims that a node clears at the same time. The others follow later. */
-const clearingMax = 256;
-
 class Releaser implements ReleaserApi {
   readonly #host: DecorationHost<AnyLogEntry>;
   readonly #options: CheckedReleaserOptions;
-  readonly #claimTimer: ClaimTimer;
+  readonly #timer: SessionTimer;
   readonly #life: string;
   readonly #settings: Readonly<Record<SettingName, () => number>>;
   #plannedMs: number = settingDefaults.checkMs;
   #ids = 0;
   /** True if an error of the `table` function was reported, and the function has not worked since. */
   #isTableWrong = false;
-  #clearing = 0;
   cleared = 0;
 
   constructor(host: DecorationHost<AnyLogEntry>, options: CheckedReleaserOptions) {
     this.#host = host;
     this.#options = options;
-    this.#claimTimer = new ClaimTimer(options.driftMax);
+    this.#timer = new SessionTimer(options.driftMax);
     const setting = (name: SettingName): (() => number) =>
       host.setting(name, options.settings[name], settingDefaults[name], (value) => checkedSetting(name, value));
     this.#settings = {
@@ -81,10 +76,10 @@ class Releaser implements ReleaserApi {
     };
     // A random id for each start of the node, so that the ids of entries are unique even after a restart.
     this.#life = [host.random(), host.random()].map((part) => Math.floor(part * 2 ** 32).toString(36)).join('');
-    host.onEvent('install', () => this.#claimTimer.reset());
-    host.onEvent('eject', () => this.#claimTimer.reset());
+    host.onEvent('install', () => this.#timer.reset());
+    host.onEvent('eject', () => this.#timer.reset());
     host.poll(() => {
-      const isInTime = this.#claimTimer.step(host.clock.now(), this.#plannedMs);
+      const isInTime = this.#timer.step(host.clock.now(), this.#plannedMs);
       this.#read((state) => this.#look(state, isInTime));
       return this.#plannedMs;
     });
@@ -110,16 +105,15 @@ class Releaser implements ReleaserApi {
     this.#plannedMs = this.#settings.checkMs();
     const marginMs = this.#settings.marginMs();
     const staggerMs = this.#settings.staggerMs();
-    const table: Claims | undefined = this.#options.table(state);
-    if (typeof table?.extendedAfter !== 'function')
+    const table: LeaseTable | undefined = this.#options.table(state);
+    if (typeof table?.sessions !== 'function')
       throw new InvalidError('releaser.table()', table, 'it must return the LeaseTable of the state');
     const isLeading = node.status === 'leading';
     const behindMs = marginMs + (isLeading ? 0 : staggerMs * this.#turn());
-    this.#claimTimer.watch(table);
-    // If this check is late or the node lags, the node may not have applied the latest extensions yet.
+    this.#timer.watch(table.sessions());
+    // If this check is late or the node lags, the node may not have applied the latest renewals yet.
     if (!isInTime || node.status === 'lagging') return;
-    const overdue = this.#claimTimer.takeOverdue(behindMs, clearingMax - this.#clearing, staggerMs);
-    for (const claim of overdue) void this.#clear(claim, isLeading);
+    for (const session of this.#timer.takeOverdue(behindMs, staggerMs)) void this.#clear(session, isLeading);
   }
 
   /** Returns the position of this node among the members, counted from 1. The nodes that do not lead take turns in this order. */
@@ -129,11 +123,10 @@ class Releaser implements ReleaserApi {
     return 1 + (place < 0 ? members.all.length : place);
   }
 
-  async #clear({ name, extension }: Claim, isLeading: boolean): Promise<void> {
+  async #clear({ session, renewal }: LeaseSession, isLeading: boolean): Promise<void> {
     this.#ids += 1;
     const id = `${this.#host.node.id}/${this.#life}/clear/${this.#ids}`;
-    const entry: ClearEntry = { id, type: 'lease/clear', name, extension };
-    this.#clearing += 1;
+    const entry: ClearEntry = { id, type: 'lease/clear', session, renewal };
     try {
       const commit = await this.#host.node.append(entry as AnyLogEntry, {
         leadership: isLeading ? 'require' : 'acquire',
@@ -141,9 +134,7 @@ class Releaser implements ReleaserApi {
       });
       if ((await commit.applied()) === true) this.cleared += 1;
     } catch {
-      // If the claim is still there, a later check tries again.
-    } finally {
-      this.#clearing -= 1;
+      // If the session is still there, a later check tries again.
     }
   }
 }

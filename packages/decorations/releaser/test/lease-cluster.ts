@@ -96,8 +96,8 @@ export class LeaseCluster extends RunningCluster<LeasingState, Apis, StartOption
   }
 
   /** Waits until a claim is gone from the table of a node. Returns the time. */
-  async gone(at: string, claim: string, name = 'x'): Promise<number> {
-    await this.clock.until(() => this.table(at).find(name, claim) === undefined);
+  async gone(at: string, claim: string): Promise<number> {
+    await this.clock.until(() => this.table(at).find(claim) === undefined);
     return this.clock.now;
   }
 

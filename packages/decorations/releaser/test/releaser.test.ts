@@ -11,7 +11,7 @@ import { type LeasingState, leasingStates } from './leasing-state.ts';
 const claimOf = (cluster: LeaseCluster, at: string, name = 'x'): string =>
   cluster.table(at).holderOf(name)?.claim ?? 'nobody';
 
-/** Returns the number of claims that the running nodes have cleared. */
+/** Returns the number of sessions that the running nodes have cleared. */
 const clearedBy = (cluster: LeaseCluster): number =>
   cluster.running.reduce((sum, id) => sum + cluster.node(id).releaser.cleared, 0);
 
@@ -31,6 +31,22 @@ test('releaser: clears the lease of a dead node once, and the next waiter gets i
   for (const id of ['a', 'b', 'c', 'd']) t.deepEqual(cluster.clears(id), [true], id);
   t.is(clearedBy(cluster), 1);
   t.true(next.isHeld);
+  await cluster.stopAll();
+});
+
+test('releaser: clears the leases of a stopped node whose message to the other nodes is lost', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.lead('b');
+  const lease = await cluster.taken('a');
+  const waiting = cluster.node('c').leaser.takeLease('x', { durationMs: 3_000 });
+  await cluster.clock.until(() => cluster.table('b').size === 2);
+  cluster.network.cut('a');
+  const before = cluster.clock.now;
+  await cluster.stop('a');
+  t.true(lease.signal.aborted);
+  t.true((await cluster.clock.run(waiting)).token > lease.token);
+  t.true(cluster.clock.now - before >= 2_000 + 500);
+  t.is(clearedBy(cluster), 1);
   await cluster.stopAll();
 });
 
@@ -57,7 +73,7 @@ test('releaser: another node clears the lease of a dead leader, once', async (t)
   await cluster.stopAll();
 });
 
-test('releaser: clears each claim once, even if messages are late, lost or repeated', async (t) => {
+test('releaser: clears a session once, even if messages are late, lost or repeated', async (t) => {
   const cluster = await startedCluster({ releasing: { staggerMs: 50, checkMs: 50 } }, ['a', 'b', 'c', 'd', 'e']);
   cluster.network.setAll({ delayMs: 20, jitterMs: 400, loss: 0.2, duplication: 0.2 });
   for (const name of ['x', 'y', 'z']) {
@@ -67,7 +83,7 @@ test('releaser: clears each claim once, even if messages are late, lost or repea
   await cluster.clock.until(() => cluster.running.every((id) => cluster.table(id).size === 0));
   cluster.network.setAll({ delayMs: 0, jitterMs: 0, loss: 0, duplication: 0 });
   await cluster.clock.pass(10_000);
-  for (const id of cluster.running) t.is(cluster.clears(id).filter((outcome) => outcome === true).length, 3, id);
+  for (const id of cluster.running) t.is(cluster.clears(id).filter((outcome) => outcome === true).length, 1, id);
   await cluster.stopAll();
 });
 
@@ -88,7 +104,7 @@ test('releaser: clears the claim of a dead waiter, so that the next waiter gets 
   await cluster.stopAll();
 });
 
-test('releaser: clears a lease that went to a dead waiter, once the claim of the waiter has expired', async (t) => {
+test('releaser: clears a lease that went to a dead waiter, once the session of the waiter has expired', async (t) => {
   const cluster = await startedCluster();
   await cluster.lead('a');
   const first = await cluster.taken('a');
@@ -154,20 +170,14 @@ for (const [slow, fast] of [
   });
 }
 
-/** Makes or extends a claim that belongs to no process. Nothing else extends this claim, so a releaser eventually clears it. */
-const claimOnce = (cluster: LeaseCluster, by: string): Promise<unknown> => {
-  const entry = {
-    type: 'lease/take',
-    name: 'x',
-    claim: 'c',
-    holder: 'nobody',
-    durationMs: 3_000,
-    queue: false,
-  } as const;
-  return cluster.append(by, { id: `take-${cluster.clock.now}`, ...entry });
+/** Makes a claim that belongs to no process, or renews its session. Nothing else renews it, so a releaser eventually clears it. */
+const claimOnce = (cluster: LeaseCluster, by: string, claim = 'c', durationMs = 3_000): Promise<unknown> => {
+  const entry = { type: 'lease/take', session: claim, holder: 'nobody', durationMs } as const;
+  const claims = [{ names: [claim], claim, limit: 1, queue: false }];
+  return cluster.append(by, { id: `take-${claim}-${cluster.clock.now}`, ...entry, claims });
 };
 
-test('H24: a resumed node applies missed extensions before it decides whether a claim is overdue', async (t) => {
+test('H24: a resumed node applies missed renewals before it decides whether a session is overdue', async (t) => {
   // The time between the last check and the suspension differs in each run.
   for (const frozenAfterMs of [3_000, 3_100, 3_200, 3_300]) {
     const cluster = await startedCluster((id) => ({ releasing: { marginMs: id === 'c' ? 0 : 60_000, staggerMs: 1 } }));
@@ -186,7 +196,7 @@ test('H24: a resumed node applies missed extensions before it decides whether a 
   }
 });
 
-test('releaser: a lagging node clears nothing, because it may lack an extension', async (t) => {
+test('releaser: a lagging node clears nothing, because it may lack a renewal', async (t) => {
   const cluster = await startedCluster({ releasing: { staggerMs: 1 } });
   await cluster.lead('a');
   await claimOnce(cluster, 'a');
@@ -211,7 +221,7 @@ test('releaser: a lagging node clears nothing, because it may lack an extension'
   await cluster.stopAll();
 });
 
-test('releaser: does not try to clear a claim again while the first attempt is in progress', async (t) => {
+test('releaser: does not try to clear a session again while the first attempt is in progress', async (t) => {
   const cluster = await startedCluster({ releasing: { checkMs: 10 } });
   await cluster.lead('a');
   await claimOnce(cluster, 'a');
@@ -222,7 +232,7 @@ test('releaser: does not try to clear a claim again while the first attempt is i
   await cluster.stopAll();
 });
 
-test('H24: a resumed node that has missed extensions clears nothing', async (t) => {
+test('H24: a resumed node that has missed renewals clears nothing', async (t) => {
   for (const frozen of ['a', 'c']) {
     const cluster = await startedCluster({ releasing: { staggerMs: 1 } });
     await cluster.lead('a');
@@ -238,7 +248,7 @@ test('H24: a resumed node that has missed extensions clears nothing', async (t) 
   }
 });
 
-test('releaser: after a restart of all nodes, each claim gets its full duration again', async (t) => {
+test('releaser: after a restart of all nodes, each session gets its full duration again', async (t) => {
   const cluster = await startedCluster();
   await cluster.taken('a');
   const claim = claimOf(cluster, 'a');
@@ -257,7 +267,7 @@ test('releaser: after a restart of all nodes, each claim gets its full duration 
   await cluster.stopAll();
 });
 
-test('releaser: an installed snapshot gives all claims their full duration again', async (t) => {
+test('releaser: an installed snapshot gives all sessions their full duration again', async (t) => {
   const cluster = await startedCluster();
   await cluster.lead('a');
   await cluster.taken('c');
@@ -289,18 +299,20 @@ test('releaser: a node that was cut off clears no lease that was extended in the
   await cluster.stopAll();
 });
 
-test('releaser: clears 1,000 claims in batches, each claim once', async (t) => {
+test('releaser: clears all leases and waiters of a dead node with one entry', async (t) => {
   const cluster = await startedCluster();
   await cluster.lead('a');
-  const all = Array.from({ length: 1_000 }, (_, at) =>
-    cluster.node('c').leaser.takeLease(`n${at}`, { durationMs: 500 }),
-  );
+  await cluster.taken('b');
+  const { leaser: taking } = cluster.node('c');
+  for (let at = 0; at < 10; at += 1) void taking.takeLease('x', { durationMs: 3_000 });
+  const all = Array.from({ length: 1_000 }, (_, at) => taking.takeLease(`n${at}`, { durationMs: 3_000 }));
   await cluster.clock.run(Promise.all(all));
+  t.is(cluster.table('a').size, 1_011);
   cluster.kill('c');
-  await cluster.clock.until(() => cluster.table('a').size === 0);
+  await cluster.clock.until(() => cluster.table('a').size === 1);
   await cluster.clock.pass(5_000);
-  t.is(cluster.clears('b').length, 1_000);
-  t.is(cluster.node('a').releaser.cleared, 1_000);
+  t.deepEqual(cluster.clears('b'), [true]);
+  t.is(clearedBy(cluster), 1);
   await cluster.stopAll();
 });
 
@@ -308,17 +320,9 @@ test('releaser: marginMs can depend on the state, and an invalid value leaves th
   const cluster = await startedCluster({ releasing: { marginMs: ({ marginMs }) => marginMs } });
   await cluster.lead('a');
   const clearedAfter = async (name: string): Promise<number> => {
-    await cluster.append('a', {
-      id: name,
-      type: 'lease/take',
-      name,
-      claim: 'c',
-      holder: 'nobody',
-      durationMs: 1_000,
-      queue: false,
-    });
+    await claimOnce(cluster, 'a', name, 1_000);
     const before = cluster.clock.now;
-    return (await cluster.gone('a', 'c', name)) - before;
+    return (await cluster.gone('a', name)) - before;
   };
   const isAbout = (tookMs: number, ms: number): boolean => tookMs >= ms && tookMs <= ms + 401;
   t.true(isAbout(await clearedAfter('x'), 1_500));
@@ -356,7 +360,7 @@ test('releaser: appends nothing if there are no leases, and leaves no timer behi
   for (const id of cluster.ids) t.is(cluster.pending(id), 0);
 });
 
-test('releaser: a node without a state clears nothing, and begins to clear claims once it has a state', async (t) => {
+test('releaser: a node without a state clears nothing, and begins to clear sessions once it has a state', async (t) => {
   const cluster = await startedCluster();
   await cluster.lead('a');
   await cluster.clock.run(cluster.node('b').eject(new Error('wrong')));
@@ -384,7 +388,7 @@ test('releaser: clears nothing if the flag is off', async (t) => {
   await cluster.stopAll();
 });
 
-test('releaser: on the real clock, the lease of a stopped node goes to the next waiter', async (t) => {
+test('releaser: on the real clock, the lease of a node that is cut off goes to the next waiter', async (t) => {
   const network = memoryNetwork();
   const table = ({ leases }: LeasingState) => leases;
   const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
@@ -399,13 +403,13 @@ test('releaser: on the real clock, the lease of a stopped node goes to the next 
   const [a, b, c] = nodes;
   const from = performance.now();
   const old = (await a?.leaser.takeLease('x')) as Lease;
-  await a?.stop();
-  t.true(old.signal.aborted);
+  network.cut('a');
   const young = (await b?.leaser.takeLease('x')) as Lease;
+  t.true(old.signal.aborted);
   t.true(performance.now() - from >= 400);
   t.true(young.token > old.token);
   t.is((b?.releaser.cleared ?? 0) + (c?.releaser.cleared ?? 0), 1);
-  await Promise.all([b?.stop(), c?.stop()]);
+  await Promise.all(nodes.map((node) => node.stop()));
 });
 
 test('releaser: throws an error that names the invalid option', (t) => {

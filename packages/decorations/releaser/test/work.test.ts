@@ -9,10 +9,11 @@ test('releaser: the work of a check does not grow with the number of claims in t
   const stepsWith = async (claims: number): Promise<number> => {
     const cluster = await startedCluster();
     await cluster.lead('a');
-    const claim = { type: 'lease/take', claim: 'c', holder: 'nobody', durationMs: 3_600_000, queue: false } as const;
-    const appends = Array.from({ length: claims }, (_, at) =>
-      cluster.append('a', { ...claim, id: `t${at}`, name: `n${at}` }),
-    );
+    const session = { session: 's', holder: 'nobody', durationMs: 3_600_000 };
+    const appends = Array.from({ length: claims }, (_, at) => {
+      const claim = { names: [`n${at}`], claim: `c${at}`, limit: 1, queue: false };
+      return cluster.append('a', { id: `t${at}`, type: 'lease/take', ...session, claims: [claim] });
+    });
     await Promise.all(appends);
     await cluster.clock.pass(1_000);
     const steps = await countSteps(() => cluster.clock.pass(10_000));

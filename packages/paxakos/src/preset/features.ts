@@ -4,9 +4,7 @@ import type { AnyState } from '@paxakos/core';
 import type { Delegation, DelegationOptions } from '@paxakos/delegation';
 import type { EnsureLeadership, EnsureLeadershipOptions } from '@paxakos/ensure-leadership';
 import type { Heartbeats, HeartbeatsOptions } from '@paxakos/heartbeats';
-import type { LeaserApi, LeaserOptions } from '@paxakos/leaser';
 import type { MasterLeases, MasterLeasesOptions } from '@paxakos/master-leases';
-import type { ReleaserApi, ReleaserOptions } from '@paxakos/releaser';
 import type { TrackLeadership, TrackLeadershipOptions } from '@paxakos/track-leadership';
 import type { Verify, VerifyOptions } from '@paxakos/verify';
 
@@ -56,17 +54,6 @@ export interface Features<S extends AnyState = AnyState> {
    * @defaultValue on if `trackLeadership` is on
    */
   readonly delegation?: boolean | DelegationOptions<S>;
-  /**
-   * Provides distributed locks (leases) with fencing tokens. Requires the option `table`, a function that returns the lease table in
-   * the state.
-   * @defaultValue off
-   */
-  readonly leaser?: false | LeaserOptions<S>;
-  /**
-   * Clears expired leases.
-   * @defaultValue on if `leaser` is on, with the same table
-   */
-  readonly releaser?: false | ReleaserOptions<S>;
 }
 
 /** The type of the value that is set for a feature; `undefined` if none is set. */
@@ -80,7 +67,7 @@ type OnByDefault<F, Name extends string, Api> = [SettingOf<F, Name>] extends [fa
     : { readonly [N in Name]: Api };
 
 /** The API of a feature that is off by default. If the compiler does not know whether the feature is on, the API is optional. */
-type OffByDefault<F, Name extends string, Api> = [SettingOf<F, Name>] extends [false | undefined]
+export type OffByDefault<F, Name extends string, Api> = [SettingOf<F, Name>] extends [false | undefined]
   ? unknown
   : [SettingOf<F, Name>] extends [true | object]
     ? { readonly [N in Name]: Api }
@@ -101,6 +88,12 @@ export type FeatureApis<F> = OnByDefault<F, 'trackLeadership', TrackLeadership> 
   OnByDefault<F, 'catchUp', CatchUp> &
   OnByDefault<F, 'verify', Verify> &
   OffByDefault<F, 'masterLeases', MasterLeases> &
-  WithTracking<F, OnByDefault<F, 'delegation', Delegation>> &
-  OffByDefault<F, 'leaser', LeaserApi> &
-  OffByDefault<F, 'releaser', ReleaserApi>;
+  WithTracking<F, OnByDefault<F, 'delegation', Delegation>>;
+
+/**
+ * The type of the option `features`. The condition is always true. `F` in its other branch lets the compiler infer `F` from the value, but
+ * does not hide misspelt options.
+ */
+export type FeaturesOf<S extends AnyState, F extends object> = F extends object
+  ? Features<S> & ([SettingOf<F, 'trackLeadership'>] extends [false] ? { readonly delegation?: false } : unknown)
+  : F;

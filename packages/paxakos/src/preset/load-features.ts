@@ -1,8 +1,6 @@
 import { type AnyState, type Decoration, InvalidError, type Needs } from '@paxakos/core';
 import type { HeartbeatsOptions } from '@paxakos/heartbeats';
-import type { LeaserOptions } from '@paxakos/leaser';
 import type { MasterLeasesOptions } from '@paxakos/master-leases';
-import type { ReleaserOptions } from '@paxakos/releaser';
 import type { Features } from './features.ts';
 
 /** A decoration of any kind. */
@@ -24,12 +22,7 @@ const loaders: Readonly<Record<keyof Features, Loader>> = {
   verify: async () => (await import('@paxakos/verify')).verify,
   masterLeases: async () => (await import('@paxakos/master-leases')).masterLeases,
   delegation: async () => (await import('@paxakos/delegation')).delegation,
-  leaser: async () => (await import('@paxakos/leaser')).leaser,
-  releaser: async () => (await import('@paxakos/releaser')).releaser,
 };
-
-/** The features that need options, so that `true` is not sufficient. */
-const needsOptions: readonly string[] = ['leaser', 'releaser'];
 
 /** Returns the features with all defaults filled in. Throws an `InvalidError` if a feature is unknown or its value is invalid. */
 function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S> {
@@ -44,12 +37,10 @@ function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S>
         `this feature does not exist; the features are ${names.join(', ')}`,
       );
     const isOptions = typeof value === 'object' && value !== null;
-    if (needsOptions.includes(name) && value === true)
-      throw new InvalidError(`features.${name}`, value, 'pass { table: (state) => … }, or false');
     if (value !== undefined && typeof value !== 'boolean' && !isOptions)
       throw new InvalidError(`features.${name}`, value, 'pass true, false, or its options');
   }
-  const { trackLeadership = true, leaser = false } = features;
+  const { trackLeadership = true } = features;
   if (!trackLeadership && features.delegation)
     throw new InvalidError(
       'features.trackLeadership',
@@ -65,8 +56,6 @@ function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S>
     verify: features.verify ?? true,
     masterLeases: features.masterLeases ?? false,
     delegation: features.delegation ?? Boolean(trackLeadership),
-    leaser,
-    releaser: features.releaser ?? (leaser && releaserFor(leaser)),
   };
 }
 
@@ -86,11 +75,6 @@ function heartbeatsFor<S extends AnyState>({
       ? (state: S) => leaseMs(state) / heartbeatsPerLease
       : Math.max(leaseMs / heartbeatsPerLease, 1);
   return { ...given, leaderIntervalMs };
-}
-
-/** Returns the options of `releaser`. It must use the same lease table and the same `driftMax` as `leaser`. */
-function releaserFor<S extends AnyState>({ table, driftMax }: LeaserOptions<S>): ReleaserOptions<S> {
-  return { table, ...(driftMax !== undefined && { driftMax }) };
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { LocksOptions, MapsOptions } from '@paxakos/coordination';
 import {
   type AnyState,
   createNode,
@@ -6,20 +7,35 @@ import {
   InvalidError,
   type NodeOptions,
   type PaxakosNode,
+  type StateFactory,
   type Storage,
   type Transport,
 } from '@paxakos/core';
 import { fsStorage } from '@paxakos/storage-fs';
 import { connectTransport } from '../bus/connect-transport.ts';
-import type { FeatureApis, Features } from './features.ts';
+import type { AddedApis, AddedDecoration } from './added-decoration.ts';
+import type { CoordinationApis, StateOf } from './coordination-apis.ts';
+import type { FeatureApis, Features, FeaturesOf } from './features.ts';
+import { loadCoordination } from './load-coordination.ts';
 import { loadFeatures } from './load-features.ts';
 
 /**
- * The options of `startNode`. They are the options of `createNode`, with three differences: `transport` can also be an address,
- * `storage` can also be a directory, and `features` selects the decorations.
+ * The options of `startNode`. They are the options of `createNode`, with these differences: `transport` can also be an address,
+ * `storage` can also be a directory, and the other options below select the decorations.
  */
-export interface StartNodeOptions<S extends AnyState, F extends object = Features<S>>
-  extends Omit<NodeOptions<S>, 'transport' | 'storage'> {
+export interface StartNodeOptions<
+  S extends AnyState,
+  F extends object = Features<S>,
+  L extends boolean | LocksOptions = false,
+  E extends boolean = false,
+  V extends object = never,
+  D extends readonly object[] = readonly [],
+> extends Omit<NodeOptions<StateOf<S, L, E, V>>, 'transport' | 'storage' | 'state'> {
+  /**
+   * Creates the states of the application. If `locks`, `elections` or `maps` is on, this option can be left out. Every function that
+   * gets the state of the node then finds the application's state in its property `own`.
+   */
+  readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
   /** The bus: an address that `connectTransport` accepts, or a transport. Set either this option or `communicator`. */
   readonly transport?: string | Transport;
   /**
@@ -28,19 +44,36 @@ export interface StartNodeOptions<S extends AnyState, F extends object = Feature
    */
   readonly storage?: string | Storage;
   /**
-   * Switches decorations on or off, and sets their options.
-   * @defaultValue all decorations are on, except `masterLeases`, `leaser` and `releaser`
+   * Provides distributed locks, as `node.locks`.
+   * @defaultValue on if `elections` is on
    */
-  readonly features?: F & Features<S> & { readonly [Name in Exclude<keyof F, keyof Features>]: never };
+  readonly locks?: L;
+  /**
+   * Elects one node for a job, with `node.elections`.
+   * @defaultValue off
+   */
+  readonly elections?: E;
+  /**
+   * Provides maps that all nodes share, as `node.maps`: for each name, `true` or a schema of the values.
+   * @defaultValue no maps
+   */
+  readonly maps?: MapsOptions<V>;
+  /**
+   * Switches decorations on or off, and sets their options.
+   * @defaultValue all decorations are on, except `masterLeases`
+   */
+  readonly features?: FeaturesOf<StateOf<NoInfer<S>, L, E, V>, F>;
+  /** Further decorations. They are added after all others, in this order. */
+  readonly decorations?: D & readonly AddedDecoration<EntryOf<StateOf<NoInfer<S>, L, E, V>>>[];
 }
 
 /**
- * Starts a node with the decorations that most applications need. Loads only the packages of the features that are on. If the start
- * fails, no file, socket or timer stays open.
+ * Starts a node with the decorations that most applications need. Loads only the packages of the decorations that are on. If the
+ * start fails, no file, socket or timer stays open.
  *
  * By default, `flags` is `flagsFromEnvironment(process.env)`.
  *
- * @returns The running node, with the APIs of its features.
+ * @returns The running node, with the APIs of its decorations.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  * @throws `TransportError`, `StorageError`, `SnapshotError` or `DecorationError` if the bus, the storage, a snapshot or a
  * decoration cannot be used.
@@ -49,23 +82,40 @@ export interface StartNodeOptions<S extends AnyState, F extends object = Feature
  * const node = await startNode({
  *   id: 'a',
  *   members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
- *   state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
  *   transport: 'nats://10.0.0.1:4222',
  *   storage: 'data/a',
+ *   locks: true,
  * });
+ * await node.locks.using('report', async (lock) => write(lock.token));
  * ```
  */
-// biome-ignore lint/complexity/noBannedTypes: no features named
-export async function startNode<S extends AnyState, const F extends object = {}>(
-  options: StartNodeOptions<S, F>,
-): Promise<PaxakosNode<EntryOf<S>, S> & FeatureApis<F>> {
+export async function startNode<
+  S extends AnyState = never,
+  // biome-ignore lint/complexity/noBannedTypes: no features named
+  const F extends object = {},
+  L extends boolean | LocksOptions = false,
+  E extends boolean = false,
+  V extends object = never,
+  const D extends readonly object[] = readonly [],
+>(
+  options: StartNodeOptions<S, F, L, E, V, D> &
+    ([StateOf<S, L, E, V>] extends [S] ? { readonly state: unknown } : unknown),
+): Promise<
+  PaxakosNode<EntryOf<StateOf<S, L, E, V>>, StateOf<S, L, E, V>> &
+    FeatureApis<F> &
+    CoordinationApis<L, E, V> &
+    AddedApis<D>
+> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with id, state and transport to startNode()');
-  const { transport, storage, features = {}, ...rest } = options;
-  const decorations = await loadFeatures(features as Features<S>);
-  const builder = createNode<S>({
+  const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...rest } = options;
+  if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
+  const coordination = await loadCoordination({ state, locks, elections, maps });
+  const all = [...(await loadFeatures(features as Features)), ...coordination.decorations, ...decorations];
+  const builder = createNode({
     flags: flagsFromEnvironment(process.env),
-    ...rest,
+    ...(rest as unknown as NodeOptions<AnyState>),
+    state: coordination.state as StateFactory<AnyState>,
     ...(transport !== undefined && {
       transport: typeof transport === 'string' ? await connectTransport(transport) : transport,
     }),
@@ -73,6 +123,5 @@ export async function startNode<S extends AnyState, const F extends object = {}>
       storage: typeof storage === 'string' ? fsStorage({ directory: storage }) : storage,
     }),
   });
-  const decorated = decorations.reduce((below, decoration) => below.with(decoration as never), builder);
-  return (await decorated.start()) as unknown as PaxakosNode<EntryOf<S>, S> & FeatureApis<F>;
+  return (await all.reduce((below, decoration) => below.with(decoration as never), builder).start()) as never;
 }

@@ -1,7 +1,7 @@
 // The types of the leaser: its API on the node, and misuse that must not compile.
 import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
-import { type Lease, type LeaseClaim, LeaseTable, leaser } from '../../src/index.ts';
+import { type Lease, LeaseTable, leaser, type TakeResult } from '../../src/index.ts';
 import { type LeasingState, leasingStates } from '../leasing-state.ts';
 
 type PlainEntry = LogEntry<'add', { value: number }, number>;
@@ -24,10 +24,12 @@ export async function chain(): Promise<void> {
   const node = await builder.with(leaser({ table, durationMs: ({ durationMs }) => durationMs })).start();
   await using lease: Lease = await node.leaser.takeLease('x', { durationMs: 1_000, waitMs: 5_000 });
   const token: number = lease.token;
-  const commit = await node.append({ id: '1', type: 'lease/extend', name: 'x', token });
-  const claim: LeaseClaim | undefined = await commit.applied();
-  const outcome: boolean = new LeaseTable().apply({ id: '1', type: 'lease/release', name: 'x', claim: 'c' });
-  void [claim, outcome];
+  const several: Lease = await node.leaser.takeLease(['x', 'y'], { limit: 2, value: { url: 'http://a' } });
+  const take = { type: 'lease/take', session: 's', holder: 'a', durationMs: 5, claims: [] } as const;
+  const commit = await node.append({ id: '1', ...take });
+  const results: readonly TakeResult[] = await commit.applied();
+  const outcome: number = new LeaseTable().apply({ id: '1', type: 'lease/release', claims: ['c'] });
+  void [token, several, results, outcome];
   // @ts-expect-error: the option is called `durationMs`
   await node.leaser.takeLease('x', { duration: 1_000 });
   // @ts-expect-error: tokens are read-only

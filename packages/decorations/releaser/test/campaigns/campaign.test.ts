@@ -126,7 +126,7 @@ test('H24 H26: under faults, a lease never has two holders while clocks are with
     failures.map(({ seed, violation }) => [seed, violation]),
     [],
   );
-  t.log(`${overseer.taken} leases taken, ${overseer.cleared} claims cleared by nodes that have ended`);
+  t.log(`${overseer.taken} leases taken, ${overseer.cleared} sessions cleared by nodes that have ended`);
   t.true(overseer.taken > 80, `${overseer.taken} taken`);
   t.true(overseer.cleared > 10, `${overseer.cleared} cleared`);
 });

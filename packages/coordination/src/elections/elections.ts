@@ -1,0 +1,126 @@
+import {
+  type AnyLogEntry,
+  type Decoration,
+  type DecorationHost,
+  defineDecoration,
+  InvalidError,
+  isPaxakosError,
+  type Need,
+  required,
+} from '@paxakos/core/contracts';
+import { checkNames, whenAborted } from '@paxakos/core/plugin-kit';
+import { holdersIn, type Lock, type LockHolder, type Locks } from '../locks/locks.ts';
+import type { CombinedState } from '../state/combined-state.ts';
+import { disabledWatch } from '../state/disabled-watch.ts';
+import { followState } from '../state/follow-state.ts';
+
+/** The time during which a node is the elected one. Each term has a greater `token` than all earlier terms. */
+export type Term = Pick<Lock, 'token' | 'signal' | 'check'>;
+
+/** The options of `run`. */
+export interface ElectionOptions {
+  /** A value that `leaderOf` returns on every node, such as an address: plain data of at most 1,024 characters as JSON. */
+  readonly value?: unknown;
+  /** Ends the candidacy, or the term. */
+  readonly signal?: AbortSignal;
+}
+
+/** The API of this decoration: `node.elections`. */
+export interface Elections {
+  /**
+   * Takes part in an election, and calls `job` once this node is elected. Only one node at a time is elected. If the term ends early,
+   * `term.signal` is aborted, and the node takes part again as soon as `job` has ended.
+   *
+   * Resolves when `job` returns during its term, when `signal` is aborted, or when the node stops. Another candidate is elected then.
+   *
+   * @throws Any error of `job`, except an `AbortError` after the end of the term; and the errors of `take` of `node.locks`.
+   */
+  run(name: string, job: (term: Term) => unknown, options?: ElectionOptions): Promise<void>;
+  /** Resolves to the elected node, or to `undefined` if no node is elected. Rejects with the errors of `node.read`. */
+  leaderOf(name: string): Promise<LockHolder | undefined>;
+  /**
+   * Yields the elected node, or `undefined` if no node is elected, and then the new one after each change. If several changes come at
+   * once, yields only the last one. Ends when `signal` is aborted or the node stops.
+   */
+  watch(name: string, options?: { readonly signal?: AbortSignal }): AsyncIterableIterator<LockHolder | undefined>;
+}
+
+/** Elections use locks, so `locks` must be added first. */
+export type ElectionsNeeds = { readonly locks: Need<Locks, false> };
+
+/**
+ * Creates a decoration that elects one node for a job. If this node stops or fails, another one is elected. Add `locks` first.
+ *
+ * @returns The decoration. Its API is `node.elections`.
+ * @example
+ * ```ts
+ * const node = await createNode({ ...options, state: coordinated() }).with(locks()).with(elections()).start();
+ * await node.elections.run('cron', async (term) => runJobsUntil(term.signal));
+ * ```
+ */
+export function elections(): Decoration<'elections', Elections, ElectionsNeeds> {
+  return defineDecoration()({
+    name: 'elections',
+    needs: { locks: required<Locks>() },
+    inert: { watch: disabledWatch('elections') },
+    install: (host): Elections => new NodeElections(host as never, host.uses.locks),
+  });
+}
+
+/** Returns the name of the lock that the elected node holds. */
+const lockOf = (name: string): string => `election/${name}`;
+
+class NodeElections implements Elections {
+  readonly #host: DecorationHost<AnyLogEntry>;
+  readonly #locks: Locks;
+
+  constructor(host: DecorationHost<AnyLogEntry>, nodeLocks: Locks) {
+    this.#host = host;
+    this.#locks = nodeLocks;
+  }
+
+  async run(name: string, job: (term: Term) => unknown, options: ElectionOptions = {}): Promise<void> {
+    checkNames('run', options, ['value', 'signal']);
+    if (typeof job !== 'function') throw new InvalidError('run', job, 'pass a function that gets the term');
+    const { signal } = options;
+    const isOver = (): boolean => this.#host.signal.aborted || signal?.aborted === true;
+    while (!isOver()) {
+      const term = await this.#locks.take(lockOf(name), options).catch((error: unknown) => {
+        if (!isOver()) throw error;
+      });
+      const unwatch = whenAborted(signal, () => void term?.release());
+      try {
+        if (term === undefined || isOver()) return;
+        await job(term);
+        if (term.isHeld) return;
+      } catch (error) {
+        if (term?.isHeld || !isAbort(error)) throw error;
+      } finally {
+        unwatch();
+        await term?.release();
+      }
+    }
+  }
+
+  async leaderOf(name: string): Promise<LockHolder | undefined> {
+    const [leader] = await this.#locks.holdersOf(lockOf(name));
+    return leader;
+  }
+
+  watch(name: string, options: { readonly signal?: AbortSignal } = {}): AsyncIterableIterator<LockHolder | undefined> {
+    checkNames('watch', options, ['signal']);
+    let seen: number | undefined;
+    const look = ({ leases }: CombinedState): readonly (LockHolder | undefined)[] => {
+      const token = leases.holderOf(lockOf(name))?.token ?? 0;
+      if (token === seen) return [];
+      seen = token;
+      return [holdersIn(leases, lockOf(name))[0]];
+    };
+    return followState(this.#host, 'lease/', look, options.signal);
+  }
+}
+
+/** Returns true if a job has ended because its term has ended. */
+function isAbort(error: unknown): boolean {
+  return (error as Error | undefined)?.name === 'AbortError' || isPaxakosError(error, 'PAXAKOS_LEASE_LOST');
+}

@@ -1,0 +1,32 @@
+export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError } from '@paxakos/leaser';
+export {
+  type ElectionOptions,
+  type Elections,
+  type ElectionsNeeds,
+  elections,
+  type Term,
+} from './elections/elections.ts';
+export {
+  type Lock,
+  type LockHolder,
+  type Locks,
+  type LocksOptions,
+  locks,
+  type TakeLockOptions,
+} from './locks/locks.ts';
+export type { ExpireEntry, MapCondition, MapEntry, MapOperation, MapOutcome, TransactEntry } from './maps/map-entry.ts';
+export { MapCompactedError, MapConflictError, MapFullError } from './maps/map-errors.ts';
+export type { TransactionMap } from './maps/map-transaction.ts';
+export { type Maps, type MapsOptions, maps } from './maps/maps.ts';
+export type { TransactionFunction } from './maps/transaction-runner.ts';
+export type { SchemaResult, ValueSchema } from './maps/value-schema.ts';
+export type {
+  KeyChange,
+  KeyValue,
+  MapReadOptions,
+  SetOptions,
+  VersionedMap,
+  WatchOptions,
+} from './maps/versioned-map.ts';
+export type { OwnState } from './state/combined-state.ts';
+export { type CoordinatedState, coordinated } from './state/coordinated.ts';

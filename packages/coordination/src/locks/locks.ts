@@ -1,0 +1,157 @@
+import {
+  type AnyLogEntry,
+  type Decoration,
+  type DecorationHost,
+  defineDecoration,
+  InvalidError,
+  type NodeId,
+} from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { type Lease, type LeaseEntry, type LeaserApi, type LeaseTable, leaser } from '@paxakos/leaser';
+import { releaser } from '@paxakos/releaser';
+import { combinedState } from '../state/coordinated.ts';
+
+/** A lock that this process holds until `signal` is aborted. Pass its `token` to the resource that the lock protects. */
+export type Lock = Lease;
+
+/** The options of `take` and `using`. */
+export interface TakeLockOptions {
+  /**
+   * The maximum time to wait for the lock, in milliseconds. With 0, the call takes the lock only if it is free.
+   * @defaultValue no limit
+   */
+  readonly waitMs?: number;
+  /** Cancels the wait. */
+  readonly signal?: AbortSignal;
+  /**
+   * Shares the lock with other holders that share it, as readers do.
+   * @defaultValue false: there is only one holder
+   */
+  readonly shared?: boolean;
+  /** The number of holders that the lock may have at the same time. All calls for a lock should pass the same number. */
+  readonly limit?: number;
+  /** A value that `holdersOf` returns on every node: plain data of at most 1,024 characters as JSON. */
+  readonly value?: unknown;
+  /** Called with the place in line whenever it changes while the call waits. 1 means that the call is the next one. */
+  readonly onPlace?: (place: number) => void;
+}
+
+/** The holder of a lock. */
+export interface LockHolder {
+  readonly node: NodeId;
+  readonly token: number;
+  /** The value that the holder has published, or `undefined`. */
+  readonly value: unknown;
+}
+
+/** The API of this decoration: `node.locks`. */
+export interface Locks {
+  /**
+   * Takes a lock, calls `fn`, and releases the lock when `fn` has returned or thrown. With several names, takes all these locks at
+   * once. If the lock is lost meanwhile, `lock.signal` is aborted.
+   *
+   * @returns The result of `fn`.
+   * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, any error of `fn`, and the errors of
+   * `take`.
+   */
+  using<Result>(
+    name: string | readonly string[],
+    fn: (lock: Lock) => Result | Promise<Result>,
+    options?: TakeLockOptions,
+  ): Promise<Result>;
+  /**
+   * Takes a lock, or several locks at once. The lock is held until it is released or lost, or until the node stops. `await using`
+   * releases it at the end of the block.
+   *
+   * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lock was not free within `waitMs`, and the other errors of
+   * `takeLease` of `@paxakos/leaser`.
+   */
+  take(name: string | readonly string[], options?: TakeLockOptions): Promise<Lock>;
+  /** Resolves to the current holders of a lock. Rejects with the errors of `node.read`. */
+  holdersOf(name: string): Promise<readonly LockHolder[]>;
+}
+
+/** The options of `locks`. */
+export interface LocksOptions {
+  /**
+   * The time after which a node that has crashed or is cut off loses its locks, in milliseconds. Others can take them soon after.
+   * @defaultValue 10,000
+   */
+  readonly durationMs?: number;
+}
+
+/**
+ * Creates a decoration that provides distributed locks. The state of the node must be `coordinated()`, or `coordinated(state)`.
+ *
+ * @returns The decoration. Its API is `node.locks`.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @example
+ * ```ts
+ * const node = await createNode({ ...options, state: coordinated() }).with(locks()).start();
+ * await node.locks.using('report', async (lock) => write(lock.token));
+ * ```
+ */
+// biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
+export function locks(options: LocksOptions = {}): Decoration<'locks', Locks, {}, LeaseEntry> {
+  checkNames('locks', options, ['durationMs']);
+  const table = (state: unknown): LeaseTable => combinedState(state).leases;
+  const taking = leaser({ ...options, table });
+  const clearing = releaser({ table });
+  return defineDecoration<LeaseEntry>()({
+    name: 'locks',
+    install: async (host): Promise<Locks> => {
+      await clearing.install(host);
+      return new NodeLocks(host, await taking.install(host));
+    },
+  });
+}
+
+/** Returns the holders of a lock. Their values are copies, so that a caller cannot change the state of its node. */
+export function holdersIn(table: LeaseTable, name: string): readonly LockHolder[] {
+  const holders = table.holdersOf(name);
+  return holders.map(({ holder, token = 0, value }) => ({ node: holder, token, value: structuredClone(value) }));
+}
+
+class NodeLocks implements Locks {
+  readonly #host: DecorationHost<AnyLogEntry>;
+  readonly #leaser: LeaserApi;
+
+  constructor(host: DecorationHost<AnyLogEntry>, leaserApi: LeaserApi) {
+    this.#host = host;
+    this.#leaser = leaserApi;
+  }
+
+  async using<Result>(
+    name: string | readonly string[],
+    fn: (lock: Lock) => Result | Promise<Result>,
+    options?: TakeLockOptions,
+  ): Promise<Result> {
+    if (typeof fn !== 'function') throw new InvalidError('using', fn, 'pass a function that gets the lock');
+    const lock = await this.take(name, options);
+    try {
+      const result = await fn(lock);
+      lock.check();
+      return result;
+    } catch (error) {
+      // If `fn` passes the signal on, it usually ends with an AbortError. The error of the lock says more.
+      if ((error as Error | undefined)?.name === 'AbortError') lock.check();
+      throw error;
+    } finally {
+      await lock.release();
+    }
+  }
+
+  async take(name: string | readonly string[], options: TakeLockOptions = {}): Promise<Lock> {
+    checkNames('take', options, ['waitMs', 'signal', 'shared', 'limit', 'value', 'onPlace']);
+    const { shared = false, ...others } = options;
+    if (shared && others.limit !== undefined)
+      throw new InvalidError('take.limit', others.limit, 'leave it out if the lock is shared');
+    return this.#leaser.takeLease(name, shared ? { ...others, limit: Number.MAX_SAFE_INTEGER } : others);
+  }
+
+  holdersOf(name: string): Promise<readonly LockHolder[]> {
+    return this.#host.node.read((state) => holdersIn(combinedState(state).leases, name), {
+      consistency: 'linearizable',
+    });
+  }
+}

@@ -1,0 +1,65 @@
+import type { LogEntry } from '@paxakos/core/contracts';
+
+/** Requires that a key has this version. Version 0 means that the map does not contain the key. */
+export interface MapCondition {
+  readonly map: string;
+  readonly key: string;
+  readonly version: number;
+}
+
+/** Sets a key, or deletes it if there is no value. */
+export interface MapOperation {
+  readonly map: string;
+  readonly key: string;
+  /** The value, encoded by the codec of the application. */
+  readonly value?: Uint8Array;
+  /** The time after which the key expires unless it changes, in milliseconds. */
+  readonly ttlMs?: number;
+}
+
+/** An operation that took effect. Each change has a version of its own, and later changes have greater versions. */
+export interface MapChange extends MapOperation {
+  readonly version: number;
+}
+
+/** The result of a transaction. */
+export type MapOutcome =
+  /** Every operation took effect. `version` is the version of the last change. */
+  | { readonly type: 'committed'; readonly version: number }
+  /** Nothing changed, because a condition is not met. `condition` is its index, and `version` the version of the key. */
+  | { readonly type: 'conflict'; readonly condition: number; readonly version: number }
+  /** Nothing changed, because the table has no room for the new values. */
+  | { readonly type: 'full' }
+  /** Nothing changed, because the entry is malformed, or its caller no longer waits for it. */
+  | { readonly type: 'void' };
+
+/**
+ * Carries out all operations if all conditions are met, and otherwise none. There can be up to 1,024 operations of up to 2 MiB, each
+ * with a different key.
+ *
+ * The log can contain copies of an entry, because a caller repeats it if it does not know the result. Only the first copy counts. The
+ * others have the same outcome.
+ */
+export type TransactEntry = LogEntry<
+  'map/transact',
+  {
+    /** Identifies the caller: one start of a node. */
+    readonly caller: string;
+    /** The number of the transaction. A caller counts its transactions from 1. */
+    readonly number: number;
+    /** The caller no longer waits for its transactions up to this number, and does not repeat them. */
+    readonly settled: number;
+    readonly conditions: readonly MapCondition[];
+    readonly operations: readonly MapOperation[];
+  },
+  MapOutcome
+>;
+
+/**
+ * Deletes up to 1,024 keys, except those that no longer have these versions. The outcome is the number of deleted keys. Nodes append
+ * this entry when keys have expired.
+ */
+export type ExpireEntry = LogEntry<'map/expire', { readonly keys: readonly MapCondition[] }, number>;
+
+/** The entries about maps. */
+export type MapEntry = TransactEntry | ExpireEntry;

@@ -1,0 +1,34 @@
+import { PaxakosError } from '@paxakos/core/contracts';
+
+/** A condition of a change is not met, and nothing has changed. Code: `PAXAKOS_MAP_CONFLICT`. */
+export class MapConflictError extends PaxakosError {
+  readonly map: string;
+  readonly key: string;
+  /** The current version of the key; `undefined` if the map does not contain the key. */
+  readonly current: number | undefined;
+
+  constructor(map: string, key: string, current: number | undefined) {
+    const found = current === undefined ? 'does not exist' : `has version ${current}`;
+    super('PAXAKOS_MAP_CONFLICT', `key ${JSON.stringify(key)} of map ${map} ${found}: read it, and try again`);
+    this.map = map;
+    this.key = key;
+    this.current = current;
+  }
+}
+
+/** The maps of the cluster have no room for this change, and nothing has changed. Code: `PAXAKOS_MAP_FULL`. */
+export class MapFullError extends PaxakosError {
+  constructor() {
+    super('PAXAKOS_MAP_FULL', 'all maps together can hold 65,536 keys and 64 MiB: delete some keys first');
+  }
+}
+
+/** The cluster no longer remembers all changes after the requested version. Code: `PAXAKOS_MAP_COMPACTED`. */
+export class MapCompactedError extends PaxakosError {
+  constructor(map: string, after: number) {
+    super(
+      'PAXAKOS_MAP_COMPACTED',
+      `more than 4,096 changes or 4 MiB followed version ${after}, so some changes of map ${map} are no longer known: watch again without the option after`,
+    );
+  }
+}

@@ -1,0 +1,91 @@
+import { type Decoration, defineDecoration, InvalidError } from '@paxakos/core/contracts';
+import { disabledCall, disabledWatch } from '../state/disabled-watch.ts';
+import { KeyExpirer } from './key-expirer.ts';
+import type { MapEntry } from './map-entry.ts';
+import { MapFormat } from './map-format.ts';
+import { MapStore } from './map-store.ts';
+import { ReplicatedMap } from './replicated-map.ts';
+import { type TransactionFunction, TransactionRunner } from './transaction-runner.ts';
+import type { ValueSchema } from './value-schema.ts';
+import type { VersionedMap } from './versioned-map.ts';
+
+/** The maps of a node by their names: a schema that checks and types the values, or `true` for any values. */
+export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };
+
+/** The API of this decoration: `node.maps`. It has a property for each map. */
+export type Maps<Values> = { readonly [Name in keyof Values]: VersionedMap<Values[Name]> } & {
+  /**
+   * Changes several keys of one or more maps at once: either all changes take effect, or none. `fn` gets the maps, and must not be
+   * asynchronous. If another change interferes with the keys that `fn` has read, `fn` runs again.
+   *
+   * @returns The result of `fn`.
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if other changes interfere 100 times, `MapFullError`
+   * (`PAXAKOS_MAP_FULL`) if there is no room for the values, `InvalidError` (`PAXAKOS_INVALID`) if `fn` changes more than 1,024 keys or
+   * 2 MiB, and any error of `fn`. In these cases, nothing has changed.
+   * @example
+   * ```ts
+   * await node.maps.transaction(({ stock }) => {
+   *   stock.set('apple', (stock.get('apple') ?? 0) - 1);
+   *   stock.set('sold', (stock.get('sold') ?? 0) + 1);
+   * });
+   * ```
+   */
+  transaction<Result>(fn: TransactionFunction<Values, Result>): Promise<Result>;
+};
+
+/**
+ * Creates a decoration that provides maps that all nodes share, for example for a configuration. The state of the node must be
+ * `coordinated()`, or `coordinated(state)`.
+ *
+ * @returns The decoration. Its API is `node.maps`.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if the name of a map or its schema is invalid.
+ * @example
+ * ```ts
+ * const node = await createNode({ ...options, state: coordinated() }).with(maps({ config: true })).start();
+ * await node.maps.config.set('limit', 10);
+ * ```
+ */
+export function maps<Values extends object>(
+  options: MapsOptions<Values>,
+  // biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
+): Decoration<'maps', Maps<Values>, {}, MapEntry> {
+  const schemas = checkedSchemas(options);
+  const decoration = defineDecoration<MapEntry>()({
+    name: 'maps',
+    inert: Object.fromEntries(schemas.map(([name]) => [name, inertMap])),
+    install: (host): object => {
+      const store = new MapStore(host);
+      const formats = schemas.map(([name, schema]) => new MapFormat(name, host.codec, schema));
+      const transactions = new TransactionRunner(store, formats);
+      new KeyExpirer(host);
+      return {
+        ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, store)])),
+        transaction: (fn: TransactionFunction<unknown, unknown>) => transactions.run(fn),
+      };
+    },
+  });
+  return decoration as never;
+}
+
+function checkedSchemas(options: object): [name: string, schema: ValueSchema | undefined][] {
+  if (typeof options !== 'object' || options === null)
+    throw new InvalidError('maps', options, 'pass the names of the maps, such as { config: true }');
+  return Object.entries(options).map(([name, schema]: [string, true | Partial<ValueSchema> | undefined]) => {
+    if (name === 'transaction' || name === '' || name.length > 255)
+      throw new InvalidError('maps', name, "use a name of 1 to 255 characters, other than 'transaction'");
+    if (schema !== true && typeof schema?.['~standard']?.validate !== 'function')
+      throw new InvalidError(`maps.${name}`, schema, 'pass true, or a schema that implements Standard Schema');
+    return [name, schema === true ? undefined : (schema as ValueSchema)];
+  });
+}
+
+const refuse = disabledCall('maps');
+
+/** The map of a node on which the decoration is off. */
+const inertMap: VersionedMap<never> = {
+  get: refuse,
+  entries: refuse,
+  set: refuse,
+  delete: refuse,
+  watch: disabledWatch('maps'),
+};

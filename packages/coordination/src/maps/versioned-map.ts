@@ -1,0 +1,88 @@
+import type { Consistency } from '@paxakos/core/contracts';
+
+/** A key of a map with its value. */
+export interface KeyValue<Value> {
+  readonly key: string;
+  readonly value: Value;
+  /** The number of the change that set this value. Each change of any map has a greater version than all earlier changes. */
+  readonly version: number;
+}
+
+/** A change of a key. */
+export interface KeyChange<Value> {
+  readonly key: string;
+  /** The new value; `undefined` if the key was deleted or has expired. */
+  readonly value: Value | undefined;
+  readonly version: number;
+}
+
+/** The options of `get` and `entries`. */
+export interface MapReadOptions {
+  /**
+   * Determines how recent the result must be.
+   * @defaultValue `'linearizable'`
+   */
+  readonly consistency?: Consistency;
+}
+
+/** The options of `set`. */
+export interface SetOptions {
+  /**
+   * Sets the value only if the key has this version. If the option is `'absent'` or `undefined`, sets the value only if the map does
+   * not contain the key. So you can pass `(await map.get(key))?.version`, or `current` of a `MapConflictError`.
+   * @defaultValue none, if the option is left out; the call sets the value in any case
+   */
+  readonly if?: number | 'absent' | undefined;
+  /**
+   * Deletes the key after this time unless it is set again, in milliseconds.
+   * @defaultValue no limit
+   */
+  readonly ttlMs?: number;
+}
+
+/** The options of `watch`. */
+export interface WatchOptions {
+  /**
+   * Yields only changes after this version.
+   * @defaultValue none; the watch begins with the current values
+   */
+  readonly after?: number;
+  /** Ends the watch. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * A map with string keys that all nodes share. It can hold any value that the codec of the node can encode.
+ *
+ * Every call rejects with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. Reads reject with the errors of `node.read`,
+ * and changes with those of `node.append`.
+ */
+export interface VersionedMap<Value = unknown> {
+  /** Resolves to the value and the version of a key, or to `undefined` if the map does not contain the key. */
+  get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined>;
+  /** Resolves to all keys with their values. The key that changed last comes last. */
+  entries(options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
+  /**
+   * Sets the value of a key, and resolves to the new version. The change takes effect exactly once, even if the leader fails
+   * meanwhile.
+   *
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the condition `if` is not met.
+   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room for the value.
+   */
+  set(key: string, value: Value, options?: SetOptions): Promise<{ readonly version: number }>;
+  /**
+   * Deletes a key. Has no effect if the map does not contain it. With the option `if`, deletes the key only if it has this version.
+   * `undefined` is the version of a key that does not exist.
+   *
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has another version.
+   */
+  delete(key: string, options?: { readonly if?: number | undefined }): Promise<void>;
+  /**
+   * Yields the current value of one key, of all keys with a prefix, or of all keys, and then each change as soon as this node applies
+   * it. No change is missing or repeated. The watch ends when the node stops.
+   *
+   * @throws `MapCompactedError` (`PAXAKOS_MAP_COMPACTED`) if the reader is more than 4,096 changes or 4 MiB behind, or if `after` is
+   * too old.
+   */
+  watch(keys?: string | { readonly prefix: string }, options?: WatchOptions): AsyncIterableIterator<KeyChange<Value>>;
+}

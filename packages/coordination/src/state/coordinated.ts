@@ -1,0 +1,61 @@
+import { type AnyLogEntry, type ApplyContext, InvalidError, type StateFactory } from '@paxakos/core/contracts';
+import type { LeaseEntry } from '@paxakos/leaser';
+import type { MapEntry } from '../maps/map-entry.ts';
+import { CombinedState, type FrozenCombination, type OwnState } from './combined-state.ts';
+
+/** The type of the entries that a state applies. */
+type EntryOf<S> = S extends OwnState
+  ? Parameters<S['apply']>[0] extends infer E extends AnyLogEntry
+    ? E
+    : never
+  : never;
+
+/** The state of a node with locks and maps. */
+export interface CoordinatedState<S = undefined> {
+  /** The application's own state, or `undefined`. */
+  readonly own: S;
+  apply(entry: LeaseEntry | MapEntry | EntryOf<S>, context: ApplyContext<never>): unknown;
+  freeze(): unknown;
+}
+
+/**
+ * Creates the `state` option of a node with `locks`, `elections` or `maps`. If the application has a state of its own, pass the
+ * factory of that state. It is then available as `own`.
+ *
+ * The node does not start (`PAXAKOS_INVALID`) if the application's own state handles entries about locks or maps itself.
+ *
+ * @example
+ * ```ts
+ * const node = await createNode({ ...options, state: coordinated() }).with(locks()).start();
+ * ```
+ */
+export function coordinated(): StateFactory<CoordinatedState, unknown>;
+export function coordinated<S extends OwnState>(
+  own: StateFactory<S, ReturnType<S['freeze']>>,
+): StateFactory<CoordinatedState<S>, unknown>;
+export function coordinated(own?: StateFactory<OwnState>): unknown {
+  const factory: StateFactory<CombinedState> = {
+    create: () => new CombinedState(own?.create()),
+    thaw: (frozen) => {
+      const parts = isCombination(frozen) ? frozen : { own: frozen };
+      if (!('own' in parts)) return new CombinedState(own?.create(), parts);
+      if (own !== undefined) return new CombinedState(own.thaw(parts.own), parts);
+      throw new InvalidError('state', undefined, 'pass the factory of this state to coordinated()', 'has an own part');
+    },
+  };
+  return factory;
+}
+
+function isCombination(frozen: unknown): frozen is FrozenCombination {
+  if (typeof frozen !== 'object' || frozen === null || !Object.hasOwn(frozen, 'paxakos/coordination')) return false;
+  const format: unknown = (frozen as FrozenCombination)['paxakos/coordination'];
+  if (format === 1) return true;
+  const remedy = 'install the release of @paxakos/coordination that wrote it';
+  throw new InvalidError('state', format, remedy, `has the unknown format ${String(format)}`);
+}
+
+/** Returns a state that `coordinated` created. Throws an `InvalidError` if another function created it. */
+export function combinedState(state: unknown): CombinedState {
+  if (state instanceof CombinedState) return state;
+  throw new InvalidError('state', state, 'pass coordinated(), or coordinated(state), as the state option of the node');
+}

@@ -1,0 +1,213 @@
+// Goal: the table of maps follows its rules for every sequence of entries. Method: compare it with a simple model, and restore it from
+// its frozen form at random moments.
+import { jsonCodec } from '@paxakos/core';
+import test from 'ava';
+import fc from 'fast-check';
+import type { MapChange, MapEntry, MapOutcome } from '../src/maps/map-entry.ts';
+import { type FrozenMaps, MapTable } from '../src/maps/map-table.ts';
+
+const maps = ['m', 'n'];
+const keys = ['k', 'l', 'o'];
+
+/** Applies an entry, and returns its outcome. */
+function apply(table: MapTable, entry: object): unknown {
+  const { type } = entry as MapEntry;
+  return table.handlers[type](entry as never, {} as never);
+}
+
+function restored(table: MapTable): MapTable {
+  return new MapTable(jsonCodec.decode(jsonCodec.encode(table.freeze())) as FrozenMaps);
+}
+
+/** Remembers all changes and all outcomes. Every answer is derived from them. */
+class Model {
+  readonly changes: MapChange[] = [];
+  readonly outcomes = new Map<string, MapOutcome>();
+
+  versionOf(map: string, key: string): number {
+    const last = this.changes.findLast((change) => change.map === map && change.key === key);
+    return last?.value === undefined ? 0 : last.version;
+  }
+
+  change(map: string, key: string, value?: Uint8Array): void {
+    if (value === undefined && this.versionOf(map, key) === 0) return;
+    this.changes.push({ map, key, version: this.changes.length + 1, ...(value && { value }) });
+  }
+
+  apply(entry: MapEntry): unknown {
+    if (entry.type === 'map/expire') {
+      const before = this.changes.length;
+      for (const { map, key, version } of entry.keys) if (this.versionOf(map, key) === version) this.change(map, key);
+      return this.changes.length - before;
+    }
+    const { id, conditions, operations } = entry;
+    const known = this.outcomes.get(id);
+    if (known !== undefined) return known;
+    const condition = conditions.findIndex(({ map, key, version }) => this.versionOf(map, key) !== version);
+    if (condition < 0) for (const { map, key, value } of operations) this.change(map, key, value);
+    const failed = conditions[condition];
+    const outcome: MapOutcome =
+      failed === undefined
+        ? { type: 'committed', version: this.changes.length }
+        : { type: 'conflict', condition, version: this.versionOf(failed.map, failed.key) };
+    this.outcomes.set(id, outcome);
+    return outcome;
+  }
+}
+
+const address = { map: fc.constantFrom(...maps), key: fc.constantFrom(...keys) };
+const version = fc.nat(12);
+const transaction = fc.record({
+  type: fc.constant('map/transact' as const),
+  caller: fc.constantFrom('a', 'b'),
+  number: fc.integer({ min: 1, max: 30 }),
+  settled: fc.constant(0),
+  conditions: fc.array(fc.record({ ...address, version }), { maxLength: 2 }),
+  operations: fc.uniqueArray(
+    fc.record({ ...address, value: fc.uint8Array({ maxLength: 3 }) }, { requiredKeys: ['map', 'key'] }),
+    { maxLength: 3, selector: ({ map, key }) => `${map}/${key}` },
+  ),
+});
+const expiry = fc.record({
+  type: fc.constant('map/expire' as const),
+  keys: fc.array(fc.record({ ...address, version }), { maxLength: 3 }),
+});
+const many = (length: number): readonly object[] => Array.from({ length }, (_, key) => ({ map: 'm', key: `${key}` }));
+const malformed = fc.oneof(
+  fc.record({ type: fc.constantFrom('map/transact', 'map/expire') }),
+  transaction.map((entry) => ({ ...entry, conditions: [null] })),
+  transaction.map((entry) => ({ ...entry, number: 1.5 })),
+  transaction.map((entry) => ({ ...entry, settled: entry.number })),
+  transaction.map((entry) => ({ ...entry, operations: [{ map: 'm', key: 'k', value: 'text' }] })),
+  transaction.map((entry) => ({ ...entry, operations: [{ map: 'm', key: '', value: new Uint8Array(1) }] })),
+  transaction.map((entry) => ({ ...entry, operations: [...many(2), ...many(1)] })),
+  transaction.map((entry) => ({ ...entry, operations: many(1_025) })),
+  expiry.map((entry) => ({ ...entry, keys: [...entry.keys, null] })),
+  fc.constant({ type: 'map/expire', keys: Array(1_025).fill({ map: 'm', key: 'k', version: 1 }) }),
+);
+
+/** Two entries with the same caller and number are copies of each other. */
+function withIds(entries: readonly object[]): readonly object[] {
+  const first = new Map<string, object>();
+  return entries.map((entry) => {
+    if (!('caller' in entry) || !('number' in entry)) return { id: 'x', ...entry };
+    const id = `${String(entry.caller)}/${String(entry.number)}`;
+    const copy = first.get(id) ?? { ...entry, id };
+    first.set(id, copy);
+    return copy;
+  });
+}
+
+test('MapTable: behaves like the model, whenever it is frozen and restored', (t) => {
+  const step = fc.record({ entry: fc.oneof({ weight: 5, arbitrary: transaction }, expiry), isRestored: fc.boolean() });
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
+      const model = new Model();
+      let table = new MapTable();
+      const entries = withIds(steps.map(({ entry }) => entry));
+      for (const [at, entry] of entries.entries()) {
+        t.deepEqual(apply(table, entry), model.apply(entry as MapEntry));
+        if (steps[at]?.isRestored) {
+          const copy = restored(table);
+          t.deepEqual(jsonCodec.encode(copy.freeze()), jsonCodec.encode(table.freeze()));
+          table = copy;
+        }
+        t.is(table.version, model.changes.length);
+        for (let after = 0; after <= table.version; after += 1)
+          t.deepEqual(table.changesAfter(after), model.changes.slice(after));
+        for (const map of maps)
+          for (const key of keys) t.is(table.get(map, key)?.version ?? 0, model.versionOf(map, key));
+      }
+    }),
+    { numRuns: 200 },
+  );
+});
+
+test('MapTable: malformed entries change nothing', (t) => {
+  fc.assert(
+    fc.property(fc.array(transaction, { maxLength: 10 }), malformed, (transactions, entry) => {
+      const table = new MapTable();
+      for (const each of withIds(transactions)) apply(table, each);
+      const before = table.freeze();
+      const outcome = apply(table, { id: 'x', ...entry });
+      t.true(outcome === 0 || (outcome as MapOutcome).type === 'void');
+      t.deepEqual(table.freeze(), before);
+    }),
+  );
+});
+
+/** Creates entries of one caller, with consecutive numbers. */
+function callerOf(table: MapTable): (operations: readonly object[], settled?: number, number?: number) => MapOutcome {
+  let last = 0;
+  return (operations, settled = last, number = last + 1) => {
+    last = Math.max(last, number);
+    const entry = { id: 'x', type: 'map/transact', caller: 'a', number, settled, conditions: [], operations };
+    return apply(table, entry) as MapOutcome;
+  };
+}
+
+const bytes = (length: number): Uint8Array => new Uint8Array(length);
+
+test('MapTable: a copy that arrives after its caller has received the outcome changes nothing', (t) => {
+  const table = new MapTable();
+  const set = callerOf(table);
+  set([{ map: 'm', key: 'k', value: bytes(1) }]);
+  set([{ map: 'm', key: 'k', value: bytes(2) }], 1);
+  t.deepEqual(set([{ map: 'm', key: 'k', value: bytes(1) }], 0, 1), { type: 'void' });
+  t.is(table.get('m', 'k')?.value.length, 2);
+  t.is(table.version, 2);
+});
+
+test('MapTable: remembers 4,096 outcomes for a caller and 256 callers, and ignores copies of older entries', (t) => {
+  const table = new MapTable();
+  const set = callerOf(table);
+  const operations = [{ map: 'm', key: 'k', value: bytes(1) }];
+  for (let count = 0; count < 4_097; count += 1) set(operations, 0);
+  t.deepEqual(set(operations, 0, 1), { type: 'void' });
+  t.deepEqual(set(operations, 0, 2), { type: 'committed', version: 2 });
+  for (let count = 0; count < 256; count += 1)
+    apply(table, { type: 'map/transact', caller: `b${count}`, number: 1, settled: 0, conditions: [], operations });
+  t.is(table.freeze().callers.length, 256);
+});
+
+test('MapTable: refuses the key that is one too many, but still changes and deletes keys', (t) => {
+  const table = new MapTable();
+  const set = callerOf(table);
+  const put = (key: number, length = 1): string => set([{ map: 'm', key: `${key}`, value: bytes(length) }]).type;
+  for (let key = 0; key < 65_536; key += 1) put(key);
+  t.is(put(65_536), 'full');
+  t.is(put(0, 2), 'committed');
+  t.is(
+    set([
+      { map: 'm', key: '0' },
+      { map: 'm', key: '65536', value: bytes(1) },
+    ]).type,
+    'committed',
+  );
+});
+
+test('MapTable: refuses values beyond 64 MiB, and remembers at most 4 MiB of changes', (t) => {
+  const table = new MapTable();
+  const set = callerOf(table);
+  const put = (key: number, length: number): string => set([{ map: 'm', key: `${key}`, value: bytes(length) }]).type;
+  for (let key = 0; key < 63; key += 1) t.is(put(key, 2 ** 20), 'committed');
+  t.is(put(63, 2 ** 20), 'full');
+  t.is(put(0, 1), 'committed');
+  t.is(put(63, 2 ** 20), 'committed');
+  t.is(put(64, 2 ** 20 + 1), 'void');
+  t.is(table.changesAfter(table.version - 3)?.length, 3);
+  t.is(table.changesAfter(table.version - 6), undefined);
+});
+
+test('MapTable: remembers 4,096 changes', (t) => {
+  const table = new MapTable();
+  const set = callerOf(table);
+  for (let count = 0; count < 5_000; count += 1) set([{ map: 'm', key: 'k', value: bytes(1) }]);
+  t.is(table.changesAfter(904)?.[0]?.version, 905);
+  t.is(table.changesAfter(903), undefined);
+  t.is(restored(table).changesAfter(903), undefined);
+});
+
+test('MapTable: does not restore a format that it does not know', (t) => {
+  t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 2 as never }), { code: 'PAXAKOS_INVALID' });
+});

@@ -1,0 +1,93 @@
+// Goal: a schema checks and converts the values of a map, wrong options are refused, and flags switch the decorations off.
+import { type Codec, createNode, jsonCodec } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { TestClock } from '@paxakos/testing';
+import test from 'ava';
+import { coordinated, maps, type SchemaResult, type ValueSchema } from '../src/index.ts';
+import { CoordinationCluster } from './coordination-cluster.ts';
+
+const check = (value: unknown): SchemaResult<number> =>
+  Number.isFinite(Number(value)) ? { value: Number(value) } : { issues: [{ message: 'pass a number' }] };
+const schema: ValueSchema<number> = { '~standard': { version: 1, validate: check } };
+const lateSchema: ValueSchema<number> = { '~standard': { version: 1, validate: async (value) => check(value) } };
+
+test('maps: a schema refuses invalid values, and the map stores the values that it returns', async (t) => {
+  const clock = new TestClock();
+  const transport = memoryNetwork({ clock: clock.view() }).transport('a');
+  const options = { id: 'a', members: [{ id: 'a' }], transport, clock: clock.view(), state: coordinated() };
+  const node = await clock.run(
+    createNode(options)
+      .with(maps({ now: schema, late: lateSchema }))
+      .start(),
+  );
+  for (const name of ['now', 'late'] as const) {
+    const map = node.maps[name];
+    await clock.run(map.set('limit', '10' as never));
+    t.is((await clock.run(map.get('limit')))?.value, 10);
+    t.like(await clock.failure(map.set('limit', 'x' as never)), {
+      code: 'PAXAKOS_INVALID',
+      message: `value of "limit" in map ${name} is refused: pass a number`,
+    });
+  }
+  await clock.run(node.maps.transaction(({ now }) => now.set('limit', '20' as never)));
+  t.is((await clock.run(node.maps.now.get('limit')))?.value, 20);
+  const failure = await clock.failure(node.maps.transaction(({ late }) => late.set('limit', 20)));
+  t.like(failure, { code: 'PAXAKOS_INVALID', message: 'schema of map late is asynchronous: use a synchronous one' });
+  await clock.run(node.stop());
+});
+
+test('maps: a caller that changes a value does not change the state, although the codec shares its input', async (t) => {
+  const cluster = new CoordinationCluster(['a']);
+  const { clock } = cluster;
+  const codec: Codec = {
+    encode: (value) => (value instanceof Uint8Array ? new Uint8Array([0, ...value]) : jsonCodec.encode(value)),
+    decode: (bytes) => (bytes[0] === 0 ? bytes.subarray(1) : jsonCodec.decode(bytes)),
+  };
+  const { config } = (await cluster.start('a', { codec })).maps;
+  await clock.run(config.set('key', new Uint8Array([1])));
+  const item = await clock.run(config.get('key'));
+  (item as { readonly value: Uint8Array }).value.fill(2);
+  t.deepEqual((await clock.run(config.get('key')))?.value, new Uint8Array([1]));
+  await cluster.stopAll();
+});
+
+test('maps: wrong names and schemas are refused', (t) => {
+  for (const options of [undefined, { transaction: true }, { config: false }, { config: {} }])
+    t.throws(() => maps(options as never), { code: 'PAXAKOS_INVALID' });
+});
+
+test('flags: the calls of a decoration that is off reject', async (t) => {
+  const cluster = new CoordinationCluster(['a']);
+  const { clock } = cluster;
+  const { maps, elections, locks } = await cluster.start('a', {
+    flags: { maps: false, elections: false, locks: false },
+  });
+  const calls = [
+    () => maps.config.get('k'),
+    () => maps.transaction(() => {}),
+    () => maps.config.watch('k').next(),
+    () => locks.take('report'),
+    () => elections.run('cron', () => {}),
+    () => elections.watch('cron').next(),
+  ];
+  for (const call of calls)
+    t.like(await clock.failure(call()), { code: 'PAXAKOS_DECORATION_DISABLED' }, call.toString());
+  await cluster.stopAll();
+});
+
+test('locks and maps: a node whose state is not coordinated() says so', async (t) => {
+  const clock = new TestClock();
+  const transport = memoryNetwork({ clock: clock.view() }).transport('a');
+  const state = {
+    create: () => ({ apply: () => {}, freeze: () => 1 }),
+    thaw: () => ({ apply: () => {}, freeze: () => 1 }),
+  };
+  const builder = createNode({ id: 'a', members: [{ id: 'a' }], transport, clock: clock.view(), state });
+  const node = await clock.run(builder.with(maps({ config: true }) as never).start());
+  const { maps: nodeMaps } = node as never as { maps: { config: { get(key: string): Promise<unknown> } } };
+  t.like(await clock.failure(nodeMaps.config.get('k')), {
+    code: 'PAXAKOS_INVALID',
+    message: 'state is an object: pass coordinated(), or coordinated(state), as the state option of the node',
+  });
+  await clock.run(node.stop());
+});

@@ -1,0 +1,332 @@
+import type { Clock, Commit, NodeId, RetryPolicy } from '@paxakos/core/contracts';
+import { AbortedError, isPaxakosError } from '@paxakos/core/contracts';
+import { indefinitely, whenAborted } from '@paxakos/core/plugin-kit';
+import { ClaimQueue } from './claim-queue.ts';
+import type { Lease } from './lease.ts';
+import type { ClaimRequest, LeaseEntry, TakeEntry, TakeResult } from './lease-entry.ts';
+import { LeaseTableFullError, LeaseTimeoutError } from './lease-errors.ts';
+import { type HandleSession, LeaseHandle } from './lease-handle.ts';
+import type { LeaseTable } from './lease-table.ts';
+import { SessionValidity } from './session-validity.ts';
+
+/** The parts of the node that a session keeper uses. */
+export interface SessionKeeperParts {
+  readonly clock: Clock;
+  readonly holder: NodeId;
+  readonly driftMax: number;
+  /** Returns an id that no other entry, claim or session has. */
+  nextId(this: void): string;
+  /** Returns the current table, or `undefined` if the node has no state. */
+  table(this: void): LeaseTable | undefined;
+  append(
+    this: void,
+    entry: LeaseEntry,
+    options: { readonly retry: RetryPolicy; readonly signal: AbortSignal },
+  ): Promise<Commit<unknown>>;
+  /** Called when no claim of the session holds its leases or waits any more. */
+  onEnd(this: void, keeper: SessionKeeper): void;
+}
+
+/** The codes of the errors after which another attempt would fail, too. */
+const permanent: ReadonlySet<string> = new Set([
+  'PAXAKOS_INVALID',
+  'PAXAKOS_UNACCEPTABLE',
+  'PAXAKOS_EXILED',
+  'PAXAKOS_OUTDATED',
+  'PAXAKOS_UNKNOWN_ENTRY',
+  'PAXAKOS_SHUT_DOWN',
+  'PAXAKOS_STOPPED',
+]);
+
+/** The maximum number of renewals in flight. There can be two, so that a slow append does not delay the next one. */
+const renewalsMax = 2;
+/** The maximum number of claims that one entry releases. */
+const releasedMax = 1_000;
+
+/**
+ * Keeps one lease session: makes the claims of this node that have the same duration, and renews all of them with one entry after
+ * each third of the duration.
+ *
+ * Only one entry that makes claims is in flight at a time. Calls that arrive in the meantime share the next entry. So the claims are
+ * made in the order of the calls, even if appends fail, and many calls need only a few entries.
+ */
+export class SessionKeeper implements HandleSession {
+  readonly session: string;
+  readonly durationMs: number;
+  readonly #parts: SessionKeeperParts;
+  readonly #retry: RetryPolicy;
+  readonly #validity: SessionValidity;
+  /** The claims that hold their leases or wait, by their ids, in the order of the calls. */
+  readonly #handles = new Map<string, LeaseHandle>();
+  readonly #queue = new ClaimQueue();
+  /** The id of the entry in flight that makes claims. */
+  #taking: string | undefined;
+  readonly #renewals: AbortController[] = [];
+  /** True if the session was renewed and has not expired. Otherwise, no claim holds its leases. */
+  #isGood = false;
+  #cancelRenewal = (): void => {};
+  #cancelExpiry = (): void => {};
+  /** The error of the last append that failed. */
+  #lastError: unknown;
+
+  constructor(parts: SessionKeeperParts, durationMs: number) {
+    this.#parts = parts;
+    this.durationMs = durationMs;
+    this.session = parts.nextId();
+    this.#retry = indefinitely({ maxMs: durationMs / 10 });
+    this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
+  }
+
+  get holder(): NodeId {
+    return this.#parts.holder;
+  }
+
+  get expiresAt(): number {
+    return this.#validity.expiresAt;
+  }
+
+  get leftMs(): number {
+    return this.#validity.leftMs;
+  }
+
+  /** The leases that are held now. */
+  get held(): readonly Lease[] {
+    return [...this.#handles.values()].filter(({ isHeld }) => isHeld);
+  }
+
+  /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until it is applied. */
+  take(request: ClaimRequest, waitMs: number, signal: AbortSignal | undefined): Promise<Lease> {
+    return new Promise((resolve, reject) => {
+      const onTimeout = (): void => this.#refuse(handle, this.#timeout(request.names, waitMs));
+      const limitMs = request.queue ? waitMs : this.durationMs;
+      const cancel = limitMs < Number.POSITIVE_INFINITY ? this.#parts.clock.after(limitMs, onTimeout) : (): void => {};
+      const unwatch = whenAborted(signal, () => this.#refuse(handle, new AbortedError('unknown', signal?.reason)));
+      const stop = (): void => {
+        cancel();
+        unwatch();
+      };
+      const handle = new LeaseHandle(this, request, { resolve, reject, stop });
+      this.#handles.set(request.claim, handle);
+      this.#queue.add(handle);
+      // Deferred, so that all calls of this turn share an entry.
+      queueMicrotask(() => this.#sendClaims());
+    });
+  }
+
+  #timeout(names: readonly string[], waitMs: number): LeaseTimeoutError {
+    return new LeaseTimeoutError(names, waitMs, this.#lastError === undefined ? {} : { cause: this.#lastError });
+  }
+
+  #sendClaims(): void {
+    if (this.#queue.size === 0 || this.#taking !== undefined) return;
+    const claims = this.#queue.next(this.#handles.values());
+    const { durationMs, holder, session } = this;
+    const id = this.#parts.nextId();
+    this.#taking = id;
+    this.#append({ id, type: 'lease/take', session, holder, durationMs, claims }, (error) => {
+      if (this.#taking !== id) return;
+      this.#taking = undefined;
+      if (!isPermanent(error)) return;
+      const handle = this.#handles.get(claims[0]?.claim ?? '');
+      if (claims.length > 1) this.#queue.separate();
+      else if (handle !== undefined) this.#refuse(handle, error);
+      this.#sendClaims();
+    });
+  }
+
+  #extend(): void {
+    this.#append({ id: this.#parts.nextId(), type: 'lease/extend', session: this.session }, (error) => {
+      if (isPermanent(error)) for (const handle of this.#handles.values()) this.#refuse(handle, error);
+    });
+  }
+
+  /**
+   * Appends an entry that renews the session, and schedules the next renewal after a third of the duration. Calls `onFailed` if this
+   * node cannot append or apply the entry.
+   */
+  #append(entry: LeaseEntry, onFailed: (error: unknown) => void): void {
+    this.#cancelRenewal();
+    this.#cancelRenewal = this.#parts.clock.after(this.durationMs / 3, () => this.renew());
+    this.#validity.sending(entry.id);
+    const renewal = new AbortController();
+    const { signal } = renewal;
+    this.#parts
+      .append(entry, { retry: this.#retry, signal })
+      .then((commit) => commit.applied())
+      .catch((error: unknown) => {
+        if (signal.aborted) return;
+        this.#lastError = error;
+        onFailed(error);
+      });
+    // An old append is aborted only after the next one has started, so that a bid for leadership is not interrupted.
+    this.#renewals.push(renewal);
+    if (this.#renewals.length > renewalsMax) this.#renewals.shift()?.abort();
+  }
+
+  /** Renews the session. Also sends the claims again that are not in the table yet, because their entry may be too old. */
+  renew(): void {
+    this.lookAtClock();
+    if (this.#handles.size === 0) return;
+    this.#taking = undefined;
+    if (this.#queue.size > 0) this.#sendClaims();
+    else this.#extend();
+    this.#releaseUnused();
+  }
+
+  /** Called when the node has applied an entry of this session. */
+  onOwnEntry(entry: LeaseEntry, outcome: unknown, table: LeaseTable): void {
+    this.lookAtClock();
+    if (this.#validity.applied(entry.id) && !this.#isGood && this.leftMs > 0) {
+      this.#isGood = true;
+      this.#watchExpiry();
+      this.#compare(table);
+    }
+    if (entry.type === 'lease/take') this.#onTaken(entry, outcome as readonly TakeResult[], table);
+  }
+
+  #onTaken({ id, claims }: TakeEntry, results: readonly TakeResult[], table: LeaseTable): void {
+    if (this.#taking === id) this.#taking = undefined;
+    const unused: string[] = [];
+    for (const [index, { claim, names }] of claims.entries()) {
+      const handle = this.#handles.get(claim);
+      const found = table.find(claim);
+      // The call has given up in the meantime.
+      if (handle === undefined && found !== undefined) unused.push(claim);
+      if (handle === undefined) continue;
+      if (found !== undefined) this.onChange(claim, table);
+      else this.#refuse(handle, results[index] === 'full' ? new LeaseTableFullError(names) : this.#timeout(names, 0));
+    }
+    if (unused.length > 0) void this.#release(unused);
+    this.#sendClaims();
+  }
+
+  /** Called when a claim of this session may have changed. */
+  onChange(claim: string, table: LeaseTable): void {
+    const handle = this.#handles.get(claim);
+    if (handle === undefined) return;
+    const found = table.find(claim);
+    if (found !== undefined) this.#queue.delete(handle);
+    if (handle.phase === 'held' && found?.token !== handle.token) {
+      this.#lose(table.session(this.session) === undefined ? this.#holding : [handle], 'it was cleared');
+    } else if (found === undefined) {
+      if (this.#queue.has(handle)) return;
+      // The claim was cleared while it waited, so it joins the line again.
+      this.#queue.addAgain(handle);
+      queueMicrotask(() => this.#sendClaims());
+    } else if (handle.phase === 'waiting' && found.token !== undefined) {
+      this.lookAtClock();
+      // If the session has expired, the claim holds its leases only after the next renewal.
+      if (this.#isGood) handle.grant(found.token);
+    }
+  }
+
+  /** Compares all claims with the table, for example after entries were skipped. */
+  #compare(table: LeaseTable): void {
+    for (const claim of this.#handles.keys()) this.onChange(claim, table);
+  }
+
+  /** Called after a snapshot was installed. The node may have skipped entries that concern this session. */
+  onInstall(table: LeaseTable): void {
+    this.lookAtClock();
+    this.#compare(table);
+    this.renew();
+  }
+
+  /** Called when the node has lost its state. */
+  onEject(reason: unknown): void {
+    this.#lose(this.#holding, 'the node ejected its state', reason);
+    this.#isGood = false;
+    this.#validity.forget();
+  }
+
+  /** Ends all leases and all waiting calls, because the node is stopping or has failed. */
+  close(why: string, error: unknown, cause?: unknown): void {
+    const waiting = [...this.#handles.values()].filter(({ phase }) => phase === 'waiting');
+    this.#lose(this.#holding, why, cause);
+    for (const handle of waiting) {
+      handle.refuse(error);
+      this.#forget(handle);
+    }
+  }
+
+  lookAtClock(): void {
+    if (!this.#isGood || this.leftMs > 0) return;
+    this.#isGood = false;
+    const expired = this.#holding;
+    this.#lose(expired, 'it could not be extended in time', this.#lastError);
+    if (expired.length > 0) void this.#release(expired.map(({ request }) => request.claim));
+  }
+
+  /** Looks at the clock when the session expires, unless it is renewed until then. */
+  #watchExpiry(): void {
+    this.#cancelExpiry = this.#parts.clock.after(Math.max(0, this.leftMs), () => {
+      this.lookAtClock();
+      if (this.#isGood) this.#watchExpiry();
+    });
+  }
+
+  get #holding(): readonly LeaseHandle[] {
+    return [...this.#handles.values()].filter(({ phase }) => phase === 'held');
+  }
+
+  /** Ends leases that are lost together. Their signals are aborted only after all of them have ended. */
+  #lose(handles: readonly LeaseHandle[], why: string, cause?: unknown): void {
+    for (const handle of handles) handle.lose(why, cause);
+    for (const handle of handles) this.#forget(handle);
+    for (const handle of handles) handle.reportLoss();
+  }
+
+  /** Ends a waiting call with an error, and withdraws its claim. */
+  #refuse(handle: LeaseHandle, error: unknown): void {
+    if (handle.phase !== 'waiting') return;
+    const isPlaced = !this.#queue.has(handle);
+    handle.refuse(error);
+    this.#forget(handle);
+    // If other claims are left, a claim in flight is released once it is in the table.
+    const isInFlight = this.#taking !== undefined && this.#handles.size === 0;
+    if (isPlaced || isInFlight) void this.#release([handle.request.claim]);
+  }
+
+  onReleased(handle: LeaseHandle): Promise<void> {
+    this.#forget(handle);
+    return this.#release([handle.request.claim]);
+  }
+
+  #forget(handle: LeaseHandle): void {
+    this.#queue.delete(handle);
+    if (!this.#handles.delete(handle.request.claim) || this.#handles.size > 0) return;
+    this.#cancelRenewal();
+    this.#cancelExpiry();
+    for (const renewal of this.#renewals) renewal.abort();
+    this.#parts.onEnd(this);
+  }
+
+  /** Releases the claims that no call uses any more, because an earlier attempt to release them has failed. */
+  #releaseUnused(): void {
+    const claims = this.#parts.table()?.claimsOf(this.session) ?? new Set();
+    if (claims.size <= this.#handles.size - this.#queue.size) return;
+    void this.#release([...claims].filter((claim) => !this.#handles.has(claim)));
+  }
+
+  /**
+   * Removes claims from the table, or the whole session if no claim is left. Stops trying after the duration of the session. Never
+   * rejects.
+   */
+  async #release(claims: readonly string[]): Promise<void> {
+    const { clock, nextId, append } = this.#parts;
+    const entries: LeaseEntry[] = [];
+    if (this.#handles.size === 0) entries.push({ id: nextId(), type: 'lease/end', session: this.session });
+    else
+      for (let from = 0; from < claims.length; from += releasedMax)
+        entries.push({ id: nextId(), type: 'lease/release', claims: claims.slice(from, from + releasedMax) });
+    const limit = new AbortController();
+    const cancel = clock.after(this.durationMs, () => limit.abort());
+    // If an append fails, the claims are released at the next renewal, or cleared after the session has expired.
+    await Promise.allSettled(entries.map((entry) => append(entry, { retry: this.#retry, signal: limit.signal })));
+    cancel();
+  }
+}
+
+function isPermanent(error: unknown): boolean {
+  return !isPaxakosError(error) || permanent.has(error.code);
+}

@@ -1,0 +1,77 @@
+import type { Clock } from '@paxakos/core/contracts';
+
+/**
+ * A moment on the node's clock and on the wall clock, which continues while the machine is suspended. Without a wall clock, both
+ * values are equal.
+ */
+export interface Moment {
+  readonly own: number;
+  readonly wall: number;
+}
+
+const distantPast: Moment = { own: Number.NEGATIVE_INFINITY, wall: Number.NEGATIVE_INFINITY };
+/** The number of sent renewals to remember. Renewals that were sent before these are too old to extend the session. */
+const sentMax = 4;
+
+/**
+ * The time until which the leases of a session are valid.
+ *
+ * Each applied renewal is valid for the duration of the session. The holder counts this time from just before it sent the renewal,
+ * and subtracts the possible drift of the clocks. A releaser counts it from the moment when it applies the renewal, and adds the
+ * possible drift. So no releaser clears the session too early.
+ */
+export class SessionValidity {
+  readonly #clock: Clock;
+  readonly #goodMs: number;
+  readonly #sent = new Map<string, Moment>();
+  #until = distantPast;
+
+  /** `goodMs` is the duration of the session, minus the possible drift of the clocks. */
+  constructor(clock: Clock, goodMs: number) {
+    this.#clock = clock;
+    this.#goodMs = goodMs;
+  }
+
+  /** The end of the session, in milliseconds of the node's clock. */
+  get expiresAt(): number {
+    return this.#until.own;
+  }
+
+  /** The remaining time, by the clock on which the session ends first, in milliseconds. It is negative after the end. */
+  get leftMs(): number {
+    const { own, wall } = this.#now();
+    return Math.min(this.#until.own - own, this.#until.wall - wall);
+  }
+
+  #now(): Moment {
+    const own = this.#clock.now();
+    return { own, wall: this.#clock.wallNow?.() ?? own };
+  }
+
+  /** Called just before a renewal is sent. `id` is the id of its entry. */
+  sending(id: string): void {
+    this.#sent.set(id, this.#now());
+    for (const old of this.#sent.keys()) if (this.#sent.size > sentMax) this.#sent.delete(old);
+  }
+
+  /** Called when an entry was applied. Returns false if it is not a renewal that was sent recently. */
+  applied(id: string): boolean {
+    const sentAt = this.#sent.get(id);
+    if (sentAt === undefined) return false;
+    this.#sent.delete(id);
+    this.#until = {
+      own: Math.max(this.#until.own, sentAt.own + this.#goodMs),
+      wall: Math.max(this.#until.wall, sentAt.wall + this.#goodMs),
+    };
+    return true;
+  }
+
+  /**
+   * Ignores all renewals up to now, because the node has lost its state. The next state may be older, and may name a claim as a
+   * holder although it has been cleared since.
+   */
+  forget(): void {
+    this.#sent.clear();
+    this.#until = distantPast;
+  }
+}

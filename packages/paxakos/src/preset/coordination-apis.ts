@@ -1,0 +1,22 @@
+import type { CoordinatedState, Elections, Locks, LocksOptions, Maps } from '@paxakos/coordination';
+import type { AnyState } from '@paxakos/core';
+import type { OffByDefault } from './features.ts';
+
+/** The setting of `locks`, which `elections` switches on. */
+type LocksSetting<L, E> = [E] extends [true] ? true : [L] extends [true | LocksOptions] ? true : L | E;
+
+/** The state of a node if `Setting` switches locks on. If the compiler does not know this, either state is possible. */
+type StateWith<Setting, S> = Setting extends false | undefined
+  ? S
+  : CoordinatedState<[S] extends [never] ? undefined : S>;
+
+/**
+ * The state of a node from `startNode`. `S` is the application's own state, or `never`. `L` and `E` are the settings of `locks` and
+ * `elections`, and `V` contains the types of the maps, or is `never`.
+ */
+export type StateOf<S extends AnyState, L, E, V> = StateWith<[V] extends [never] ? LocksSetting<L, E> : true, S>;
+
+/** The APIs that the options `locks`, `elections` and `maps` add to a node. */
+export type CoordinationApis<L, E, V> = OffByDefault<{ readonly locks: LocksSetting<L, E> }, 'locks', Locks> &
+  OffByDefault<{ readonly elections: E }, 'elections', Elections> &
+  ([V] extends [never] ? unknown : { readonly maps: Maps<V> });

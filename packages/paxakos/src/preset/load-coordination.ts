@@ -1,0 +1,39 @@
+import type { LocksOptions, MapsOptions } from '@paxakos/coordination';
+import { type AnyState, InvalidError, type StateFactory } from '@paxakos/core';
+import type { FeatureDecoration } from './load-features.ts';
+
+/** The options of `startNode` that need `@paxakos/coordination`, and the state that they extend. */
+export interface CoordinationOptions {
+  readonly state: StateFactory<AnyState, never> | undefined;
+  readonly locks: boolean | LocksOptions | undefined;
+  readonly elections: boolean | undefined;
+  readonly maps: MapsOptions<object> | undefined;
+}
+
+/**
+ * Resolves to the decorations that the options select, and to the state that these decorations need. If none is selected, does not
+ * load the package, and returns the given state.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid.
+ */
+export async function loadCoordination({ state, locks, elections = false, maps }: CoordinationOptions): Promise<{
+  readonly state: unknown;
+  readonly decorations: readonly FeatureDecoration[];
+}> {
+  if (typeof elections !== 'boolean') throw new InvalidError('elections', elections, 'pass true or false');
+  if (elections && locks === false)
+    throw new InvalidError('locks', locks, 'elections need locks; leave this option out, or disable elections too');
+  const lockOptions = locks === undefined ? elections : locks;
+  if (lockOptions === false && maps === undefined) return { state, decorations: [] };
+  const coordination = await import('@paxakos/coordination');
+  const decorations: object[] = [];
+  if (lockOptions !== false) decorations.push(coordination.locks(lockOptions === true ? {} : lockOptions));
+  if (elections) decorations.push(coordination.elections());
+  if (maps !== undefined) decorations.push(coordination.maps(maps));
+  // `createNode` checks the factory. It must not be wrapped if it is invalid.
+  const isInvalid = state !== undefined && (typeof state?.create !== 'function' || typeof state.thaw !== 'function');
+  return {
+    state: isInvalid ? state : coordination.coordinated(state as never),
+    decorations: decorations as FeatureDecoration[],
+  };
+}
