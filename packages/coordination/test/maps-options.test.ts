@@ -1,4 +1,5 @@
 // Goal: a schema checks and converts the values of a map, wrong options are refused, and flags switch the decorations off.
+import { deserialize, serialize } from 'node:v8';
 import { type Codec, createNode, jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { TestClock } from '@paxakos/testing';
@@ -90,4 +91,30 @@ test('locks and maps: a node whose state is not coordinated() says so', async (t
     message: 'state is an object: pass coordinated(), or coordinated(state), as the state option of the node',
   });
   await clock.run(node.stop());
+});
+
+test('maps: a caller that changes a value does not change the state, although the codec returns Buffers', async (t) => {
+  const cluster = new CoordinationCluster(['a']);
+  const { clock } = cluster;
+  const { config } = (await cluster.start('a', { codec: { encode: serialize, decode: deserialize } })).maps;
+  await clock.run(config.set('key', new Uint8Array([1])));
+  const item = await clock.run(config.get('key'));
+  (item as { readonly value: Uint8Array }).value.fill(2);
+  t.deepEqual((await clock.run(config.get('key')))?.value, new Uint8Array([1]));
+  await cluster.stopAll();
+});
+
+test('maps: each key gets its own value, although the codec reuses its output buffer', async (t) => {
+  const cluster = new CoordinationCluster(['a']);
+  const { clock } = cluster;
+  const buffer = new Uint8Array(4_096);
+  const encode = (value: unknown): Uint8Array => {
+    const bytes = jsonCodec.encode(value);
+    buffer.set(bytes);
+    return buffer.subarray(0, bytes.length);
+  };
+  const { config } = (await cluster.start('a', { codec: { ...jsonCodec, encode } })).maps;
+  await clock.run(Promise.all([config.set('one', 1), config.set('two', 2)]));
+  t.is((await clock.run(config.get('one')))?.value, 1);
+  await cluster.stopAll();
 });

@@ -140,9 +140,19 @@ test('maps: invalid arguments are refused, and nothing is appended', async (t) =
     () => config.delete('k', { if: 'present' as never }),
     async () => config.watch('k', { after: -1 }),
     async () => config.watch({ prefx: 'k' } as never),
+    async () => config.watch({} as never),
   ];
   const { round } = cluster.node('a');
   for (const call of calls) t.like(await clock.failure(call()), { code: 'PAXAKOS_INVALID' }, call.toString());
   t.is(cluster.node('a').round, round);
+  await cluster.stopAll();
+});
+
+test('maps: a delete does not overtake a set that was called before it', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const { config } = cluster.node('a').maps;
+  await clock.run(Promise.all([config.set('key', 1), config.delete('key')]));
+  t.is(await clock.run(config.get('key')), undefined);
   await cluster.stopAll();
 });

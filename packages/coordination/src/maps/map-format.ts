@@ -30,7 +30,8 @@ export class MapFormat<Value> {
     const value = this.#codec.encode(result.value);
     if (value.length > valueBytesMax)
       throw new InvalidError(what, undefined, 'a value can have up to 1 MiB', `has ${value.length} bytes`);
-    return { map: this.name, key, value };
+    // Keeps a copy, because some codecs reuse their output buffer.
+    return { map: this.name, key, value: new Uint8Array(value) };
   }
 
   checkKey(key: unknown): void {
@@ -41,6 +42,6 @@ export class MapFormat<Value> {
   /** Returns a change or an item with its decoded value. */
   decoded({ key, value, version }: MapChange): KeyChange<Value> {
     // Decodes a copy, because some codecs return parts of their input, and the caller may change the result.
-    return { key, value: value && (this.#codec.decode(value.slice()) as Value), version };
+    return { key, value: value && (this.#codec.decode(new Uint8Array(value)) as Value), version };
   }
 }

@@ -38,7 +38,12 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
     const { ttlMs } = options;
     if (ttlMs !== undefined) checkedMs('set.ttlMs', ttlMs);
     const conditions = this.#conditions('set', key, options);
-    const operation = { ...(await this.#format.set(key, value)), ...(ttlMs !== undefined && { ttlMs }) };
+    const encoded = this.#format.set(key, value);
+    // Waits only for an asynchronous schema, so that a later `delete` does not overtake this call.
+    const operation = {
+      ...(encoded instanceof Promise ? await encoded : encoded),
+      ...(ttlMs !== undefined && { ttlMs }),
+    };
     return { version: await this.#store.commit(conditions, [operation]) };
   }
 
@@ -65,6 +70,8 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
     const { name } = this.#format;
     if (typeof keys === 'string') this.#format.checkKey(keys);
     else checkNames('watch', keys, ['prefix']);
+    if (typeof keys !== 'string' && typeof keys.prefix !== 'string')
+      throw new InvalidError('watch.prefix', keys.prefix, 'pass a string');
     checkNames('watch', options, ['after', 'signal']);
     const { after, signal } = options;
     if (after !== undefined) checkedInteger('watch.after', after, 0, Number.MAX_SAFE_INTEGER);

@@ -1,4 +1,5 @@
 import type { ClaimRequest } from './lease-entry.ts';
+import { plainCopy } from './plain-copy.ts';
 
 /** The greatest length of a name or an id, in characters. */
 const textMax = 1_024;
@@ -30,7 +31,7 @@ export function isLimit(value: unknown): value is number {
 /** Returns true for plain data of at most 1,024 characters as JSON. */
 export function isPublishable(value: unknown): boolean {
   try {
-    return JSON.stringify(value).length <= valueTextMax;
+    return JSON.stringify(plainCopy(value)).length <= valueTextMax;
   } catch {
     return false;
   }

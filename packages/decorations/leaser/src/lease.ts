@@ -19,7 +19,7 @@ export interface Lease extends AsyncDisposable {
    */
   readonly token: number;
   readonly holder: NodeId;
-  /** The value that was passed to `takeLease`. The lease table shows it to all nodes. */
+  /** A copy of the value that was passed to `takeLease`. The lease table shows it to all nodes. */
   readonly value: unknown;
   /**
    * Aborted with a `LeaseLostError` as soon as the lease is no longer held, or may no longer be held. This happens if it was

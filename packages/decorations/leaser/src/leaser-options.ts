@@ -45,7 +45,7 @@ export interface TakeLeaseOptions {
   readonly limit?: number;
   /**
    * A value that every node can see in the lease table, for example the address of this process. It must be plain data of at most
-   * 1,024 characters as JSON.
+   * 1,024 characters as JSON, and at most 32 nested levels.
    * @defaultValue none
    */
   readonly value?: unknown;
@@ -97,7 +97,11 @@ export function checkedNames(name: unknown, options: TakeLeaseOptions): readonly
   if (limit !== undefined && !isLimit(limit))
     throw new InvalidError('takeLease.limit', limit, 'pass an integer of 1 or more');
   if (value !== undefined && !isPublishable(value))
-    throw new InvalidError('takeLease.value', value, 'pass plain data of at most 1,024 characters as JSON');
+    throw new InvalidError(
+      'takeLease.value',
+      value,
+      'pass plain data of at most 1,024 characters as JSON, and 32 levels',
+    );
   if (onPlace !== undefined && typeof onPlace !== 'function')
     throw new InvalidError('takeLease.onPlace', onPlace, 'pass a function');
   return names;

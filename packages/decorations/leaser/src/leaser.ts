@@ -21,6 +21,7 @@ import {
   type TakeLeaseOptions,
 } from './leaser-options.ts';
 import { PlaceWatch } from './place-watch.ts';
+import { plainCopy } from './plain-copy.ts';
 import { SessionHandOver } from './session-hand-over.ts';
 import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
 
@@ -78,6 +79,8 @@ class Leaser implements LeaserApi {
   /** The sessions of this node by their ids, and by their durations. */
   readonly #sessions = new Map<string, SessionKeeper>();
   readonly #byDuration = new Map<number, SessionKeeper>();
+  /** The sessions that have ended, while the appends that remove them are in flight. */
+  readonly #ending = new Set<string>();
   readonly #places = new PlaceWatch();
   readonly #handOver: SessionHandOver;
   #ids = 0;
@@ -108,7 +111,12 @@ class Leaser implements LeaserApi {
           return undefined;
         }
       },
-      append: (entry, how) => node.append(entry as AnyLogEntry, how),
+      append: (entry, how) => {
+        const commit = node.append(entry as AnyLogEntry, how);
+        if (entry.type !== 'lease/end') return commit;
+        this.#ending.add(entry.session);
+        return commit.finally(() => this.#ending.delete(entry.session));
+      },
       onEnd: (session) => this.#remove(session),
     };
     this.#handOver = new SessionHandOver(host, this.#parts.table, this.#parts.nextId);
@@ -131,7 +139,7 @@ class Leaser implements LeaserApi {
     const { durationMs = this.#durationMs(), waitMs = Number.POSITIVE_INFINITY, signal, limit = 1, value } = options;
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
     const claim = this.#parts.nextId();
-    const request = { names, claim, limit, queue: waitMs > 0, ...(value !== undefined && { value }) };
+    const request = { names, claim, limit, queue: waitMs > 0, ...(value !== undefined && { value: plainCopy(value) }) };
     const unwatch = this.#watchPlace(claim, names, options.onPlace);
     try {
       return await this.#sessionFor(durationMs).take(request, waitMs, signal);
@@ -231,7 +239,7 @@ class Leaser implements LeaserApi {
 
   /** Ends all leases, and then tells the other nodes, so that the next waiters get them immediately. */
   #close(why: string, cause?: unknown): void {
-    const sessions = [...this.#sessions.keys()];
+    const sessions = [...this.#sessions.keys(), ...this.#ending];
     this.#each((session) => session.close(why, new StoppedError('takeLease'), cause));
     for (const session of sessions) this.#handOver.announce(session);
   }

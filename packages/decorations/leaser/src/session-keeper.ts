@@ -130,7 +130,8 @@ export class SessionKeeper implements HandleSession {
       const handle = this.#handles.get(claims[0]?.claim ?? '');
       if (claims.length > 1) this.#queue.separate();
       else if (handle !== undefined) this.#refuse(handle, error);
-      this.#sendClaims();
+      // The refused entry has postponed the next renewal, but has renewed nothing.
+      this.renew();
     });
   }
 
@@ -176,7 +177,9 @@ export class SessionKeeper implements HandleSession {
   /** Called when the node has applied an entry of this session. */
   onOwnEntry(entry: LeaseEntry, outcome: unknown, table: LeaseTable): void {
     this.lookAtClock();
-    if (this.#validity.applied(entry.id) && !this.#isGood && this.leftMs > 0) {
+    // A malformed entry has no results. It does not renew the session in the table, so it must not extend the leases.
+    const isIgnored = Array.isArray(outcome) && outcome.length === 0;
+    if (!isIgnored && this.#validity.applied(entry.id) && !this.#isGood && this.leftMs > 0) {
       this.#isGood = true;
       this.#watchExpiry();
       this.#compare(table);

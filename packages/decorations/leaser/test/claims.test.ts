@@ -1,5 +1,6 @@
 // Goal: callers can share leases, take several at once, publish a value and follow their place in line. Method: nodes on a virtual
 // clock and an in-memory network.
+import { StateMap } from '@paxakos/core';
 import test from 'ava';
 import { type Lease, LeaseTable, LeaseTableFullError } from '../src/index.ts';
 import { startedCluster } from './lease-cluster.ts';
@@ -61,7 +62,7 @@ test('leaser: every node can see the value of a lease', async (t) => {
   const value = { url: 'http://a' };
   const lease = await cluster.clock.run(cluster.node('a').leaser.takeLease('x', { value }));
   await cluster.level();
-  t.is(lease.value, value);
+  t.deepEqual(lease.value, value);
   t.deepEqual(cluster.table('c').holderOf('x')?.value, value);
   await cluster.stopAll();
 });
@@ -116,3 +117,27 @@ test('leaser: takeLease rejects immediately if the lease table is full', async (
   t.true(cluster.clock.now < 1_000);
   await cluster.stopAll();
 });
+
+test('leaser: publishes the value as it was at the call, even if the caller changes it', async (t) => {
+  const cluster = await startedCluster();
+  const value = { urls: ['http://a'] };
+  const taking = cluster.node('a').leaser.takeLease('x', { value });
+  value.urls.push('x'.repeat(2_000));
+  await cluster.clock.run(taking);
+  t.deepEqual(cluster.table('a').holderOf('x')?.value, { urls: ['http://a'] });
+  await cluster.stopAll();
+});
+
+for (const [kind, value] of Object.entries<unknown>({
+  'is too long only after decoding': Buffer.alloc(300),
+  'hides its size from JSON': new StateMap([['key', 'x'.repeat(5_000)]]).freeze(),
+  'fits into an entry, but is too deep for a snapshot': JSON.parse('['.repeat(497) + ']'.repeat(497)),
+})) {
+  test(`leaser: takeLease and the table refuse a value that ${kind}`, async (t) => {
+    const cluster = await startedCluster();
+    const taking = cluster.node('a').leaser.takeLease('x', { value });
+    await t.throwsAsync(cluster.clock.run(taking), { code: 'PAXAKOS_INVALID' });
+    t.is(new LeaseTable().apply(take([{ claim: 'c', value }])).length, 0);
+    await cluster.stopAll();
+  });
+}

@@ -105,3 +105,18 @@ test('leaser: a node cannot end the session of another node', async (t) => {
   await cluster.clock.run(c.stop());
   await cluster.stopAll();
 });
+
+test('H90: a lease goes to the next waiter if its node stops before the release is committed', async (t) => {
+  const cluster = await startedCluster();
+  const old = await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
+  const waiting = cluster.node('c').leaser.takeLease('x', duration);
+  await cluster.clock.until(() => cluster.table('a').size === 2);
+  await lead(cluster, 'b');
+  cluster.network.setAll({ delayMs: 1 });
+  void old.release();
+  await cluster.stop('a');
+  await cluster.clock.pass(2_000);
+  t.is(cluster.table('c').holderOf('x')?.holder, 'c');
+  t.true((await waiting).isHeld);
+  await cluster.stopAll();
+});

@@ -102,3 +102,33 @@ test('SessionKeeper: if the session is cleared, its leases are lost together, an
   await flushMicrotasks();
   t.deepEqual(news(solo), ['take three,four,five']);
 });
+
+test('SessionKeeper: an entry that the table ignores does not extend the leases', async (t) => {
+  const solo = new SoloSession();
+  const taking = solo.take('one');
+  await flushMicrotasks();
+  solo.applyLast();
+  const lease = await taking;
+  const { expiresAt } = lease;
+  solo.pass(900);
+  const malformed = solo.take('two', []);
+  await flushMicrotasks();
+  solo.applyLast();
+  await t.throwsAsync(malformed);
+  t.is(lease.expiresAt, expiresAt);
+});
+
+test('SessionKeeper: refused claims do not delay the renewal of other leases', async (t) => {
+  const solo = new SoloSession();
+  const taking = solo.take('one');
+  await flushMicrotasks();
+  solo.applyLast();
+  const lease = await taking;
+  solo.errorOf = ({ type }) => (type === 'lease/take' ? new InvalidError('entry', 1, 'append another one') : undefined);
+  for (let turn = 0; turn < 4; turn += 1) {
+    await t.throwsAsync(solo.take(`wrong ${turn}`), { code: 'PAXAKOS_INVALID' });
+    solo.pass(900);
+    for (const entry of solo.appended.splice(0)) if (entry.type === 'lease/extend') solo.apply(entry);
+  }
+  t.true(lease.isHeld);
+});

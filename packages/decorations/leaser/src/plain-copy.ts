@@ -1,0 +1,18 @@
+/** The greatest nesting of a value. A value is nested deeper in a frozen state than in an entry, and the codec must accept both. */
+const depthMax = 32;
+
+/**
+ * Returns a deep copy of plain data: null, booleans, finite numbers, strings, bytes, arrays and plain objects. Throws for any other
+ * value. A `Buffer` becomes a `Uint8Array`, so that its length as JSON is the same before and after decoding.
+ */
+export function plainCopy(value: unknown, depth = 0): unknown {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return value;
+  if (value instanceof Uint8Array) return new Uint8Array(value);
+  if (typeof value === 'object' && depth < depthMax) {
+    if (Array.isArray(value)) return Array.from(value, (item) => plainCopy(item, depth + 1));
+    const prototype: unknown = Object.getPrototypeOf(value);
+    if (prototype === null || Object.getPrototypeOf(prototype) === null)
+      return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plainCopy(item, depth + 1)]));
+  }
+  throw new TypeError('the value is not plain data');
+}
