@@ -69,6 +69,7 @@ export type {
   Status,
   Storage,
   StorageErrorCode,
+  StorageStatus,
   StoredLog,
   StoredSnapshot,
   Transport,

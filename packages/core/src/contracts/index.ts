@@ -110,7 +110,7 @@ export { OutdatedError, UnknownEntryError } from './outdated-error.ts';
 export type { Consistency, EventsOptions, PaxakosNode, ReadOptions } from './paxakos-node.ts';
 export type { Snapshot, SnapshotSource } from './snapshot.ts';
 export type { ApplyContext, ApplyHandlers, State, StateFactory } from './state.ts';
-export type { Participation, Status } from './status.ts';
+export type { Participation, Status, StorageStatus } from './status.ts';
 export type { LogRecord, Storage, StoredLog, StoredSnapshot } from './storage.ts';
 export type { Transport, TransportTrouble } from './transport.ts';
 export { UpgradeError } from './upgrade-error.ts';

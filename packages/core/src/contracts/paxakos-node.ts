@@ -5,7 +5,7 @@ import type { AnyLogEntry, OutcomeOf } from './log-entry.ts';
 import type { MemberChangeOptions, Members } from './members.ts';
 import type { ClusterId, IncarnationId, NodeId, RoundNum } from './numbers.ts';
 import type { Snapshot, SnapshotSource } from './snapshot.ts';
-import type { Participation, Status } from './status.ts';
+import type { Participation, Status, StorageStatus } from './status.ts';
 import type { Versions } from './versions.ts';
 
 /**
@@ -47,6 +47,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
   readonly waitingFor: readonly NodeId[];
   readonly status: Status;
   readonly participation: Participation;
+  /** Shows whether the storage keeps up with the writes of this node. */
+  readonly storageStatus: StorageStatus;
   /** The last round that this node has applied; 0 before the first one. */
   readonly round: RoundNum;
   /** This node knows that every round up to this one is committed. */

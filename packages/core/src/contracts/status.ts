@@ -20,3 +20,11 @@ export type Participation =
   | { readonly type: 'passive' }
   | { readonly type: 'partiallyActive'; readonly from: RoundNum }
   | { readonly type: 'active' };
+
+/** The status of a node's storage. */
+export interface StorageStatus {
+  /** True once a write has waited for `tuning.persistMsMax`. It is false again after the storage has kept up for 10 s. */
+  readonly isSlow: boolean;
+  /** The memory that the waiting writes take, in bytes. */
+  readonly waitingBytes: number;
+}

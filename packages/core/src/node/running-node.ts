@@ -19,6 +19,7 @@ import type {
   Snapshot,
   SnapshotSource,
   Status,
+  StorageStatus,
   Versions,
 } from '../contracts/index.ts';
 import { StoppedError } from '../contracts/index.ts';
@@ -61,6 +62,11 @@ export class RunningNode implements PaxakosNode {
 
   get participation(): Participation {
     return this.#core.replica.view.participation;
+  }
+
+  get storageStatus(): StorageStatus {
+    const { bytes, isSlow } = this.#core.replica.view.writes;
+    return { isSlow, waitingBytes: bytes };
   }
 
   get round(): RoundNum {

@@ -43,5 +43,5 @@ export interface ReplicaView extends Readonly<Pick<SharedState, Facts>> {
   readonly learner: Readonly<Pick<Learner, 'committed' | 'greatest' | 'hasGap' | 'missing' | 'slice'>>;
   readonly peers: { get(id: NodeId): Readonly<Peer> | undefined; all(): Iterable<Readonly<Peer>> };
   readonly window: Readonly<Pick<Window, WindowFacts>>;
-  readonly writes: Readonly<Pick<WriteQueue, 'bytes' | 'durable'>>;
+  readonly writes: Readonly<Pick<WriteQueue, 'bytes' | 'durable' | 'isSlow'>>;
 }

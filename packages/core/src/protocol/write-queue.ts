@@ -68,6 +68,11 @@ export class WriteQueue {
     return Math.min(deferredBytesMax, this.#tuning.openBytesMax);
   }
 
+  /** True from a report that the storage is slow until the report that it has recovered. */
+  get isSlow(): boolean {
+    return this.#slowSince !== undefined;
+  }
+
   get isEmpty(): boolean {
     return this.#writes.size === 0;
   }

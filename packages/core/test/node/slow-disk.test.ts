@@ -31,8 +31,12 @@ test('H87: a follower reports a hanging disk once, and states how many bytes are
     reason,
     /^the storage disk-c cannot keep up: \d+ bytes are waiting to be written, the first of them for 3\d\d\d ms$/,
   );
+  t.true(cluster.node('c').storageStatus.isSlow);
+  t.true(cluster.node('c').storageStatus.waitingBytes > 0);
+  t.false(cluster.node('a').storageStatus.isSlow);
   diskOf(cluster, 'c').resume();
   await cluster.clock.pass(30_000);
+  t.deepEqual(cluster.node('c').storageStatus, { isSlow: false, waitingBytes: 0 });
   const [, [again, outcome = ''] = [], ...more] = reportsOf(cluster, 'c');
   t.deepEqual(more, []);
   t.is(again, 'recovered');
