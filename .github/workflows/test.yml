@@ -54,3 +54,15 @@ jobs:
         with:
           node-version: 24
       - run: npm run test:campaigns
+
+  upgrade:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # The test builds the packages of the previous commit, too.
+          fetch-depth: 2
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run test:upgrade
