@@ -21,6 +21,7 @@ export class ApplicationOrderChecker implements Checker {
 
   see(observation: Observation): void {
     if (observation.type === 'restored') this.#given.set(observation.life, observation.image.round);
+    else if (observation.type === 'backupGiven') this.#given.set(observation.life, observation.round);
     else if (observation.type === 'applied') this.#applied(observation.life, observation.round, observation.entry.id);
     else if (observation.type === 'event' && observation.event.type === 'install') {
       this.#given.set(observation.life, observation.event.round);

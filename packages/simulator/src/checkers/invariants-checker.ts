@@ -29,6 +29,7 @@ export class InvariantsChecker implements Checker {
   /** The error codes with which a process may end because another process runs under its id. */
   readonly #conflicts = new Map<NodeId, Set<string>>();
   #isIntruded = false;
+  #hasOtherFormat = false;
 
   constructor(reportViolation: ReportViolation) {
     this.#reportViolation = reportViolation;
@@ -36,6 +37,7 @@ export class InvariantsChecker implements Checker {
 
   see(observation: Observation): void {
     if (observation.type === 'intruded') this.#isIntruded = true;
+    else if (observation.type === 'formatsDiffer') this.#hasOtherFormat = true;
     else if (observation.type === 'conflicting') {
       const codes = this.#conflicts.get(observation.node) ?? new Set();
       this.#conflicts.set(observation.node, codes);
@@ -69,6 +71,7 @@ export class InvariantsChecker implements Checker {
 
   #isExpected(reason = ''): boolean {
     if (reason === givenUp || (this.#conflicts.size > 0 && conflictReason.test(reason))) return true;
+    if (reason.endsWith('the format version is unknown')) return this.#hasOtherFormat;
     return this.#isIntruded && intruderReason.test(reason);
   }
 

@@ -42,6 +42,9 @@ export class StateEqualityChecker implements Checker {
       case 'restored':
         this.#restored.set(observation.life, observation.image.round);
         return;
+      case 'backupGiven':
+        this.#restored.set(observation.life, observation.round);
+        return;
       case 'thawed': {
         const round = this.#restored.get(observation.life);
         this.#restored.delete(observation.life);

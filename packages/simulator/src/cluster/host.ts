@@ -23,6 +23,7 @@ import { watchedFiles } from '../observe/watched-files.ts';
 import { bytesOf } from './backup.ts';
 import type { SimulatedEnvironment } from './simulated-environment.ts';
 import { SimulatedVoter } from './simulated-voter.ts';
+import { SnapshotArchive } from './snapshot-archive.ts';
 import { StoredCommits } from './stored-commits.ts';
 
 type ProcessStatus = 'down' | 'starting' | 'up' | 'stopping';
@@ -71,9 +72,12 @@ export class Host {
   #lives = 0;
   /** True if the node has ever lost its stored data. */
   hasForgotten = false;
+  /** True if the node has not started since it lost its stored data. */
+  #isEmpty = false;
   /** The snapshot that a node without durable storage took when it stopped. The node needs it for its next start. */
   #final: Uint8Array | undefined;
   readonly #commits = new StoredCommits();
+  readonly #archive: SnapshotArchive;
 
   constructor(world: HostWorld, id: string, diskName: string = id) {
     this.#world = world;
@@ -81,6 +85,7 @@ export class Host {
     this.#diskName = diskName;
     this.#random = world.random.fork(`node ${diskName}`);
     this.voter = new SimulatedVoter(this.#random);
+    this.#archive = new SnapshotArchive(this.#random.fork('backups'));
     this.disk = new SimulatedDisk(world.scheduler, world.random.fork(`disk ${diskName}`));
     this.isVolatile = world.plan.volatile.includes(id);
     this.rate = world.plan.clockRates.get(id) ?? 1;
@@ -154,6 +159,8 @@ export class Host {
     if (this.#isFlipped) this.#harmed(life, 'flip');
     if (starting.as === 'resume')
       this.#observe({ type: 'restored', life, image: decodeImage(starting.snapshot as Uint8Array) });
+    if (starting.as === 'recover' && starting.snapshot !== undefined)
+      this.#observe({ type: 'backupGiven', life, round: decodeImage(starting.snapshot as Uint8Array).round });
     const builder = createNode<AnyState>({
       id: this.id,
       members: this.#membersFor(starting),
@@ -161,7 +168,7 @@ export class Host {
       cluster: world.cluster,
       state: observedFactory(world.factory, life, world.probe, this.#observe),
       communicator: world.communicator(life),
-      storage: new ObservedStorage(this.#storage(life), life, this.#observe),
+      storage: new ObservedStorage(this.#storage(life), life, this.#observe, this.#archive.add),
       clock: life,
       random: this.#random.fork(`life ${life.ordinal}`).next,
       starting,
@@ -202,6 +209,9 @@ export class Host {
     const { backup } = this.#world;
     if (backup !== undefined) return { as: 'founder', snapshot: backup.bytes };
     if (snapshot !== undefined) return { as: 'resume', snapshot };
+    const old = this.#isEmpty ? this.#archive.pick() : undefined;
+    this.#isEmpty = false;
+    if (old !== undefined) return { as: 'recover', snapshot: old };
     if (!isFounder) return { as: this.#random.chance(0.5) ? 'join' : 'recover' };
     // If there is only one founder, no other node can tell it that the cluster is already running. If the node started as
     // `founder`, it would found another cluster.
@@ -334,6 +344,7 @@ export class Host {
     this.#final = undefined;
     this.#commits.clear();
     this.hasForgotten = this.hasStarted;
+    this.#isEmpty = true;
     this.#world.observe({ type: 'forgot', disk: this.#diskName });
   }
 
@@ -341,6 +352,7 @@ export class Host {
   rollBack(copy: DiskCopy): void {
     this.crash(false);
     this.disk.restore(copy);
+    this.#isEmpty = false;
     this.isContested = true;
     this.#commits.clear();
     this.#world.observe({ type: 'forgot', disk: this.#diskName });

@@ -53,6 +53,8 @@ export class SimulatedNetwork {
   readonly #links = new Map<string, SimulatedLink>();
   /** The bandwidth of individual directions, in bytes per ms. */
   readonly #bandwidths = new Map<string, number>();
+  /** The nodes whose frames have another format version. */
+  readonly #otherFormat = new Set<string>();
   weather: Weather;
   /** The network of another cluster whose nodes have the same ids. Its nodes also receive the frames of this network. */
   neighbour: SimulatedNetwork | undefined;
@@ -87,7 +89,7 @@ export class SimulatedNetwork {
 
   /** True if no frame is lost. */
   get isReliable(): boolean {
-    return this.#cuts.size === 0 && this.weather.loss === 0;
+    return this.#cuts.size === 0 && this.#otherFormat.size === 0 && this.weather.loss === 0;
   }
 
   /** Cuts one direction of a link. `mend` must be called once for each cut. */
@@ -108,15 +110,26 @@ export class SimulatedNetwork {
     this.#bandwidths.set(`${from}>${to}`, bytesPerMs);
   }
 
-  /** Ends all cuts and limits of individual links. */
+  /** Gives the frames between this node and the others a format version that the receiver does not know, until `mendAll` is called. */
+  changeFormat(node: string): void {
+    this.#otherFormat.add(node);
+  }
+
+  #shareFormat(from: string, to: string): boolean {
+    return this.#otherFormat.has(from) === this.#otherFormat.has(to);
+  }
+
+  /** Ends all cuts, limits of individual links, and differences of formats. */
   mendAll(): void {
     this.#cuts.clear();
     this.#bandwidths.clear();
+    this.#otherFormat.clear();
   }
 
   /** Returns true if frames can pass from one node to the other, with at least this bandwidth. */
   carries(from: string, to: string, bytesPerMs: number): boolean {
-    return !this.#cuts.has(`${from}>${to}`) && this.#bandwidthOf(`${from}>${to}`) >= bytesPerMs;
+    const way = `${from}>${to}`;
+    return this.#shareFormat(from, to) && !this.#cuts.has(way) && this.#bandwidthOf(way) >= bytesPerMs;
   }
 
   /** Returns the number of bytes that a node has sent, and that still wait for its links. */
@@ -156,7 +169,7 @@ export class SimulatedNetwork {
   #carry(life: Life, to: string, frame: Uint8Array): void {
     const { random } = this.#parts;
     const { latencyMs, jitterMs, loss, duplication } = this.weather;
-    const flight = { to, frame };
+    const flight = { to, frame: this.#shareFormat(life.node, to) ? frame : withNextVersion(frame) };
     if (this.#kept.length < keptFrames) this.#kept.push(flight);
     else if (random.chance(0.02)) this.#kept[random.below(keptFrames)] = flight;
     const way = `${life.node}>${to}`;
@@ -166,7 +179,7 @@ export class SimulatedNetwork {
     const copies = duplication > 0 && random.chance(duplication) ? 2 : 1;
     for (let copy = 0; copy < copies; copy += 1)
       this.#arriveAfter(flight, takesMs + latencyMs + jitterMs * random.next() ** 3);
-    if (this.neighbour !== undefined) this.neighbour.#arriveAfter(flight, takesMs + latencyMs);
+    if (this.neighbour !== undefined) this.neighbour.#arriveAfter({ to, frame }, takesMs + latencyMs);
   }
 
   #arriveAfter({ to, frame }: Flight, delayMs: number): void {
@@ -182,4 +195,9 @@ export class SimulatedNetwork {
         });
     });
   }
+}
+
+/** Returns a copy of a frame with the next format version. In every version, the second byte of a frame is the version. */
+function withNextVersion(frame: Uint8Array): Uint8Array {
+  return frame.with(1, (frame[1] as number) + 1);
 }

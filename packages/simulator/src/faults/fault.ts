@@ -18,6 +18,8 @@ export type LastingFault =
   | { readonly kind: 'linkLimited'; readonly from: string; readonly to: string; readonly bytesPerMs: number }
   /** The disk of the node has this throughput. */
   | { readonly kind: 'diskLimited'; readonly node: string; readonly bytesPerMs: number }
+  /** The node runs a release of paxakos whose frames have another format version. It cannot communicate with the other releases. */
+  | { readonly kind: 'otherFormat'; readonly node: string }
   /** The voter hook of the node rejects every proposal. */
   | { readonly kind: 'refuseAll'; readonly node: string }
   /** The voter hooks of these nodes reject one type of entry. */

@@ -36,6 +36,10 @@ export class LastingFaults {
         diskEffects.await(host, 'diskLimited');
         return true;
       }
+      case 'otherFormat':
+        world.observe({ type: 'formatsDiffer' });
+        world.network.changeFormat(fault.node);
+        return world.host(fault.node).hasStarted;
       case 'refuseAll':
         world.host(fault.node).voter.refusesAll = true;
         return world.host(fault.node).hasStarted;

@@ -137,6 +137,7 @@ export class Nemesis {
       case 'diskLimited':
       case 'refuseAll':
       case 'refuseType':
+      case 'otherFormat':
       case 'downgrade':
       case 'upgrade':
         return this.#lastingFaults.begin(fault);

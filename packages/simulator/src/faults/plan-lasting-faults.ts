@@ -44,6 +44,7 @@ export function planLastingFaults(nodes: readonly string[], plan: PlanBasis, ran
     faults.push({ at: from, kind: 'downgrade', nodes, everyMs });
     faults.push({ at: from + at(0.5), kind: 'upgrade', nodes, everyMs });
   }
+  if (random.chance(0.25)) faults.push({ at: at(1), kind: 'otherFormat', node: random.pick(nodes) });
   return faults;
 }
 

@@ -57,6 +57,9 @@ const minorityFactor = 3;
 /** A state of 2 MiB, and long entries. They take time, so only one of 64 consecutive seeds has them. */
 const large = { pages: 64, fillingBytesMax: 100_000, snapshotEveryBytes: 1_000_000 } as const;
 
+/** A state of 24 MiB. Only one of 512 consecutive seeds has it. */
+const huge = { ...large, pages: 768 } as const;
+
 /** Returns the plan of a seed. */
 export function planOf(seed: number, limits: PlanLimits): Plan {
   const random = new SeededRandom(seed, 'plan');
@@ -98,7 +101,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
     appendsPerSecond: random.pick([20, 40, 80]),
     burstMax: random.pick([1, 4, 12]),
     restores: profile !== 'none' && random.fork('restore').chance(0.1),
-    ...(profile !== 'none' && seed % 64 === 11 && large),
+    ...(profile !== 'none' && seed % 64 === 11 && (seed % 512 === 267 ? huge : large)),
   };
   const faults = faultsOf(plan, limits, planKind, random);
   const has = (kind: Fault['kind']): boolean => faults.some((fault) => fault.kind === kind);

@@ -32,10 +32,13 @@ export class Coverage {
         if (observation.as === 'recover') this.count('a node recovers');
         if (observation.as === 'join') this.count('a node joins');
         return;
+      case 'backupGiven':
+        return this.count('a node recovers with an old snapshot');
       case 'served':
         return this.count('history is served from the storage');
       case 'saved':
         if (observation.bytes > 1_000_000) this.count('a snapshot of megabytes is stored');
+        if (observation.bytes > 20_000_000) this.count('a snapshot of tens of megabytes is stored');
         return this.count('a snapshot is stored');
       case 'restored':
         return this.count('a snapshot is restored');
@@ -77,6 +80,7 @@ export class Coverage {
 
   #trouble({ reason = '', type }: CommunicatorTrouble): void {
     if (type === 'refused' && reason.startsWith('another cluster named')) this.count('another cluster is reported');
+    if (reason.includes('the format version is unknown')) this.count('a frame of another format is reported');
     if (type === 'differs' && /^the \w+ option /.test(reason)) this.count('options that differ are reported');
   }
 

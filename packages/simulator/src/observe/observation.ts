@@ -39,6 +39,8 @@ export type OperationResult =
 export type Observation =
   /** A node begins a life. */
   | { readonly type: 'started'; readonly life: Life; readonly as: string }
+  /** A node with an empty storage is given a snapshot of its former incarnation. It may take only the state and the log from it. */
+  | { readonly type: 'backupGiven'; readonly life: Life; readonly round: RoundNum }
   /** The node is initialised, and its incarnation is known. */
   | { readonly type: 'running'; readonly life: Life; readonly incarnation: string }
   | { readonly type: 'ended'; readonly life: Life; readonly how: 'crash' | 'stop' }
@@ -46,6 +48,8 @@ export type Observation =
   | { readonly type: 'forgot'; readonly disk: string }
   /** From now on, nodes may receive messages from strangers, from another cluster, or from nodes whose options differ. */
   | { readonly type: 'intruded' }
+  /** From now on, nodes may receive frames with another format version. */
+  | { readonly type: 'formatsDiffer' }
   /** From now on, a process with this id may end with one of these errors. */
   | { readonly type: 'conflicting'; readonly node: NodeId; readonly codes: readonly string[] }
   /** A disk fault that may make the storage of the node fail. */

@@ -17,11 +17,18 @@ export class ObservedStorage implements Storage {
   readonly #inner: Storage;
   readonly #life: Life;
   readonly #observe: (observation: Observation) => void;
+  readonly #onSnapshot: (chunks: readonly Uint8Array[]) => void;
 
-  constructor(inner: Storage, life: Life, observe: (observation: Observation) => void) {
+  constructor(
+    inner: Storage,
+    life: Life,
+    observe: (observation: Observation) => void,
+    onSnapshot: (chunks: readonly Uint8Array[]) => void,
+  ) {
     this.#inner = inner;
     this.#life = life;
     this.#observe = observe;
+    this.#onSnapshot = onSnapshot;
   }
 
   get retainedFrom(): RoundNum {
@@ -57,17 +64,21 @@ export class ObservedStorage implements Storage {
   async saveSnapshot(snapshot: Snapshot): Promise<void> {
     this.#observe({ type: 'saving', life: this.#life });
     let bytes = 0;
+    const chunks: Uint8Array[] = [];
     const counted: Snapshot = {
       round: snapshot.round,
       async *[Symbol.asyncIterator]() {
         for await (const chunk of snapshot) {
           bytes += chunk.length;
+          chunks.push(chunk.slice());
           yield chunk;
         }
       },
     };
     const [image] = await Promise.all([imageIn(snapshot), this.#inner.saveSnapshot(counted)]);
     this.#observe({ type: 'saved', life: this.#life, image, bytes });
+    // A volatile storage keeps the snapshot without reading it.
+    if (bytes > 0) this.#onSnapshot(chunks);
   }
 
   openSnapshot(): Promise<StoredSnapshot | undefined> {

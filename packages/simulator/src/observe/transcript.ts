@@ -34,6 +34,8 @@ const codes: Readonly<Record<Observation['type'], number>> = {
   intruded: 25,
   surveyed: 26,
   congested: 27,
+  backupGiven: 28,
+  formatsDiffer: 29,
 };
 
 /** The transcript of a run. It consists of a fingerprint of all events, and the last events as text. */

@@ -6,7 +6,7 @@ const messages: readonly string[] =
 
 /** Every kind of fault. */
 const faults: readonly string[] =
-  'weather cut pause crash blackout forget stop admit dismiss window add remove replace promote setAddress setConcurrency reinstall snapshot eject clockRate clockJump diskFull diskHung diskSlow failSync failWrite flip replay dissent clone second rollBack foreign stranger deploy slowState linkLimited diskLimited refuseAll refuseType downgrade upgrade restore'.split(
+  'weather cut pause crash blackout forget stop admit dismiss window add remove replace promote setAddress setConcurrency reinstall snapshot eject clockRate clockJump diskFull diskHung diskSlow failSync failWrite flip replay dissent clone second rollBack foreign stranger deploy slowState linkLimited diskLimited refuseAll refuseType downgrade upgrade otherFormat restore'.split(
     ' ',
   );
 
@@ -42,6 +42,7 @@ export const branches: readonly string[] = [
   'history is served from the storage',
   'a node resumes',
   'a node recovers',
+  'a node recovers with an old snapshot',
   'a node joins',
   'a crash within a change to the disk',
   'a crash loses unsynced data',
@@ -67,5 +68,6 @@ export const branches: readonly string[] = [
   'a full link drops a frame',
   'a node is outdated',
   'an outdated node continues with newer code',
+  'a frame of another format is reported',
   'a snapshot of megabytes is stored',
 ];

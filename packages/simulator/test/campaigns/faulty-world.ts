@@ -1,23 +1,25 @@
-import { jsonCodec } from '@paxakos/core';
+import { type AnyState, jsonCodec } from '@paxakos/core';
 import type { EnvironmentParts } from '../../src/cluster/simulated-environment.ts';
 import { World } from '../../src/cluster/world.ts';
 import type { Fault } from '../../src/faults/fault.ts';
 import { Nemesis } from '../../src/faults/nemesis.ts';
-import { planOf } from '../../src/faults/plan.ts';
+import { type Plan, planOf } from '../../src/faults/plan.ts';
 import { checkedSimulation } from '../../src/options/simulation-options.ts';
 
 /** Creates a cluster with these faults. No node runs yet. */
 export function worldOf(
   faults: readonly Fault[],
   nodes = 3,
+  changes: Partial<Plan> = {},
 ): { readonly world: World; readonly counts: () => Record<string, number> } {
   const checked = checkedSimulation({ seed: 1, profile: 'none', nodes });
-  const plan = { ...planOf(1, checked.limits), spares: ['d'], volatile: [], snapshotEveryBytes: 1_000_000 };
+  const plan = { ...planOf(1, checked.limits), spares: ['d'], volatile: [], snapshotEveryBytes: 1_000_000, ...changes };
   const { models } = checked;
   const workload: EnvironmentParts['workload'] = (id, random) => checked.workload(id, random, 1_200);
   const members = plan.founders.map((id) => ({ id }));
-  const factory = checked.state(members, plan.window, 0);
-  const digest = (state: { freeze(): unknown }): string => new TextDecoder().decode(jsonCodec.encode(state.freeze()));
+  const factory = checked.state(members, plan.window, plan.pages);
+  const digest = (state: AnyState): string =>
+    checked.digest?.(state) ?? new TextDecoder().decode(jsonCodec.encode(state.freeze()));
   const parts = { seed: 1, plan, factory, codec: undefined, probe: { digest }, workload, models, checked };
   const world = new World({ ...parts, onLine: undefined });
   new Nemesis(world, checked.changes).plan(faults);

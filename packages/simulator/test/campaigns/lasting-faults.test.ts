@@ -25,6 +25,7 @@ async function surveyed(faults: readonly Fault[]) {
 
 const lasting: readonly Fault[] = [
   { at, kind: 'refuseAll', node: 'b' },
+  { at, kind: 'otherFormat', node: 'b' },
   { at, kind: 'diskLimited', node: 'b', bytesPerMs: 2 },
   { at, kind: 'linkLimited', from: 'a', to: 'b', bytesPerMs: 2 },
   { at, kind: 'diskHung', node: 'b', forMs: 60_000 },
@@ -121,4 +122,23 @@ test('progress: a run fails if a healthy majority makes no progress while a faul
   const { judgedMs, passed } = await simulate<typeof idle>(options);
   t.true(passed);
   t.true(judgedMs > 5_000, `judged for ${judgedMs} ms`);
+});
+
+test('H82 a state of 24 MiB survives a lost disk and a power cut', async (t) => {
+  const faults: readonly Fault[] = [
+    { at: 4_000, kind: 'forget', node: 'c', downMs: 100 },
+    { at: 8_000, kind: 'crash', node: 'b', downMs: 100, isPowerCut: true, afterChanges: 0 },
+  ];
+  const { counts, world } = worldOf(faults, 3, {
+    pages: 768,
+    snapshotEveryBytes: 3_000,
+    retain: { entries: 20, bytes: 20_000 },
+  });
+  for (const id of world.plan.founders) world.host(id).start();
+  world.clients.begin();
+  await world.scheduler.runUntil(10_000);
+  await new ConvergencePhase(world, new Nemesis(world, {})).run();
+  t.is(world.violation, undefined);
+  for (const branch of ['fault: forget', 'a snapshot of tens of megabytes is stored', 'a snapshot is restored'])
+    t.truthy(counts()[branch], branch);
 });
