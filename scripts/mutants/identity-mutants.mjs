@@ -89,7 +89,7 @@ export const identityMutants = [
       'const committed = learner.after(Number.MAX_SAFE_INTEGER);',
     ],
   ]),
-  ...mutantsOf('packages/core/src/node/start-node.ts', [
+  ...mutantsOf('packages/core/src/node/start-core.ts', [
     [
       'P10 a node that recovers adopts the incarnation in its own old snapshot',
       "const isResumed = starting.as === 'resume' && snapshot !== undefined;",

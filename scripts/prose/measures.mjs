@@ -4,10 +4,7 @@ import { sharedNames } from './shared-names.mjs';
 import { undefinedNumbers } from './undefined-numbers.mjs';
 import { excludedPhrases, headlessComments, headlessTitles } from './wording.mjs';
 
-/**
- * Returns each measure as `{ name, problems, found, bound }`. `found` must not exceed `bound`. If you reduce the number of shared file
- * names, also lower its bound.
- */
+/** Returns each measure as `{ name, problems, found, bound }`. `found` must not exceed `bound`. */
 export function measures(files) {
   const inEach = (check) => [...files].flatMap(([path, text]) => check(path, text));
   const count = (name, bound, problems) => ({ name, problems, found: problems.length, bound });
@@ -19,7 +16,7 @@ export function measures(files) {
     count('excluded phrases', 0, inEach(excludedPhrases)),
     count('undefined rules and hazards', 0, undefinedNumbers(files)),
     count('sources in import cycles', 0, importCycles(files)),
-    count('sources that share a file name', 23, sharedNames(files)),
+    count('sources that share a file name', 0, sharedNames(files)),
   ];
 }
 

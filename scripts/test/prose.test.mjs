@@ -1,9 +1,12 @@
-// Goal: `npm run prose` finds the problems that it is made for. Method: small sets of files, with and without each problem.
+// Goal: `npm run prose` finds the problems that it is made for, and the repository keeps its bounds. Method: small sets of files, with
+// and without each problem, and then the files of the repository.
 import test from 'ava';
+import { root } from '../bootstrap.mjs';
 import { isTitleHeadless } from '../prose/avoided-wording.mjs';
 import { importCycles } from '../prose/import-cycles.mjs';
 import { measures, tableOf } from '../prose/measures.mjs';
 import { sharedNames } from '../prose/shared-names.mjs';
+import { repositoryFiles } from '../tidy/files.mjs';
 
 const source = (name, text = '') => [`packages/a/src/${name}.ts`, text];
 
@@ -49,4 +52,9 @@ test('measures: a headless comment, a headless title, an excluded phrase and an 
     [100, 1, 1, 1, 0, 0],
   );
   t.is(tableOf(rows).filter((line) => line.endsWith('too many')).length, 4);
+});
+
+test('measures: the repository keeps every bound', (t) => {
+  const exceeded = measures(repositoryFiles(root)).filter(({ found, bound }) => found > bound);
+  t.deepEqual(exceeded, []);
 });

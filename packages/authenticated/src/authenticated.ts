@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Transport } from '@paxakos/core/contracts';
+import { type AuthenticatedOptions, readOptions } from './authenticated-options.ts';
 import type { AuthenticatedTransport } from './authenticated-transport.ts';
-import { type AuthenticatedOptions, readOptions } from './options.ts';
 import { SealedTransport } from './sealed-transport.ts';
 
 /** The number of frames after which a session ends. The counter in each frame has 48 bits, so it never overflows. */

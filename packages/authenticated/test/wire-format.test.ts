@@ -1,8 +1,8 @@
 // Goal: nodes of different releases understand each other. Method: golden bytes, made with fixed keys and fixed random numbers.
 import test from 'ava';
+import { readOptions } from '../src/authenticated-options.ts';
 import { decodeHandshake, encodeHandshake } from '../src/handshake.ts';
 import { agreedSecret, privateKeyOf } from '../src/key-pair.ts';
-import { readOptions } from '../src/options.ts';
 import { say, settled, Wire } from './wire.ts';
 
 const counting = (start: number) => (length: number) => Uint8Array.from({ length }, (_, at) => start + at);

@@ -2,8 +2,8 @@
 import type { NodeId, NodeInfo, Transport, TransportTrouble } from '@paxakos/core/contracts';
 import { type MemoryNetwork, memoryNetwork } from '@paxakos/core/memory';
 import ava, { type ExecutionContext } from 'ava';
+import { readOptions } from '../src/authenticated-options.ts';
 import { type AuthenticatedTransport, type KeyPair, newKeyPair } from '../src/index.ts';
-import { readOptions } from '../src/options.ts';
 import { SealedTransport, type SealedTransportParts } from '../src/sealed-transport.ts';
 
 /** A frame on the bus. */

@@ -16,7 +16,7 @@ import {
 import type { BusConnection } from './bus-connection.ts';
 import { connectToServer, discardSocket } from './connect-to-server.ts';
 import { ConnectionMonitor } from './connection-monitor.ts';
-import { type NatsTransportOptions, type ResolvedOptions, resolveOptions } from './options.ts';
+import { type NatsTransportOptions, type ResolvedNatsOptions, resolveOptions } from './nats-transport-options.ts';
 import { roundTrip } from './round-trip.ts';
 import { SendWindow } from './send-window.ts';
 import { Subjects } from './subjects.ts';
@@ -46,7 +46,7 @@ export function natsTransport(options: NatsTransportOptions = {}): NatsTransport
 const serverVersionMin = [2, 2] as const;
 
 class Nats implements NatsTransport {
-  readonly #options: ResolvedOptions;
+  readonly #options: ResolvedNatsOptions;
   readonly #trouble = new TroubleReporter();
   readonly #lists = new ReceiverLists();
   readonly #aborting = new AbortController();
@@ -60,7 +60,7 @@ class Nats implements NatsTransport {
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(options: ResolvedOptions) {
+  constructor(options: ResolvedNatsOptions) {
     this.#options = options;
   }
 

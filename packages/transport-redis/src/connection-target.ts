@@ -1,7 +1,7 @@
 import { TransportError } from '@paxakos/core/contracts';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
-import type { ResolvedOptions } from './options.ts';
+import type { ResolvedRedisOptions } from './redis-transport-options.ts';
 import { ServerSelector } from './server-selector.ts';
 
 /** The settings for connections to Redis. */
@@ -17,7 +17,10 @@ export interface ConnectionTarget {
  * Returns the settings from the options, or from the client that the application has passed. If this client is a `Cluster`, waits
  * until it is ready. Rejects with a `TransportError` if the client is not connecting, or if the signal is aborted first.
  */
-export async function connectionTargetOf(options: ResolvedOptions, signal: AbortSignal): Promise<ConnectionTarget> {
+export async function connectionTargetOf(
+  options: ResolvedRedisOptions,
+  signal: AbortSignal,
+): Promise<ConnectionTarget> {
   const { client, address, connection } = options;
   if (client === undefined) {
     const { endpoints, isCluster } = address;

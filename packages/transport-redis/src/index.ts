@@ -1,3 +1,3 @@
-export type { RedisTransportOptions } from './options.ts';
 export { type RedisTransport, redisTransport } from './redis-transport.ts';
-export { transportFromUrl } from './transport-from-url.ts';
+export { redisTransportFromUrl as transportFromUrl } from './redis-transport-from-url.ts';
+export type { RedisTransportOptions } from './redis-transport-options.ts';

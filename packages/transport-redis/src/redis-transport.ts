@@ -12,9 +12,9 @@ import { Channels } from './channels.ts';
 import { checkServer } from './check-server.ts';
 import { type ConnectionTarget, connectionTargetOf } from './connection-target.ts';
 import { OpenAttempt } from './open-attempt.ts';
-import { type RedisTransportOptions, type ResolvedOptions, resolveOptions } from './options.ts';
 import { Publisher } from './publisher.ts';
 import { type ConnectionCallbacks, RedisConnection } from './redis-connection.ts';
+import { type RedisTransportOptions, type ResolvedRedisOptions, resolveOptions } from './redis-transport-options.ts';
 
 /** A transport over Redis. */
 export interface RedisTransport extends Transport, AsyncDisposable {}
@@ -38,7 +38,7 @@ export function redisTransport(options: RedisTransportOptions = {}): RedisTransp
 
 class OverRedis implements RedisTransport {
   readonly frameBytesMax: number;
-  readonly #options: ResolvedOptions;
+  readonly #options: ResolvedRedisOptions;
   readonly #trouble = new TroubleReporter();
   readonly #lists = new ReceiverLists();
   readonly #aborting = new AbortController();
@@ -51,7 +51,7 @@ class OverRedis implements RedisTransport {
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(options: ResolvedOptions) {
+  constructor(options: ResolvedRedisOptions) {
     this.#options = options;
     this.frameBytesMax = options.frameBytesMax;
   }

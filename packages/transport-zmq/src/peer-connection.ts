@@ -2,9 +2,9 @@ import type { NodeId } from '@paxakos/core/contracts';
 import type { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { type Event, Push, type SocketOptions } from 'zeromq';
 import { pack } from './batch.ts';
-import type { ResolvedOptions } from './options.ts';
 import { readEvents } from './read-events.ts';
 import { SendQueue } from './send-queue.ts';
+import type { ResolvedZmqOptions } from './zmq-transport-options.ts';
 
 /**
  * The maximum number of messages that ZeroMQ itself holds for a peer. It is low, because messages can be large. A higher limit
@@ -43,7 +43,7 @@ export class PeerConnection {
     peer: NodeId,
     endpoint: string,
     options: () => PeerConnectionOptions,
-    limits: Pick<ResolvedOptions, 'peerQueueBytesMax' | 'peerQueueFramesMax'>,
+    limits: Pick<ResolvedZmqOptions, 'peerQueueBytesMax' | 'peerQueueFramesMax'>,
     trouble: TroubleReporter,
   ) {
     this.endpoint = endpoint;

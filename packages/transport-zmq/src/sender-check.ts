@@ -5,7 +5,7 @@
 import { createPrivateKey, createPublicKey, diffieHellman, hkdfSync, timingSafeEqual } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';
 import { fromZ85 } from './curve-key-pair.ts';
-import type { CurveOptions } from './options.ts';
+import type { CurveOptions } from './zmq-transport-options.ts';
 
 const proofBytes = 32;
 

@@ -11,11 +11,16 @@ import { TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { Pull, SocketOptions } from 'zeromq';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 import { checkIpcFree, type Deliver, ListeningSocket } from './listening-socket.ts';
-import { checkOwnKey, type ResolvedOptions, resolveOptions, type ZmqTransportOptions } from './options.ts';
 import { PeerConnection, type PeerConnectionOptions } from './peer-connection.ts';
 import { allEnded } from './read-events.ts';
 import { proveSender, SenderCheck } from './sender-check.ts';
 import { closeZapDomain, openZapDomain, zmqContext } from './zmq-context.ts';
+import {
+  checkOwnKey,
+  type ResolvedZmqOptions,
+  resolveOptions,
+  type ZmqTransportOptions,
+} from './zmq-transport-options.ts';
 
 /** A transport over ZeroMQ. */
 export interface ZmqTransport extends Transport, AsyncDisposable {
@@ -49,7 +54,7 @@ const heartbeatTimeToLiveMax = 6_553_599;
 
 class Zmq implements ZmqTransport {
   readonly frameBytesMax: number;
-  readonly #options: ResolvedOptions;
+  readonly #options: ResolvedZmqOptions;
   readonly #trouble = new TroubleReporter();
   readonly #connections = new Map<NodeId, PeerConnection>();
   #self: NodeId | undefined;
@@ -59,7 +64,7 @@ class Zmq implements ZmqTransport {
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(options: ResolvedOptions) {
+  constructor(options: ResolvedZmqOptions) {
     this.#options = options;
     this.frameBytesMax = options.frameBytesMax;
   }

@@ -10,7 +10,7 @@ import { Tally } from './tally.ts';
 const waitMsMax = { interrupted: 5_000, over: 20_000 };
 
 /** The result of running a failed seed again. */
-export interface Finding {
+export interface SeedFinding {
   /** `true` if a second run in a new thread failed in exactly the same way; `undefined` if there was no second run. */
   readonly repeats: boolean | undefined;
   /** A run with fewer faults that fails in the same way; `undefined` if the failure was not shrunk. */
@@ -19,7 +19,7 @@ export interface Finding {
 
 /** A campaign that has ended. */
 export interface FinishedCampaign extends CampaignEnd {
-  readonly findings: ReadonlyMap<number, Finding>;
+  readonly findings: ReadonlyMap<number, SeedFinding>;
 }
 
 /** Runs many seeds in several threads. Ends early if the time is over, if `signal` is aborted, or after ten failures. */
@@ -38,7 +38,7 @@ class Campaign {
   readonly #interruption: AbortSignal;
   /** Aborted when no further seed may start. */
   readonly #over: AbortSignal;
-  readonly #findings = new Map<number, Finding>();
+  readonly #findings = new Map<number, SeedFinding>();
   readonly #workers = new Set<SeedWorker>();
   readonly #running = new Set<number>();
   readonly #startedAt = performance.now();

@@ -4,7 +4,7 @@ import type { AnyState } from './any-state.ts';
 import { type AnyDecoration, checkDecorations, installDecorations } from './install-decorations.ts';
 import { type CheckedOptions, checkedOptions, type EntryOf, type NodeOptions } from './node-options.ts';
 import { RunningNode } from './running-node.ts';
-import { startNode } from './start-node.ts';
+import { startCore } from './start-core.ts';
 
 /** The names of the needed decorations that have not been added yet. */
 type Missing<N extends Needs, Apis> = {
@@ -101,7 +101,7 @@ class CoreNodeBuilder<S extends AnyState, Apis extends object> implements NodeBu
     this.#started = true;
     checkDecorations(this.#decorations);
     let node: RunningNode | undefined;
-    await startNode(this.#options, async (core) => {
+    await startCore(this.#options, async (core) => {
       const { append, read, apis } = await installDecorations(core, this.#decorations);
       node = Object.assign(new RunningNode(core, append, read), apis);
     });

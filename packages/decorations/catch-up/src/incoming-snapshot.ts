@@ -1,4 +1,4 @@
-import type { SnapshotName } from './message.ts';
+import type { SnapshotName } from './catch-up-message.ts';
 
 /**
  * A snapshot that arrives in chunks and is read at the same time. Holds only the chunks that have not been read yet, and at most

@@ -1,10 +1,10 @@
 import type { Clock, NodeInfo } from '@paxakos/core/contracts';
-import type { Message } from './message.ts';
+import type { CatchUpMessage } from './catch-up-message.ts';
 
 /** A message and its sender. */
 export interface Mail {
   readonly sender: NodeInfo;
-  readonly message: Message;
+  readonly message: CatchUpMessage;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { SnapshotName } from './message.ts';
+import type { SnapshotName } from './catch-up-message.ts';
 
 /** Returns true if both names identify the same bytes. */
 export function sameName(a: SnapshotName | undefined, b: SnapshotName | undefined): boolean {

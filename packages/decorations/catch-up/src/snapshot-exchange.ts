@@ -1,11 +1,11 @@
 import type { DecorationHost, NodeInfo } from '@paxakos/core/contracts';
 import { checkedMs } from '@paxakos/core/plugin-kit';
+import type { CatchUpMessage } from './catch-up-message.ts';
 import { type CheckedCatchUpOptions, defaults, type TimeName } from './catch-up-options.ts';
-import { decodeMessage } from './decode-message.ts';
-import { encodeMessage } from './encode-message.ts';
+import { decodeCatchUpMessage } from './decode-catch-up-message.ts';
+import { encodeCatchUpMessage } from './encode-catch-up-message.ts';
 import { KnownPeers } from './known-peers.ts';
 import { Mailbox } from './mailbox.ts';
-import type { Message } from './message.ts';
 import { type CatchUpProgress, SnapshotFetcher } from './snapshot-fetcher.ts';
 import { SnapshotNeed } from './snapshot-need.ts';
 import { SnapshotProvider, type Vet } from './snapshot-provider.ts';
@@ -47,7 +47,7 @@ export class SnapshotExchange {
       host,
       chunkBytes,
       ...times,
-      send: (peer, message) => channel.send([peer], encodeMessage(message)),
+      send: (peer, message) => channel.send([peer], encodeCatchUpMessage(message)),
     });
     this.#fetcher = new SnapshotFetcher({
       host,
@@ -56,7 +56,7 @@ export class SnapshotExchange {
       chunksInFlightMax,
       answerMs: times.answerMs,
       neededRound: () => this.#snapshotNeed.neededRound,
-      send: (peers, message) => channel.send(peers, encodeMessage(message)),
+      send: (peers, message) => channel.send(peers, encodeCatchUpMessage(message)),
       onProgress: (progress) => this.#report(progress),
     });
     channel.onMessage((sender, bytes) => this.#receive(sender, bytes));
@@ -123,9 +123,9 @@ export class SnapshotExchange {
   }
 
   #receive(sender: NodeInfo, bytes: Uint8Array): void {
-    let message: Message;
+    let message: CatchUpMessage;
     try {
-      message = decodeMessage(bytes);
+      message = decodeCatchUpMessage(bytes);
     } catch {
       this.refused += 1;
       return;

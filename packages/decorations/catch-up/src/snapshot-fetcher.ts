@@ -5,10 +5,10 @@ import {
   type NodeInfo,
   type RoundNum,
 } from '@paxakos/core/contracts';
+import type { CatchUpMessage, SnapshotName } from './catch-up-message.ts';
 import { IncomingSnapshot } from './incoming-snapshot.ts';
 import type { KnownPeers } from './known-peers.ts';
 import type { Mailbox } from './mailbox.ts';
-import type { Message, SnapshotName } from './message.ts';
 import { sameName } from './same-name.ts';
 
 /** If this many questions in a row are not answered, the node asks another peer. */
@@ -34,7 +34,7 @@ export interface SnapshotFetcherParts {
   readonly answerMs: () => number;
   /** Returns the lowest round that a useful snapshot can have; `undefined` if no snapshot is needed any more. */
   readonly neededRound: () => RoundNum | undefined;
-  readonly send: (to: readonly NodeInfo[], message: Message) => void;
+  readonly send: (to: readonly NodeInfo[], message: CatchUpMessage) => void;
   readonly onProgress: (progress: CatchUpProgress | undefined) => void;
 }
 
@@ -166,7 +166,7 @@ export class SnapshotFetcher {
   /** Continues the transfer of this snapshot, or begins a new one. Returns `undefined` if this node cannot use the snapshot. */
   #begin(
     peer: NodeInfo,
-    { chunkBytes, name }: Extract<Message, { type: 'opened' }>,
+    { chunkBytes, name }: Extract<CatchUpMessage, { type: 'opened' }>,
     atLeast: RoundNum,
   ): Transfer | undefined {
     const { chunksInFlightMax, host, mailbox } = this.#parts;
@@ -256,9 +256,9 @@ export class SnapshotFetcher {
   /** Returns the next matching message from a peer, or `undefined` if none arrives in time. */
   async #answer(
     peer: NodeInfo,
-    isSuch: (message: Message) => boolean,
+    isSuch: (message: CatchUpMessage) => boolean,
     timeoutMs: number,
-  ): Promise<Message | undefined> {
+  ): Promise<CatchUpMessage | undefined> {
     const { host, mailbox, neededRound } = this.#parts;
     const until = host.clock.now() + timeoutMs;
     for (;;) {

@@ -1,5 +1,5 @@
 import type { StoredSnapshot } from '@paxakos/core/contracts';
-import type { SnapshotName } from './message.ts';
+import type { SnapshotName } from './catch-up-message.ts';
 
 /** The number of bytes at the beginning and at the end of a snapshot that determine its name. */
 const sampleBytes = 512;

@@ -6,7 +6,7 @@ import {
   type RoundNum,
   type StoredSnapshot,
 } from '@paxakos/core/contracts';
-import { indexesMax, type Message, membersMax, type SnapshotName } from './message.ts';
+import { type CatchUpMessage, indexesMax, membersMax, type SnapshotName } from './catch-up-message.ts';
 import { sameName } from './same-name.ts';
 import { snapshotName } from './snapshot-name.ts';
 
@@ -25,7 +25,7 @@ export interface SnapshotProviderParts {
   readonly chunkBytes: number;
   readonly snapshotEveryMs: () => number;
   readonly holdMs: () => number;
-  readonly send: (to: NodeInfo, message: Message) => void;
+  readonly send: (to: NodeInfo, message: CatchUpMessage) => void;
 }
 
 interface HeldSnapshot {
@@ -82,14 +82,14 @@ export class SnapshotProvider {
     this.#waiting.clear();
   }
 
-  find(peer: NodeInfo, { nonce, atLeast }: Extract<Message, { type: 'find' }>): void {
+  find(peer: NodeInfo, { nonce, atLeast }: Extract<CatchUpMessage, { type: 'find' }>): void {
     const { host, send } = this.#parts;
     if (this.#canServe(atLeast))
       send(peer, { type: 'have', nonce, round: host.node.round, held: this.#held.at(-1)?.name });
     else this.#refuse(peer, nonce);
   }
 
-  open(peer: NodeInfo, { nonce, atLeast, resume }: Extract<Message, { type: 'open' }>): void {
+  open(peer: NodeInfo, { nonce, atLeast, resume }: Extract<CatchUpMessage, { type: 'open' }>): void {
     const { host, send } = this.#parts;
     if (!this.#canServe(atLeast)) return this.#refuse(peer, nonce);
     const held = this.#suitable(atLeast, resume);
@@ -104,7 +104,7 @@ export class SnapshotProvider {
     void this.#prepare();
   }
 
-  want(peer: NodeInfo, { name, indexes }: Extract<Message, { type: 'want' }>): void {
+  want(peer: NodeInfo, { name, indexes }: Extract<CatchUpMessage, { type: 'want' }>): void {
     const held = this.#held.find((other) => sameName(other.name, name));
     if (held === undefined) return this.#parts.send(peer, { type: 'gone', name });
     this.#use(held);

@@ -1,8 +1,8 @@
 // Goal: no message from a peer breaks a node, or makes it exceed its limits. Method: the test controls a peer.
 import test from 'ava';
-import { decodeMessage } from '../src/decode-message.ts';
-import { encodeMessage } from '../src/encode-message.ts';
-import type { Message, SnapshotName } from '../src/message.ts';
+import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
+import { decodeCatchUpMessage } from '../src/decode-catch-up-message.ts';
+import { encodeCatchUpMessage } from '../src/encode-catch-up-message.ts';
 import { FakePeer } from './fake-peer.ts';
 import { TestCluster } from './test-cluster.ts';
 import { add, fill } from './test-state.ts';
@@ -30,7 +30,7 @@ async function withFaultyPeer(
 /** Offers a snapshot that is ahead of all others. `bytesOf` returns its chunks. */
 const offering =
   (peer: FakePeer, offered: SnapshotName, chunkBytes: number, bytesOf: (index: number) => Uint8Array) =>
-  ({ id }: { id: string }, message: Message): void => {
+  ({ id }: { id: string }, message: CatchUpMessage): void => {
     if (message.type === 'find') peer.send(id, { ...message, type: 'have', round: 1_000_000, held: undefined });
     if (message.type === 'open') peer.send(id, { ...message, type: 'opened', name: offered, chunkBytes });
     if (message.type === 'want')
@@ -103,7 +103,7 @@ test('catchUp: ignores chunks from peers that were not asked', async (t) => {
 });
 
 test('catchUp: asks other peers if one stalls, is silent or sends nonsense', async (t) => {
-  const behaviours: ((peer: FakePeer, id: string, message: Message) => void)[] = [
+  const behaviours: ((peer: FakePeer, id: string, message: CatchUpMessage) => void)[] = [
     (peer, id, message) => 'nonce' in message && peer.send(id, { type: 'pending', nonce: message.nonce }),
     () => {},
     (peer, id, message) =>
@@ -131,7 +131,7 @@ test('catchUp: refuses and counts malformed messages', async (t) => {
   const cluster = new TestCluster();
   await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { fake: peer.install })]);
   await cluster.append('a', add());
-  const good: readonly Message[] = [
+  const good: readonly CatchUpMessage[] = [
     { type: 'find', nonce: 1, atLeast: 2 },
     { type: 'have', nonce: 0xffffffff, round: 5, held: name },
     { type: 'none', nonce: 3, members: [{ id: 'ä', address: 'tcp://a:1' }, { id: 'b' }] },
@@ -144,16 +144,16 @@ test('catchUp: refuses and counts malformed messages', async (t) => {
   ];
   const wrong: Uint8Array[] = [new Uint8Array(), new Uint8Array([2, 0]), new Uint8Array([1, 99])];
   for (const message of good) {
-    const bytes = encodeMessage(message);
-    t.deepEqual(decodeMessage(bytes), message);
+    const bytes = encodeCatchUpMessage(message);
+    t.deepEqual(decodeCatchUpMessage(bytes), message);
     if (message.type === 'chunk') continue;
     wrong.push(bytes.subarray(0, bytes.length - 1), new Uint8Array([...bytes, 0]));
   }
-  const many = encodeMessage({ type: 'want', name, indexes: [] });
+  const many = encodeCatchUpMessage({ type: 'want', name, indexes: [] });
   new DataView(many.buffer, many.byteOffset).setUint32(many.length - 4, 0xffffffff);
-  wrong.push(many, encodeMessage({ type: 'want', name, indexes: Array.from({ length: 1_025 }, () => 0) }));
+  wrong.push(many, encodeCatchUpMessage({ type: 'want', name, indexes: Array.from({ length: 1_025 }, () => 0) }));
   for (const bytes of wrong) {
-    t.throws(() => decodeMessage(bytes), { instanceOf: RangeError });
+    t.throws(() => decodeCatchUpMessage(bytes), { instanceOf: RangeError });
     peer.sendBytes('a', bytes);
   }
   await cluster.clock.pass(100);

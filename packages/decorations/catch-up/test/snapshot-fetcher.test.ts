@@ -3,9 +3,9 @@
 import type { DecorationHost, NodeInfo, RoundNum, SnapshotSource } from '@paxakos/core';
 import { SnapshotError } from '@paxakos/core';
 import test from 'ava';
+import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
 import { KnownPeers } from '../src/known-peers.ts';
 import { Mailbox } from '../src/mailbox.ts';
-import type { Message, SnapshotName } from '../src/message.ts';
 import { SnapshotFetcher } from '../src/snapshot-fetcher.ts';
 
 const peer: NodeInfo = { id: 'a' };
@@ -33,8 +33,8 @@ function fetcherOf(onWant: (index: number) => void, install: (snapshot: Snapshot
     reportError: (_: string, error: unknown) => errors.push(error),
   };
   const needed: { round: RoundNum | undefined } = { round: 450 };
-  const answer = (message: Message): void => mailbox.put({ sender: peer, message });
-  const send = (_: readonly NodeInfo[], message: Message): void => {
+  const answer = (message: CatchUpMessage): void => mailbox.put({ sender: peer, message });
+  const send = (_: readonly NodeInfo[], message: CatchUpMessage): void => {
     if (message.type === 'find') answer({ type: 'have', nonce: message.nonce, round: 473, held: undefined });
     if (message.type === 'open') answer({ type: 'opened', nonce: message.nonce, name, chunkBytes: 1_024 });
     if (message.type !== 'want') return;

@@ -3,7 +3,7 @@
 import { type DecorationHost, SnapshotError, StoppedError, type StoredSnapshot } from '@paxakos/core';
 import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import type { Message, SnapshotName } from '../src/message.ts';
+import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
 import { SnapshotProvider } from '../src/snapshot-provider.ts';
 
 /** Returns a stored snapshot of 10 bytes. */
@@ -23,7 +23,7 @@ interface TestProvider {
   /** The errors that were reported as `hookError` events. */
   readonly reported: readonly unknown[];
   /** Returns the messages that were sent since the last call. */
-  readonly said: () => readonly Message[];
+  readonly said: () => readonly CatchUpMessage[];
   readonly open: (id: string, atLeast: number, resume?: SnapshotName) => Promise<void>;
 }
 
@@ -41,7 +41,7 @@ function testProvider(): TestProvider {
   const reported: unknown[] = [];
   const reportError = (_: string, error: unknown): void => void reported.push(error);
   const host = { clock: clock.view(), node, openSnapshot, signal: new AbortController().signal, reportError };
-  const sent: Message[] = [];
+  const sent: CatchUpMessage[] = [];
   const provider = new SnapshotProvider({
     host: host as unknown as DecorationHost,
     chunkBytes: 1_024,

@@ -1,7 +1,7 @@
 // Goal: snapshots arrive in chunks, even over a bad network, and overload neither side. Method: clusters on a virtual clock.
 import { bytesOf, flushMicrotasks, TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import type { SnapshotName } from '../src/message.ts';
+import type { SnapshotName } from '../src/catch-up-message.ts';
 import { FakePeer } from './fake-peer.ts';
 import { leftBehind, startedCluster, TestCluster } from './test-cluster.ts';
 import { add, fill } from './test-state.ts';

@@ -15,7 +15,7 @@ import {
 } from '@paxakos/core/contracts';
 import { backoff, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AppendRouter, Destination } from './append-router.ts';
-import type { AppendItem } from './message.ts';
+import type { AppendItem } from './delegation-message.ts';
 import type { RequestResult } from './request.ts';
 import { isAppendError } from './wire-error.ts';
 

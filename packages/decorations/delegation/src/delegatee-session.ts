@@ -8,8 +8,8 @@ import {
   type NodeInfo,
   type Random,
 } from '@paxakos/core/contracts';
-import { encodeMessage } from './encode-message.ts';
-import type { AnswerItem, Message, RequestItem, WireError } from './message.ts';
+import type { AnswerItem, DelegationMessage, RequestItem, WireError } from './delegation-message.ts';
+import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import { newToken } from './new-token.ts';
 import { NoAnswerError } from './no-answer-error.ts';
 import type { Request, RequestResult } from './request.ts';
@@ -139,7 +139,7 @@ export class DelegateeSession {
       this.#finish(request, { type: 'failed', error: errorOf(request.id === 0 ? 'none' : 'unknown') });
   }
 
-  welcome({ nonce, session }: Extract<Message, { type: 'welcome' }>): void {
+  welcome({ nonce, session }: Extract<DelegationMessage, { type: 'welcome' }>): void {
     if (nonce !== this.#nonce || this.#token !== undefined) return;
     this.#token = session;
     this.#heard();
@@ -158,7 +158,7 @@ export class DelegateeSession {
     this.#heard();
   }
 
-  answers({ session, items }: Extract<Message, { type: 'answers' }>): void {
+  answers({ session, items }: Extract<DelegationMessage, { type: 'answers' }>): void {
     if (session !== this.#token) return;
     for (const item of items) this.#answer(item);
     this.#heard();
@@ -306,9 +306,9 @@ export class DelegateeSession {
     this.#tell({ type: 'requests', session: this.#token, floor, items });
   }
 
-  #tell(message: Message): void {
+  #tell(message: DelegationMessage): void {
     this.#owesSince ??= this.#parts.clock.now();
-    this.#parts.channel.send([this.#parts.info()], encodeMessage(message));
+    this.#parts.channel.send([this.#parts.info()], encodeDelegationMessage(message));
   }
 
   #tickLater(): () => void {

@@ -10,8 +10,8 @@ import {
   type NodeId,
   type NodeInfo,
 } from '@paxakos/core/contracts';
-import { encodeMessage } from './encode-message.ts';
-import type { AnswerItem, AppendItem, Message, RequestItem, WireError } from './message.ts';
+import type { AnswerItem, AppendItem, DelegationMessage, RequestItem, WireError } from './delegation-message.ts';
+import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import { newToken } from './new-token.ts';
 import { RequestTable } from './request-table.ts';
 import { isAppendError, wireErrorOf } from './wire-error.ts';
@@ -95,7 +95,7 @@ export class Delegatee {
     this.#send(peer, { type: 'welcome', nonce, session: session.token });
   }
 
-  requests(peer: NodeInfo, { session: token, floor, items }: Extract<Message, { type: 'requests' }>): void {
+  requests(peer: NodeInfo, { session: token, floor, items }: Extract<DelegationMessage, { type: 'requests' }>): void {
     const session = this.#sessions.get(token);
     if (session === undefined || session.peer.id !== peer.id)
       return this.#send(peer, { type: 'unknownSession', session: token });
@@ -188,8 +188,8 @@ export class Delegatee {
       this.#send(peer, { type: 'answers', session: token, items: unsentAnswers.slice(at, at + answersOfMessageMax) });
   }
 
-  #send(peer: NodeInfo, message: Message): void {
-    this.#channel.send([peer], encodeMessage(message));
+  #send(peer: NodeInfo, message: DelegationMessage): void {
+    this.#channel.send([peer], encodeDelegationMessage(message));
   }
 }
 

@@ -10,7 +10,7 @@ import {
 import { checkedMs } from '@paxakos/core/plugin-kit';
 import type { TrackLeadership } from '@paxakos/track-leadership';
 import { AppendRouter } from './append-router.ts';
-import { decodeMessage } from './decode-message.ts';
+import { decodeDelegationMessage } from './decode-delegation-message.ts';
 import { Delegatee } from './delegatee.ts';
 import { checkedDelegation, type DelegationOptions, defaultTimes } from './delegation-options.ts';
 import { Delegator } from './delegator.ts';
@@ -80,7 +80,7 @@ export function delegation<S = unknown>(
       const delegator = new Delegator({ host: host as never, channel, router, queuedBytesMax, times });
       const server = new Delegatee(host as never, channel, times.answerMs, () => router.leader);
       channel.onMessage((sender, bytes) => {
-        const message = decodeMessage(bytes);
+        const message = decodeDelegationMessage(bytes);
         if (message?.type === 'hello') server.hello(sender, message.nonce);
         else if (message?.type === 'requests') server.requests(sender, message);
         else if (message !== undefined) delegator.receive(sender, message);

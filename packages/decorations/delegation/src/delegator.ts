@@ -18,7 +18,7 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { AppendRouter } from './append-router.ts';
 import { type AppendSender, DelegatedAppend, type DelegationResult, type EncodedAppend } from './delegated-append.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
-import type { Message } from './message.ts';
+import type { DelegationMessage } from './delegation-message.ts';
 import { Outcomes } from './outcomes.ts';
 import type { Request, RequestResult } from './request.ts';
 
@@ -156,7 +156,7 @@ export class Delegator implements AppendSender {
     return encoded?.length === payload.length && encoded.every((byte, at) => byte === payload[at]);
   }
 
-  receive({ id }: NodeInfo, message: Message): void {
+  receive({ id }: NodeInfo, message: DelegationMessage): void {
     const session = this.#sessions.get(id);
     if (message.type === 'welcome') session?.welcome(message);
     else if (message.type === 'answers') session?.answers(message);

@@ -1,5 +1,5 @@
 import type { AppendError, InvalidError, RoundNum } from '@paxakos/core/contracts';
-import type { AppendItem } from './message.ts';
+import type { AppendItem } from './delegation-message.ts';
 
 /** The result of an append that was sent to a delegatee. */
 export type RequestResult =

@@ -22,8 +22,8 @@ import {
   UnknownEntryError,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import { errorCodes } from './encode-message.ts';
-import type { WireError, WireRefusal } from './message.ts';
+import type { WireError, WireRefusal } from './delegation-message.ts';
+import { errorCodes } from './encode-delegation-message.ts';
 
 /**
  * The limits for one error, so that answers stay small. Longer messages are cut. Larger data and further refusals are left out.

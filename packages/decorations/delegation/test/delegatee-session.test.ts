@@ -3,9 +3,9 @@
 import { AbortedError, type AppendError, jsonCodec } from '@paxakos/core';
 import { flushMicrotasks, seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { decodeMessage } from '../src/decode-message.ts';
+import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
 import { DelegateeSession } from '../src/delegatee-session.ts';
-import type { AnswerItem, Message, RequestItem } from '../src/message.ts';
+import type { AnswerItem, DelegationMessage, RequestItem } from '../src/delegation-message.ts';
 import type { Request, RequestResult } from '../src/request.ts';
 
 const session = 'ab'.repeat(16);
@@ -13,9 +13,9 @@ const session = 'ab'.repeat(16);
 function sessionOf() {
   const clock = new TestClock();
   const ownClock = clock.view();
-  const sent: Message[] = [];
+  const sent: DelegationMessage[] = [];
   const channel = {
-    send: (_: unknown, bytes: Uint8Array) => void sent.push(decodeMessage(bytes) as Message),
+    send: (_: unknown, bytes: Uint8Array) => void sent.push(decodeDelegationMessage(bytes) as DelegationMessage),
     onMessage: () => {},
   };
   let isWanted = true;

@@ -23,8 +23,8 @@ import {
   UpgradeError,
 } from '@paxakos/core';
 import test from 'ava';
-import { decodeMessage } from '../src/decode-message.ts';
-import { encodeMessage } from '../src/encode-message.ts';
+import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
+import { encodeDelegationMessage } from '../src/encode-delegation-message.ts';
 import { errorOfWire, wireErrorOf } from '../src/wire-error.ts';
 import { ledCluster, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
@@ -66,7 +66,9 @@ const all: readonly AppendError[] = [
 /** Returns the error as the other node receives it. */
 function sent(error: unknown): AppendError | InvalidError {
   const items = [{ type: 'failed', id: 1, error: wireErrorOf(error, jsonCodec) }] as const;
-  const message = decodeMessage(encodeMessage({ type: 'answers', session: '00'.repeat(16), items }));
+  const message = decodeDelegationMessage(
+    encodeDelegationMessage({ type: 'answers', session: '00'.repeat(16), items }),
+  );
   if (message?.type !== 'answers' || message.items[0]?.type !== 'failed') throw new Error('not an answer');
   return errorOfWire(message.items[0].error, 'a', jsonCodec);
 }

@@ -2,9 +2,9 @@
 // Method: all types of messages, and random bytes.
 import test from 'ava';
 import fc from 'fast-check';
-import { decodeMessage } from '../src/decode-message.ts';
-import { encodeMessage, errorCodes, leaderships } from '../src/encode-message.ts';
-import type { AnswerItem, Message, RequestItem, WireError } from '../src/message.ts';
+import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
+import type { AnswerItem, DelegationMessage, RequestItem, WireError } from '../src/delegation-message.ts';
+import { encodeDelegationMessage, errorCodes, leaderships } from '../src/encode-delegation-message.ts';
 
 const id = fc.maxSafeNat();
 const round = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });
@@ -50,7 +50,7 @@ const answer: fc.Arbitrary<AnswerItem> = fc.oneof(
   fc.record({ type: fc.constantFrom('missing' as const, 'forgotten' as const), id }),
 );
 
-const message: fc.Arbitrary<Message> = fc.oneof(
+const message: fc.Arbitrary<DelegationMessage> = fc.oneof(
   fc.record({ type: fc.constant('hello' as const), nonce: token }),
   fc.record({ type: fc.constant('welcome' as const), nonce: token, session: token }),
   fc.record({ type: fc.constant('requests' as const), session: token, floor: id, items: fc.array(request) }),
@@ -58,50 +58,52 @@ const message: fc.Arbitrary<Message> = fc.oneof(
   fc.record({ type: fc.constant('unknownSession' as const), session: token }),
 );
 
-test('decodeMessage: restores every encoded message', (t) => {
+test('decodeDelegationMessage: restores every encoded message', (t) => {
   fc.assert(
-    fc.property(message, (one) => t.deepEqual(decodeMessage(encodeMessage(one)), one)),
+    fc.property(message, (one) => t.deepEqual(decodeDelegationMessage(encodeDelegationMessage(one)), one)),
     { numRuns: 500 },
   );
 });
 
-test('decodeMessage: never throws, whatever the bytes are', (t) => {
+test('decodeDelegationMessage: never throws, whatever the bytes are', (t) => {
   fc.assert(
     fc.property(message, fc.nat(), fc.nat(255), fc.uint8Array({ maxLength: 60 }), (one, at, byte, junk) => {
-      const good = encodeMessage(one);
-      decodeMessage(good.subarray(0, at % good.length));
+      const good = encodeDelegationMessage(one);
+      decodeDelegationMessage(good.subarray(0, at % good.length));
       const altered = good.slice();
       altered[at % good.length] = byte;
-      decodeMessage(altered);
-      decodeMessage(junk);
-      decodeMessage(new Uint8Array([1, ...junk]));
+      decodeDelegationMessage(altered);
+      decodeDelegationMessage(junk);
+      decodeDelegationMessage(new Uint8Array([1, ...junk]));
     }),
     { numRuns: 3_000 },
   );
-  t.is(decodeMessage(new Uint8Array()), undefined);
-  t.is(decodeMessage(new Uint8Array([2, 0])), undefined);
+  t.is(decodeDelegationMessage(new Uint8Array()), undefined);
+  t.is(decodeDelegationMessage(new Uint8Array([2, 0])), undefined);
 });
 
-test('decodeMessage: refuses a length beyond the end of the bytes', (t) => {
-  const head = [...encodeMessage({ type: 'requests', session: 'ab'.repeat(16), floor: 0, items: [] })];
+test('decodeDelegationMessage: refuses a length beyond the end of the bytes', (t) => {
+  const head = [...encodeDelegationMessage({ type: 'requests', session: 'ab'.repeat(16), floor: 0, items: [] })];
   const huge = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f];
   // The first append claims to have an id of 2^53 - 1 characters. The second one claims to have a payload of 2^53 - 1 bytes.
-  t.is(decodeMessage(new Uint8Array([...head, 0, 1, 0, 0, 0, 0, ...huge])), undefined);
-  t.is(decodeMessage(new Uint8Array([...head, 0, 1, 0, 0, 0, 0, 1, 65, ...huge])), undefined);
+  t.is(decodeDelegationMessage(new Uint8Array([...head, 0, 1, 0, 0, 0, 0, ...huge])), undefined);
+  t.is(decodeDelegationMessage(new Uint8Array([...head, 0, 1, 0, 0, 0, 0, 1, 65, ...huge])), undefined);
   // An integer beyond 2^53 - 1.
-  t.is(decodeMessage(new Uint8Array([...head, 1, ...huge.map(() => 0xff), 0xff, 1])), undefined);
+  t.is(decodeDelegationMessage(new Uint8Array([...head, 1, ...huge.map(() => 0xff), 0xff, 1])), undefined);
 });
 
-test('decodeMessage: refuses a message with more than 32,768 items', (t) => {
+test('decodeDelegationMessage: refuses a message with more than 32,768 items', (t) => {
   const items = (count: number): RequestItem[] => Array.from({ length: count }, (_, id) => ({ type: 'again', id }));
   const token = 'ab'.repeat(16);
-  const decoded = (count: number): Message | undefined =>
-    decodeMessage(encodeMessage({ type: 'requests', session: token, floor: 1, items: items(count) }));
+  const decoded = (count: number): DelegationMessage | undefined =>
+    decodeDelegationMessage(
+      encodeDelegationMessage({ type: 'requests', session: token, floor: 1, items: items(count) }),
+    );
   t.is((decoded(32_768) as { readonly items: readonly unknown[] }).items.length, 32_768);
   t.is(decoded(32_769), undefined);
 });
 
-test('encodeMessage: the format of messages does not change', (t) => {
+test('encodeDelegationMessage: the format of messages does not change', (t) => {
   const items: RequestItem[] = [
     {
       type: 'append',
@@ -116,9 +118,9 @@ test('encodeMessage: the format of messages does not change', (t) => {
     { type: 'again', id: 1 },
     { type: 'cancel', id: 2 },
   ];
-  const hex = Buffer.from(encodeMessage({ type: 'requests', session: '0f'.repeat(16), floor: 3, items })).toString(
-    'hex',
-  );
+  const hex = Buffer.from(
+    encodeDelegationMessage({ type: 'requests', session: '0f'.repeat(16), floor: 3, items }),
+  ).toString('hex');
   t.is(hex, `0102${'0f'.repeat(16)}0300ac020101070001e901020102` + '0101' + '0202');
   const failed = { code: 'PAXAKOS_LOST', effect: 'unknown', message: 'm', leader: 'b' } as const;
   const answers: AnswerItem[] = [
@@ -127,8 +129,8 @@ test('encodeMessage: the format of messages does not change', (t) => {
     { type: 'missing', id: 3 },
     { type: 'forgotten', id: 4 },
   ];
-  const answered = Buffer.from(encodeMessage({ type: 'answers', session: '00'.repeat(16), items: answers })).toString(
-    'hex',
-  );
+  const answered = Buffer.from(
+    encodeDelegationMessage({ type: 'answers', session: '00'.repeat(16), items: answers }),
+  ).toString('hex');
   t.is(answered, `0103${'00'.repeat(16)}00018001` + '01020101016d016200000000' + '00' + '0203' + '0304');
 });

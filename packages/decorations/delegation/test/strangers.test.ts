@@ -2,9 +2,9 @@
 import { jsonCodec } from '@paxakos/core';
 import { flushMicrotasks } from '@paxakos/testing';
 import test from 'ava';
-import { decodeMessage } from '../src/decode-message.ts';
-import { encodeMessage } from '../src/encode-message.ts';
-import type { AppendItem, Message } from '../src/message.ts';
+import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
+import type { AppendItem, DelegationMessage } from '../src/delegation-message.ts';
+import { encodeDelegationMessage } from '../src/encode-delegation-message.ts';
 import { type Stranger, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
@@ -21,12 +21,12 @@ async function withStranger(): Promise<{ cluster: TestCluster; c: Stranger }> {
   return { cluster, c };
 }
 
-function said(c: Stranger): readonly Message[] {
-  return c.heard.splice(0).map((bytes) => decodeMessage(bytes) as Message);
+function said(c: Stranger): readonly DelegationMessage[] {
+  return c.heard.splice(0).map((bytes) => decodeDelegationMessage(bytes) as DelegationMessage);
 }
 
 async function session(cluster: TestCluster, c: Stranger, nonce: string): Promise<string> {
-  c.send('a', encodeMessage({ type: 'hello', nonce: nonce.padStart(32, '0') }));
+  c.send('a', encodeDelegationMessage({ type: 'hello', nonce: nonce.padStart(32, '0') }));
   await cluster.clock.until(() => c.heard.length > 0);
   const [welcome] = said(c);
   if (welcome?.type !== 'welcome') throw new Error('node a has not opened a session');
@@ -54,10 +54,13 @@ test('delegation: ignores malformed and unexpected messages from peers', async (
     for (const to of ['a', 'b']) c.send(to, junk);
   }
   for (const to of ['a', 'b']) {
-    c.send(to, encodeMessage({ type: 'welcome', nonce: token, session: token }));
-    c.send(to, encodeMessage({ type: 'answers', session: token, items: [{ type: 'committed', id: 1, round: 1 }] }));
-    c.send(to, encodeMessage({ type: 'unknownSession', session: token }));
-    c.send(to, encodeMessage({ type: 'requests', session: token, floor: 0, items: [item(1, 'x')] }));
+    c.send(to, encodeDelegationMessage({ type: 'welcome', nonce: token, session: token }));
+    c.send(
+      to,
+      encodeDelegationMessage({ type: 'answers', session: token, items: [{ type: 'committed', id: 1, round: 1 }] }),
+    );
+    c.send(to, encodeDelegationMessage({ type: 'unknownSession', session: token }));
+    c.send(to, encodeDelegationMessage({ type: 'requests', session: token, floor: 0, items: [item(1, 'x')] }));
   }
   await cluster.clock.run(inflight);
   await cluster.append('b', add());
@@ -78,7 +81,7 @@ test('delegation: a delegatee answers invalid entries with PAXAKOS_INVALID', asy
     item(5, 'x', { from: 9, to: 3 }),
     ...['text', [1, 2], new Uint8Array(2)].map((no, at) => item(6 + at, 'no', { payload: jsonCodec.encode(no) })),
   ];
-  c.send('a', encodeMessage({ type: 'requests', session: own, floor: 1, items }));
+  c.send('a', encodeDelegationMessage({ type: 'requests', session: own, floor: 1, items }));
   await cluster.clock.pass(100);
   const answers = said(c).flatMap((message) => (message.type === 'answers' ? message.items : []));
   t.deepEqual(
@@ -99,14 +102,20 @@ test('delegation: a repeated request gets the same answer, and is appended once'
   const { cluster, c } = await withStranger();
   const own = await session(cluster, c, '1');
   for (let copy = 0; copy < 5; copy += 1) {
-    c.send('a', encodeMessage({ type: 'requests', session: own, floor: 1, items: [item(1, 'once'), item(1, 'once')] }));
+    c.send(
+      'a',
+      encodeDelegationMessage({ type: 'requests', session: own, floor: 1, items: [item(1, 'once'), item(1, 'once')] }),
+    );
     await cluster.clock.pass(copy * 10);
   }
   const rounds = said(c).flatMap((message) => (message.type === 'answers' ? message.items : []));
   t.true(rounds.length >= 4);
   t.is(new Set(rounds.map((answer) => JSON.stringify(answer))).size, 1);
   // Requests below the floor are forgotten, even those that never arrived.
-  c.send('a', encodeMessage({ type: 'requests', session: own, floor: 3, items: [item(1, 'once'), item(2, 'late')] }));
+  c.send(
+    'a',
+    encodeDelegationMessage({ type: 'requests', session: own, floor: 3, items: [item(1, 'once'), item(2, 'late')] }),
+  );
   await cluster.clock.pass(10);
   t.is(cluster.landed.length, 1);
   t.is(await cluster.count('a', 'once'), 1);
@@ -118,7 +127,7 @@ test('delegation: a delegatee keeps at most two sessions per peer', async (t) =>
   const first = await session(cluster, c, '1');
   t.is(await session(cluster, c, '1'), first);
   for (let count = 2; count < 300; count += 1) await session(cluster, c, `${count}`);
-  c.send('a', encodeMessage({ type: 'requests', session: first, floor: 1, items: [item(1, 'late')] }));
+  c.send('a', encodeDelegationMessage({ type: 'requests', session: first, floor: 1, items: [item(1, 'late')] }));
   await cluster.clock.until(() => c.heard.length > 0);
   t.deepEqual(said(c), [{ type: 'unknownSession', session: first }]);
   // The session of `b` is not affected.
@@ -136,7 +145,7 @@ test('delegation: a delegatee holds at most 16,384 requests per session, and ign
   t.is(most, 16_385);
   const send = (from: number, count: number, change: Partial<AppendItem>): void => {
     const items = Array.from({ length: count }, (_, at) => item(from + at, `e${from + at}`, change));
-    c.send('a', encodeMessage({ type: 'requests', session: own, floor: 1, items }));
+    c.send('a', encodeDelegationMessage({ type: 'requests', session: own, floor: 1, items }));
   };
   // These rounds are far beyond the window, so the requests wait.
   for (let part = 0; part < 20; part += 1) send(1 + part * 1_000, 1_000, { from: 1_000_000 });

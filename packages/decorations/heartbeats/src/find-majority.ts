@@ -3,7 +3,7 @@ import { isPaxakosError } from '@paxakos/core/contracts';
 import { never } from '@paxakos/core/plugin-kit';
 
 /** The result of a search. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is certain. */
-export type Finding = 'found' | 'none' | 'unclear';
+export type MajorityFinding = 'found' | 'none' | 'unclear';
 
 /** The number of requests if the node does not lead. There are several, so that a single lost message does not matter. */
 const asks = 3;
@@ -27,14 +27,14 @@ export function findMajority(
   host: DecorationHost,
   ms: number,
   entry: (() => AnyLogEntry) | undefined,
-): Promise<Finding> {
+): Promise<MajorityFinding> {
   const { clock, node, signal } = host;
   const wasLeading = node.status === 'leading';
   const times = wasLeading ? 1 : asks;
   const ending = new AbortController();
   return new Promise((resolve) => {
     const cancels: (() => void)[] = [];
-    const end = (finding: Finding): void => {
+    const end = (finding: MajorityFinding): void => {
       for (const cancel of cancels) cancel();
       signal.removeEventListener('abort', onStop);
       ending.abort();
@@ -60,8 +60,8 @@ async function appended(
   { appendNoop, node, reportError }: DecorationHost,
   entry: (() => AnyLogEntry) | undefined,
   options: AppendOptions,
-): Promise<Finding | 'committed'> {
-  const told = (append: Promise<Commit<unknown>>): Promise<Finding | 'committed'> =>
+): Promise<MajorityFinding | 'committed'> {
+  const told = (append: Promise<Commit<unknown>>): Promise<MajorityFinding | 'committed'> =>
     append.then(() => 'committed', findingOf);
   if (entry === undefined) return told(appendNoop(options));
   try {
@@ -76,7 +76,7 @@ async function appended(
   }
 }
 
-function findingOf(error: unknown): Finding {
+function findingOf(error: unknown): MajorityFinding {
   const { code } = error as { readonly code: string };
   if (foundBy.has(code)) return 'found';
   return missedBy.has(code) ? 'none' : 'unclear';

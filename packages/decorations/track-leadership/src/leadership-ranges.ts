@@ -1,5 +1,5 @@
 import type { CoordNum, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { Leadership } from './leadership.ts';
+import type { LeaderRange } from './leadership-view.ts';
 
 /** The rounds that one node leads under one coordination number. This node is called the owner of the number. */
 interface Range {
@@ -68,8 +68,8 @@ export class LeadershipRanges {
   }
 
   /** Returns the ranges. `clusters` are those that govern the open rounds. */
-  list(clusters: readonly GoverningCluster[]): Leadership[] {
-    const list: Leadership[] = [];
+  list(clusters: readonly GoverningCluster[]): LeaderRange[] {
+    const list: LeaderRange[] = [];
     for (let index = 0; index < this.#ranges.length; index += 1) {
       const range = this.#ranges[index] as Range;
       const { number, from, at } = range;

@@ -8,8 +8,8 @@ import type {
 } from '@paxakos/core/contracts';
 import { defineDecoration } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
-import type { LeadershipView, TrackLeadership } from './leadership.ts';
 import { lastRoundOfMember } from './leadership-ranges.ts';
+import type { LeadershipView, TrackLeadership } from './leadership-view.ts';
 import { TrackedView } from './tracked-view.ts';
 
 /** The options of `trackLeadership`. */

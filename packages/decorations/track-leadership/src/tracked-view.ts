@@ -1,6 +1,6 @@
 import type { CoordNum, DecorationHost, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
-import type { Leadership, LeadershipView } from './leadership.ts';
 import { LeadershipRanges } from './leadership-ranges.ts';
+import type { LeaderRange, LeadershipView } from './leadership-view.ts';
 
 export interface TrackedViewParts {
   readonly host: DecorationHost;
@@ -27,7 +27,7 @@ export class TrackedView implements LeadershipView {
     return this.#parts.isSuspended();
   }
 
-  get ranges(): readonly Leadership[] {
+  get ranges(): readonly LeaderRange[] {
     return this.isSuspended ? [] : this.#ranges.list(this.#clusters());
   }
 

@@ -4,7 +4,7 @@ import { createNode, defineDecoration, flagsFromEnvironment, type NodeBuilder, r
 import { memoryNetwork } from '@paxakos/core/memory';
 import { add, DecoratedCluster, setMembers, type TestState, testStates } from '@paxakos/testing';
 import test from 'ava';
-import { type Leadership, type LeadershipView, type TrackLeadership, trackLeadership } from '../src/index.ts';
+import { type LeaderRange, type LeadershipView, type TrackLeadership, trackLeadership } from '../src/index.ts';
 
 type Apis = { readonly trackLeadership: TrackLeadership };
 
@@ -23,7 +23,7 @@ const single = () => ({
 });
 
 const brief = ({ ranges }: LeadershipView): string =>
-  ranges.map(({ leader, from, to }: Leadership) => `${leader} ${from}-${to ?? ''}`).join(', ');
+  ranges.map(({ leader, from, to }: LeaderRange) => `${leader} ${from}-${to ?? ''}`).join(', ');
 
 const views = (nodes: DecoratedCluster<Apis>, id: string): LeadershipView[] => {
   const { lax, strict } = nodes.node(id).trackLeadership;

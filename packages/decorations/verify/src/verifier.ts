@@ -5,7 +5,7 @@ import type { Digest } from './digest.ts';
 import { DigestVotes } from './digest-votes.ts';
 import { Digester } from './digester.ts';
 import { DivergedError } from './diverged-error.ts';
-import { decodeMessage, encodeMessage, type Message } from './message.ts';
+import { decodeVerifyMessage, encodeVerifyMessage, type VerifyMessage } from './verify-message.ts';
 import type { CheckedVerifyOptions } from './verify-options.ts';
 
 /** The maximum number of times that this node asks the other nodes for their digests of one checkpoint. */
@@ -270,9 +270,9 @@ export class Verifier {
   }
 
   #receive(sender: NodeInfo, bytes: Uint8Array): void {
-    let message: Message;
+    let message: VerifyMessage;
     try {
-      message = decodeMessage(bytes);
+      message = decodeVerifyMessage(bytes);
     } catch {
       this.refused += 1;
       return;
@@ -294,13 +294,13 @@ export class Verifier {
     const isBehind = node.status === 'lagging' && node.round < this.#stranded;
     const isLost = node.status === 'disoriented' || node.status === 'outdated' || isBehind;
     const answer = (own: Digest): void =>
-      this.#channel.send([to], encodeMessage({ type: 'digest', round, digest: own, asks: false }));
+      this.#channel.send([to], encodeVerifyMessage({ type: 'digest', round, digest: own, asks: false }));
     if (digest !== undefined) answer(digest);
     else if (node.round === round && node.status !== 'disoriented')
       this.#digester.begin(round, (own) => {
         if (own !== undefined && this.#note(round, own)) answer(own);
       });
-    else if (isLost) this.#channel.send([to], encodeMessage({ type: 'blank', round }));
+    else if (isLost) this.#channel.send([to], encodeVerifyMessage({ type: 'blank', round }));
   }
 
   #askLater(): void {
@@ -328,9 +328,9 @@ export class Verifier {
     else this.#initiator.adaptDistance(false);
   }
 
-  #send(message: Message, only?: readonly string[]): void {
+  #send(message: VerifyMessage, only?: readonly string[]): void {
     const to = this.#others().filter(({ id }) => only?.includes(id) !== false);
-    if (to.length > 0) this.#channel.send(to, encodeMessage(message));
+    if (to.length > 0) this.#channel.send(to, encodeVerifyMessage(message));
   }
 
   /** Returns the other members. They include learners, and removed members that still govern open rounds. */

@@ -2,7 +2,7 @@
 // Method: peers that send false digests.
 import type { DecorationHost } from '@paxakos/core';
 import test from 'ava';
-import { decodeMessage, encodeMessage, type Message } from '../src/message.ts';
+import { decodeVerifyMessage, encodeVerifyMessage, type VerifyMessage } from '../src/verify-message.ts';
 import { TestCluster } from './test-cluster.ts';
 
 test('verify: late digests for an earlier checkpoint do not make a node eject a confirmed state', async (t) => {
@@ -13,10 +13,10 @@ test('verify: late digests for an earlier checkpoint do not make a node eject a 
   const cluster = new TestCluster({ verify: { everyRounds: 10, intervalMs: Number.POSITIVE_INFINITY } });
   await Promise.all([cluster.start('a'), cluster.start('b', { fake }), cluster.start('c', { fake })]);
   const [b, c] = hosts.map((host) => host.channel('digests'));
-  const say = (from: typeof b, message: Message): void => from?.send([{ id: 'a' }], encodeMessage(message));
-  const wrong: Message = { type: 'digest', round: 10, digest: 'ffffffffffffffff', asks: false };
+  const say = (from: typeof b, message: VerifyMessage): void => from?.send([{ id: 'a' }], encodeVerifyMessage(message));
+  const wrong: VerifyMessage = { type: 'digest', round: 10, digest: 'ffffffffffffffff', asks: false };
   b?.onMessage((_, bytes) => {
-    const message = decodeMessage(new Uint8Array(bytes));
+    const message = decodeVerifyMessage(new Uint8Array(bytes));
     say(b, message.type === 'digest' && message.round === 20 ? { ...message, asks: false } : wrong);
   });
   await cluster.appendTo('a', 20);

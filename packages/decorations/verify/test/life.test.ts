@@ -4,7 +4,7 @@ import { type DecorationHost, defineDecoration, flagsFromEnvironment } from '@pa
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { verify } from '../src/index.ts';
-import { decodeMessage, encodeMessage, type Message } from '../src/message.ts';
+import { decodeVerifyMessage, encodeVerifyMessage, type VerifyMessage } from '../src/verify-message.ts';
 import { type StartOptions, startedCluster, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
@@ -121,15 +121,15 @@ test('verify: refuses and counts malformed messages, and false digests do no har
   await cluster.clock.until(() => cluster.node('a').participation.type === 'active');
   const channel = host?.channel('digests');
   const say = (bytes: Uint8Array): void => channel?.send([{ id: 'a' }], bytes);
-  const good: readonly Message[] = [
+  const good: readonly VerifyMessage[] = [
     { type: 'digest', round: 7, digest: '0123456789abcdef', asks: true },
     { type: 'blank', round: 8 },
     { type: 'checkAt', round: 2 ** 53 - 1 },
     { type: 'wanted' },
   ];
-  for (const message of good) t.deepEqual(decodeMessage(encodeMessage(message)), message);
+  for (const message of good) t.deepEqual(decodeVerifyMessage(encodeVerifyMessage(message)), message);
   const wrong = [0, 1, 18, 20].map((length) => new Uint8Array(length).fill(1));
-  const digest = encodeMessage(good[0] as Message);
+  const digest = encodeVerifyMessage(good[0] as VerifyMessage);
   for (const [at, value] of [
     [0, 9],
     [1, 4],
@@ -138,8 +138,8 @@ test('verify: refuses and counts malformed messages, and false digests do no har
     wrong.push(new Uint8Array(digest).fill(value, at, at + 1));
   wrong.forEach(say);
   for (let round = 1; round < 2_000; round += 1) {
-    say(encodeMessage({ type: 'checkAt', round: round * 1_000 }));
-    say(encodeMessage({ type: 'digest', round: 2 ** 40 + round, digest: 'ffffffffffffffff', asks: true }));
+    say(encodeVerifyMessage({ type: 'checkAt', round: round * 1_000 }));
+    say(encodeVerifyMessage({ type: 'digest', round: 2 ** 40 + round, digest: 'ffffffffffffffff', asks: true }));
   }
   await cluster.clock.pass(100);
   t.is(cluster.node('a').verify.refused, wrong.length);
@@ -156,12 +156,13 @@ test('verify: digests for an ejected state do not count against the next state',
   };
   const cluster = new TestCluster(byRounds);
   await Promise.all([cluster.start('a'), cluster.start('b', { fake }), cluster.start('c', { fake })]);
-  const heard: Message[] = [];
+  const heard: VerifyMessage[] = [];
   const channels = hosts.map((host) => host.channel('digests'));
-  for (const channel of channels) channel.onMessage((_, bytes) => heard.push(decodeMessage(new Uint8Array(bytes))));
+  for (const channel of channels)
+    channel.onMessage((_, bytes) => heard.push(decodeVerifyMessage(new Uint8Array(bytes))));
   await cluster.appendTo('a', 12);
-  const say = (message: Message): void => {
-    for (const channel of channels) channel.send([{ id: 'a' }], encodeMessage(message));
+  const say = (message: VerifyMessage): void => {
+    for (const channel of channels) channel.send([{ id: 'a' }], encodeVerifyMessage(message));
   };
   const wrong = { type: 'digest', digest: 'ffffffffffffffff', asks: true } as const;
   // `a` has a state, but no digest of round 11, so it does not answer.
@@ -192,13 +193,16 @@ test('verify: if an outdated node is asked about a later round, it answers that 
   };
   const cluster = new TestCluster(byRounds);
   await Promise.all([cluster.start('a'), cluster.start('b', { fake }), cluster.start('c')]);
-  const heard: Message[] = [];
+  const heard: VerifyMessage[] = [];
   const channel = hosts[0]?.channel('digests');
-  channel?.onMessage((_, bytes) => heard.push(decodeMessage(new Uint8Array(bytes))));
+  channel?.onMessage((_, bytes) => heard.push(decodeVerifyMessage(new Uint8Array(bytes))));
   await cluster.appendTo('a', 3);
   await cluster.clock.run(cluster.node('a').append({ id: 'new', type: 'new' } as never));
   await cluster.clock.until(() => cluster.node('a').status === 'outdated');
-  channel?.send([{ id: 'a' }], encodeMessage({ type: 'digest', round: 5, digest: 'ffffffffffffffff', asks: true }));
+  channel?.send(
+    [{ id: 'a' }],
+    encodeVerifyMessage({ type: 'digest', round: 5, digest: 'ffffffffffffffff', asks: true }),
+  );
   await cluster.clock.pass(100);
   t.deepEqual(heard, [{ type: 'blank', round: 5 }]);
   await cluster.stopAll();

@@ -1,6 +1,13 @@
 import type { AppendErrorCode } from '@paxakos/core/contracts';
 import { ByteWriter } from '@paxakos/core/plugin-kit';
-import type { AnswerItem, AppendItem, Message, RequestItem, WireError, WireRefusal } from './message.ts';
+import type {
+  AnswerItem,
+  AppendItem,
+  DelegationMessage,
+  RequestItem,
+  WireError,
+  WireRefusal,
+} from './delegation-message.ts';
 
 /** The version of the message format. Every message begins with it. */
 export const wireVersion = 1;
@@ -30,7 +37,7 @@ export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = [
   'PAXAKOS_UPGRADE',
 ];
 
-export function encodeMessage(message: Message): Uint8Array {
+export function encodeDelegationMessage(message: DelegationMessage): Uint8Array {
   const writer = new ByteWriter();
   writer.u8(wireVersion);
   writer.u8(messageTypes.indexOf(message.type));

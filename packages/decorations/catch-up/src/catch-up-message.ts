@@ -18,7 +18,7 @@ export interface SnapshotName {
 }
 
 /** The messages that nodes exchange to transfer a snapshot. An answer repeats the nonce of its question. */
-export type Message =
+export type CatchUpMessage =
   /** Asks for nodes that can serve a snapshot of round `atLeast` or later. */
   | { readonly type: 'find'; readonly nonce: number; readonly atLeast: RoundNum }
   /**

@@ -1,5 +1,12 @@
 import type { NodeInfo } from '@paxakos/core/contracts';
-import { indexesMax, type Message, membersMax, messageTypes, messageVersion, type SnapshotName } from './message.ts';
+import {
+  type CatchUpMessage,
+  indexesMax,
+  membersMax,
+  messageTypes,
+  messageVersion,
+  type SnapshotName,
+} from './catch-up-message.ts';
 
 const textCharsMax = 1_024;
 
@@ -69,7 +76,7 @@ function within(value: number, max: number): number {
 }
 
 /** Decodes a message. The bytes of a chunk are not copied. Throws if the bytes are not a valid message of this version. */
-export function decodeMessage(bytes: Uint8Array): Message {
+export function decodeCatchUpMessage(bytes: Uint8Array): CatchUpMessage {
   const reader = new Reader(bytes);
   if (reader.u8() !== messageVersion) throw new RangeError('the message has an unknown version');
   const type = messageTypes[reader.u8()];
@@ -79,7 +86,7 @@ export function decodeMessage(bytes: Uint8Array): Message {
   return message;
 }
 
-function readBody(reader: Reader, type: Message['type']): Message {
+function readBody(reader: Reader, type: CatchUpMessage['type']): CatchUpMessage {
   switch (type) {
     case 'find':
       return { type, nonce: reader.u32(), atLeast: reader.integer() };

@@ -85,7 +85,7 @@ export interface ZmqTransportOptions {
 }
 
 /** The checked options, with all defaults filled in. */
-export interface ResolvedOptions extends Required<Omit<ZmqTransportOptions, 'bind' | 'curve'>> {
+export interface ResolvedZmqOptions extends Required<Omit<ZmqTransportOptions, 'bind' | 'curve'>> {
   readonly bind: string | undefined;
   readonly curve: CurveOptions | undefined;
 }
@@ -133,7 +133,7 @@ export function checkOwnKey({ publicKey, peers }: CurveOptions, self: NodeId): v
 }
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` that names an invalid option. */
-export function resolveOptions(options: ZmqTransportOptions): ResolvedOptions {
+export function resolveOptions(options: ZmqTransportOptions): ResolvedZmqOptions {
   const { bind, curve } = options;
   if (bind !== undefined && (typeof bind !== 'string' || !/^(tcp|ipc):\/\/./.test(bind))) {
     throw new InvalidError('bind', bind, 'pass an endpoint such as tcp://0.0.0.0:7000 or ipc:///run/app/a.sock');

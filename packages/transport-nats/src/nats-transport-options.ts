@@ -35,7 +35,7 @@ export interface NatsTransportOptions extends ClientOptions {
 }
 
 /** The checked options, with all defaults filled in. */
-export interface ResolvedOptions extends Required<Omit<NatsTransportOptions, keyof ClientOptions | 'connection'>> {
+export interface ResolvedNatsOptions extends Required<Omit<NatsTransportOptions, keyof ClientOptions | 'connection'>> {
   readonly connection: BusConnection | undefined;
   readonly client: ClientOptions;
 }
@@ -101,7 +101,7 @@ function checkNames(client: object): void {
 }
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` that names an invalid option. */
-export function resolveOptions(options: NatsTransportOptions): ResolvedOptions {
+export function resolveOptions(options: NatsTransportOptions): ResolvedNatsOptions {
   const {
     connection,
     prefix = 'paxakos',

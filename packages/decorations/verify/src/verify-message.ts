@@ -2,7 +2,7 @@ import type { RoundNum } from '@paxakos/core/contracts';
 import type { Digest } from './digest.ts';
 
 /** The messages with which nodes compare their states. */
-export type Message =
+export type VerifyMessage =
   /** The state of the sender has this digest after this round. If `asks` is true, the receiver answers with its own digest. */
   | { readonly type: 'digest'; readonly round: RoundNum; readonly digest: Digest; readonly asks: boolean }
   /** The sender has no digest for this round and will never have one, because it has no state or needs a new one. */
@@ -17,7 +17,7 @@ const version = 1;
 const types = ['digest', 'blank', 'checkAt', 'wanted'] as const;
 const length = 19;
 
-export function encodeMessage(message: Message): Uint8Array {
+export function encodeVerifyMessage(message: VerifyMessage): Uint8Array {
   const bytes = new Uint8Array(length);
   const view = new DataView(bytes.buffer);
   bytes[0] = version;
@@ -32,7 +32,7 @@ export function encodeMessage(message: Message): Uint8Array {
 }
 
 /** Decodes a message. Throws a `RangeError` if the bytes are not a valid message of this version. */
-export function decodeMessage(bytes: Uint8Array): Message {
+export function decodeVerifyMessage(bytes: Uint8Array): VerifyMessage {
   if (bytes.length !== length || bytes[0] !== version)
     throw new RangeError('these bytes are not a message of this version');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

@@ -64,7 +64,7 @@ export interface RedisTransportOptions {
 }
 
 /** The checked options, with all defaults filled in. */
-export interface ResolvedOptions {
+export interface ResolvedRedisOptions {
   readonly address: Address;
   readonly client: Redis | Cluster | undefined;
   /** The settings of a connection, for the client library. */
@@ -112,7 +112,7 @@ function checkConnection({ username, password, tls, protocol }: RedisTransportOp
   }
 }
 
-function connectionOf(options: RedisTransportOptions, address: Address): ResolvedOptions['connection'] {
+function connectionOf(options: RedisTransportOptions, address: Address): ResolvedRedisOptions['connection'] {
   const { username = address.username, password = address.password, protocol } = options;
   const tls = options.tls ?? (address.isTls ? {} : undefined);
   return {
@@ -124,7 +124,7 @@ function connectionOf(options: RedisTransportOptions, address: Address): Resolve
 }
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` that names an invalid option. */
-export function resolveOptions(options: RedisTransportOptions): ResolvedOptions {
+export function resolveOptions(options: RedisTransportOptions): ResolvedRedisOptions {
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   // The message does not contain the value, because it may be a secret.
   if (unknown !== undefined)

@@ -22,7 +22,7 @@ import { checkedSource } from './snapshots.ts';
 const replayBatch = 256;
 
 /** Starts a node from its log or, if there is no log, as `starting` says. `prepare` runs before the node takes part. */
-export async function startNode(
+export async function startCore(
   options: CheckedOptions<AnyState>,
   prepare: (core: NodeCore) => Promise<void>,
 ): Promise<NodeCore> {

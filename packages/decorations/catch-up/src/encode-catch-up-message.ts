@@ -1,4 +1,4 @@
-import { type Message, messageTypes, messageVersion, type SnapshotName } from './message.ts';
+import { type CatchUpMessage, messageTypes, messageVersion, type SnapshotName } from './catch-up-message.ts';
 
 /** The maximum size of a message without its chunk, indexes and members, in bytes. */
 const headBytes = 64;
@@ -58,7 +58,7 @@ class Writer {
   }
 }
 
-export function encodeMessage(message: Message): Uint8Array {
+export function encodeCatchUpMessage(message: CatchUpMessage): Uint8Array {
   const writer = new Writer(headBytes + bodyBytes(message));
   writer.u8(messageVersion);
   writer.u8(messageTypes.indexOf(message.type));
@@ -103,7 +103,7 @@ export function encodeMessage(message: Message): Uint8Array {
   return writer.done();
 }
 
-function bodyBytes(message: Message): number {
+function bodyBytes(message: CatchUpMessage): number {
   if (message.type === 'chunk') return message.bytes.length;
   if (message.type === 'want') return 4 * message.indexes.length;
   if (message.type !== 'none') return 0;

@@ -1,7 +1,7 @@
 import type { CoordNum, NodeId, RoundNum } from '@paxakos/core/contracts';
 
 /** A range of rounds that a node leads under one coordination number. */
-export interface Leadership {
+export interface LeaderRange {
   readonly leader: NodeId;
   readonly number: CoordNum;
   readonly from: RoundNum;
@@ -21,7 +21,7 @@ export interface Leadership {
 export interface LeadershipView {
   readonly isSuspended: boolean;
   /** The known ranges in ascending order, without overlap; empty while the view is suspended. Each read returns a new array. */
-  readonly ranges: readonly Leadership[];
+  readonly ranges: readonly LeaderRange[];
   /** The likely leader of the next round; `undefined` if it is not known, or if the view is suspended. */
   readonly leader: NodeId | undefined;
   /** Returns the leader of this round, or `undefined` if it is unknown or the view is suspended. */

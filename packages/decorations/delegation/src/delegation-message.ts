@@ -49,7 +49,7 @@ export type AnswerItem =
   | { readonly type: 'forgotten'; readonly id: number };
 
 /** The messages between appenders and delegatees. An appender is a node on which `append` was called. */
-export type Message =
+export type DelegationMessage =
   /** Asks for a session. */
   | { readonly type: 'hello'; readonly nonce: string }
   /** Opens a session, which lasts no longer than this life of the delegatee. */

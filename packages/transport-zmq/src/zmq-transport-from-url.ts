@@ -21,7 +21,7 @@ const socketPathBytesMax = process.platform === 'darwin' ? 103 : 107;
  * const transport = transportFromUrl('zmq+tcp://0.0.0.0:7000');
  * ```
  */
-export function transportFromUrl(url: string): ZmqTransport {
+export function zmqTransportFromUrl(url: string): ZmqTransport {
   const [, protocol, rest = ''] = /^zmq\+(tcp|ipc):\/\/(.+)$/s.exec(url) ?? [];
   if (protocol === 'ipc') return inDirectory(rest);
   if (protocol === undefined) throw new InvalidError('address', url, forms);

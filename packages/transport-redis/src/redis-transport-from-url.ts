@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { readAddress } from './address.ts';
-import type { RedisTransportOptions } from './options.ts';
 import { type RedisTransport, redisTransport } from './redis-transport.ts';
+import type { RedisTransportOptions } from './redis-transport-options.ts';
 
 const names = ['prefix', 'protocol', 'ca'];
 
@@ -16,7 +16,7 @@ const names = ['prefix', 'protocol', 'ca'];
  * const transport = transportFromUrl('rediss://user:password@10.0.0.1:6379?ca=/etc/ca.pem');
  * ```
  */
-export function transportFromUrl(url: string): RedisTransport {
+export function redisTransportFromUrl(url: string): RedisTransport {
   const { isTls, query } = readAddress('address', url);
   const given = new URLSearchParams(query);
   for (const name of given.keys()) {

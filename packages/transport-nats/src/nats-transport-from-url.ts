@@ -1,6 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { type NatsTransport, natsTransport } from './nats-transport.ts';
-import { type NatsTransportOptions, withoutLogin } from './options.ts';
+import { type NatsTransportOptions, withoutLogin } from './nats-transport-options.ts';
 
 const form = 'nats://[user:password@ or token@]host:port[,host:port][?prefix=…], or nats+tls:// with ?ca=/path';
 const pattern = /^nats(\+tls)?:\/\/(?:([^@/?]*)@)?([^@/?]+)\/?(?:\?(.*))?$/;
@@ -15,7 +15,7 @@ const pattern = /^nats(\+tls)?:\/\/(?:([^@/?]*)@)?([^@/?]+)\/?(?:\?(.*))?$/;
  * const transport = transportFromUrl('nats://10.0.0.1:4222,10.0.0.2:4222?prefix=orders');
  * ```
  */
-export function transportFromUrl(url: string): NatsTransport {
+export function natsTransportFromUrl(url: string): NatsTransport {
   const match = pattern.exec(url);
   if (match === null) throw new InvalidError('address', withoutLogin(url), `write ${form}`);
   const [, tls, login, hosts = '', search = ''] = match;

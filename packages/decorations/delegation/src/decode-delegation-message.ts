@@ -1,6 +1,13 @@
 import { ByteReader, MalformedError } from '@paxakos/core/plugin-kit';
-import { answerTypes, errorCodes, leaderships, messageTypes, requestTypes, wireVersion } from './encode-message.ts';
-import type { AnswerItem, Message, RequestItem, WireError, WireRefusal } from './message.ts';
+import type { AnswerItem, DelegationMessage, RequestItem, WireError, WireRefusal } from './delegation-message.ts';
+import {
+  answerTypes,
+  errorCodes,
+  leaderships,
+  messageTypes,
+  requestTypes,
+  wireVersion,
+} from './encode-delegation-message.ts';
 
 /** The maximum length of an id or an error message, in code units. No node sends longer texts. */
 const textMax = 4_096;
@@ -15,7 +22,7 @@ const sharedReader = new ByteReader();
  * Decodes a message. Returns `undefined` if the bytes are not a valid message. The payloads are not copied: they are views of
  * `bytes`.
  */
-export function decodeMessage(bytes: Uint8Array): Message | undefined {
+export function decodeDelegationMessage(bytes: Uint8Array): DelegationMessage | undefined {
   try {
     sharedReader.open(bytes);
     return readMessage(sharedReader);
@@ -25,7 +32,7 @@ export function decodeMessage(bytes: Uint8Array): Message | undefined {
   }
 }
 
-function readMessage(reader: ByteReader): Message {
+function readMessage(reader: ByteReader): DelegationMessage {
   if (reader.u8() !== wireVersion) throw new MalformedError('an unknown version');
   const type = oneOf(messageTypes, reader.u8());
   switch (type) {
@@ -53,7 +60,7 @@ function all<T>(reader: ByteReader, read: (reader: ByteReader) => T): readonly T
   return items;
 }
 
-function ended(reader: ByteReader, message: Message): Message {
+function ended(reader: ByteReader, message: DelegationMessage): DelegationMessage {
   reader.end();
   return message;
 }
