@@ -1,4 +1,5 @@
 // Goal: no message from a peer breaks a node, or makes it exceed its limits. Method: the test controls a peer.
+import { MalformedError } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
 import { decodeCatchUpMessage } from '../src/decode-catch-up-message.ts';
@@ -153,7 +154,7 @@ test('catchUp: refuses and counts malformed messages', async (t) => {
   new DataView(many.buffer, many.byteOffset).setUint32(many.length - 4, 0xffffffff);
   wrong.push(many, encodeCatchUpMessage({ type: 'want', name, indexes: Array.from({ length: 1_025 }, () => 0) }));
   for (const bytes of wrong) {
-    t.throws(() => decodeCatchUpMessage(bytes), { instanceOf: RangeError });
+    t.throws(() => decodeCatchUpMessage(bytes), { instanceOf: MalformedError });
     peer.sendBytes('a', bytes);
   }
   await cluster.clock.pass(100);
