@@ -1,7 +1,8 @@
 // A node learns entries from a stranger only while no majority of the members that it knows answers (P14). The only voter of a
 // cluster never learns entries from a stranger.
 import test from 'ava';
-import type { CoordNum, Message } from '../../src/contracts/index.ts';
+import type { CoordNum, Founding, Message } from '../../src/contracts/index.ts';
+import { clusterIdOf } from '../../src/protocol/cluster-id.ts';
 import { entryOf } from './support/entries.ts';
 import { type Flight, World } from './support/world.ts';
 
@@ -296,3 +297,36 @@ test('P14: the only voter reports its progress to a removed member, even if it h
   world.runFor(100);
   t.is(answers, 1);
 });
+
+for (const [kind, suffix] of [
+  ['real', 1],
+  ['invented', 9],
+] as const)
+  test(`P13, P14: waiting founders ignore a stranger that reports a founding with ${kind} incarnations`, (t) => {
+    const world = new World({ founders: 'abc' });
+    world.start('ab');
+    world.runFor(1_000);
+    const members = [...'abcz'].map((id) => ({ id }));
+    const founding: Founding = {
+      members,
+      concurrency: 2,
+      incarnations: members.map(({ id }) => [id, `${id}${suffix}`]),
+    };
+    // The id of the cluster matches the founding, so only the sender reveals the forgery.
+    const from = { id: 'z', life: 'Z1', cluster: clusterIdOf('test', founding) };
+    for (const to of 'ab')
+      world.replay({ from, to, message: { type: 'founded', founding, receiver: undefined, committed: 0 } });
+    world.runFor(5_000);
+    t.is(world.cluster, undefined);
+    world.start('c');
+    world.runFor(5_000);
+    world.append('a', 'x');
+    world.runFor(5_000);
+    for (const id of 'abc') {
+      t.deepEqual(
+        world.node(id).replica.view.founding?.incarnations.map(([, incarnation]) => incarnation),
+        ['a1', 'b1', 'c1'],
+      );
+      t.is(world.textsOf(id), 'x');
+    }
+  });
