@@ -69,11 +69,11 @@ const coreTestFiles = ['protocol', 'hazards', 'node'].flatMap((folder) => {
     });
 });
 
-/** Returns the test files that are named after the mutated source, and then those that cite the rule of the mutant most often. */
+/** Returns the test files whose names end like that of the mutated source, and then those that cite the rule of the mutant most often. */
 function likelyTestsOf({ file, title }) {
   const [rule] = title.split(' ');
   const citations = ({ cited }) => cited.filter((each) => each === rule).length;
-  const named = coreTestFiles.filter(({ name }) => name === basename(file, '.ts'));
+  const named = coreTestFiles.filter(({ name }) => name.split('-').at(-1) === basename(file, '.ts').split('-').at(-1));
   const citing = coreTestFiles.filter((each) => citations(each) > 0).sort((a, b) => citations(b) - citations(a));
   return [...new Set([...named, ...citing])].map(({ detector }) => detector);
 }

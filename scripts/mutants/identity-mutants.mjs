@@ -52,12 +52,12 @@ export const identityMutants = [
   ]),
   ...mutantsOf('packages/core/src/protocol/acceptor-handler.ts', [
     [
-      'P16 an entry that a node already knows raises the counter of the node',
+      'H77 an entry that a node already knows raises the counter of the node',
       'if (!learner.learn(round, number, entry)) continue;',
       'acceptor.observe(number);\n      if (!learner.learn(round, number, entry)) continue;',
     ],
     [
-      'P16 a node keeps proposals without a limit on their size',
+      'H81 a node keeps proposals without a limit on their size',
       'const isFull = acceptor.bytes > openBytesMax * 2 && !isNeeded;',
       'const isFull = isNeeded && false;',
     ],

@@ -12,7 +12,7 @@ const numbers: fc.Arbitrary<CoordNum> = fc.record({
   life: fc.constantFrom('1', '2', '12'),
 });
 
-test('coordination numbers are totally ordered', (t) => {
+test('H15: coordination numbers are totally ordered', (t) => {
   const order = fc.property(numbers, numbers, numbers, (a, b, c) => {
     const ab = Math.sign(compareCoordNums(a, b));
     if (ab !== -Math.sign(compareCoordNums(b, a))) return false;

@@ -40,7 +40,7 @@ test('heartbeat: a node that does not lead sends no heartbeats', (t) => {
   t.is(sent(), 0);
 });
 
-test('heartbeat: a former leader steps down when a voter answers that it has promised a greater number', (t) => {
+test('P2: a former leader steps down when a voter answers that it has promised a greater number', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.partition('a', 'bc');
   world.append('b', 'x2');

@@ -57,6 +57,8 @@ export class World implements Surroundings {
   onMessage: (flight: Flight) => void = () => {};
   readonly #options: WorldOptions;
   #key = 0;
+  /** The number of times that nodes were woken since time last passed. */
+  #wakes = 0;
 
   constructor(options: WorldOptions) {
     this.#options = options;
@@ -304,6 +306,8 @@ export class World implements Surroundings {
 
   /** Lets time pass up to `moment`, and wakes the nodes that are due. */
   wake(moment: number): void {
+    this.#wakes = moment > this.now ? 0 : this.#wakes + 1;
+    if (this.#wakes > 10_000) throw new Error('a node asks again and again to be woken immediately');
     this.now = Math.max(this.now, moment);
     this.note(`— ${this.now} ms —`);
     for (const node of this.nodes.values()) {
