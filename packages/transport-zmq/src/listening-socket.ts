@@ -14,7 +14,10 @@ import type { SenderCheck } from './sender-check.ts';
  * (libzmq issue 4364).
  */
 const receiveHighWaterMark = 1_000;
+
+/** The limits of one turn of the event loop. A few frames can take long, too, if each of them causes much work. */
 const framesPerTurnMax = 1_000;
+const turnMsMax = 4;
 
 /** Receives a frame. `sender` is the id of its sender, if a key has proven this id. */
 export type Deliver = (frame: Uint8Array, sender?: NodeId) => void;
@@ -52,14 +55,16 @@ export class ListeningSocket {
   /** Delivers all frames until the socket is closed. */
   async receiveAll(deliver: Deliver): Promise<void> {
     let frames = 0;
+    let turnAt = performance.now();
     while (!this.#isClosed) {
       // `receive` rejects when the socket is closed.
       const parts = await this.#socket.receive().catch(() => undefined);
       if (parts === undefined) return;
       frames += this.#take(parts, deliver);
-      if (frames < framesPerTurnMax) continue;
+      if (frames < framesPerTurnMax && performance.now() < turnAt + turnMsMax) continue;
       frames = 0;
       await nextTurn(); // a flood must not keep timers and other sockets waiting
+      turnAt = performance.now();
     }
   }
 

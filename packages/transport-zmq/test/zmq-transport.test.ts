@@ -249,3 +249,28 @@ test.serial('a flood of frames does not keep timers waiting', async (t) => {
   // timer.
   t.true(most < 20_000, `a timer waited while ${most} frames were delivered`);
 });
+
+test.serial('H82 a few frames that each cause much work do not keep the event loop waiting', async (t) => {
+  const [a, b] = [await openNode(t, 'a'), zmqTransport({ bind: anyPort })];
+  t.teardown(() => b.close());
+  let frames = 0;
+  let framesInTurn = 0;
+  let most = 0;
+  const send = () => a.transport.send([{ id: 'b', address: b.endpoint ?? '' }], bytes('x'));
+  const deliver = () => {
+    frames += 1;
+    framesInTurn += 1;
+    most = Math.max(most, framesInTurn);
+    setImmediate(() => {
+      framesInTurn = 0;
+    });
+    // The next frame arrives while this one is being processed, as it does at a busy leader.
+    if (frames < 20) send();
+    const end = performance.now() + 10;
+    while (performance.now() < end);
+  };
+  await b.open({ id: 'b' }, deliver, 'main');
+  send();
+  await until(() => frames === 20);
+  t.is(most, 1);
+});
