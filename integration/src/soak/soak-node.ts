@@ -32,6 +32,8 @@ export interface SoakReport {
   readonly medianMs: number;
   readonly p99Ms: number;
   readonly slowestMs: number;
+  /** The number of appends that took 100 ms or more. */
+  readonly slow: number;
   /** The longest pause of the event loop, and the number of pauses of more than 50 ms. */
   readonly pauseMs: number;
   readonly longPauses: number;
@@ -50,6 +52,7 @@ export interface SoakReport {
 
 const tickMs = 10;
 const longPauseMs = 50;
+const slowAppendMs = 100;
 
 /** One node of the soak test, with the default features of `startNode`. It appends at a steady rate and holds a lease. */
 export class SoakNode {
@@ -59,6 +62,7 @@ export class SoakNode {
   #latencies = createHistogram();
   #appended = 0;
   #failed = 0;
+  #slow = 0;
   #elected = 0;
   #leasesLost = 0;
   #longPauses = 0;
@@ -136,6 +140,7 @@ export class SoakNode {
     const report: SoakReport = {
       appends: latency.count,
       failed: this.#failed,
+      slow: this.#slow,
       medianMs: latency.count === 0 ? 0 : latency.percentile(50) / 1_000,
       p99Ms: latency.count === 0 ? 0 : latency.percentile(99) / 1_000,
       slowestMs: latency.count === 0 ? 0 : latency.max / 1_000,
@@ -155,6 +160,7 @@ export class SoakNode {
     this.#latencies = createHistogram();
     this.#pauses.reset();
     this.#failed = 0;
+    this.#slow = 0;
     this.#longPauses = 0;
     this.#turnCpuMs = 0;
     this.#longTurns = 0;
@@ -182,7 +188,9 @@ export class SoakNode {
     };
     try {
       await this.#node.append(entry);
-      this.#latencies.record(Math.max(1, Math.round((performance.now() - dueAt) * 1_000)));
+      const tookMs = performance.now() - dueAt;
+      this.#latencies.record(Math.max(1, Math.round(tookMs * 1_000)));
+      if (tookMs >= slowAppendMs) this.#slow += 1;
     } catch (error) {
       this.#failed += 1;
       if (!this.#isStopping && this.#failed < 5) console.error(id, String(error));

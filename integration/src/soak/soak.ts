@@ -16,6 +16,15 @@ function describe(id: string, report: SoakReport): string {
   return `${id}: ${appending}; ${pausing}; ${rest}`;
 }
 
+/** Returns the worst figures of all reports, and the sums of their counts. */
+function summaryOf(reports: readonly SoakReport[]): string {
+  type Figure = Exclude<keyof SoakReport, 'verify'>;
+  const worst = (name: Figure): number => Math.max(...reports.map((report) => report[name]));
+  const sum = (name: Figure): number => reports.reduce((total, report) => total + report[name], 0);
+  const counts = `${sum('appends')} appends (${sum('failed')} failed, ${sum('slow')} over 100 ms), ${sum('elected')} elections, ${sum('leasesLost')} leases lost`;
+  return `in all: ${counts}; at worst: p99 ${worst('p99Ms').toFixed(0)} ms, pause ${worst('pauseMs').toFixed(0)} ms, ${megabytes(worst('rssBytes'))}`;
+}
+
 /**
  * Runs three nodes with a large state for several minutes, and prints what their users would notice: pauses, slow appends,
  * elections, lost leases and memory. Meanwhile, one node loses its disk.
@@ -49,14 +58,19 @@ export async function soak(args: readonly string[]): Promise<void> {
     await cluster.run(Number(values.appends));
     startedAt = performance.now();
     let hasLostDisk = false;
+    const reports: SoakReport[] = [];
     while (performance.now() < startedAt + runMs) {
       await sleep(reportMs);
-      for (const [id, report] of await cluster.reports()) console.log(describe(id, report));
+      for (const [id, report] of await cluster.reports()) {
+        console.log(describe(id, report));
+        reports.push(report);
+      }
       if (hasLostDisk || performance.now() < startedAt + runMs * 0.4) continue;
       hasLostDisk = true;
       const tookMs = await cluster.loseDisk('c');
       console.log(`c has lost its disk, and has caught up after ${(tookMs / 1_000).toFixed(1)} s`);
     }
+    console.log(summaryOf(reports));
   } finally {
     await cluster.stop();
     await rm(root, { recursive: true, force: true });
