@@ -5,13 +5,13 @@ const election = [
   ...mutantsOf('packages/core/src/protocol/promise-coverage.ts', [
     [
       'H70 a promise from an old incarnation counts',
-      'if (from <= round && round <= through && epoch.incarnations.get(node) === incarnation) votes += 1;',
+      'if (from <= round && round <= through && votesIn(epoch, node, incarnation)) votes += 1;',
       'if (from <= round && round <= through && epoch.incarnations.has(node)) votes += 1;',
     ],
     [
       'P5 a promise counts for rounds before those that it covers',
-      'if (from <= round && round <= through && epoch',
-      'if (round <= through && epoch',
+      'if (from <= round && round <= through && votesIn',
+      'if (round <= through && votesIn',
     ],
     ['H14 a mandate covers rounds for which a promise is missing', '      held = next;\n', '      held = to;\n'],
     [

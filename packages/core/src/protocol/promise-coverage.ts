@@ -1,5 +1,5 @@
 import type { IncarnationId, NodeId, RoundNum } from '../contracts/index.ts';
-import { majorityOf } from './majority-of.ts';
+import { majorityOf, votesIn } from './majority-of.ts';
 import type { Epoch } from './snapshot-image.ts';
 
 interface CoveredRange {
@@ -51,7 +51,7 @@ export class PromiseCoverage {
     let votes = 0;
     for (const { node, incarnation, from, through } of this.#ranges) {
       if (except.has(incarnation)) continue;
-      if (from <= round && round <= through && epoch.incarnations.get(node) === incarnation) votes += 1;
+      if (from <= round && round <= through && votesIn(epoch, node, incarnation)) votes += 1;
     }
     return votes;
   }
