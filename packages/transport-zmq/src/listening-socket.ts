@@ -18,6 +18,7 @@ const receiveHighWaterMark = 1_000;
 /** The limits of one turn of the event loop. A few frames can take long, too, if each of them causes much work. */
 const framesPerTurnMax = 1_000;
 const turnMsMax = 4;
+const messagesAtOnceMax = 32;
 
 /** Receives a frame. `sender` is the id of its sender, if a key has proven this id. */
 export type Deliver = (frame: Uint8Array, sender?: NodeId) => void;
@@ -58,14 +59,26 @@ export class ListeningSocket {
     let turnAt = performance.now();
     while (!this.#isClosed) {
       // `receive` rejects when the socket is closed.
-      const parts = await this.#socket.receive().catch(() => undefined);
-      if (parts === undefined) return;
-      frames += this.#take(parts, deliver);
-      if (frames < framesPerTurnMax && performance.now() < turnAt + turnMsMax) continue;
-      frames = 0;
-      await nextTurn(); // a flood must not keep timers and other sockets waiting
-      turnAt = performance.now();
+      const messages = await this.#receiveWaiting().catch(() => undefined);
+      if (messages === undefined) return;
+      for (const parts of messages) {
+        frames += this.#take(parts, deliver);
+        if (frames < framesPerTurnMax && performance.now() < turnAt + turnMsMax) continue;
+        frames = 0;
+        await nextTurn(); // a flood must not keep timers and other sockets waiting
+        turnAt = performance.now();
+      }
     }
+  }
+
+  /**
+   * Resolves to the next message and those that already wait behind it. They are delivered together, so that a node that has fallen
+   * behind answers them with one frame and one write.
+   */
+  async #receiveWaiting(): Promise<Buffer[][]> {
+    const messages = [await this.#socket.receive()];
+    while (messages.length < messagesAtOnceMax && this.#socket.readable) messages.push(await this.#socket.receive());
+    return messages;
   }
 
   /** Delivers the frames of a message and returns their number. A message that is dropped counts as one frame. */
