@@ -31,17 +31,17 @@ test('cron-leader sample: one node runs the job, and another one takes over when
   t.regex(await run('cron-leader'), /^([abc]) runs the job, and stops\n(?!\1)[abc] has taken over\n$/);
 });
 
-test('delegation sample: appends at a follower, and the leader stays the same', async (t) => {
+test('delegation sample: appends on a follower without causing a leader change', async (t) => {
   const stdout = await run('delegation');
   t.is(stdout.trim(), 'the sum is 3 after round 2; a is leading');
 });
 
-test('ensure-leadership sample: a node leads without any append, and another one takes over when the leader stops', async (t) => {
+test('ensure-leadership sample: a leader emerges without any appends, and another node takes over when it stops', async (t) => {
   const stdout = await run('ensure-leadership');
   t.is(stdout.trim(), 'two leaders, one after the other: true');
 });
 
-test('heartbeats sample: reports that a node is cut off, and that it is back', async (t) => {
+test('heartbeats sample: reports when a node is cut off and when it reconnects', async (t) => {
   const stdout = await run('heartbeats');
   t.deepEqual(stdout.trim().split('\n'), ['c is cut off', 'c is back']);
 });
@@ -77,7 +77,7 @@ test('track-leadership sample: prints which node leads which rounds', async (t) 
   t.deepEqual(lines.slice(-2), ['a leads 1 to 1', 'b leads 2 to …']);
 });
 
-test('verify sample: finds and repairs a wrong state', async (t) => {
+test('verify sample: finds and repairs a corrupted state', async (t) => {
   const stdout = await run('verify');
   t.regex(stdout, /^c went wrong in one of the rounds 11 to 20\na majority confirms c's state: true\nc reads (20)\n$/);
 });

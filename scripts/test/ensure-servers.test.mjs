@@ -75,7 +75,7 @@ function clone(t, programs) {
   return { folder, servers, ensure, log: () => (existsSync(log) ? readFileSync(log, 'utf8').trim().split('\n') : []) };
 }
 
-test('ensureServers: unpacks missing servers once, inside the clone of the repository, with the libraries that they need', (t) => {
+test('ensureServers: unpacks missing servers once, inside the checkout, with the libraries that they need', (t) => {
   const { folder, servers, ensure, log } = clone(t, { 'apt-get': aptGet, dpkg });
   const first = ensure();
   t.is(first.status, 0, first.stderr);

@@ -42,7 +42,7 @@ test('runForeground: resolves to 128 plus the number of the signal that ended th
 });
 
 for (const signal of ['SIGINT', 'SIGTERM']) {
-  test(`runForeground: passes ${signal} to the child once, and waits for its end`, async (t) => {
+  test(`runForeground: passes ${signal} to the child once, and waits for it to exit`, async (t) => {
     const child = `
       let count = 0;
       process.on('${signal}', () => {
@@ -92,7 +92,7 @@ const isAlive = (pid) => {
 };
 
 for (const signal of ['SIGINT', 'SIGTERM']) {
-  test(`${signal} to the top process ends turbo, the test task and the processes that the task started`, async (t) => {
+  test(`${signal} sent to the top-level process terminates turbo, the test task and the processes that the task started`, async (t) => {
     const program = `
       import { runForeground } from ${JSON.stringify(new URL('../foreground.mjs', import.meta.url).href)};
       import { turboPath } from ${JSON.stringify(new URL('../bootstrap.mjs', import.meta.url).href)};

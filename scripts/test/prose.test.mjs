@@ -10,7 +10,7 @@ import { repositoryFiles } from '../tidy/files.mjs';
 
 const source = (name, text = '') => [`packages/a/src/${name}.ts`, text];
 
-test('importCycles: lists the sources of a cycle, even if they only import types from each other', (t) => {
+test('importCycles: lists the source files in a cycle, even if they only import types from each other', (t) => {
   const files = new Map([
     source('a', "import type { B } from './b.ts';"),
     source('b', "export { c } from './c/c.ts';"),
@@ -24,7 +24,7 @@ test('importCycles: lists the sources of a cycle, even if they only import types
   ]);
 });
 
-test('sharedNames: lists sources of one or two packages with the same name, except index.ts', (t) => {
+test('sharedNames: lists source files that share a name within or across packages, except index.ts', (t) => {
   const paths = ['a/src/b.ts', 'a/src/c/b.ts', 'd/src/b.ts', 'a/src/index.ts', 'd/src/index.ts', 'd/src/e.ts'];
   t.is(sharedNames(new Map(paths.map((path) => [`packages/${path}`, '']))).length, 3);
 });
@@ -54,7 +54,7 @@ test('measures: a headless comment, a headless title, an excluded phrase and an 
   t.is(tableOf(rows).filter((line) => line.endsWith('too many')).length, 4);
 });
 
-test('measures: the repository keeps every bound', (t) => {
+test('measures: the repository stays within every bound', (t) => {
   const exceeded = measures(repositoryFiles(root)).filter(({ found, bound }) => found > bound);
   t.deepEqual(exceeded, []);
 });

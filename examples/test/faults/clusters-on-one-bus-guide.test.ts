@@ -7,7 +7,7 @@ import { changedProgram, commandsOf, StockFolder } from '../stock-folder.ts';
 const guide = 'docs/guides/clusters-on-one-bus.md';
 const heading = 'Start two clusters';
 
-test('clusters guide: two clusters with the same node ids share a bus, and a directory keeps the name of its cluster', async (t) => {
+test('clusters guide: two clusters with the same node ids share a bus, and a directory remembers its cluster name', async (t) => {
   await using nats = await natsServer();
   const program = (await changedProgram(t, guide, heading)).replace('nats://127.0.0.1:4222', nats.url);
   const commands = await commandsOf(guide, heading);

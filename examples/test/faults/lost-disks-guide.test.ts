@@ -31,7 +31,7 @@ test('lost disks guide: a node that has lost its disk restarts with an empty dir
   t.is(await a.putApples(1), 6, 'b is dead, and c votes');
 });
 
-test('lost disks guide: if two of three disks are lost, one of these nodes is forced to vote, and the other one rejoins', async (t) => {
+test('lost disks guide: if two of three disks are lost, one affected node is forced to vote, and the other one rejoins', async (t) => {
   const { folder, a, b, c } = await startedCluster(t);
   await lose(folder, { b, c });
   const commands = await commandsOf(guide, 'Most disks are lost');

@@ -16,11 +16,11 @@ const suite = join(own, 'build/core-suite');
 /** The tests that cannot pass with decorations, with the reasons. All others must pass. */
 const differences: ReadonlyMap<string, string> = new Map([
   [
-    'append › H65: retry: a policy that throws or returns an invalid delay ends the append and is reported',
+    'append › H65: retry: if a policy throws or returns an invalid delay, the append ends and the error is reported',
     'delegation calls the policy, and reports errors under its own name',
   ],
   [
-    'decoration-host › poll: calls the function after the start and after each returned delay, until it returns undefined',
+    'decoration-host › poll: calls the function after startup and after each returned delay, until it returns undefined',
     'the test counts timers, and five decorations have one each',
   ],
   [
@@ -33,7 +33,7 @@ const differences: ReadonlyMap<string, string> = new Map([
     'masterLeases: a restarted node votes for no leader while a promise of its former life may still be valid',
   ],
   [
-    'voters › H62: the data of a vote does not change if the codec reuses its buffer',
+    "voters › H62: a vote's data does not change if the codec reuses its buffer",
     'masterLeases adds its own data to that of the voter',
   ],
   [
@@ -53,7 +53,7 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
   ['append-errors › exiled: a removed node cannot append', lands],
   ['append-errors › lost: a follower rejects an append that requires leadership, and names the likely leader', lands],
   [
-    'append-errors › unacceptable: the voter hook of the appending node rejects the entry, and nothing is proposed',
+    "append-errors › unacceptable: the appending node's voter hook rejects the entry, and nothing is proposed",
     'delegation: the voter of the leader rejects the entry, and the error names the leader',
   ],
   [
@@ -77,12 +77,12 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'heartbeats: a leader also sends heartbeats by itself',
   ],
   ['events › directive: names the leader, the rounds and the time of each prepare, accept and commit', lands],
-  ['events › statusChange: reports each change of the status, including the final change to stopped', lands],
+  ['events › statusChange: reports each status change, including the final change to stopped', lands],
   ['membership › H30: a minority that missed membership changes commits nothing', lands],
   ['membership › H34: a leader that is removed under load is exiled, and the other nodes continue', lands],
   ['membership › a membership change takes effect even without appends, because the leader adds no-ops', lands],
   [
-    'membership › a cluster grows from one node to three and shrinks to one again',
+    'membership › a cluster grows from one node to three and shrinks back to one',
     'delegation: an append is in doubt if its leader is cut off',
   ],
   [
@@ -90,14 +90,14 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'delegation: the leader still runs the former release, and refuses the entry',
   ],
   [
-    'slow-links › H83: a follower requests from a new leader only the parts of a large entry that it still lacks',
+    'slow-links › H83: a follower asks a new leader for only the missing parts of a large entry',
     'delegation: the appending node sends the whole entry to the new leader, which already has parts of it',
   ],
   [
     'storage › H1, H3: an acceptor sends no vote before its disk has confirmed the record',
     'ensureLeadership: the node whose disk hangs bids for leadership, so the append fails as lost and not for lack of a quorum',
   ],
-  ['versions › append: refuses a new type of entry until the node knows the version of every member', lands],
+  ["versions › append: refuses a new entry type until the node knows every member's version", lands],
 ]);
 
 interface Ran {
@@ -153,7 +153,7 @@ test.serial(
   },
 );
 
-test.serial('the remaining node tests of core pass if the decorations append nothing by themselves', async (t) => {
+test.serial('the remaining core node tests pass if the decorations append nothing by themselves', async (t) => {
   t.timeout(600_000);
   const titles = [...quietOnly.keys()].map((title) => title.slice(title.indexOf(' › ') + 3));
   const files = new Set([...quietOnly.keys()].map((title) => `test/node/${title.split(' › ', 1)[0]}.test.js`));

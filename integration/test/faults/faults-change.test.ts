@@ -7,7 +7,7 @@ import { brokers } from './fault-brokers.ts';
 import { FaultCluster } from './fault-cluster.ts';
 
 test.serial(
-  'a running cluster changes from ZeroMQ to NATS, to Redis and back, one node after another, on the same disks',
+  'a running cluster migrates from ZeroMQ to NATS to Redis and back, one node at a time, on the same disks',
   async (t) => {
     const zmq = `zmq+ipc://${dataFolder(t)}`;
     const [nats, redis] = [await brokers.NATS.start(t), await brokers.Redis.start(t)];

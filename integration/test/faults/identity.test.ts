@@ -30,7 +30,7 @@ async function areOneLog(t: ExecutionContext, nodes: readonly IdentityProcess[])
   t.is(owners.size, acknowledged.length, 'no round was acknowledged for two entries');
 }
 
-test('a change to the options for members and window has no effect on a cluster that is already founded', async (t) => {
+test('changing the members and window options has no effect once a cluster is founded', async (t) => {
   const { url } = await brokers.NATS.start(t);
   const start = launcher(t, url);
   const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
@@ -60,7 +60,7 @@ test('a change to the options for members and window has no effect on a cluster 
   await areOneLog(t, [rest[0], b, c]);
 });
 
-test('two clusters of the same name and the same members ignore and report each other', async (t) => {
+test('two clusters with the same name and members ignore each other and report the clash', async (t) => {
   const buses = [await brokers.NATS.start(t), await brokers.NATS.start(t)] as const;
   const folders = [dataFolder(t), dataFolder(t)] as const;
   const clusters = await Promise.all(

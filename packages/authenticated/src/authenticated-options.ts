@@ -39,8 +39,8 @@ export type AuthenticatedOptions =
 const keysMax = 16;
 
 /**
- * Checks the options, and returns a function that creates the keyring. Throws an `InvalidError` that names an invalid option and
- * shows no key.
+ * Checks the options, and returns a function that creates the keyring. Throws an `InvalidError` that names the invalid option but never
+ * reveals a key.
  */
 export function readOptions(options: AuthenticatedOptions): KeyringFactory {
   const { key, keys, privateKey, publicKeys } = (options ?? {}) as Partial<Record<string, unknown>>;

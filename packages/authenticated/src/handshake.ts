@@ -16,8 +16,8 @@ export interface Handshake {
 const flags = { challenge: 1, response: 2, address: 4 };
 
 /**
- * Encodes a handshake. The result begins with the flags, the challenge and the response. The sender, the receiver and the address
- * of the sender follow, each after its length in 16 bits. The flags show which optional fields exist.
+ * Encodes a handshake. The result begins with the flags, the challenge and the response. The sender, the receiver and the sender's address
+ * follow, each prefixed with its 16-bit length. The flags show which optional fields exist.
  */
 export function encodeHandshake({ from, to, challenge, response }: Handshake): Uint8Array {
   const { id, address } = from;

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { InvalidError } from '@paxakos/core/contracts';
 
-/** A key of 32 bytes, either as bytes or as text in base64 or hexadecimal. */
+/** A 32-byte key, either as raw bytes or as a base64 or hexadecimal string. */
 export type KeyMaterial = Uint8Array | string;
 
 const keyBytes = 32;
 
-/** Makes a new cluster key: 32 random bytes in base64. */
+/** Generates a new cluster key: 32 random bytes in base64. */
 export function newKey(): string {
   return randomBytes(keyBytes).toString('base64');
 }

@@ -12,7 +12,7 @@ export interface KeyPair {
 const privateHead = Buffer.from('302e020100300506032b656e04220420', 'hex');
 const publicHead = Buffer.from('302a300506032b656e032100', 'hex');
 
-/** Makes a new random key pair for one node. */
+/** Generates a new random key pair for one node. */
 export function newKeyPair(): KeyPair {
   const { privateKey, publicKey } = generateKeyPairSync('x25519');
   const secret = privateKey.export({ format: 'der', type: 'pkcs8' }).subarray(privateHead.length);
@@ -31,8 +31,8 @@ export function rawPublicKey(key: KeyObject): Buffer {
 }
 
 /**
- * Returns the secret that only the owners of the two keys can compute. Returns undefined if the public key is one of the few with
- * which no secret can be computed.
+ * Returns the secret that only the owners of the two keys can compute. Returns undefined if the public key is one of the few that yield no
+ * shared secret.
  */
 export function agreedSecret(privateKey: KeyObject, publicKey: Uint8Array): Buffer | undefined {
   try {

@@ -9,7 +9,7 @@ export interface Keyring {
   readonly receiversMax: number;
   /** Returns the key that seals frames to a node, or undefined if the two nodes share no key. */
   sealingKey(receiver: NodeId): SharedKey | undefined;
-  /** Returns the key with the id that a received frame contains, or undefined if this node does not have this key. */
+  /** Returns the key that matches a received frame's key id, or undefined if this node has no such key. */
   openingKey(keyId: number): SharedKey | undefined;
 }
 

@@ -18,7 +18,7 @@ export class OwnSession {
     this.#framesMax = framesMax;
   }
 
-  /** True if no more frames can be sealed, because no value of the counter may be used twice with one key. */
+  /** True if no more frames can be sealed, because a counter value must never be reused with the same key. */
   get isSpent(): boolean {
     return this.#counter >= this.#framesMax;
   }

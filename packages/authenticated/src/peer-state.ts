@@ -16,11 +16,11 @@ export interface PeerSession {
   readonly name: string;
   readonly key: KeyObject;
   readonly peer: PeerState;
-  /** Set once it is proven that the session belongs to a running process of the peer. */
+  /** Set once the session is proven to belong to a running peer process. */
   window?: ReplayWindow;
 }
 
-/** The state of a peer, and the frames that wait until the peer accepts them. */
+/** The state of a peer, and the frames queued until the peer is ready for them. */
 export class PeerState {
   readonly id: NodeId;
   readonly tag: Uint8Array;
@@ -62,8 +62,8 @@ export class PeerState {
   }
 
   /**
-   * Returns true if this is the expected response. Only the first response to a challenge is accepted, because a second one may be
-   * a late response from before a restart of the peer.
+   * Returns true if this is the expected response. Only the first response to a challenge is accepted, because a second one may be a late
+   * response from before the peer restarted.
    */
   isExpectedResponse(response: Uint8Array | undefined, now: number): boolean {
     if (response === undefined || this.#challenge === undefined) return false;
@@ -82,7 +82,7 @@ export class PeerState {
     return true;
   }
 
-  /** Keeps a frame until the peer is ready. Returns how many older frames were dropped because of their age or to make space. */
+  /** Keeps a frame until the peer is ready. Returns how many older frames were dropped because they had expired or to make room. */
   hold(frame: Uint8Array, now: number): number {
     this.#held.push({ frame, heldAt: now });
     this.#heldBytes += frame.byteLength + heldFrameBytes;

@@ -5,10 +5,7 @@ import { ReplayWindow } from './replay-window.ts';
 
 const peersMax = 256;
 
-/**
- * The peers by id and by session. The table keeps at most 256 peers. If it is full, a new peer replaces the one that has not been
- * used for the longest time.
- */
+/** The peers by id and by session. The table keeps at most 256 peers. If it is full, a new peer replaces the least recently used one. */
 export class PeerTable {
   readonly #peers = new Map<NodeId, PeerState>();
   readonly #sessions = new Map<string, PeerSession>();
@@ -44,8 +41,8 @@ export class PeerTable {
   }
 
   /**
-   * Replaces the former session of a peer with a proven one. Frames whose counter is at most `floor` are refused, because they
-   * were sealed before the proof.
+   * Replaces a peer's previous session with a proven one. Frames whose counter is at most `floor` are refused, because they were sealed
+   * before the proof.
    */
   adopt(session: PeerSession, floor: number): void {
     const { peer } = session;
@@ -55,9 +52,7 @@ export class PeerTable {
     peer.unproven = undefined;
   }
 
-  /**
-   * Records that the peer with this id does not know the new session of this node yet. Without an id, this applies to all peers.
-   */
+  /** Records that the peer with this id does not know this node's new session yet. Without an id, this applies to all peers. */
   markUnready(id?: NodeId): void {
     for (const peer of this.#peers.values()) {
       if (id !== undefined && peer.id !== id) continue;

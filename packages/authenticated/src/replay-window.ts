@@ -1,7 +1,7 @@
 const wordBits = 32;
 /** The window has one additional word, so that the newest word never contains bits of the oldest numbers. */
 const words = 257;
-/** The size of the window. A number is too old if it is lower than the newest number by at least this size. */
+/** The size of the window. A number is too old if it is at least this far below the newest number. */
 export const windowSize: number = (words - 1) * wordBits;
 
 /** Accepts each number once, in any order within a window, as in RFC 6479. */

@@ -24,7 +24,7 @@ const nonceBytes = 12;
 const cipherName = 'aes-256-gcm';
 const gcm = { authTagLength: tagBytes };
 
-/** The maximum number of bytes that sealing adds to a frame of data. */
+/** The maximum number of bytes that sealing adds to a data frame. */
 export const overheadBytes: number = headBytes + 1 + receiversMax * receiverBytes + tagBytes;
 
 /** Returns the tag that identifies a receiver in a frame. */

@@ -39,7 +39,7 @@ import type { SharedKey } from './shared-key.ts';
 
 /** The delay before a handshake is repeated, in ms. */
 const handshakeRetryMs = 100;
-/** The time for which a peer may be silent before this node asks whether the peer is still running, in ms. */
+/** After this many ms of silence from a peer, this node asks whether the peer is still running. */
 const silentMs = 500;
 
 const rejections = {
@@ -50,7 +50,7 @@ const rejections = {
   unverified: 'unverified: the sender of a frame has not proven that it is running',
 };
 
-/** The randomness and the clock of the platform, and the number of frames after which a session ends. */
+/** The platform's random source and clock, and the number of frames after which a session ends. */
 export interface SealedTransportParts {
   readonly random: (length: number) => Uint8Array;
   readonly now: () => number;

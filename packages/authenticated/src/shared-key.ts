@@ -6,8 +6,8 @@ export const sessionBytes = 16;
 const randomBytes = 12;
 const sessionKeyBytes = 32;
 /**
- * The maximum number of derived keys to keep. If none were kept, each invalid frame with the recorded id of a real session would
- * require another derivation.
+ * The maximum number of derived keys to cache. Without the cache, every invalid frame that reuses a real session's id would force another
+ * derivation.
  */
 const derivedMax = 256;
 
@@ -15,7 +15,7 @@ const block = Buffer.alloc(sessionBytes);
 
 /** A secret that nodes share, and the keys that they derive from it. With a different `scope`, all derived keys are different. */
 export class SharedKey {
-  /** A number of 32 bits that identifies the key in each frame. */
+  /** A 32-bit number that identifies the key in each frame. */
   readonly id: number;
   /** The only other node that has the key; undefined if every node of the cluster has it. */
   readonly owner: NodeId | undefined;

@@ -68,7 +68,7 @@ test('a handshake with a flipped bit is counted as rejected, and not answered', 
   t.is(wire.sent.length, count, 'nothing is answered');
 });
 
-test('a frame that was shortened or lengthened is not delivered', async (t, wire) => {
+test('a truncated or extended frame is not delivered', async (t, wire) => {
   const [a, b] = await met(wire);
   const frame = await withheld(wire, a, b);
   const cut = [...frame.keys()].flatMap((length) => [frame.subarray(0, length), frame.subarray(frame.length - length)]);
@@ -114,7 +114,7 @@ test('a late frame is delivered, unless at least 8,192 newer ones overtook it', 
   t.is(rejected.replayed, 1);
 });
 
-test('a replay of all recorded frames delivers nothing', async (t, wire) => {
+test('replaying all recorded frames delivers nothing', async (t, wire) => {
   const [a, b] = await met(wire);
   for (const text of ['1', '2', '3']) say(a, text, b);
   await settled();
@@ -154,7 +154,7 @@ test('a restarted receiver refuses the frames that a live sender sent before the
   t.deepEqual((await attack(again, recorded)).delivered, []);
 });
 
-test('frames that a sender sent before its restart are refused once the receiver knows of the restart', async (t, wire) => {
+test("frames from before a sender's restart are refused once the receiver learns of the restart", async (t, wire) => {
   const [a, b] = await met(wire);
   const missed = await withheld(wire, a, b, 'missed');
   const recorded = [...wire.sent.map(({ bytes }) => bytes), missed];
@@ -227,7 +227,7 @@ test('a frame is delivered only to its receivers', async (t, wire) => {
   t.deepEqual(rejected, { ...none, foreign: 1 });
 });
 
-test('a node refuses its own frames if they are reflected to it', async (t, wire) => {
+test('a node refuses its own frames if they are reflected back to it', async (t, wire) => {
   const [a, b] = await met(wire);
   say(a, 'x', b);
   await settled();

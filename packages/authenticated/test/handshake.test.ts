@@ -74,7 +74,7 @@ test('a handshake is repeated at most every 100 ms, however many frames are sent
   t.is(wire.since(0, 'data').length, 0);
 });
 
-test('nodes that hear each other send no further handshake, and a silent peer gets one every 500 ms', async (t, wire) => {
+test('nodes that hear from each other stop sending handshakes, but a silent peer gets one every 500 ms', async (t, wire) => {
   const [a, b] = await met(wire);
   const count = wire.sent.length;
   for (let turn = 0; turn < 50; turn += 1, wire.now += 100) {
@@ -147,7 +147,7 @@ test('a frame that has waited for more than 1 s is dropped and reported', async 
   t.true(a.troubles.some(({ type, peer, count }) => type === 'dropped' && peer === 'b' && count === 1));
 });
 
-test('a frame that is larger than the bound for waiting frames still arrives', async (t, wire) => {
+test('a frame still arrives even if it exceeds the size limit for queued frames', async (t, wire) => {
   const [a, b] = [await wire.open('a'), await wire.open('b')];
   say(a, 'x'.repeat(500_000), b);
   await settled();

@@ -91,7 +91,7 @@ for (const [at, [options, says]] of [...refused, ...refusedPairs].entries()) {
   });
 }
 
-test('open: rejects if the private key does not match the public key of the node, and the error names the node', async (t) => {
+test("open: rejects if the private key does not match the node's public key, and the error names the node", async (t) => {
   const transport = authenticated(memoryNetwork().transport('b'), { privateKey, publicKeys });
   await t.throwsAsync(
     transport.open({ id: 'b' }, () => {}, 'main'),

@@ -69,7 +69,7 @@ test('open: rejects if close is called in the meantime', async (t) => {
   await t.throwsAsync(opening, { instanceOf: TransportError });
 });
 
-test('frameBytesMax: is 108 bytes less than the current frameBytesMax of the inner transport, but never negative', async (t) => {
+test("frameBytesMax: is 108 bytes less than the inner transport's current frameBytesMax, but never negative", async (t) => {
   const { transport, calls } = probe();
   const outer = authenticated(transport, { key });
   t.is(outer.frameBytesMax, 892);
@@ -100,7 +100,7 @@ test('sealed frames never exceed the frameBytesMax of the inner transport', asyn
   t.true(others.every(({ frames }) => frames.length === 2));
 });
 
-test('onTrouble: reports trouble of the inner transport and of the wrapper, even if the listener throws', async (t) => {
+test('onTrouble: reports trouble from both the inner transport and the wrapper, even if the listener throws', async (t) => {
   const { transport, tell } = probe();
   const outer = authenticated(transport, { key });
   const troubles: TransportTrouble[] = [];

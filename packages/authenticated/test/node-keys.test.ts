@@ -117,7 +117,7 @@ test('a node drops a message from node b that names node a as its sender', async
   t.deepEqual(c.senders, ['a']);
 });
 
-test('frames from a new node arrive once its public key is added, without a restart of the other nodes', async (t) => {
+test('frames from a new node arrive once its public key is added, without restarting the other nodes', async (t) => {
   await using wire = new Wire({ hasNodeKeys: true });
   const [a, b] = await met(wire);
   say(a, 'too early', { info: { id: 'c' } } as WireNode);

@@ -25,7 +25,7 @@ test('ReplayWindow: accepts each number once, in any order, unless the number is
   t.true(windowSize >= 4_096);
 });
 
-test('ReplayWindow: accepts every unseen number that is late by less than its size', (t) => {
+test('ReplayWindow: accepts every unseen number that lags by less than the window size', (t) => {
   const window = new ReplayWindow(0);
   t.true(window.take(windowSize + 1));
   t.false(window.take(1));

@@ -23,7 +23,7 @@ const golden = [
     '013e23e8160039594a84a89d645721e7fda7ab4f407c0b11314306d7e526b405',
 ];
 
-test('the frames of the first contact between two nodes match the golden bytes', async (t) => {
+test('the frames exchanged on first contact between two nodes match the golden bytes', async (t) => {
   await using wire = new Wire();
   const a = await wire.open('a', { random: counting(0x10) });
   const b = await wire.open('b', { random: counting(0xb0) });

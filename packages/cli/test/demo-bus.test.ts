@@ -21,7 +21,7 @@ test.serial('demo: rejects an invalid or unsuitable bus address in one line', as
   t.regex(await refusal(t, 1, ['--bus', `zmq+tcp://n1@127.0.0.1:${port}`]), /node is "n[23]": add this node, as/);
 });
 
-test.serial('demo: if the package of a bus is missing, prints the command that installs it', (t) => {
+test.serial('demo: if the package for a bus is missing, prints the command that installs it', (t) => {
   const application = new ApplicationFolder(t, ['.', 'node_modules/paxakos']);
   const { status, stderr } = application.cli('demo', '--once', '--bus', 'nats://me:secret@127.0.0.1:4222');
   t.is(status, 1);

@@ -44,7 +44,7 @@ test('command line: prints help, and reports unknown commands, unknown options a
   t.like(cli('status', '--url', 'http://127.0.0.1:1'), { status: 1, stdout: 'http://127.0.0.1:1  unreachable\n' });
 });
 
-test('command line: reports an unusable data directory or input with the error code and the remedy', (t) => {
+test('command line: reports an unusable data directory or input, along with the error code and the remedy', (t) => {
   const cli = (...args: string[]) => {
     const { status, stderr } = spawnSync(process.execPath, [program, ...args], {
       encoding: 'utf8',

@@ -77,7 +77,7 @@ test('summary: with --state, the module decides which branches a campaign must r
   t.regex(summaryText(requiring, end), /^not passed\n[\s\S]* 1 of 2 branches and faults; all are required\n/);
 });
 
-test('summary: contains the totals, the rates and the coverage', (t) => {
+test('summary: contains totals, rates and coverage', (t) => {
   const tally = tallyOf(2_000);
   tally.add(resultOf(2_000, { levelAfterMs: undefined, undecided: 2 }));
   tally.add(resultOf(2_001, { levelAfterMs: 3_500 }));
@@ -128,7 +128,7 @@ test('summary: a campaign fails if too many of its runs ended because of lost di
   }
 });
 
-test('Tally: counts results in the order of their seeds, up to the tenth failure', (t) => {
+test('Tally: counts results in seed order, up to the tenth failure', (t) => {
   const results = Array.from({ length: 30 }, (_, seed) => resultOf(seed, seed % 2 === 1 ? failed : {}));
   const tallies = [results, results.toReversed()].map((list) => {
     const tally = new Tally(0);
@@ -205,7 +205,7 @@ test('parseDuration and formatDuration: convert between text and milliseconds', 
   ]);
 });
 
-test('replayCommand: quotes the path of the module for a shell', (t) => {
+test('replayCommand: shell-quotes the module path', (t) => {
   const settings = { profile: 'rough', nodes: undefined, horizonMs: undefined } as const;
   const commandOf = (state: string | undefined) => replayCommand(resultOf(1), { ...settings, state });
   t.is(commandOf(undefined), 'paxakos simulate --seed 1 --profile rough');

@@ -95,7 +95,7 @@ test('loadState: returns the options that a module exports', async (t) => {
   t.deepEqual(Object.keys(options), ['state', 'workload', 'operatorInstallsSnapshots', 'invariant', 'requires']);
 });
 
-test('loadState: reports an invalid module with the problem and the remedy', async (t) => {
+test('loadState: explains why a module is invalid and how to fix it', async (t) => {
   const cases: readonly (readonly [string, RegExp])[] = [
     [sumModule(t, { more: 'workload: undefined' }), /whose simulation has no workload: use a module that exports/],
     [

@@ -40,7 +40,7 @@ test('verifyStates: counts an acknowledged operation as lost if one state lacks 
   t.like(report, { equal: false, lost: 1, appliedTwice: 0 });
 });
 
-test('verifyStates: counts an operation as lost if all states lack it, although they are equal', (t) => {
+test('verifyStates: counts an operation as lost if all states lack it, even though the states match', (t) => {
   const short = state(rows.slice(0, 3), 30);
   t.like(verifyStates([short, short, short], acknowledged), { equal: true, lost: 1 });
 });
@@ -50,7 +50,7 @@ test('verifyStates: counts an operation that the states list twice', (t) => {
   t.is(verifyStates([twice, twice, twice], acknowledged).appliedTwice, 1);
 });
 
-test('verifyStates: counts a change to the value if no listed operation explains the change', (t) => {
+test('verifyStates: counts a change in value that no listed operation explains', (t) => {
   const hidden = state(rows, 20);
   t.is(verifyStates([hidden, hidden, hidden], acknowledged).appliedTwice, 1);
   const inside = state(
@@ -94,7 +94,7 @@ test('AcknowledgedOperations: keeps its entries across restarts, drops an incomp
   t.is(readFileSync(path, 'utf8').split('\n').length, 12);
 });
 
-test('AcknowledgedOperations: reports the line number of a damaged journal', async (t) => {
+test('AcknowledgedOperations: reports the line number if the journal is damaged', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'paxakos-acknowledged-'));
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'acknowledged.jsonl');

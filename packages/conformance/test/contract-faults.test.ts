@@ -159,7 +159,7 @@ for (const [name, fault, title, failure, mangle] of faults) {
     ));
 }
 
-test('the suite detects a transport that delivers frames for several receivers to other clusters', (t) => {
+test('the suite detects a transport that leaks multi-receiver frames to other clusters', (t) => {
   const create = () => {
     const [one, other] = [brokenFixture(faultless), brokenFixture(faultless)];
     const node = async (id: string) => {

@@ -30,7 +30,7 @@ test('limited: drops a frame above the limit, and reports it for each receiver e
   await transport.close();
 });
 
-test('limited: keeps the limit of the transport if it is lower, and throws if the new limit is invalid', (t) => {
+test("limited: keeps the transport's own limit if that is lower, and throws if the new limit is invalid", (t) => {
   t.is(limited(memoryNetwork({ frameBytesMax: 5 }).transport('a'), 10).frameBytesMax, 5);
   for (const limit of [0, -1, 1.5, Number.NaN]) {
     t.throws(() => limited(memoryNetwork().transport('a'), limit), {

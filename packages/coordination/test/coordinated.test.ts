@@ -43,7 +43,7 @@ const set = (number: number): TransactEntry => {
 };
 const copyOf = (frozen: unknown): unknown => jsonCodec.decode(jsonCodec.encode(frozen));
 
-test('coordinated: a node applies the entries of all parts, and reads the own state', async (t) => {
+test("coordinated: a node applies entries for every part, and reads the application's own state", async (t) => {
   const clock = new TestClock();
   const transport = memoryNetwork({ clock: clock.view() }).transport('a');
   const options = { id: 'a', members: [{ id: 'a' }], transport, clock: clock.view() };
@@ -68,7 +68,7 @@ test('coordinated: restores all parts from a snapshot', (t) => {
   t.deepEqual(jsonCodec.encode(copy.freeze()), jsonCodec.encode(state.freeze()));
 });
 
-test('coordinated: until a lock or a map is used, the frozen state is that of the application', (t) => {
+test("coordinated: until a lock or a map is used, the frozen state is just the application's own", (t) => {
   const own = new Stock();
   own.counts.set('apple', 3);
   const factory = coordinated(stock);
@@ -78,7 +78,7 @@ test('coordinated: until a lock or a map is used, the frozen state is that of th
   t.is(factory.thaw(copyOf(state.freeze())).own.counts.get('apple'), 3);
 });
 
-test('coordinated: an application can add a state of its own later, but not leave it out', (t) => {
+test('coordinated: an application can add a state of its own later, but cannot drop it again', (t) => {
   const state = coordinated().create();
   state.apply(set(1), context);
   const extended = coordinated(stock).thaw(copyOf(state.freeze()));
@@ -92,7 +92,7 @@ test('coordinated: an application can add a state of its own later, but not leav
   t.throws(() => coordinated().thaw(copyOf(new Stock().freeze())), { code: 'PAXAKOS_INVALID' });
 });
 
-test('coordinated: a state that an application adds later changes nothing before its first entry', (t) => {
+test('coordinated: adding an application state later changes nothing until its first entry is applied', (t) => {
   const [old, added] = [coordinated(), coordinated(stock)];
   const before = old.create();
   // One of the upgraded nodes restores a snapshot of the old version, and the other one replays the log.
@@ -107,12 +107,12 @@ test('coordinated: a state that an application adds later changes nothing before
   t.is(added.thaw(jsonCodec.decode(one as Uint8Array)).own.counts.get('apple'), 3);
 });
 
-test('coordinated: does not restore a format that it does not know', (t) => {
+test('coordinated: refuses to restore an unknown format', (t) => {
   const frozen = { ...(coordinated().create().freeze() as object), 'paxakos/coordination': 2 };
   t.throws(() => coordinated().thaw(frozen), { code: 'PAXAKOS_INVALID', message: /unknown format 2/ });
 });
 
-test('coordinated: refuses a state that handles entries about locks or maps itself', (t) => {
+test('coordinated: refuses a state that handles lock or map entries itself', (t) => {
   class Locks {
     readonly leases = new LeaseTable();
     readonly apply = applyWith<LeaseEntry>({ ...this.leases.handlers });
@@ -122,7 +122,7 @@ test('coordinated: refuses a state that handles entries about locks or maps itse
   t.throws(() => factory.create(), { code: 'PAXAKOS_INVALID', message: /handles lease\// });
 });
 
-test('coordinated: a large state of the application is encoded in parts', (t) => {
+test('coordinated: a large application state is encoded in parts', (t) => {
   const state = coordinated(stock).create();
   for (let count = 0; count < 20_000; count += 1)
     state.apply({ id: `${count}`, type: 'put', name: `item ${count}`, count }, context);

@@ -41,7 +41,7 @@ test('elections: one node runs the job, and another one takes over when that nod
   t.deepEqual(await Promise.all(runs), [undefined, undefined, undefined]);
 });
 
-test('elections: a node that is cut off stops its job before another one begins, and is a candidate again later', async (t) => {
+test('elections: a cut-off node stops its job before another node starts it, and later becomes a candidate again', async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;
   const { log } = candidates(cluster, ['a']);
@@ -92,7 +92,7 @@ test('elections: run() ends when the job returns, throws, or is aborted, and the
   await cluster.stopAll();
 });
 
-test('elections: an error of the job after the end of its term is not lost', async (t) => {
+test('elections: an error that the job throws after its term has ended is not lost', async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;
   const failure = new Error('broken');

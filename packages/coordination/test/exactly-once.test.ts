@@ -46,7 +46,7 @@ test('maps: a repeated conditional change succeeds if its first copy did', async
   await cluster.stopAll();
 });
 
-test('maps: a repeated conditional change fails if its first copy did, although its condition is met now', async (t) => {
+test('maps: a repeated conditional change fails if its first copy did, even if its condition now holds', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const other = cluster.node('b').maps.config;
@@ -59,7 +59,7 @@ test('maps: a repeated conditional change fails if its first copy did, although 
   await cluster.stopAll();
 });
 
-test('maps: a change that reached the node in a snapshot still has its result', async (t) => {
+test('maps: a change still returns its result if the node only learns of it from a snapshot', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const [a, b] = [cluster.node('a'), cluster.node('b')];
@@ -75,7 +75,7 @@ test('maps: a change that reached the node in a snapshot still has its result', 
   await cluster.stopAll();
 });
 
-test('maps: if the result stays unknown, the call fails after 30 s with the effect unknown', async (t) => {
+test('maps: if the result stays unknown, the call fails after 30 s and reports an unknown effect', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { interference, maps } = cluster.node('a');
@@ -88,7 +88,7 @@ test('maps: if the result stays unknown, the call fails after 30 s with the effe
   t.is(cluster.pending('a'), 0);
 });
 
-test('maps: thousands of changes at once take effect, although there was no majority at first', async (t) => {
+test('maps: thousands of concurrent changes take effect, even if there is no majority at first', async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;
   const { stock } = cluster.node('a').maps;
@@ -101,7 +101,7 @@ test('maps: thousands of changes at once take effect, although there was no majo
   await cluster.stopAll();
 });
 
-test('maps: the changes that were sent to a leader that dies take effect once, at the next leader', async (t) => {
+test('maps: changes sent to a leader that then dies take effect exactly once, under the next leader', async (t) => {
   const clock = new TestClock();
   const network = memoryNetwork({ clock: clock.view() });
   const members = ['a', 'b', 'c'].map((id) => ({ id }));

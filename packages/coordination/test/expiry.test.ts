@@ -39,7 +39,7 @@ test('maps: a key expires after its time to live, and only the leader deletes it
   t.is(cluster.pending('a'), 0);
 });
 
-test('maps: a key that is set again in time stays', async (t) => {
+test('maps: a key does not expire if it is set again in time', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { config } = cluster.node('a').maps;
@@ -54,7 +54,7 @@ test('maps: a key that is set again in time stays', async (t) => {
   await cluster.stopAll();
 });
 
-test('maps: thousands of keys that expire at once are deleted with few small entries', async (t) => {
+test('maps: thousands of keys that expire at once are deleted with just a few small entries', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   await setMany(cluster);
@@ -68,7 +68,7 @@ test('maps: thousands of keys that expire at once are deleted with few small ent
   await cluster.stopAll();
 });
 
-test('maps: while the leader deletes expired keys slowly, no other node takes over the leadership', async (t) => {
+test('maps: no other node takes over as leader while the leader is slow to delete expired keys', async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;
   await setMany(cluster);
@@ -80,7 +80,7 @@ test('maps: while the leader deletes expired keys slowly, no other node takes ov
   await cluster.stopAll();
 });
 
-test('maps: if the leader is gone, another node deletes expired keys, although it got them in a snapshot', async (t) => {
+test('maps: if the leader is gone, another node deletes expired keys, even ones it received in a snapshot', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   await clock.run(cluster.node('a').maps.config.set('b', 1, { ttlMs: 20_000 }));

@@ -39,7 +39,7 @@ test('locks: using() releases the lock if the function throws', async (t) => {
   await cluster.stopAll();
 });
 
-test('locks: using() rejects with the error of the lock if the lock was lost, also after an AbortError', async (t) => {
+test("locks: using() rejects with the lock's error if the lock was lost, even after an AbortError", async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;
   const untilLost = ({ signal }: Lock): Promise<void> =>
@@ -79,7 +79,7 @@ test('locks: holdersOf() shows shared holders with their values, and an exclusiv
   await cluster.stopAll();
 });
 
-test('locks: a caller that changes the result of holdersOf() does not change the state', async (t) => {
+test('locks: mutating the result of holdersOf() does not affect the state', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { locks } = cluster.node('a');

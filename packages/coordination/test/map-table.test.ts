@@ -98,7 +98,7 @@ function withIds(entries: readonly object[]): readonly object[] {
   });
 }
 
-test('MapTable: behaves like the model, whenever it is frozen and restored', (t) => {
+test('MapTable: behaves like the model, no matter when it is frozen and restored', (t) => {
   const step = fc.record({ entry: fc.oneof({ weight: 5, arbitrary: transaction }, expiry), isRestored: fc.boolean() });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
@@ -158,7 +158,7 @@ test('MapTable: a copy that arrives after its caller has received the outcome ch
   t.is(table.version, 2);
 });
 
-test('MapTable: remembers 4,096 outcomes for a caller and 256 callers, and ignores copies of older entries', (t) => {
+test('MapTable: remembers 4,096 outcomes per caller for up to 256 callers, and ignores copies of older entries', (t) => {
   const table = new MapTable();
   const set = callerOf(table);
   const operations = [{ map: 'm', key: 'k', value: bytes(1) }];
@@ -170,7 +170,7 @@ test('MapTable: remembers 4,096 outcomes for a caller and 256 callers, and ignor
   t.is(table.freeze().callers.length, 256);
 });
 
-test('MapTable: refuses the key that is one too many, but still changes and deletes keys', (t) => {
+test('MapTable: refuses a new key at the key limit, but still updates and deletes existing keys', (t) => {
   const table = new MapTable();
   const set = callerOf(table);
   const put = (key: number, length = 1): string => set([{ map: 'm', key: `${key}`, value: bytes(length) }]).type;
@@ -208,6 +208,6 @@ test('MapTable: remembers 4,096 changes', (t) => {
   t.is(restored(table).changesAfter(903), undefined);
 });
 
-test('MapTable: does not restore a format that it does not know', (t) => {
+test('MapTable: refuses to restore an unknown format', (t) => {
   t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 2 as never }), { code: 'PAXAKOS_INVALID' });
 });

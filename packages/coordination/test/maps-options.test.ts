@@ -12,7 +12,7 @@ const check = (value: unknown): SchemaResult<number> =>
 const schema: ValueSchema<number> = { '~standard': { version: 1, validate: check } };
 const lateSchema: ValueSchema<number> = { '~standard': { version: 1, validate: async (value) => check(value) } };
 
-test('maps: a schema refuses invalid values, and the map stores the values that it returns', async (t) => {
+test("maps: a schema refuses invalid values, and the map stores the schema's output", async (t) => {
   const clock = new TestClock();
   const transport = memoryNetwork({ clock: clock.view() }).transport('a');
   const options = { id: 'a', members: [{ id: 'a' }], transport, clock: clock.view(), state: coordinated() };
@@ -37,7 +37,7 @@ test('maps: a schema refuses invalid values, and the map stores the values that 
   await clock.run(node.stop());
 });
 
-test('maps: a caller that changes a value does not change the state, although the codec shares its input', async (t) => {
+test('maps: mutating a value does not affect the state, even if the codec shares memory with its input', async (t) => {
   const cluster = new CoordinationCluster(['a']);
   const { clock } = cluster;
   const codec: Codec = {
@@ -52,12 +52,12 @@ test('maps: a caller that changes a value does not change the state, although th
   await cluster.stopAll();
 });
 
-test('maps: wrong names and schemas are refused', (t) => {
+test('maps: invalid names and schemas are refused', (t) => {
   for (const options of [undefined, { transaction: true }, { config: false }, { config: {} }])
     t.throws(() => maps(options as never), { code: 'PAXAKOS_INVALID' });
 });
 
-test('flags: the calls of a decoration that is off reject', async (t) => {
+test('flags: calls to a disabled decoration reject', async (t) => {
   const cluster = new CoordinationCluster(['a']);
   const { clock } = cluster;
   const { maps, elections, locks } = await cluster.start('a', {
@@ -76,7 +76,7 @@ test('flags: the calls of a decoration that is off reject', async (t) => {
   await cluster.stopAll();
 });
 
-test('locks and maps: a node whose state is not coordinated() says so', async (t) => {
+test('locks and maps: a node reports an error if its state does not use coordinated()', async (t) => {
   const clock = new TestClock();
   const transport = memoryNetwork({ clock: clock.view() }).transport('a');
   const state = {
@@ -93,7 +93,7 @@ test('locks and maps: a node whose state is not coordinated() says so', async (t
   await clock.run(node.stop());
 });
 
-test('maps: a caller that changes a value does not change the state, although the codec returns Buffers', async (t) => {
+test('maps: mutating a value does not affect the state, even if the codec returns Buffers', async (t) => {
   const cluster = new CoordinationCluster(['a']);
   const { clock } = cluster;
   const { config } = (await cluster.start('a', { codec: { encode: serialize, decode: deserialize } })).maps;
@@ -104,7 +104,7 @@ test('maps: a caller that changes a value does not change the state, although th
   await cluster.stopAll();
 });
 
-test('maps: each key gets its own value, although the codec reuses its output buffer', async (t) => {
+test('maps: each key gets its own value, even if the codec reuses its output buffer', async (t) => {
   const cluster = new CoordinationCluster(['a']);
   const { clock } = cluster;
   const buffer = new Uint8Array(4_096);

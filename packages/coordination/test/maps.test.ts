@@ -14,7 +14,7 @@ test('maps: a value that one node sets can be read on every node', async (t) => 
   await cluster.stopAll();
 });
 
-test('maps: entries() lists the keys of one map in the order of their last changes', async (t) => {
+test("maps: entries() lists one map's keys, ordered by when they last changed", async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { config, stock } = cluster.node('a').maps;
@@ -29,7 +29,7 @@ test('maps: entries() lists the keys of one map in the order of their last chang
   await cluster.stopAll();
 });
 
-test('maps: a conditional change happens only if the key has the version, and the error contains the current one', async (t) => {
+test("maps: a conditional change applies only if the key's version matches, and the error contains the current version", async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { config } = cluster.node('a').maps;
@@ -46,7 +46,7 @@ test('maps: a conditional change happens only if the key has the version, and th
   await cluster.stopAll();
 });
 
-test('maps: the version of a key that does not exist is a condition, so that retries overwrite nothing', async (t) => {
+test("maps: a missing key's version still acts as a condition, so retries never overwrite a value", async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const [{ config }, other] = [cluster.node('a').maps, cluster.node('b').maps.config];
@@ -84,7 +84,7 @@ test('maps: a transaction changes several maps at once, and sees its own changes
   await cluster.stopAll();
 });
 
-test('maps: transactions that interfere run again, so that none of them is lost', async (t) => {
+test('maps: conflicting transactions are retried, so none of them is lost', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const calls = Array.from({ length: 60 }, (_, call) =>
@@ -95,7 +95,7 @@ test('maps: transactions that interfere run again, so that none of them is lost'
   await cluster.stopAll();
 });
 
-test('maps: transactions of one node that interfere need at most two attempts', async (t) => {
+test('maps: conflicting transactions on the same node need at most two attempts', async (t) => {
   const cluster = await startedCluster();
   const { maps } = cluster.node('a');
   const increase = (): Promise<void> =>

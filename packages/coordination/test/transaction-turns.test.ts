@@ -12,7 +12,7 @@ function begin(turns: TransactionTurns, count: number): (number | string)[] {
   return results;
 }
 
-test('TransactionTurns: begins 1,024 transactions, and each further one in order after the first open one has ended', async (t) => {
+test('TransactionTurns: starts up to 1,024 transactions, and admits the rest in order as the oldest open ones end', async (t) => {
   const turns = new TransactionTurns(new TestClock().view());
   const begun = begin(turns, 1_030);
   await flushMicrotasks();
@@ -27,7 +27,7 @@ test('TransactionTurns: begins 1,024 transactions, and each further one in order
   t.is(turns.settled, 2);
 });
 
-test('TransactionTurns: refuses a transaction that waits for 30 s, or if 65,536 others wait', async (t) => {
+test('TransactionTurns: refuses a transaction if it has waited for 30 s, or if 65,536 others are waiting', async (t) => {
   const clock = new TestClock();
   const turns = new TransactionTurns(clock.view());
   const refusal = 'PAXAKOS_OVERLOADED none';

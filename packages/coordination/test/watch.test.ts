@@ -44,7 +44,7 @@ test('watch: yields the changes in a snapshot as soon as it is installed', async
   await cluster.stopAll();
 });
 
-test('watch: ends when its signal is aborted, also while a reader waits', async (t) => {
+test('watch: ends when its signal is aborted, even while a reader is waiting', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { config } = cluster.node('a').maps;
@@ -59,7 +59,7 @@ test('watch: ends when its signal is aborted, also while a reader waits', async 
   await cluster.stopAll();
 });
 
-test('watch: return() ends a watch that waits for a change', async (t) => {
+test('watch: return() ends a watch that is waiting for a change', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const changes = cluster.node('a').maps.config.watch();
@@ -75,7 +75,7 @@ test('watch: return() ends a watch that waits for a change', async (t) => {
   await cluster.stopAll();
 });
 
-test('watch: a transaction that would end all watches is refused', async (t) => {
+test('watch: a transaction large enough to end all watches is refused', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { maps } = cluster.node('a');
@@ -131,7 +131,7 @@ test('watch: a reader that is too slow gets an error, not a gap', async (t) => {
   await cluster.stopAll();
 });
 
-test('watch: continues without gaps or repetitions while leaders change, nodes restart and snapshots are installed', async (t) => {
+test('watch: continues without gaps or duplicates while leaders change, nodes restart and snapshots are installed', async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;
   const steady = new ChangeReader(cluster.node('c').maps.stock.watch());

@@ -8,8 +8,8 @@ export interface SetupStep {
   /** The entries to append at the same time, separated by spaces. */
   readonly texts?: string;
   /**
-   * The nodes that receive all messages of this step, in the order in which they were sent. Messages to other nodes are still on
-   * their way when the exploration begins. Default: all nodes.
+   * The nodes that receive all messages of this step, in the order in which they were sent. Messages to other nodes are still in flight
+   * when the exploration begins. Default: all nodes.
    */
   readonly reaches?: string;
 }
@@ -26,14 +26,13 @@ export interface ExploredWorld {
    */
   readonly before?: readonly SetupStep[];
   /**
-   * Processes that may start at any time with a copy of a disk. The copy has the state of the disk at the beginning of the
-   * exploration. For example, `C` has the id and a copy of the disk of `c`. In such a world, messages about identity arrive
-   * immediately, because rule P15 depends on timely answers.
+   * Processes that may start at any time with a copy of a disk. The copy is taken when the exploration begins. For example, `C` runs with
+   * `c`'s id and a copy of its disk. In such a world, messages about identity arrive immediately, because rule P15 depends on timely
+   * answers.
    */
   readonly copies?: string;
   /**
-   * The history of another cluster with the same name and the same ids. All its messages are still on their way when the
-   * exploration begins.
+   * The history of another cluster with the same name and the same ids. All its messages are still in flight when the exploration begins.
    */
   readonly strangers?: readonly SetupStep[];
   /**
@@ -42,7 +41,7 @@ export interface ExploredWorld {
   readonly appends: Readonly<Record<NodeId, readonly string[]>>;
   /** The entries that the voter hook of each node rejects, separated by spaces. Default: none. */
   readonly rejects?: Readonly<Record<NodeId, string>>;
-  /** The nodes that reject a proposal only when it arrives for the first time, and accept it later. Default: none. */
+  /** The nodes that reject a proposal only the first time it arrives, and accept it later. Default: none. */
   readonly relenting?: string;
   /** The maximum number of crashes in a run. After a crash, a node still has all its durable data. Default: 0. */
   readonly crashes?: number;

@@ -17,7 +17,7 @@ import { WorldSetup } from './world-setup.ts';
 /** The result of an exploration. */
 export interface Exploration {
   readonly world: string;
-  /** The number of different states, and the number of events between them. */
+  /** The number of distinct states, and the number of events between them. */
   readonly states: number;
   readonly transitions: number;
   /** The length of the shortest path to the state that is farthest away, in events. */
@@ -49,7 +49,7 @@ const budgets = ['crashes', 'losses', 'snapshots', 'wakes'] as const;
 const spends = { crash: 0, lose: 1, snapshot: 2, wake: 3 } as const;
 const budgetBits = 4;
 const plainEvents = ['write', 'append', 'start', 'crash', 'lose', 'snapshot', 'wake'] as const;
-/** The types of messages with which the lives of one incarnation detect each other. */
+/** The message types that the lives of one incarnation use to detect each other. */
 const aboutLives = new Set<Message['type']>(['announce', 'announced', 'challenge', 'response', 'overlap']);
 
 /**
@@ -66,8 +66,8 @@ export class Explorer {
   readonly #outcomes: Map<number, Outcome>[][];
   readonly #seen = new HashIndex();
   /**
-   * All states in one list. Each state has one index for each node, the index of its set of facts, and the numbers of crashes and
-   * other limited events that are still permitted.
+   * All states in one list. Each state has one index for each node, the index of its set of facts, and the remaining budgets for crashes
+   * and other limited events.
    */
   readonly #states = new GrowingInts();
   readonly #parents = new GrowingInts();

@@ -11,7 +11,7 @@ export interface RegisteredFact {
   readonly text: string;
   /** The entry that the fact assigns to each combination of a round and a coordination number. Rule P4 permits only one. */
   readonly assignments: readonly { readonly round: RoundNum; readonly number: string; readonly text: string }[];
-  /** The entries that the fact calls committed. */
+  /** The entries that the fact claims are committed. */
   readonly committed: readonly { readonly round: RoundNum; readonly text: string }[];
   /** The facts that contradict this one, with the reason. */
   readonly conflicts: Map<number, string>;

@@ -13,7 +13,7 @@ export function textOfVoters(voters: Iterable<readonly [NodeId, IncarnationId]>)
     .join();
 }
 
-/** The log that follows from a set of facts, and the voters that follow from this log. */
+/** The log derived from a set of facts, and the voters derived from that log. */
 interface DerivedLog {
   readonly log: ReadonlyMap<RoundNum, string>;
   readonly voters: readonly Voters[];

@@ -18,7 +18,7 @@ export type Fact =
       readonly round: RoundNum;
       readonly text: string;
     }
-  /** A durable promise of a candidate to itself. It is not sent as a message. */
+  /** A candidate's durable promise to itself. It is not sent as a message. */
   | { readonly type: 'promised'; readonly incarnation: IncarnationId; readonly number: string }
   /** A node treats the entry as committed in this round, or reports that to the caller of `append`. */
   | { readonly type: 'known'; readonly round: RoundNum; readonly text: string }

@@ -1,4 +1,4 @@
-/** A growing list of 32-bit integers in one flat array. */
+/** A growable list of 32-bit integers in one flat array. */
 export class GrowingInts {
   #values = new Int32Array(1_024);
   #length = 0;

@@ -22,9 +22,9 @@ export interface PossibleFaults {
 }
 
 /**
- * Returns true if a message can never again affect a node with this progress, whatever else happens. States that differ only in
- * such messages are equivalent. `faults` says whether the node may still crash or lose its data, because it then falls behind.
- * `tells` is true if nodes send each other missed entries.
+ * Returns true if a message can never again affect a node that has progressed this far, whatever else happens. States that differ only in
+ * such messages are equivalent. `faults` says whether the node may still crash or lose its data, because it then falls behind. `tells` is
+ * true if nodes send each other missed entries.
  *
  * A promise or an acceptance counts only for the bid that it answers, and each bid has its own number. If nodes send each other
  * missed entries, such a vote can also show the receiver that an entry is missing. A `prepare` or `propose` message with a number
@@ -57,8 +57,8 @@ export function isObsolete(message: Message, progress: Progress, faults: Possibl
 }
 
 /**
- * Returns true if messages can become obsolete in a world. This is the case if the world loses all refusals, so that an obsolete
- * message gets no answer, and if it copies no disk, because a late vote could reveal a copy.
+ * Returns true if messages can become obsolete in a world. For that, the world must lose all refusals, so that an obsolete message gets no
+ * answer. The world must also have no copied disks, because a late vote could reveal a copy.
  */
 export function hasObsoleteMessages({ copies, lost }: ExploredWorld): boolean {
   return copies === undefined && lost.includes('supplanted') && lost.includes('converged');

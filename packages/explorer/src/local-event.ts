@@ -24,7 +24,7 @@ export interface Disk {
 export interface LifeStart {
   readonly disk: Disk | undefined;
   readonly origin: Origin;
-  /** Counts the lives of the node from 1. */
+  /** The sequence number of this life, starting at 1 for each node. */
   readonly life: number;
   /** The cluster that an operator tells the node to join. */
   readonly clusterId: ClusterId | undefined;

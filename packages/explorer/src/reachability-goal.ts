@@ -4,13 +4,13 @@ import { textOf } from './entry-of.ts';
 import type { Fact } from './fact.ts';
 import { nameOf } from './name-of.ts';
 
-/** The information with which a goal decides whether a new fact reaches the goal. */
+/** The information that a goal needs to decide whether a new fact satisfies it. */
 export interface TraceContext {
   /** All earlier facts. */
   readonly facts: readonly Fact[];
   /**
-   * Returns the voters of a round, with their incarnations. The result is empty if the log is not known far enough, or if the
-   * round is beyond the window.
+   * Returns the voters of a round, with their incarnations. The result is empty if too little of the log is known, or if the round is
+   * beyond the window.
    */
   readonly votersIn: (round: number) => Voters;
 }
@@ -143,8 +143,7 @@ export function commitsWith(count: number, text: string): ReachabilityGoal {
 }
 
 /**
- * The node proposes in rounds in which `incarnation` votes, under a number that the former incarnation of the same voter promised
- * (P5, H76).
+ * The node proposes in rounds in which `incarnation` votes, under a number that the same voter's previous incarnation promised (P5, H76).
  */
 export function leadsOver(node: NodeId, incarnation: IncarnationId, former: IncarnationId): ReachabilityGoal {
   const isReached = (added: Fact, { facts, votersIn }: TraceContext): boolean => {
@@ -182,10 +181,7 @@ export function acceptsBelow(incarnation: IncarnationId, former: IncarnationId):
   return { name: `${incarnation} accepts a lower number than ${former} promised`, isReached };
 }
 
-/**
- * The node proposes with the promise of `gone` in the last round that `gone` governs. From the next round on, `come` governs
- * (H68).
- */
+/** The node proposes with a promise from `gone` in the last round that `gone` governs. From the next round on, `come` governs (H68). */
 export function leadsUpTo(node: NodeId, gone: NodeId, come: NodeId): ReachabilityGoal {
   const isReached = (added: Fact, { facts, votersIn }: TraceContext): boolean => {
     const proposal = saidBy(added, node, 'propose');

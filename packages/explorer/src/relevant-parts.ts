@@ -2,8 +2,8 @@ import { fingerprint, type Replacer } from '@paxakos/core/protocol';
 import type { ExploredWorld } from './explored-world.ts';
 
 /**
- * The fields and classes of a replica that cannot affect which states are reachable. They follow from other parts, or affect only
- * reports and the times of retransmissions.
+ * The fields and classes of a replica that cannot affect which states are reachable. They follow from other parts, or affect only reports
+ * and retransmission timing.
  */
 const ignored = [
   'acceptedInMs',
@@ -26,7 +26,7 @@ const ignored = [
 const fetching = ['Fetcher', 'Peers'];
 /** The parts that a replica needs only to detect a copied disk. */
 const watching = ['hasVoted', 'known', 'lives'];
-/** Fields that contain the ticket of a write. Only the distance from the last durable ticket matters. */
+/** Fields that contain a write ticket. Only the distance from the last durable ticket matters. */
 const tickets = new Set(['ticket', '#bondTicket']);
 /** Lists whose order does not matter. */
 const unordered = new Set(['votes', '#ranges']);

@@ -38,8 +38,8 @@ function append(at: NodeId, texts: string, reaches?: string): SetupStep {
 }
 
 /**
- * Returns the steps in which a node that lost its data catches up, and then asks for a `rejoin` entry. This request is still on
- * its way when the exploration begins.
+ * Returns the steps in which a node that lost its data catches up, and then asks for a `rejoin` entry. This request is still in flight when
+ * the exploration begins.
  */
 function requestRejoin(at: NodeId): readonly SetupStep[] {
   return [

@@ -59,7 +59,7 @@ const cases: readonly (readonly [string, readonly Fact[], RegExp])[] = [
     /^P6/,
   ],
   [
-    'P10 an acceptance of an incarnation that is not in the log does not count',
+    'P10 an acceptance from an incarnation that is not in the log does not count',
     [accepted('a', 1, 'x', '1.a1'), accepted('b', 1, 'x', '1.a1', 'b2'), known(1, 'x')],
     /^P6/,
   ],
@@ -78,7 +78,7 @@ const cases: readonly (readonly [string, readonly Fact[], RegExp])[] = [
     [...promises, propose('a', 1, 'x'), propose('a', 1, 'y')],
     /^P4/,
   ],
-  ['P5 a proposal needs the promises of a majority', [promise('a1', 'a'), propose('a', 1, 'x')], /^P5/],
+  ['P5 a proposal needs promises from a majority', [promise('a1', 'a'), propose('a', 1, 'x')], /^P5/],
   [
     'P5 a promise does not count in rounds before the first one that it covers',
     [promise('a1', 'a'), promise('b1', 'a', 2), propose('a', 1, 'x')],

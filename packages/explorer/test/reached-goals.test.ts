@@ -57,7 +57,7 @@ test('explorer: reports exactly the goals that no state reaches', (t) => {
   ]);
 });
 
-test('goals: an event that happens before the exploration does not reach a goal', (t) => {
+test('goals: an event that happens before the exploration does not count towards a goal', (t) => {
   const before = [{ at: 'a', does: 'append', texts: 'w' }] as const;
   t.deepEqual(unreachedOf({ before, goals: [commits('w'), commits('x')] }), ['w is committed']);
 });
@@ -70,7 +70,7 @@ test('crashes: the goal is reached only if the node crashes after a promise, and
   t.is(unreachedOf({ ...faulty, appends: {}, goals: [crashes('b', 'log')] }).length, 1);
 });
 
-test('reaches: messages to nodes that this option does not list arrive only during the exploration', (t) => {
+test('reaches: messages to nodes not listed in this option arrive only during the exploration', (t) => {
   const before = { at: 'b', does: 'append', texts: 'y' } as const;
   const goals = [promises('a1'), promises('c1')];
   t.deepEqual(unreachedOf({ appends: {}, before: [before], goals }), ['a1 promises', 'c1 promises']);
@@ -83,12 +83,12 @@ test('wakers: only the timers of the listed nodes fire', (t) => {
   t.is(unreachedOf({ wakes: 2, wakers: 'b', goals }).length, 1);
 });
 
-test('P15 a process that starts with a copy of a disk detects the original and ends', (t) => {
+test('P15 a process that starts with a copy of a disk detects the original and stops', (t) => {
   const before = [{ at: 'a', does: 'append', texts: 'w' }] as const;
   t.deepEqual(unreachedOf({ before, copies: 'C', wakes: 2, wakers: 'C', goals: [commits('x'), yields('C1')] }), []);
 });
 
-test('P13 a node reports the messages from another cluster', (t) => {
+test('P13 a node reports messages from another cluster', (t) => {
   const strangers = [{ at: 'b', does: 'append', texts: 'v' }] as const;
   const goals = [reports('a', 'another cluster'), commits('x'), commits('v')];
   t.deepEqual(unreachedOf({ strangers, goals }), ['v is committed']);

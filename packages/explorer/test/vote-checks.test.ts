@@ -34,7 +34,7 @@ test('P2 a vote must not have a lower number than the one before', (t) => {
   t.throws(() => checks.checkVote('a1', number(1)), { message: /^P2/ });
 });
 
-test('P10 a vote must carry the incarnation of its node', (t) => {
+test("P10 a vote must carry its node's incarnation", (t) => {
   t.throws(() => checksAfter(promise(1)).checkVote('a2', number(1)), { message: /^P10/ });
 });
 

@@ -40,7 +40,7 @@ test('startNode: locks, elections and maps work on all nodes without a state', a
   await Promise.all([a.stop(), b.stop(), c.stop()]);
 });
 
-test('startNode: installs only the selected ones of locks, elections and maps', async (t) => {
+test('startNode: installs locks, elections and maps only if they are selected', async (t) => {
   const options = { id: 'a', members: [{ id: 'a' }], transport: 'memory:selected' };
   const selections = [
     [{ locks: { durationMs: 5_000 } }, ['locks']],
@@ -57,7 +57,7 @@ test('startNode: installs only the selected ones of locks, elections and maps', 
   }
 });
 
-test('startNode: with locks, the state of the application is the property `own` of the state', async (t) => {
+test("startNode: with locks, the application's state is in the `own` property", async (t) => {
   const digests: string[] = [];
   const node = await startNode({
     id: 'a',

@@ -27,7 +27,7 @@ const builder = async () =>
   }).with(trackLeadership());
 const table = ({ leases }: { leases: LeaseTable }): LeaseTable => leases;
 
-test('delegation: start() rejects if another decoration is wrongly installed before or after it', async (t) => {
+test('delegation: start() rejects if another decoration is installed in the wrong order relative to it', async (t) => {
   const base = await builder();
   const refused = { code: 'PAXAKOS_DECORATION_ORDER' };
   // @ts-expect-error: install these decorations after this one: delegation

@@ -76,7 +76,7 @@ test('startNode: a stopped leader is replaced even if nothing is appended', asyn
   await Promise.all(left.map((node) => node.stop()));
 });
 
-test('startNode: adds further decorations last and in their order, so that they can use all others', async (t) => {
+test('startNode: installs additional decorations last, in the given order, so that they can use all the others', async (t) => {
   const installed: string[] = [];
   const lister = defineDecoration()({
     name: 'lister',
@@ -138,7 +138,7 @@ test('startNode: rejects unknown features, invalid values and missing options', 
   await t.throwsAsync(startNode(undefined as never), { instanceOf: InvalidError, message: /^options is undefined/ });
 });
 
-test('startNode: an error about an option of a decoration names the decoration', async (t) => {
+test("startNode: an error about a decoration's option names the decoration", async (t) => {
   const invalid = {
     trackLeadership: { rangesMax: 0 },
     heartbeats: { intervalMs: 0 },
@@ -196,7 +196,7 @@ test('startNode: does not load the package of a decoration that is off', (t) => 
   t.regex(application.run(program(off, { locks: true })), /Cannot find package '@paxakos\/coordination'/);
 });
 
-test('startNode: accepts a transport object, and if there is no transport, rejects with the error of createNode', async (t) => {
+test("startNode: accepts a transport object, and rejects with createNode's error if no transport is given", async (t) => {
   const options = { id: 'a', members: membersOf('a'), state };
   const transport = await connectTransport('memory:object');
   const node = await startNode({ ...options, transport, features: { verify: false } });

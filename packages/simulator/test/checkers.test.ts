@@ -218,13 +218,13 @@ test('one value: detects a number that is used for two entries (P4, H13)', (t) =
   t.deepEqual(cluster.failedCheckers, ['one value']);
 });
 
-test('one value: detects a node that uses the coordination number of another node (H69)', (t) => {
+test("one value: detects a node that uses another node's coordination number (H69)", (t) => {
   const cluster = ledByA();
   cluster.send('b', { type: 'prepare', number: n1, from: 1 });
   t.deepEqual(cluster.failedCheckers, ['one value']);
 });
 
-test('mandate: detects a proposal with the promises of a minority (P5)', (t) => {
+test('mandate: detects a proposal backed by promises from only a minority (P5)', (t) => {
   const cluster = new ScriptedCluster();
   cluster.elect(n1, ['a']);
   cluster.propose(n1, 1, entryOf('x'));
@@ -239,7 +239,7 @@ test('mandate: does not count promises that cover only later rounds (P5)', (t) =
   t.deepEqual(cluster.failedCheckers, ['mandate']);
 });
 
-test('mandate: detects a proposal with the promises of another cluster (P5, H68)', (t) => {
+test('mandate: detects a proposal backed by promises from another cluster (P5, H68)', (t) => {
   const cluster = new ScriptedCluster(1);
   cluster.elect(n1, ['a', 'b']);
   const fields = { type: 'dismiss', node: 'b' };
@@ -348,7 +348,7 @@ test('state equality: detects a snapshot whose members or window differ from the
   t.deepEqual(failedCheckers, [[], ['state equality'], ['state equality']]);
 });
 
-test('state equality: detects an append that returns a wrong outcome or round', (t) => {
+test('state equality: detects an append that returns the wrong outcome or round', (t) => {
   const cluster = ledByA();
   const x = cluster.invoke('x');
   cluster.propose(n1, 1, entryOf('x'));
@@ -466,7 +466,7 @@ test('honesty: detects an entry that is committed after its append failed withou
   t.deepEqual(cluster.failedCheckers, ['honesty']);
 });
 
-test('participation: detects a vote of an incarnation that is not in the log (P10, H6)', (t) => {
+test('participation: detects a vote from an incarnation that is not in the log (P10, H6)', (t) => {
   const cluster = ledByA();
   cluster.send('d', {
     type: 'rejection',
@@ -478,7 +478,7 @@ test('participation: detects a vote of an incarnation that is not in the log (P1
   t.deepEqual(cluster.failedCheckers, ['participation']);
 });
 
-test('participation: detects a vote under the incarnation of another node (P10)', (t) => {
+test("participation: detects a vote under another node's incarnation (P10)", (t) => {
   const cluster = ledByA();
   cluster.send('c', {
     type: 'rejection',
@@ -490,7 +490,7 @@ test('participation: detects a vote under the incarnation of another node (P10)'
   t.deepEqual(cluster.failedCheckers, ['participation']);
 });
 
-test('participation: detects a vote of a node that has never been active (P10, H70)', (t) => {
+test('participation: detects a vote from a node that has never been active (P10, H70)', (t) => {
   const cluster = ledByA();
   cluster.event('c', { type: 'activate', participation: { type: 'passive' } });
   cluster.send('c', {
@@ -504,7 +504,7 @@ test('participation: detects a vote of a node that has never been active (P10, H
 });
 
 for (const ends of [true, false])
-  test(`one life: ${ends ? 'accepts a vote of a clone after the original ended' : 'detects a vote of a clone while the original votes'} (P15, H73)`, (t) => {
+  test(`one life: ${ends ? 'accepts a vote from a clone after the original ended' : 'detects a vote from a clone while the original votes'} (P15, H73)`, (t) => {
     const cluster = ledByA();
     const incarnation = incarnations['b'] as string;
     const vote = { type: 'rejection', number: n1, incarnation, round: 1, data: new Uint8Array() } as const;
@@ -515,7 +515,7 @@ for (const ends of [true, false])
     t.deepEqual(cluster.failedCheckers, ends ? [] : ['one life']);
   });
 
-test('invariants: detects a node that ends with an IdentityError although no other process has its id', (t) => {
+test('invariants: detects a node that stops with an IdentityError although no other process has its id', (t) => {
   const failure = { type: 'failure', error: new IdentityError('cloned', 'proof') } as const;
   const alone = ledByA();
   alone.event('b', failure);
@@ -546,7 +546,7 @@ test('invariants: detects a node that breaks a rule, ejects its state, or report
   }
 });
 
-test('invariants: detects a storage error that no disk fault of the same life explains', (t) => {
+test('invariants: detects a storage error that is not explained by a disk fault in the same life', (t) => {
   const rows = [
     ['PAXAKOS_STORAGE_FULL', 'ENOSPC', 'EIO'],
     ['PAXAKOS_STORAGE_POISONED', 'EIO', 'ENOSPC'],
@@ -582,7 +582,7 @@ test('invariants: detects a storage error that no disk fault of the same life ex
   t.deepEqual(shut.failedCheckers, ['invariants']);
 });
 
-test('linearizability: detects an outcome that no order of the operations explains', (t) => {
+test('linearizability: detects an outcome that no ordering of the operations explains', (t) => {
   const cluster = ledByA();
   const x = cluster.place(1, 'x');
   const y = cluster.invoke('y');
@@ -591,7 +591,7 @@ test('linearizability: detects an outcome that no order of the operations explai
   t.true(cluster.failedCheckers.includes('linearizability'), `${x.id} and ${y.id}`);
 });
 
-test('progress: detects a healthy majority without progress', (t) => {
+test('progress: detects a healthy majority that makes no progress', (t) => {
   const cluster = ledByA();
   cluster.see({ type: 'surveyed', majority: undefined, stillMs: 60_000 });
   cluster.see({ type: 'surveyed', majority: ['a', 'b'], stillMs: progressWithinMs });
@@ -628,7 +628,7 @@ function acceptLong(cluster: ScriptedCluster, round: number): void {
   cluster.accept('b', n1, round, entry);
 }
 
-test('memory: detects too many bytes of writes that wait for the disk (H87)', (t) => {
+test('memory: detects too many bytes waiting to be written to disk (H87)', (t) => {
   const cluster = ledByA();
   for (let round = 1; round < 200; round += 1) cluster.record('b', { type: 'entries', entries: [longEntry(round)] });
   t.false(cluster.failedCheckers.includes('memory'), 'these writes are durable');
@@ -639,7 +639,7 @@ test('memory: detects too many bytes of writes that wait for the disk (H87)', (t
   t.is(problem, 'memory: b holds 277000 bytes of writes that wait for the disk, but at most 276000 are permitted');
 });
 
-test('memory: detects too many bytes of proposals that are not committed', (t) => {
+test('memory: detects too many bytes of uncommitted proposals', (t) => {
   const cluster = ledByA();
   acceptLong(cluster, 1);
   cluster.commit('b', n1, 1);
@@ -648,7 +648,7 @@ test('memory: detects too many bytes of proposals that are not committed', (t) =
   t.regex(problem, /^memory: b holds 277000 bytes of proposals that are not committed/);
 });
 
-test('memory: detects too many bytes of entries that are not applied', (t) => {
+test('memory: detects too many bytes of unapplied entries', (t) => {
   const cluster = ledByA();
   const [round, problem] = roundsUntilFull(cluster, (each) => {
     acceptLong(cluster, each);
@@ -660,7 +660,7 @@ test('memory: detects too many bytes of entries that are not applied', (t) => {
   t.regex(problem, /^memory: b holds 257000 bytes of entries that are not applied/);
 });
 
-test('memory: detects too many bytes of frames that wait for the links', (t) => {
+test('memory: detects too many bytes of frames queued on the links', (t) => {
   const cluster = ledByA();
   const waitingBytes = linkQueueBytesMax * 10;
   cluster.see({ type: 'congested', life: cluster.life('a'), waitingBytes });

@@ -148,7 +148,7 @@ test('isLinearizable: accepts random histories that are linearizable by construc
     t.is(isLinearizable(registerModel, randomHistory(new SeededRandom(seed, 'history'), 40)), true, `seed ${seed}`);
 });
 
-test('isLinearizable: decides long histories with many operations in doubt only if their order is known', (t) => {
+test('isLinearizable: reaches a verdict on long histories with many in-doubt operations only if the order is known', (t) => {
   let undecided = 0;
   for (let seed = 0; seed < 20; seed += 1) {
     const random = new SeededRandom(seed, 'long history');

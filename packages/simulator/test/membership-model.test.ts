@@ -25,7 +25,7 @@ test('P9 new members govern from the first round after the current window', (t) 
   t.deepEqual(votersOf(model), ['a1 b1 c1', 'a1 b1 c1', 'a1 b1']);
 });
 
-test('P10 the vote of a new voter counts once its incarnation is in the log, and a learner never votes', (t) => {
+test("P10 a new voter's vote counts once its incarnation is in the log, and a learner never votes", (t) => {
   const model = new MembershipModel(foundingOf('abc', 1));
   model.setMembers(1, [{ id: 'a' }, { id: 'b' }, { id: 'c' }, { id: 'd' }, { id: 'e', votes: false }]);
   model.extend(1);
@@ -110,7 +110,7 @@ function take(step: Step, round: RoundNum, model: MembershipModel, window: Windo
   }
 }
 
-test('P9, P10 the model and the window of core derive the same members, and the same voters for every round', (t) => {
+test("P9, P10 the model and core's window derive the same members, and the same voters for every round", (t) => {
   const property = fc.property(fc.integer({ min: 1, max: 4 }), fc.array(steps, { maxLength: 40 }), (size, list) => {
     const founding = foundingOf('abcd'.slice(0, size), 2);
     const model = new MembershipModel(founding);

@@ -11,7 +11,7 @@ const invalid = [
   [{ seed: 1, workload: () => ({}) }, /pass a state and its workload/],
 ] as const;
 
-test('simulate and campaign: reject an invalid option with its name, its value and the remedy', async (t) => {
+test('simulate and campaign: reject an invalid option with an error that names the option, its value and the remedy', async (t) => {
   for (const [options, message] of invalid)
     await t.throwsAsync(simulate(options as never), { code: 'PAXAKOS_INVALID', message } as never);
   await t.throwsAsync(campaign({ seeds: 0 }), { message: /seeds is 0: pass a positive integer/ });

@@ -77,7 +77,7 @@ test('a power cut can lose a write that was made during a sync (H48)', async (t)
   t.deepEqual(lengths, new Set([100, 107]));
 });
 
-test('a power cut can undo a rename that was made during a sync of the directory (H48)', async (t) => {
+test('a power cut can undo a rename that was made during a directory sync (H48)', async (t) => {
   let lost = 0;
   for (let seed = 0; seed < 20; seed += 1) {
     const harness = new DiskHarness(seed);
@@ -93,7 +93,7 @@ test('a power cut can undo a rename that was made during a sync of the directory
   t.true(lost > 0 && lost < 20, `${lost} of 20`);
 });
 
-test('a rename stays uncertain after a failed sync of the directory, until a later sync succeeds', async (t) => {
+test('a rename stays uncertain after a failed directory sync, until a later sync succeeds', async (t) => {
   let lost = 0;
   for (let seed = 0; seed < 20; seed += 1) {
     for (const isTriedAgain of [false, true]) {
@@ -146,7 +146,7 @@ test('a disk fault is reported once it affects a call, not before', async (t) =>
   t.deepEqual(harness.effects, ['diskSlow', 'diskHung', 'failSync']);
 });
 
-test('a disk with limited throughput carries out one call after another, and is fast again once the limit is removed', async (t) => {
+test('a disk with limited throughput handles one call at a time, and is fast again once the limit is removed', async (t) => {
   const harness = new DiskHarness(1);
   const file = await harness.made(10);
   const { disk, scheduler } = harness;

@@ -39,7 +39,7 @@ class Pair {
   }
 }
 
-test('bandwidth: a frame takes the time that its bytes need, and waits for the frames before it', async (t) => {
+test('bandwidth: a frame takes time in proportion to its size, and waits for the frames ahead of it', async (t) => {
   const pair = await new Pair().open();
   pair.network.limit('a', 'b', 10);
   pair.send(100, 50);
@@ -54,7 +54,7 @@ test('bandwidth: a frame takes the time that its bytes need, and waits for the f
   t.deepEqual(pair.congestions, ['a queued']);
 });
 
-test('bandwidth: a link drops the frames for which its queue has no space, but takes any frame when it is idle', async (t) => {
+test('bandwidth: a link drops frames that do not fit in its queue, but accepts any frame when it is idle', async (t) => {
   const pair = await new Pair().open();
   pair.network.weather = { ...weather, bytesPerMs: 1_024 };
   pair.send(linkQueueBytesMax + 1, 1);
@@ -70,7 +70,7 @@ test('bandwidth: a link drops the frames for which its queue has no space, but t
   );
 });
 
-test('bandwidth: the lower limit applies if the network and a link both have one, and mendAll removes the limits of links', async (t) => {
+test('bandwidth: the lower limit applies if the network and a link both have one, and mendAll removes per-link limits', async (t) => {
   const pair = await new Pair().open();
   pair.network.weather = { ...weather, bytesPerMs: 20 };
   pair.network.limit('a', 'b', 10);

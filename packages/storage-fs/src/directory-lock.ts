@@ -62,8 +62,8 @@ function lockedBy(directory: string, who: string, path?: string): StorageError {
 }
 
 /**
- * Starts `flock`, which locks the open file that it shares with this process. The lock remains after `flock` has ended, until
- * this process closes its descriptor.
+ * Starts `flock`, which locks the open file that it shares with this process. The lock remains after `flock` exits, until this process
+ * closes its descriptor.
  */
 function takeFlock(program: string, descriptor: number): Promise<'taken' | 'busy' | 'unavailable'> {
   return new Promise((resolve) => {

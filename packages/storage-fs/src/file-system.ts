@@ -4,7 +4,7 @@ export interface OpenFile {
   read(target: Uint8Array, position: number): Promise<number>;
   /** Writes the buffers one after another. Resolves to the number of written bytes, which can be less than the total. */
   write(buffers: readonly Uint8Array[], position: number): Promise<number>;
-  /** Resolves when a power cut can no longer affect the written bytes and the length of the file. */
+  /** Resolves when the written bytes and the file's length would survive a power cut. */
   sync(): Promise<void>;
   length(): Promise<number>;
   close(): Promise<void>;
@@ -30,11 +30,11 @@ export interface FileSystem {
   rename(from: string, to: string): Promise<void>;
   /** Deletes a file. Rejects with ENOENT if it does not exist. */
   remove(path: string): Promise<void>;
-  /** Resolves when a power cut can no longer affect the names in a directory. */
+  /** Resolves when a directory's entries would survive a power cut. */
   syncDirectory(path: string): Promise<void>;
   /** Locks a directory until `release` is called, or until the process ends. */
   lock(directory: string): Promise<DirectoryLock>;
-  /** Returns 16 bytes that no other log has. */
+  /** Returns 16 bytes that uniquely identify a log. */
   uniqueId(): Uint8Array;
   /** Calls `callback` after all other work of this turn of the event loop. */
   atEndOfTurn(callback: () => void): void;

@@ -52,7 +52,7 @@ export interface FrameHeader {
   readonly to: number;
 }
 
-/** Describes a snapshot: its round, the records that it covers, and the beginning of the log once the snapshot is durable. */
+/** Describes a snapshot: its round, the records that it covers, and where the log begins once the snapshot is durable. */
 export interface SnapshotHeader {
   readonly logId: Uint8Array;
   /** The number of the snapshot in the log, counted from 1. */
@@ -88,8 +88,8 @@ export function startsWith(bytes: Uint8Array, magic: Uint8Array): boolean {
 }
 
 /**
- * Returns the start value for the checksums of all frames in a segment. It depends on the log and the segment, so the checksum of a
- * frame from elsewhere does not match.
+ * Returns the seed for all frame checksums in a segment. It depends on the log and the segment, so the checksum of a frame from elsewhere
+ * does not match.
  */
 export function seedOf({ logId, number }: SegmentHeader): number {
   const bytes = new Uint8Array(24);
@@ -152,14 +152,14 @@ export function decodeFrameHeader(bytes: Uint8Array, offset: number, seed: numbe
 }
 
 /**
- * Returns the start value for the checksums of all blocks of a snapshot. It depends on the log and the snapshot, so the checksum of
- * a block from elsewhere does not match.
+ * Returns the seed for all block checksums in a snapshot. It depends on the log and the snapshot, so the checksum of a block from elsewhere
+ * does not match.
  */
 export function snapshotSeedOf({ logId, number }: Pick<SnapshotHeader, 'logId' | 'number'>): number {
   return crc32(snapshotMagic, seedOf({ logId, number, capacityBytes: 0 }));
 }
 
-/** Returns the checksum of a block of a snapshot. It depends on `index`, so it does not match in any other place. */
+/** Returns the checksum of a snapshot block. The checksum depends on `index`, so a misplaced block is detected. */
 export function snapshotBlockChecksum(data: Uint8Array, index: number, seed: number): number {
   return crc32(data, (seed ^ index) >>> 0);
 }

@@ -7,13 +7,13 @@ export interface FsStorageOptions {
   /** The directory for the files. It is created if it does not exist. Each node needs its own directory, on a local disk. */
   readonly directory: string;
   /**
-   * The size of each file of the log, in bytes, at least 4,096. Each file has this size as soon as it is created.
+   * The size of each log file in bytes, at least 4,096. Files are preallocated to this size.
    * @defaultValue 16 MiB
    */
   readonly segmentBytes?: number;
   /**
-   * Limits the part of the log that is kept for peers that fall behind, although a snapshot already covers this part. Both limits
-   * apply. Only whole files are deleted.
+   * Limits how much of the log is kept for lagging peers after a snapshot has covered it. Both limits apply. The log is deleted a whole
+   * file at a time.
    */
   readonly retain?: {
     /**

@@ -59,7 +59,7 @@ export class LogWriter {
     return this.#nextSequence;
   }
 
-  /** The first error of a write or a snapshot; undefined if there was none. After an error, nothing is acknowledged any more. */
+  /** The first write or snapshot error; undefined if there was none. After an error, nothing is acknowledged any more. */
   get failure(): StorageError | undefined {
     return this.#failure;
   }
@@ -85,7 +85,7 @@ export class LogWriter {
     return group.durable;
   }
 
-  /** Makes every pending and every later append reject. Returns the error of these appends. Only the first call determines it. */
+  /** Rejects all pending and future appends, and returns the error that they reject with. The first call determines this error. */
   poison(cause: unknown): StorageError {
     this.#failure ??= storageErrors.poisoned(this.#directory, cause);
     for (const group of this.#groups.splice(0)) group.reject(this.#failure);
@@ -150,8 +150,8 @@ export class LogWriter {
   }
 
   /**
-   * Continues the log in the next segment. That segment must exist before this one gets the mark at its end, and the mark must be
-   * durable before the log continues.
+   * Continues the log in the next segment. That segment must exist before this one is sealed, and the seal must be durable before the log
+   * continues.
    */
   async #startNextSegment(): Promise<void> {
     const { number } = this.#active;

@@ -23,8 +23,8 @@ export async function makeDirectories(files: FileSystem, path: string): Promise<
 }
 
 /**
- * Makes the names of a directory and of all its parents durable. An earlier process may have created these directories, and ended
- * before the sync.
+ * Makes the names of a directory and of all its parents durable. An earlier process may have created these directories, and exited before
+ * syncing them.
  */
 export async function syncPath(files: FileSystem, path: string): Promise<void> {
   for (let at = path; dirname(at) !== at; at = dirname(at)) {

@@ -1,6 +1,6 @@
 import type { RoundNum } from '@paxakos/core/contracts';
 
-/** The limits for the part of the log that is kept for peers that fall behind, although a snapshot already covers this part. */
+/** Limits how much of the log is kept for lagging peers after a snapshot has covered it. */
 export interface RetentionLimits {
   /** The number of rounds that are kept, counted back from the round of the snapshot. */
   readonly entries: number;

@@ -4,10 +4,10 @@ import { codeOf } from './storage-errors.ts';
 /** The size of the smallest part of a file that a disk can report as unreadable, in bytes. */
 const pageBytes = 4_096;
 
-/** A file that can be scanned although the disk cannot read some of its pages. */
+/** A file that can be scanned even if the disk cannot read some of its pages. */
 export class SalvagedFile implements Pick<OpenFile, 'read'> {
   readonly #file: OpenFile;
-  /** The last error of the disk; `undefined` if all pages were readable. */
+  /** The last disk error; `undefined` if all pages were readable. */
   failure: unknown;
   /** The end of the last unreadable page. */
   unreadableTo = 0;

@@ -34,9 +34,8 @@ export interface ScannedLog {
 }
 
 /**
- * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if
- * such a record is damaged, unless a crash can have caused the damage. If only covered records are damaged, the log begins after
- * them.
+ * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if such a
+ * record is damaged, unless a crash could have caused the damage. If only covered records are damaged, the log begins after them.
  */
 export async function scanLog(
   files: FileSystem,

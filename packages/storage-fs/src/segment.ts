@@ -71,7 +71,7 @@ export class Segment {
     for (const column of [this.#offsets, this.#from, this.#to]) column.length = 0;
   }
 
-  /** Adds a durable frame to the index. `from` and `to` are the rounds in the header of the frame. */
+  /** Adds a durable frame to the index. `from` and `to` are the rounds in the frame header. */
   note(bytesLength: number, count: number, from: number, to: number): void {
     const last = this.#offsets.length - 1;
     const start = this.#offsets[last];

@@ -67,8 +67,8 @@ export async function writeSnapshot(
 }
 
 /**
- * Writes data in blocks, and returns its length. Syncs every 8 MiB, because the syncs of the log might otherwise have to wait until
- * the system has written the whole snapshot.
+ * Writes data in blocks, and returns its length. Syncs every 8 MiB, because log syncs might otherwise have to wait until the system has
+ * written the whole snapshot.
  */
 async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uint8Array>): Promise<number> {
   let block = new Uint8Array(snapshotBlockBytes);

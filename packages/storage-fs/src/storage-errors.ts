@@ -22,7 +22,7 @@ function notOpen(directory: string): StorageError {
   );
 }
 
-/** Returns the error after a write or a sync has failed. From then on, nothing is acknowledged. */
+/** Returns the error for a failed write or sync. From then on, nothing is acknowledged. */
 function poisoned(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
   const isFull = codeOf(cause) === 'ENOSPC' || codeOf(cause) === 'EDQUOT';

@@ -1,6 +1,6 @@
 import type { OpenFile } from './file-system.ts';
 
-/** Writes all bytes of the buffers, even if the system accepts only a part of them at a time. */
+/** Writes all bytes of the buffers, even if the system accepts only some of them at a time. */
 export async function writeAll(file: OpenFile, buffers: readonly Uint8Array[], position: number): Promise<void> {
   let rest = buffers;
   let at = position;

@@ -75,7 +75,7 @@ async function check(
   }
 }
 
-test('H43 a log opens if a record that a snapshot covers has a wrong byte, and is refused if a later record has one', async (t) => {
+test('H43 a log opens despite a corrupt byte in a record covered by a snapshot, but is refused if a later record has one', async (t) => {
   const disk = await makeLog();
   for (let number = 1; number <= 3; number += 1) {
     const bytes = disk.bytes(segment(number));
@@ -95,7 +95,7 @@ test('H43 a log opens if a record that a snapshot covers has a wrong byte, and i
   }
 });
 
-test('H43 if a record group that a snapshot covers is damaged, the log retains all rounds after the next frame', async (t) => {
+test('H43 if a record group covered by a snapshot is damaged, the log retains all rounds after the next frame', async (t) => {
   const disk = await makeLog();
   for (let group = 1; group <= covered; group += 1) {
     const number = Math.ceil(group / 7);
@@ -110,7 +110,7 @@ test('H43 if a record group that a snapshot covers is damaged, the log retains a
   }
 });
 
-test('H43 a log opens if segments that a snapshot covers are missing, truncated, or from another log', async (t) => {
+test('H43 a log opens even if segments covered by a snapshot are missing, truncated, or from another log', async (t) => {
   const disk = await makeLog();
   const foreign = new SimulatedDisk();
   foreign.uniqueId();
@@ -150,7 +150,7 @@ function makeUnreadable(disk: SimulatedDisk, path: string, from: number, to: num
   };
 }
 
-test('H43 a log opens if the disk cannot read records that a snapshot covers, but not if it cannot read later ones', async (t) => {
+test('H43 a log opens if records covered by a snapshot are unreadable, but not if later ones are', async (t) => {
   const disk = await makeLog();
   for (const number of [1, 2]) {
     for (const [from, to] of [

@@ -139,7 +139,7 @@ test('H44 if the last write is torn at any byte or sector, it is removed complet
   t.pass();
 });
 
-test('H43 a file that is truncated to any length is refused, or loses nothing', async (t) => {
+test('H43 a file that is truncated to any length either is refused or loses nothing', async (t) => {
   const { disk, total } = await makeLog(true);
   for (const path of [segment(1), segment(2), segment(3), segment(4), snapshotFile]) {
     for (let length = 0; length < disk.bytes(path).length; length += 1) {
@@ -154,7 +154,7 @@ test('H43 a file that is truncated to any length is refused, or loses nothing', 
   t.pass();
 });
 
-test('H43 a log that lacks a record group in the middle, as after a lost write, is refused', async (t) => {
+test('H43 a log is refused if a record group is missing from the middle, for example after a lost write', async (t) => {
   const { disk } = await makeLog(false);
   for (const number of [1, 2, 3]) {
     const frames = framesOf(disk, number).filter(({ last }) => last > 10);
@@ -267,7 +267,7 @@ test('open: the error for a damaged log names the file, the offset and the remed
   t.regex(error?.message ?? '', /move the directory away, and start the node with an empty one/);
 });
 
-test('H50 read: rejects if a file is damaged while the log is open, and returns no wrong record', async (t) => {
+test('H50 read: rejects if a file is damaged while the log is open, and never yields an incorrect record', async (t) => {
   const { disk, total } = await makeLog(true);
   const storage = storageOver(disk, keepAll);
   await storage.open();

@@ -45,7 +45,7 @@ for (const [code, expected] of [
   });
 }
 
-test('H45 a failed sync rejects every pending append, and is not tried again', async (t) => {
+test('H45 a failed sync rejects every pending append, and is not retried', async (t) => {
   const disk = new SimulatedDisk();
   const storage = storageOver(disk);
   await storage.open();
@@ -77,7 +77,7 @@ test('H45 append rejects after saveSnapshot has failed', async (t) => {
   t.is(disk.openFiles, 0);
 });
 
-test('H47 close waits as long as a write hangs, and later appends reject immediately', async (t) => {
+test('H47 close keeps waiting while a write hangs, and later appends reject immediately', async (t) => {
   const disk = new SimulatedDisk();
   const storage = storageOver(disk);
   await storage.open();

@@ -1,6 +1,6 @@
 /**
- * The part of a NATS connection that this transport uses. Connections from `@nats-io/transport-node` and from the older package
- * `nats` have these methods.
+ * The part of a NATS connection that this transport uses. Connections from `@nats-io/transport-node` and from the older `nats` package have
+ * these methods.
  */
 export interface BusConnection {
   readonly info?: { readonly max_payload: number; readonly version: string } | undefined;
@@ -9,7 +9,7 @@ export interface BusConnection {
     subject: string,
     options: { callback: (error: Error | null, message: { readonly data: Uint8Array }) => void },
   ): { unsubscribe(): void };
-  /** Resolves when the server has processed all messages that were sent before. */
+  /** Resolves when the server has processed all previously sent messages. */
   flush(): Promise<void>;
   status(): AsyncIterable<{ readonly type: string }>;
   isClosed(): boolean;

@@ -1,6 +1,6 @@
 import type { NodeConnectionOptions } from '@nats-io/transport-node';
 
-/** The options of the NATS client, except `waitOnFirstConnect`, which the option `openMsMax` of the transport replaces. */
+/** The NATS client's options, except `waitOnFirstConnect`, which is replaced by the transport's `openMsMax` option. */
 export type ClientOptions = Omit<NodeConnectionOptions, 'waitOnFirstConnect'>;
 
 /** The names of all client options, to detect misspelt ones. */

@@ -22,8 +22,8 @@ const maxPingOutDefault = 3;
 const retryMs = 100;
 
 /**
- * Connects to a server. Repeats failed attempts for up to `timeMsMax` milliseconds, unless no further attempt can succeed. If it
- * fails, rejects with a `TransportError` that contains the reason.
+ * Connects to a server. Retries for up to `timeMsMax` milliseconds, unless no further attempt can succeed. If it fails, rejects with a
+ * `TransportError` that contains the reason.
  */
 export async function connectToServer(
   client: NodeConnectionOptions,

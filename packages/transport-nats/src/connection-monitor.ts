@@ -21,8 +21,8 @@ export class ConnectionMonitor {
   readonly #bus: BusConnection;
   readonly #trouble: TroubleReporter;
   /**
-   * The prefix of the subjects of this transport. If the server refuses a subject without this prefix, the transport ignores the
-   * refusal. It concerns only the application, which may use the same connection.
+   * This transport's subject prefix. If the server refuses a subject without this prefix, the transport ignores the refusal. Such a refusal
+   * concerns only the application, which may share the connection.
    */
   readonly #subjects: string;
   readonly #onStale: () => void;
@@ -33,7 +33,7 @@ export class ConnectionMonitor {
   #serverError: string | undefined;
   /** True once `open` has succeeded. Until then, nothing is reported as trouble: `open` rejects if a problem persists. */
   isOpen = false;
-  /** Says which operation of this transport the server refused last. */
+  /** Describes the last transport operation that the server refused. */
   refusal: string | undefined;
 
   /** `onStale` is called when the client gives up the connection, for example because the server no longer answers pings. */

@@ -6,8 +6,8 @@ const form = 'nats://[user:password@ or token@]host:port[,host:port][?prefix=…
 const pattern = /^nats(\+tls)?:\/\/(?:([^@/?]*)@)?([^@/?]+)\/?(?:\?(.*))?$/;
 
 /**
- * Creates a transport from an address: `nats://[user:password@|token@]host:port[,host:port…][?prefix=…]`. With `nats+tls://…`,
- * the connection uses TLS, and `?ca=/path` can name the certificate file of the certificate authority.
+ * Creates a transport from an address: `nats://[user:password@|token@]host:port[,host:port…][?prefix=…]`. With `nats+tls://…`, the
+ * connection uses TLS, and `?ca=/path` can name the CA certificate file.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed. The message contains no credentials.
  * @example

@@ -3,12 +3,12 @@ import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { BusConnection } from './bus-connection.ts';
 import { type ClientOptions, clientOptionNames } from './client-options.ts';
 
-/** The options of `natsTransport`. The NATS client gets all options that are not listed here. */
+/** The options of `natsTransport`. Any option not listed here is passed to the NATS client. */
 export interface NatsTransportOptions extends ClientOptions {
   /**
-   * An open connection from `@nats-io/transport-node` or from the older package `nats`. It cannot be combined with options of the
-   * NATS client. The transport never closes this connection.
-   * @defaultValue none; the transport creates a connection, and closes it
+   * An open connection from `@nats-io/transport-node` or from the older `nats` package. It cannot be combined with NATS client options. The
+   * transport never closes this connection.
+   * @defaultValue none; the transport creates and closes its own connection
    */
   readonly connection?: BusConnection;
   /**
@@ -28,7 +28,7 @@ export interface NatsTransportOptions extends ClientOptions {
    */
   readonly queueBytesMax?: number;
   /**
-   * The time for which `open` tries to reach a server, in milliseconds.
+   * The maximum time that `open` spends trying to reach a server, in milliseconds.
    * @defaultValue 10,000
    */
   readonly openMsMax?: number;

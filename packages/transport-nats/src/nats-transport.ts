@@ -42,7 +42,7 @@ export function natsTransport(options: NatsTransportOptions = {}): NatsTransport
   return new Nats(resolveOptions(options));
 }
 
-/** The oldest supported version of the server. */
+/** The oldest supported server version. */
 const serverVersionMin = [2, 2] as const;
 
 class Nats implements NatsTransport {
@@ -191,7 +191,7 @@ class Nats implements NatsTransport {
   }
 }
 
-/** The smallest `max_payload` that is sufficient for the frames of a node. */
+/** The smallest `max_payload` that can hold a node's frames. */
 const payloadBytesMin = 4_096;
 
 function checkServer({ info }: BusConnection): void {

@@ -2,7 +2,7 @@ import type { BusConnection } from './bus-connection.ts';
 
 const retryMs = 1_000;
 
-/** The subscriptions of the transport. If the server refuses one of them, subscribes again later. */
+/** The transport's subscriptions. A subscription that the server refuses is retried later. */
 export class Subscriptions {
   readonly #bus: BusConnection;
   readonly #bySubject = new Map<string, { unsubscribe(): void }>();

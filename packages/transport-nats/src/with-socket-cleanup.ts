@@ -5,10 +5,9 @@ import type { Socket } from 'node:net';
 const channel = 'net.client.socket';
 
 /**
- * Runs work that opens sockets. If the work fails or is aborted, destroys these sockets. The NATS client forgets a socket if no
- * server has ever answered on it, and such a socket would keep the process alive. If `signal` is aborted, the returned promise
- * rejects immediately, even if the client is still waiting. If the client still creates a connection later, the connection is
- * closed.
+ * Runs `work`, and destroys any sockets it opened if it fails or is aborted. The NATS client forgets a socket if no server has ever
+ * answered on it, and such a socket would keep the process alive. If `signal` is aborted, the returned promise rejects immediately, even if
+ * the client is still waiting. If the client does connect later, that connection is closed.
  *
  * `work` receives a getter for the signal that must be passed to `tls.connect`. The getter throws after an abort, and after `work`
  * has failed. After `work` has succeeded, the getter returns `undefined`, so that the signal does not affect the sockets of later

@@ -40,7 +40,7 @@ test('natsTransport: refuses unknown options and waitOnFirstConnect, and names t
   refuses(t, { toString: 1 }, /^toString is not an option/);
 });
 
-test('natsTransport: refuses an invalid connection, and a connection together with client options', (t) => {
+test('natsTransport: refuses an invalid connection, or a connection combined with client options', (t) => {
   for (const connection of [null, 7, {}, { publish() {} }])
     refuses(t, { connection }, /^connection is not a NATS connection: pass a connection from connect\(\)/);
   const names = ['publish', 'subscribe', 'flush', 'status', 'isClosed', 'closed', 'close'];

@@ -35,7 +35,7 @@ test('transportFromUrl: accepts several servers, separated by commas, and a pref
   );
 });
 
-test('transportFromUrl: nats+tls requires TLS, and ?ca names the file of the certificate authority', async (t) => {
+test('transportFromUrl: nats+tls requires TLS, and ?ca names the CA certificate file', async (t) => {
   const certs = await certificates();
   t.teardown(() => rm(certs.folder, { recursive: true }));
   const at = await serve(t, `tls { cert_file: "${certs.certificateFile}", key_file: "${certs.keyFile}" }`);
@@ -47,7 +47,7 @@ test('transportFromUrl: nats+tls requires TLS, and ?ca names the file of the cer
   );
 });
 
-test('transportFromUrl: the error for an invalid address names the fault and shows no secret', (t) => {
+test('transportFromUrl: the error for an invalid address explains the problem without revealing secrets', (t) => {
   const refused: readonly (readonly [string, RegExp])[] = [
     ['', /address.*write nats:/],
     ['nats://', /address.*write nats:/],

@@ -53,7 +53,7 @@ test('withSocketCleanup: the signal getter returns undefined after success, and 
   t.throws(() => seen[1]?.(), { any: true, name: 'AbortError' });
 });
 
-test('withSocketCleanup: destroys the sockets of failed work, and no others', async (t) => {
+test('withSocketCleanup: destroys the sockets opened by a failed operation, and no others', async (t) => {
   const listener = createServer((socket) => socket.on('error', () => {}).resume());
   t.teardown(() => listener[Symbol.asyncDispose]());
   await once(listener.listen(0, '127.0.0.1'), 'listening');

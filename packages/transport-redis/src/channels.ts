@@ -19,7 +19,7 @@ function part(name: string): string {
 export class Channels {
   /** The channel for frames to several nodes. */
   readonly all: string;
-  /** A pattern that matches all these channels. It can be used in the access control lists of Redis. */
+  /** A pattern that matches all these channels. It can be used in Redis access control lists. */
   readonly pattern: string;
   readonly #base: string;
   readonly #ofNode = new Map<NodeId, string>();

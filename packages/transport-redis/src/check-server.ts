@@ -4,14 +4,14 @@ import type { Redis } from 'ioredis';
 const shardedVersionMin = 7;
 
 /**
- * Checks the kind of a server, and also the version if the server belongs to a Redis Cluster. Rejects with a `TransportError` if
- * the server is of the wrong kind, or too old for sharded channels. Accepts a server that reports neither.
+ * Checks what kind of server this is, and also its version if it belongs to a Redis Cluster. Rejects with a `TransportError` if the server
+ * is of the wrong kind, or too old for sharded channels. Accepts a server that reports neither kind nor version.
  */
 export async function checkServer(redis: Redis, server: string, isSharded: boolean): Promise<void> {
   const { mode, version } = await helloOf(redis);
   if (mode === 'sentinel') {
     throw new TransportError(
-      `the Redis server at ${server} is a sentinel: set client to an ioredis Redis that was created with the option sentinels`,
+      `the Redis server at ${server} is a sentinel: set client to an ioredis Redis created with the sentinels option`,
     );
   }
   if (mode === 'cluster' && !isSharded) {

@@ -7,7 +7,7 @@ import type { ServerSelector } from './server-selector.ts';
 
 /** The approximate memory overhead of a message, in bytes. */
 const overheadBytes = 512;
-/** The lowest rate that is expected of a connection, in bytes per second. */
+/** The lowest expected throughput of a connection, in bytes per second. */
 const bytesPerSecondMin = 1024 * 1024;
 
 /** The connection that publishes frames. It limits the bytes that the server has not acknowledged. */

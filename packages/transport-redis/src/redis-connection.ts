@@ -8,7 +8,7 @@ export interface ConnectionCallbacks {
   prepare(redis: Redis): Promise<unknown>;
   /** Sends a command to find out whether the server still answers. */
   probe(redis: Redis): Promise<unknown>;
-  /** Returns the number of additional seconds that an answer may take now. */
+  /** Returns how many extra seconds an answer is currently allowed to take. */
   graceSeconds?(): number;
   /** Called when the connection becomes usable or unusable. */
   onChange(): void;

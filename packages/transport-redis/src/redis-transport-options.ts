@@ -32,9 +32,8 @@ export interface RedisTransportOptions {
    */
   readonly protocol?: 2 | 3;
   /**
-   * An `ioredis` client of the application, for use instead of all the options above. The transport creates its own connections
-   * with the settings of this client, and never uses or closes the client itself. A client for a Redis Cluster must be connected
-   * or connecting.
+   * Your application's `ioredis` client, used instead of all the options above. The transport creates its own connections with this
+   * client's settings, and never uses or closes the client itself. A client for a Redis Cluster must be connected or connecting.
    */
   readonly client?: Redis | Cluster;
   /**
@@ -44,9 +43,8 @@ export interface RedisTransportOptions {
    */
   readonly prefix?: string;
   /**
-   * The maximum size of a frame, in bytes. It can be up to 512 MiB minus 1,024 bytes. The server sends 64 KiB to a subscriber at a
-   * time. The rest of a larger frame waits in an output buffer. If the buffer of a subscriber is full, the server disconnects this
-   * subscriber.
+   * The maximum size of a frame, in bytes. It can be up to 512 MiB minus 1,024 bytes. The server sends 64 KiB to a subscriber at a time.
+   * The rest of a larger frame waits in an output buffer. The server disconnects any subscriber whose buffer fills up.
    * @defaultValue 64 KiB
    */
   readonly frameBytesMax?: number;
@@ -57,7 +55,7 @@ export interface RedisTransportOptions {
    */
   readonly queueBytesMax?: number;
   /**
-   * The time for which `open` tries to reach a server, in milliseconds.
+   * The maximum time that `open` spends trying to reach a server, in milliseconds.
    * @defaultValue 10,000
    */
   readonly openMsMax?: number;

@@ -47,7 +47,7 @@ test.serial('Redis Cluster: nodes with different urls meet at the server that ha
   t.deepEqual(await counts(), [0, 0, 6]);
 });
 
-test.serial('client: the transport uses the servers of a Cluster client, and never closes this client', async (t) => {
+test.serial('client: the transport uses the servers of a Cluster client, but never closes the client', async (t) => {
   const client = new Cluster(servers.map(({ port }) => ({ host: '127.0.0.1', port })));
   t.teardown(() => client.disconnect());
   const a = await openNode(t, 'a', { client });
@@ -58,7 +58,7 @@ test.serial('client: the transport uses the servers of a Cluster client, and nev
   t.is(client.status, 'ready');
 });
 
-test.serial('Redis Cluster: frames flow again after the slot of the channels moves to another server', async (t) => {
+test.serial("Redis Cluster: frames flow again after the channels' slot moves to another server", async (t) => {
   const a = await openNode(t, 'a', { url: urlOf(...servers) });
   const b = await openNode(t, 'b', { url: urlOf(...servers), protocol: 2 });
   await reach(t, a, b);
@@ -95,7 +95,7 @@ test.serial('Redis Cluster: the loss of a server is reported, and frames flow ag
   t.false(b.frames.includes('lost'));
 });
 
-test.serial('Redis Cluster: a server in the url that is not running is skipped', async (t) => {
+test.serial('Redis Cluster: a server listed in the url is skipped if it is down', async (t) => {
   const url = `redis+cluster://127.0.0.1:${await freePort()},127.0.0.1:${servers[0]?.port}`;
   const a = await openNode(t, 'a', { url });
   const b = await openNode(t, 'b', { url: urlOf(...servers) });
@@ -103,7 +103,7 @@ test.serial('Redis Cluster: a server in the url that is not running is skipped',
   await reach(t, b, a);
 });
 
-test.serial('client: the natMap of a Cluster client also applies to the connections of the transport', async (t) => {
+test.serial("client: a Cluster client's natMap also applies to the transport's connections", async (t) => {
   const proxies = await Promise.all(servers.map(({ port }) => TcpProxy.start(port)));
   for (const proxy of proxies) t.teardown(() => proxy[Symbol.asyncDispose]());
   const ends = proxies.map(({ port }) => ({ host: '127.0.0.1', port }));

@@ -24,7 +24,7 @@ async function publishes(): Promise<number> {
   return Number(/cmdstat_publish:calls=(\d+)/.exec(await admin.info('commandstats'))?.[1] ?? 0);
 }
 
-test.serial('send: publishes a frame to several nodes once, and only these nodes receive it', async (t) => {
+test.serial('send: publishes a frame for several nodes only once, and only those nodes receive it', async (t) => {
   const [a, b, c, d] = await Promise.all(['a', 'b', 'c', 'd'].map((id) => openNode(t, id, { url: server.url })));
   if (a === undefined || b === undefined || c === undefined || d === undefined) return t.fail();
   const before = await publishes();
@@ -47,7 +47,7 @@ test.serial('send: publishes a frame to each node separately if the receiver lis
   await until(t, 'a drop is reported for each absent node', () => a.dropped() === 300);
 });
 
-test.serial('send: the frames of one turn of the event loop are sent with few writes', async (t) => {
+test.serial('send: frames sent in one turn of the event loop are batched into a few writes', async (t) => {
   const a = await openNode(t, 'a', { url: server.url });
   const b = await openNode(t, 'b', { url: server.url });
   await reach(t, a, b);

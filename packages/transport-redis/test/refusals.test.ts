@@ -109,7 +109,7 @@ for (const protocol of [2, 3] as const) {
   });
 }
 
-test('open: rejects immediately if the certificate of the server is not trusted, and the error names the tls option', async (t) => {
+test("open: rejects immediately if the server's certificate is not trusted, and the error names the tls option", async (t) => {
   const { url } = await serve(t, { tls: certs });
   t.regex(await refusalAtOnce(t, { url }), /at \S+ has an untrusted certificate: set tls\.ca to its certificate/);
   await opens(t, { url, tls: { ca: certs.certificate } });
@@ -180,7 +180,7 @@ test('open: rejects immediately if the server does not support sharded channels'
   t.regex(await refusalAtOnce(t, { url }), /too old for sharded channels, or forbids them: run Redis 7 or newer/);
 });
 
-test('open: rejects immediately if the server of a Redis Cluster reports version 6', async (t) => {
+test('open: rejects immediately if a Redis Cluster server reports version 6', async (t) => {
   // A proxy for the real server that reports an old version.
   const front = createServer((client) => {
     const upstream = new Redis(cluster.url, { lazyConnect: true });

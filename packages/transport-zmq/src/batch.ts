@@ -2,7 +2,7 @@
 // of several frames (32 bits each, little-endian), and the second contains the frames themselves. This format is several times
 // faster than one part for each small frame. With CURVE, a proof of the sender comes before these parts.
 
-/** The maximum total size of several frames in one message, in bytes. A single frame can be larger. */
+/** The maximum total size of the frames batched into one message, in bytes. A single frame can be larger. */
 export const batchBytesMax: number = 256 * 1024;
 /** The maximum number of frames in one message. */
 export const batchFramesMax = 4096;

@@ -15,7 +15,7 @@ import type { SenderCheck } from './sender-check.ts';
  */
 const receiveHighWaterMark = 1_000;
 
-/** The limits of one turn of the event loop. A few frames can take long, too, if each of them causes much work. */
+/** The limits for one turn of the event loop. Even a few frames can take a long time if each is expensive to handle. */
 const framesPerTurnMax = 1_000;
 const turnMsMax = 4;
 const messagesAtOnceMax = 32;
@@ -81,7 +81,7 @@ export class ListeningSocket {
     return messages;
   }
 
-  /** Delivers the frames of a message and returns their number. A message that is dropped counts as one frame. */
+  /** Delivers the frames of a message and returns how many there were. A message that is dropped counts as one frame. */
   #take(parts: Buffer[], deliver: Deliver): number {
     const proof = this.#senders === undefined ? undefined : parts.shift();
     const sender = proof === undefined ? undefined : this.#senders?.senderOf(proof);

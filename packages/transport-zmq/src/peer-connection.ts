@@ -16,11 +16,11 @@ const refusedRetryMs = 1_000;
 /** The options of a connection to a peer. */
 export interface PeerConnectionOptions {
   readonly socket: SocketOptions<Push>;
-  /** The first part of each message, which proves the sender to the peer. Undefined without CURVE. */
+  /** The first part of each message, which proves the sender's identity to the peer. Undefined without CURVE. */
   readonly proof?: Uint8Array;
 }
 
-/** The connection to one peer at one endpoint: a socket, and the frames that wait until they can be sent. */
+/** The connection to one peer at one endpoint: a socket, and the frames waiting to be sent. */
 export class PeerConnection {
   readonly endpoint: string;
   /** True if anything was sent since this property was last set to false. */

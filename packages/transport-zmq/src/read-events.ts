@@ -14,7 +14,7 @@ export async function readEvents(events: Observer, onEvent: (event: Event) => vo
   }
 }
 
-/** Waits until all sockets are completely closed, but at most for 1 s. */
+/** Waits up to 1 s for all sockets to close completely. */
 export async function allEnded(ended: readonly Promise<void>[]): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<void>((resolve) => {

@@ -1,6 +1,6 @@
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 
-/** The frames that wait for one peer. Their total size and their number are limited. The oldest frames are dropped first. */
+/** The frames queued for one peer, limited in both total size and number. The oldest frames are dropped first. */
 export class SendQueue {
   readonly #bytesMax: number;
   readonly #framesMax: number;
@@ -54,7 +54,7 @@ export class SendQueue {
     this.#compact();
   }
 
-  /** Keeps at least half of the array in use, so that the time for a frame does not depend on the length of the queue. */
+  /** Keeps at least half of the array in use, so that the cost per frame does not depend on the length of the queue. */
   #compact(): void {
     if (this.#head * 2 < this.#frames.length) return;
     this.#frames = this.#frames.slice(this.#head);

@@ -13,10 +13,7 @@ const proofBytes = 32;
 const secretHead = Buffer.from('302e020100300506032b656e04220420', 'hex');
 const publicHead = Buffer.from('302a300506032b656e032100', 'hex');
 
-/**
- * Returns the proof for two keys in Z85. Throws if the public key is malformed, or is one of the few that permit no shared
- * secret.
- */
+/** Returns the proof for two keys in Z85. Throws if the public key is malformed, or is one of the few that yield no shared secret. */
 function proofOf(secretKey: string, publicKey: string): Buffer {
   const secret = diffieHellman({
     privateKey: createPrivateKey({

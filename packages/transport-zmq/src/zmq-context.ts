@@ -22,8 +22,8 @@ let domainsMade = 0;
 let turn: Promise<void> = Promise.resolve();
 
 /**
- * Opens a domain of ZAP, the authentication protocol of ZeroMQ, and returns its name. Until `closeZapDomain` is called for the
- * domain, `isAdmitted` decides which clients may connect.
+ * Opens a ZAP (ZeroMQ Authentication Protocol) domain and returns its name. Until `closeZapDomain` is called for the domain, `isAdmitted`
+ * decides which clients may connect.
  */
 export async function openZapDomain(isAdmitted: (publicKey: string) => boolean): Promise<string> {
   domainsMade += 1;

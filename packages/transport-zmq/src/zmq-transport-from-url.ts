@@ -4,7 +4,7 @@ import { type ZmqTransport, zmqTransport } from './zmq-transport.ts';
 const forms =
   'write zmq+tcp://ip:port (where this node listens), zmq+tcp://id@host:port,id@host:port (every node), or zmq+ipc:///directory';
 
-/** The maximum length of the path of a socket, in bytes. */
+/** The maximum length of a socket path, in bytes. */
 const socketPathBytesMax = process.platform === 'darwin' ? 103 : 107;
 
 /**

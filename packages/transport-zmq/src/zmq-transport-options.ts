@@ -31,7 +31,7 @@ export interface ZmqTransportOptions {
    */
   readonly addressOf?: (node: NodeInfo) => string | undefined;
   /**
-   * The keys that encrypt all frames and prove their senders.
+   * The keys that encrypt all frames and authenticate their senders.
    * @defaultValue none; anyone who can reach the endpoint can then send as any node
    */
   readonly curve?: CurveOptions;
@@ -41,13 +41,13 @@ export interface ZmqTransportOptions {
    */
   readonly frameBytesMax?: number;
   /**
-   * The maximum number of bytes that wait for one peer. Beyond this limit, the oldest frames are dropped. The value must be at
-   * least `frameBytesMax`.
+   * The maximum number of bytes queued for one peer. Beyond this limit, the oldest frames are dropped. The value must be at least
+   * `frameBytesMax`.
    * @defaultValue 32 MiB, or `frameBytesMax` if that is larger
    */
   readonly peerQueueBytesMax?: number;
   /**
-   * The maximum number of frames that wait for one peer. Beyond this limit, the oldest frames are dropped.
+   * The maximum number of frames queued for one peer. Beyond this limit, the oldest frames are dropped.
    * @defaultValue 65,536
    */
   readonly peerQueueFramesMax?: number;
@@ -58,7 +58,7 @@ export interface ZmqTransportOptions {
    */
   readonly peersMax?: number;
   /**
-   * The time after which an unused connection to a peer is closed, in milliseconds. Closing it can take up to twice as long.
+   * The time after which an unused connection to a peer is closed, in milliseconds. The actual delay can be up to twice this value.
    * @defaultValue 600,000
    */
   readonly peerIdleMs?: number;
@@ -68,17 +68,17 @@ export interface ZmqTransportOptions {
    */
   readonly reconnectMs?: number;
   /**
-   * The maximum delay between two attempts to connect, in milliseconds.
+   * The maximum delay between connection attempts, in milliseconds.
    * @defaultValue 500
    */
   readonly reconnectMsMax?: number;
   /**
-   * The interval between the probes that are sent over each connection, in milliseconds.
+   * The interval between the probes sent over each connection, in milliseconds.
    * @defaultValue 1,000
    */
   readonly heartbeatMs?: number;
   /**
-   * The time after which an unanswered probe, handshake or attempt to connect fails, in milliseconds.
+   * The time after which an unanswered probe, handshake or connection attempt fails, in milliseconds.
    * @defaultValue 3,000
    */
   readonly heartbeatMsMax?: number;

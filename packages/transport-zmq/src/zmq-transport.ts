@@ -32,12 +32,12 @@ export interface ZmqTransport extends Transport, AsyncDisposable {
 }
 
 /**
- * Creates a transport over ZeroMQ, with TCP or IPC. It needs no server, because each node listens, and connects to the peers to
- * which it sends.
+ * Creates a transport over ZeroMQ, with TCP or IPC. It needs no server, because each node listens for connections and connects directly to
+ * the peers it sends to.
  *
- * A frame is sent immediately if the connection is free. Otherwise, it waits, and is then sent together with other waiting frames.
- * The number and the total size of the frames that wait for one peer are limited. If `open` cannot listen at its endpoint, it
- * rejects with a `TransportError` (`PAXAKOS_TRANSPORT`) that names the endpoint.
+ * A frame is sent immediately if the connection is free. Otherwise, it waits, and is then sent together with other waiting frames. Each
+ * peer's queue is limited in both frame count and total size. If `open` cannot listen at its endpoint, it rejects with a `TransportError`
+ * (`PAXAKOS_TRANSPORT`) that names the endpoint.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid. The message names the option.
  * @example
@@ -49,7 +49,7 @@ export function zmqTransport(options: ZmqTransportOptions = {}): ZmqTransport {
   return new Zmq(resolveOptions(options));
 }
 
-/** The greatest value of `heartbeatTimeToLive` that the protocol of ZeroMQ permits, in ms. */
+/** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
 const heartbeatTimeToLiveMax = 6_553_599;
 
 class Zmq implements ZmqTransport {

@@ -206,7 +206,7 @@ test.serial('CURVE: a node drops a message from node b that names node a as its 
   t.is(c.senders[0], 'a');
 });
 
-test.serial('CURVE: frames from a node whose key was removed are dropped, although it stays connected', async (t) => {
+test.serial('CURVE: frames from a node whose key was removed are dropped, even if it stays connected', async (t) => {
   const { peers, curveOf } = secured(['a', 'b', 'c']);
   const [a, c] = [await openNode(t, 'a', { curve: curveOf('a') }), await openNode(t, 'c', { curve: curveOf('c') })];
   await reach(a, c, 'before');

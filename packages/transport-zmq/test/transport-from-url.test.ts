@@ -79,7 +79,7 @@ test('open: rejects if the URL does not list the node and the node has no addres
   t.is(error.message, 'address: node is "b": add this node, as id@host:port');
 });
 
-test('open: the error names an endpoint that is in use, and a directory that is missing or has too long a path', async (t) => {
+test('open: the error identifies an endpoint in use, a missing directory, or a directory path that is too long', async (t) => {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   t.teardown(() => void server.close());

@@ -206,7 +206,7 @@ test.serial('peersMax: a new connection replaces an older one, which is opened a
   t.pass();
 });
 
-test.serial('peerIdleMs: closes a connection over which nothing is sent', async (t) => {
+test.serial('peerIdleMs: closes a connection with no outgoing traffic', async (t) => {
   const counter = await counted(t);
   const a = await openNode(t, 'a', { peerIdleMs: 100 });
   a.transport.send([{ id: 'b', address: counter.address }], bytes('x'));
@@ -215,7 +215,7 @@ test.serial('peerIdleMs: closes a connection over which nothing is sent', async 
   t.pass();
 });
 
-test.serial('a flood of frames does not keep timers waiting', async (t) => {
+test.serial('a flood of frames does not starve timers', async (t) => {
   const [a, b] = [await openNode(t, 'a'), zmqTransport({ bind: anyPort })];
   t.teardown(() => b.close());
   let frames = 0;

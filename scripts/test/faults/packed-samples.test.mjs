@@ -55,7 +55,7 @@ test('sampleOutputs: covers every decoration', (t) => {
   t.true(decorations.length >= 10);
 });
 
-test.serial('paxakos: the samples of the README work outside the repository', async (t) => {
+test.serial('paxakos: the README samples work outside the repository', async (t) => {
   const folder = join(consumer, 'samples');
   mkdirSync(folder);
   await compileSamples(t, folder, join(consumer, 'node_modules/paxakos/README.md'));

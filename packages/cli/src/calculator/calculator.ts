@@ -45,7 +45,7 @@ export class Calculator implements State<CalculatorOperation, CalculatorImage> {
     return this.#value;
   }
 
-  /** The number of different operations since the beginning, including refused and forgotten ones. */
+  /** The number of distinct operations so far, including refused and forgotten ones. */
   get applied(): number {
     return this.#forgotten + this.#history.length;
   }

@@ -15,8 +15,8 @@ export interface StateDocument {
 const rowsPerPart = 2_000;
 
 /**
- * Yields a whole state as JSON, in parts. Equal states produce the same text. Each line contains one operation. The lines are in the
- * order in which the operations were applied. The value of a refused operation is that of the operation before it.
+ * Yields a whole state as JSON, in parts. Equal states produce the same text. Each line contains one operation. The lines are in the order
+ * in which the operations were applied. A refused operation shows the previous operation's value.
  */
 export function* stateText(image: CalculatorImage): Generator<string> {
   const { value, base, forgotten, ids, rounds, kinds, operands, values } = image;

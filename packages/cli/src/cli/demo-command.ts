@@ -57,7 +57,7 @@ const command = defineCommand({
   },
 });
 
-/** The command `paxakos demo`. */
+/** The `paxakos demo` command. */
 export const demoCommand: CommandDef<ArgsDef> = command as unknown as CommandDef<ArgsDef>;
 
 function optionsOf(given: {

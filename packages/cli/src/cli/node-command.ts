@@ -20,5 +20,5 @@ const command = defineCommand({
   },
 });
 
-/** The command `paxakos node`. The demonstration starts each of its nodes with this command. */
+/** The `paxakos node` command. The demonstration starts each of its nodes with this command. */
 export const nodeCommand: CommandDef<ArgsDef> = command as unknown as CommandDef<ArgsDef>;

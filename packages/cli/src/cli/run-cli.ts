@@ -55,8 +55,8 @@ function refuse(message: string, code = 2): void {
 }
 
 /**
- * Describes the first invalid argument. The parser citty does not report these problems: it ignores unknown options and extra
- * arguments, and uses only the last value of a repeated option.
+ * Describes the first invalid argument. The citty parser does not report these problems: it ignores unknown options and extra arguments,
+ * and uses only the last value of a repeated option.
  */
 function problemIn(command: CommandDef<ArgsDef>, rest: readonly string[]): string | undefined {
   const known = Object.entries(command.args ?? {});

@@ -49,5 +49,5 @@ const command = defineCommand({
   },
 });
 
-/** The command `paxakos simulate`. */
+/** The `paxakos simulate` command. */
 export const simulateCommand: CommandDef<ArgsDef> = command as unknown as CommandDef<ArgsDef>;

@@ -38,7 +38,7 @@ const command = defineCommand({
   },
 });
 
-/** The command `paxakos status`. */
+/** The `paxakos status` command. */
 export const statusCommand: CommandDef<ArgsDef> = command as unknown as CommandDef<ArgsDef>;
 
 function checkUrl(url: string): void {

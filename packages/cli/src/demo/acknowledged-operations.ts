@@ -11,9 +11,9 @@ export interface Acknowledgement {
 const flushMs = 20;
 
 /**
- * The operations that were acknowledged in this run and in earlier ones, by id. A journal contains a line `["id",round,value]` for
- * each of them, so that a later run can check that none is lost. If the demonstration was killed while it wrote the last line, this
- * line is incomplete, and the next run ignores it.
+ * The operations that were acknowledged in this run and in earlier ones, by id. A journal contains a line `["id",round,value]` for each of
+ * them, so that a later run can check that none is lost. If the demonstration was killed while writing the last line, that line is
+ * incomplete, and the next run ignores it.
  */
 export class AcknowledgedOperations {
   readonly #path: string;
@@ -66,8 +66,8 @@ export class AcknowledgedOperations {
   }
 
   /**
-   * Removes all operations from rounds before this one, and returns their number. Rewrites the journal if it has too many lines of
-   * removed operations.
+   * Removes all operations from rounds before this one, and returns how many were removed. Rewrites the journal if it has too many stale
+   * lines.
    */
   async forgetBefore(round: number): Promise<number> {
     let count = 0;

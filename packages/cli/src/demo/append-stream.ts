@@ -51,13 +51,13 @@ export class AppendStream {
     return this.#open.length;
   }
 
-  /** The time for which the node has not answered, in milliseconds; 0 if no operation is waiting for an answer. */
+  /** The time the node has gone without answering, in milliseconds; 0 if no operation is waiting for an answer. */
   get waitsMs(): number {
     const [oldest] = this.#open;
     return oldest === undefined ? 0 : performance.now() - Math.max(oldest.sentAt, this.#heardAt);
   }
 
-  /** Sends an operation. All operations of one turn of the event loop are sent in a single write. */
+  /** Sends an operation. All operations from one turn of the event loop are sent in a single write. */
   send(operation: NumberedOperation): void {
     const { id, type, value } = operation;
     this.#open.push({ operation, sentAt: performance.now() });
@@ -65,7 +65,7 @@ export class AppendStream {
     this.#batch += `${JSON.stringify({ id, type, value })}\n`;
   }
 
-  /** Ends the stream, and passes the operations without an answer to `onEnd`. */
+  /** Ends the stream, and passes the unanswered operations to `onEnd`. */
   close(reason: string): void {
     this.#end(reason);
   }

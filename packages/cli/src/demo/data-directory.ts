@@ -8,7 +8,7 @@ import { unusableData } from './demo-error.ts';
 /** The ids of the nodes. */
 export const nodeIds: readonly string[] = ['n1', 'n2', 'n3'];
 
-/** The maximum length of the path of a socket, in bytes. It is below the limits of macOS (103 bytes) and Linux (107 bytes). */
+/** The maximum length of a socket path, in bytes. It is below the limits of macOS (103 bytes) and Linux (107 bytes). */
 const socketPathBytesMax = 96;
 
 /** The directory that contains all files of one demonstration. */
@@ -43,8 +43,8 @@ export class DataDirectory {
   }
 
   /**
-   * The address of the default bus: ZeroMQ over sockets in this directory. The log does not contain the paths of the sockets, so
-   * the directory can be moved while no node runs.
+   * The address of the default bus: ZeroMQ over sockets in this directory. The log does not contain the paths of the sockets, so the
+   * directory can be moved while no node is running.
    */
   get busDefault(): string {
     return `zmq+ipc://${this.#socketFolder.split('/').map(encodeURIComponent).join('/')}`;
@@ -112,7 +112,7 @@ export class DataDirectory {
   }
 }
 
-/** Creates a folder and its missing parents, one after another. The recursive `mkdir` of Node.js hangs on paths in `/proc`. */
+/** Creates a folder and its missing parents, one after another. Node.js's recursive `mkdir` hangs on paths in `/proc`. */
 function makeFolder(path: string, mode = 0o777): void {
   const missing: string[] = [];
   for (let at = path; !existsSync(at); at = dirname(at)) missing.unshift(at);

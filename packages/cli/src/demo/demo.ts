@@ -185,8 +185,8 @@ export class Demo {
   }
 
   /**
-   * Compares the states of all nodes with each other, and with the acknowledged operations. Starts again if a node has applied an
-   * operation while the states were fetched, because correct states can differ in that case.
+   * Compares the states of all nodes with each other, and with the acknowledged operations. Starts again if a node has applied an operation
+   * while the states were being fetched, because correct states can differ in that case.
    */
   async #verify(): Promise<VerificationReport> {
     for (;;) {

@@ -36,12 +36,12 @@ const killAfterUnknown = 200;
 const probeMs = 10;
 /** The minimum time before a killed process is restarted, in ms. */
 const downMsMin = 500;
-/** After a load that ended without a kill, the maximum time to wait for a leader that can be killed, in ms. */
+/** The maximum time to wait for a leader that can be killed, in ms, if the load finishes before any kill. */
 const spareMsMax = 60_000;
 
 /**
- * Appends operations, and kills the leader in the middle of them, but only while all nodes are running and none is far behind. It
- * restarts the killed process while the other nodes continue. If there are several kills, it appends until the last one is over.
+ * Appends operations, and kills the leader partway through, but only while all nodes are running and none is far behind. It restarts the
+ * killed process while the other nodes continue. If there are several kills, it appends until the last one is over.
  */
 export class FailoverBenchmark {
   readonly #parts: FailoverBenchmarkParts;
@@ -130,7 +130,7 @@ export class FailoverBenchmark {
     return new LoadGenerator(group, source, listener);
   }
 
-  /** If the load has ended too early for a kill, kills the leader now. */
+  /** Kills the leader now if the load finished before a kill could happen. */
   async #killLate(): Promise<void> {
     const { group } = this.#parts;
     const until = performance.now() + spareMsMax;
@@ -140,7 +140,7 @@ export class FailoverBenchmark {
       if (node === undefined) await this.probe();
       else if (group.canSpare(node)) return this.#kill(node);
     }
-    throw new DemoError(`cannot kill the leader: for a minute, there was none, or more than one: ${group.describe()}`);
+    throw new DemoError(`cannot kill the leader: there has been no single leader for a minute: ${group.describe()}`);
   }
 
   #kill(node: NodeProcess): void {

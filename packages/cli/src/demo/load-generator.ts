@@ -7,9 +7,9 @@ import type { NodeProcess } from './node-process.ts';
 import type { NumberedOperation, OperationSource } from './operation-source.ts';
 import type { ProcessGroup } from './process-group.ts';
 
-/** The maximum number of operations that wait for an answer. */
+/** The maximum number of operations awaiting an answer. */
 const openMax = 256;
-/** The time in ms after which the operations of a node that does not answer are sent to other nodes. */
+/** If a node does not answer for this many ms, its operations are sent to other nodes. */
 const stallMs = 3_000;
 /** The time in ms after which the load fails if no node answers. */
 const giveUpMs = 60_000;

@@ -44,7 +44,7 @@ export class NodeProcess {
   #client: NodeClient | undefined;
   #isExpected = false;
   #isRetired = false;
-  /** `true` once the node has been ready. From then on, `start` waits for the bus if the bus is gone. */
+  /** `true` once the node has been ready. From then on, `start` waits for the bus if it is down. */
   #hasServed = false;
   #errors = '';
   /** The last status of the node; `undefined` if it is not running. */

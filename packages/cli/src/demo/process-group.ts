@@ -6,8 +6,8 @@ import { NodeProcess, type NodeProcessListener, type NodeProcessParts } from './
 const refreshMs = 200;
 const levelMsMax = 60_000;
 /**
- * A node is far behind if it lacks more than this number of rounds that another node has applied. The bound is not 0, because the
- * nodes report their rounds at slightly different times.
+ * A node is far behind if it trails another node by more than this many applied rounds. The bound is not 0, because the nodes report their
+ * rounds at slightly different times.
  */
 const lagMax = 4_096;
 
@@ -71,7 +71,7 @@ export class ProcessGroup {
   }
 
   /**
-   * Waits until all nodes vote, have applied every entry that they know, and have applied the same number of operations. Resolves to
+   * Waits until all nodes vote, have applied every entry that they know of, and have applied the same number of operations. Resolves to
    * this number. It does not compare rounds, because a feature may append an entry between two answers.
    */
   async level(): Promise<number> {

@@ -31,7 +31,7 @@ export interface DemoOptions extends DemoWork {
  * - 0 if the states pass the check.
  * - 1 if they do not, or if an error has occurred.
  * - 2 if the command line is invalid.
- * - 128 plus the number of the signal if a signal has ended the run before the result.
+ * - 128 plus the signal number if a signal ends the run before there is a result.
  */
 export async function runDemo(options: DemoOptions): Promise<number> {
   const view = viewFor(process.stderr);

@@ -26,8 +26,8 @@ export function isClean(report: VerificationReport): boolean {
 }
 
 /**
- * Compares the states with each other, and with the acknowledged operations. It also repeats the calculation of each state,
- * operation by operation. If an operation took effect twice, or not at all, the values do not match.
+ * Compares the states with each other, and with the acknowledged operations. Also recalculates each state, operation by operation. If an
+ * operation took effect twice, or not at all, the values do not match.
  */
 export function verifyStates(
   states: readonly Buffer[],
@@ -65,7 +65,7 @@ function verifyState(bytes: Buffer, acknowledged: ReadonlyMap<string, Acknowledg
   return { equal: true, lost, appliedTwice, altered, forgotten, operations: operations.length, value, rememberedFrom };
 }
 
-/** Counts the operations whose recorded value is not the result of the previous value and the operation. */
+/** Counts the operations whose recorded value differs from the result of applying them to the previous value. */
 function brokenSteps(base: number, operations: readonly StateRow[], final: number): number {
   let before = base;
   let broken = 0;

@@ -6,7 +6,7 @@ import { type Answer, errorAnswer, invalidAnswer, outcomeAnswer } from './answer
 import type { DemoNode } from './demo-node.ts';
 import { type Line, lineBytesMax } from './lines-of.ts';
 
-/** The maximum number of operations of one request that are in progress at the same time. */
+/** The maximum number of concurrent operations per request. */
 const openMax = 1_024;
 
 /** The node retries only for a short time, so that the client can soon try another node. */

@@ -25,13 +25,13 @@ const eventTypes: readonly EventType[] = [
 /** These events are sent only if the client asks for them, because they are frequent, and `apply` events are usually sufficient. */
 const onRequestOnly: ReadonlySet<EventType> = new Set(['commit', 'directive']);
 
-/** The maximum number of bytes that wait for a slow client. */
+/** The maximum number of bytes queued for a slow client. */
 const waitingBytesMax = 4 * 1024 * 1024;
 const keepAliveMs = 15_000;
 
 /**
- * Sends each event to a client as `event: type` and `data: json`. If the client reads too slowly, it receives the event
- * `slowConsumer`, and the response ends. So a client never misses events without noticing.
+ * Sends each event to a client as `event: type` and `data: json`. If the client reads too slowly, it receives a `slowConsumer` event, and
+ * the response ends. This way, a client never misses events without noticing.
  */
 export function streamEvents(node: DemoNode, response: ServerResponse, wanted: string | null): void {
   const asked = wanted?.split(',').filter((type) => type !== '');

@@ -9,7 +9,7 @@ export function parseDuration(text: string): number | undefined {
   return ms > 0 ? ms : undefined;
 }
 
-/** Formats a duration for people: 4.2 s, 3 min 5 s, 2 h 10 min. */
+/** Formats a duration in human-readable form: 4.2 s, 3 min 5 s, 2 h 10 min. */
 export function formatDuration(ms: number): string {
   if (ms < 59_950) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);

@@ -4,7 +4,7 @@ import type { CampaignOptions, SimulationOptions } from '@paxakos/simulator';
 import { UsageError } from '../demo/demo-error.ts';
 import { reasonOf } from '../node/reason-of.ts';
 
-/** The simulation options that a module can set. All others are options of the command line. */
+/** The simulation options that a module can set. All others come from the command line. */
 export type StateOptions = Omit<SimulationOptions, 'seed' | 'profile' | 'nodes' | 'horizonMs' | 'keep' | 'onLine'> &
   Pick<CampaignOptions, 'requires'>;
 

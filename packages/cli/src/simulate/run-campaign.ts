@@ -6,7 +6,7 @@ import type { CampaignTask } from './simulate-task.ts';
 import type { CampaignEnd } from './summary.ts';
 import { Tally } from './tally.ts';
 
-/** The time in ms for which the campaign waits for unfinished runs, after an interruption or once its time is over. */
+/** The grace period for unfinished runs after the campaign is interrupted or runs out of time, in ms. */
 const waitMsMax = { interrupted: 5_000, over: 20_000 };
 
 /** The result of running a failed seed again. */
@@ -22,7 +22,7 @@ export interface FinishedCampaign extends CampaignEnd {
   readonly findings: ReadonlyMap<number, SeedFinding>;
 }
 
-/** Runs many seeds in several threads. Ends early if the time is over, if `signal` is aborted, or after ten failures. */
+/** Runs many seeds in several threads. Ends early if time runs out, if `signal` is aborted, or after ten failures. */
 export async function runCampaign(
   task: CampaignTask,
   progress: CampaignProgress,

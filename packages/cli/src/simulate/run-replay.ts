@@ -8,7 +8,7 @@ import type { ReplayTask } from './simulate-task.ts';
 import { simulationOptionsOf } from './simulation-options-of.ts';
 
 /**
- * Runs one seed, and prints a full report. Resolves to the exit code. The report contains no real time, so it is the same each time
+ * Runs one seed, and prints a full report. Resolves to the exit code. The report contains no wall-clock times, so it is the same each time
  * the run is repeated.
  */
 export async function runReplay(task: ReplayTask): Promise<number> {

@@ -9,7 +9,7 @@ const jobsMax = 256;
 /** The longest duration that `--time` accepts. A timer cannot wait longer than 2^31 - 1 ms. */
 const timeMsMax = 500 * 3_600_000;
 
-/** The arguments of the command line. */
+/** The command-line arguments. */
 export interface SimulateArguments {
   readonly seeds?: string | undefined;
   readonly from?: string | undefined;

@@ -17,7 +17,7 @@ export type SeedReport =
   /** `isInvalid` is `true` if the options that the module exports are invalid. */
   | { readonly problem: string; readonly isInvalid: boolean };
 
-/** The program of a worker thread. It runs the seeds that it receives, one at a time. */
+/** The entry point of a worker thread. It runs the seeds that it receives, one at a time. */
 export function simulationWorker(port: MessagePort, settings: RunSettings): void {
   const options = simulationOptionsOf(settings);
   const run = async ({ seed, shrinks }: SeedRequest): Promise<SeedReport> => {

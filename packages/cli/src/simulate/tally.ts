@@ -41,7 +41,7 @@ export class Tally {
     }
   }
 
-  /** Ends the tally. Also counts the results that wait for the result of an earlier seed, which did not finish. */
+  /** Ends the tally. Also counts results that were held back by an earlier seed that never finished. */
   close(): void {
     for (const result of [...this.#early.values()].sort((a, b) => a.seed - b.seed)) this.#count(result);
     this.#early.clear();

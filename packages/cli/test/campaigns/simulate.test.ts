@@ -100,7 +100,7 @@ test.serial('simulate: prints the same results for any number of threads', async
 });
 
 test.serial(
-  'simulate --shrink: reduces the faults of a failure, and prints a command that reproduces it',
+  'simulate --shrink: minimises the faults behind a failure, and prints a command that reproduces it',
   async (t) => {
     const { seed, state } = await wrongThaw(t);
     const args = ['--state', state, ...short.slice(0, -2)];
@@ -116,7 +116,7 @@ test.serial(
   },
 );
 
-test.serial('simulate --seed --shrink: reduces the faults to none if the failure needs none', async (t) => {
+test.serial('simulate --seed --shrink: removes all faults if the failure occurs without them', async (t) => {
   const state = sumModule(t, {
     more: "invariant: (state) => { if (state.freeze() > 20) throw new Error('too much'); }",
   });
@@ -128,7 +128,7 @@ test.serial('simulate --seed --shrink: reduces the faults to none if the failure
   t.regex(least, /\n {2}0 faults\n/);
 });
 
-test.serial('simulate --shrink: reports that a run that passes cannot be shrunk', async (t) => {
+test.serial('simulate --shrink: reports that a passing run cannot be shrunk', async (t) => {
   const args = ['--seed', '3', '--horizon-ms', '500', '--nodes', '3'];
   const { code, out } = await simulateRun(t, ...args, '--shrink');
   t.is(code, 0);
@@ -136,7 +136,7 @@ test.serial('simulate --shrink: reports that a run that passes cannot be shrunk'
   t.notRegex((await simulateRun(t, ...args)).out, /shrink/);
 });
 
-test.serial('simulate: reports repeated options, unknown options and extra arguments with the remedy', async (t) => {
+test.serial('simulate: explains how to fix repeated options, unknown options and extra arguments', async (t) => {
   const cases: readonly (readonly [readonly string[], string])[] = [
     [['--seeds', '5', '--seeds', '6'], '--seeds is given more than once: use it once'],
     [['--seeds=5', '--seeds', '6'], '--seeds is given more than once: use it once'],
@@ -149,7 +149,7 @@ test.serial('simulate: reports repeated options, unknown options and extra argum
     t.deepEqual(await simulateRun(t, ...args), { code: 2, out: '', err: `paxakos: ${problem}\n` });
 });
 
-test.serial('simulate: reports a failure that does not repeat in a second run', async (t) => {
+test.serial('simulate: reports a failure that does not recur in a second run', async (t) => {
   const state = sumModule(t, { beside: 'let calls = 0;', applied: '((calls += 1) % 97 === 0 ? 1 : 0)' });
   const { code, out } = await simulateRun(t, '--state', state, '--seeds', '4', ...short);
   t.is(code, 1);
@@ -213,7 +213,7 @@ test.serial('simulate --time: ends the campaign after the given time', async (t)
 });
 
 test.serial(
-  'simulate: ends after an interruption although a run hangs, and lists its seed as unfinished',
+  'simulate: exits when interrupted even if a run hangs, and lists the hung seed as unfinished',
   async (t) => {
     const state = sumModule(t, { more: 'invariant: () => { for (;;); }' });
     const run = new DemoRun(t, ['simulate', '--state', state, '--jobs', '1', '--from', '5']);

@@ -33,14 +33,14 @@ for (const [name, start] of [
     t.is(result.acknowledgedBefore, 4_000);
   });
 
-  test.serial(`demo over ${name}: two demonstrations on one server do not interfere`, async (t) => {
+  test.serial(`demo over ${name}: two demos on one server do not interfere`, async (t) => {
     const server = await start();
     t.teardown(() => server[Symbol.asyncDispose]());
     const env = { PAXAKOS_BUS: server.url };
     await Promise.all([job(t, { env }), job(t, { env })]);
   });
 
-  test.serial(`demo over ${name}: reports an unreachable server with the remedy`, async (t) => {
+  test.serial(`demo over ${name}: reports an unreachable server and suggests a fix`, async (t) => {
     const port = await freePort();
     const bus = `${name.toLowerCase()}://me:secret@127.0.0.1:${port}`;
     const said = await refusal(t, 1, ['--bus', bus]);

@@ -5,7 +5,7 @@ import type { CommunicatorCaseTable, CommunicatorHarness, RecordingCommunicator 
 import { proposeMessage, textOf } from './messages.ts';
 
 const mebibyte = 1024 * 1024;
-/** Forces chunks of this size, regardless of the limit of the bus. */
+/** Forces chunks of this size, regardless of the bus's own limit. */
 const small = { frameBytesMax: 2_048 };
 
 /** A message that needs about ten chunks. */

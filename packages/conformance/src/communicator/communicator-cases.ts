@@ -19,7 +19,7 @@ export interface CommunicatorCase {
 /** The options of `communicatorCases`. */
 export interface CommunicatorSuiteOptions {
   /**
-   * The size of the largest frame that the transports accept, in bytes, at least 1,024. A small value forces chunks.
+   * The size of the largest frame that the transports accept, in bytes (at least 1,024). A small value forces chunking.
    * @defaultValue the limit of the transports
    */
   readonly frameBytesMax?: number;
@@ -33,8 +33,8 @@ export interface CommunicatorSuiteOptions {
 const allCases = [messageCases, chunkCases, resilienceCases].flat();
 
 /**
- * Returns the rules of the communicator contract as cases for any test runner. Run the cases one after another. Cases that need a
- * capability that is not in `capabilities` are left out.
+ * Returns the rules of the communicator contract as cases for any test runner. Run the cases one after another. A case is left out if it
+ * needs a capability missing from `capabilities`.
  *
  * @param create - Creates a fixture, as for `transportCases`.
  * @example

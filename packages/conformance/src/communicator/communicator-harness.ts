@@ -28,15 +28,15 @@ export interface RecordingCommunicator {
   onMessage: ((message: Message) => void) | undefined;
 }
 
-/** The options of a communicator that a case can set. */
+/** The communicator options that a case can set. */
 export interface RecordingCommunicatorOptions {
   readonly cluster?: string;
   readonly messageBytesMax?: number;
-  /** The size of the largest frame of this communicator, in bytes. The limit of the suite still applies. */
+  /** This communicator's maximum frame size, in bytes. The suite's limit still applies. */
   readonly frameBytesMax?: number;
 }
 
-/** The version of the application in every frame. */
+/** The application version that every frame carries. */
 export const applicationVersion = 300;
 
 const greetingChannel = 'greeting';
@@ -49,7 +49,7 @@ const clock: Clock = {
   },
 };
 
-/** The title of a case, its work, and the capabilities that it needs. */
+/** Each case's title, test function and required capabilities. */
 export type CommunicatorCaseTable = readonly (readonly [
   title: string,
   work: (harness: CommunicatorHarness) => Promise<void>,
@@ -63,7 +63,7 @@ export class CommunicatorHarness implements AsyncDisposable {
   readonly #frameBytesMax: number;
   readonly #closers: { close(): Promise<void> }[] = [];
   readonly #greeted = new Set<string>();
-  /** Everything that `sendUntilReceived` has sent in this case, because a repetition may arrive late. */
+  /** Everything that `sendUntilReceived` has sent in this case. It is kept because a resent message may arrive late. */
   readonly #sent = new Set<string>();
   #greetings = 0;
 
@@ -124,7 +124,7 @@ export class CommunicatorHarness implements AsyncDisposable {
     for (const from of members) for (const to of members) if (from !== to) await this.reach(from, to);
   }
 
-  /** Sends a message again and again until it arrives. */
+  /** Sends a message repeatedly until it arrives. */
   async reach(from: RecordingCommunicator, to: RecordingCommunicator): Promise<void> {
     this.#greetings += 1;
     const name = `${this.#greetings}`;
@@ -137,8 +137,8 @@ export class CommunicatorHarness implements AsyncDisposable {
   }
 
   /**
-   * Sends messages until each receiver has received all of them. Repeats only the missing messages. Fails if a message arrives
-   * that was not sent.
+   * Sends messages until each receiver has received all of them. Resends only the missing messages. Fails if a message arrives that was not
+   * sent.
    */
   async sendUntilReceived(
     from: RecordingCommunicator,

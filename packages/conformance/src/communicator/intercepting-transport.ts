@@ -5,7 +5,7 @@ export class InterceptingTransport implements Transport {
   readonly #transport: Transport;
   /** The number of calls to `send`. */
   framesSent = 0;
-  /** Returns the frames that must be sent instead of a frame. */
+  /** Returns the frames to send in place of the given frame. */
   replaceFrame: ((frame: Uint8Array) => readonly Uint8Array[]) | undefined;
 
   constructor(transport: Transport) {

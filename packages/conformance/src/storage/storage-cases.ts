@@ -20,8 +20,8 @@ export interface StorageCase {
 const caseMsMax = 600_000;
 
 /**
- * Returns the rules of the storage contract as cases for any test runner. Each case creates a fixture, uses it and disposes of
- * it. Cases that need a capability that is not in `capabilities` are left out.
+ * Returns the rules of the storage contract as cases for any test runner. Each case creates a fixture, uses it and disposes of it. A case
+ * is left out if it needs a capability missing from `capabilities`.
  *
  * @example
  * ```ts

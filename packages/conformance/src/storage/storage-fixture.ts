@@ -2,8 +2,7 @@
 import type { Storage } from '@paxakos/core/contracts';
 
 /**
- * The abilities of a storage or of its fixture that the contract does not require. Cases that need an undeclared ability are left
- * out.
+ * Optional capabilities of a storage or its fixture. Cases that need an undeclared capability are left out.
  *
  * - `durable`: the next storage that opens the location returns everything that was appended earlier.
  * - `exclusive`: while one storage has the location open, no other storage can open it.
@@ -20,10 +19,10 @@ export interface StorageFixture extends AsyncDisposable {
    * of the node.
    */
   storage(): Storage | Promise<Storage>;
-  /** Ends all storages of the location immediately, as a power cut does. After that, they have no further effect. */
+  /** Kills all storages at the location immediately, as a power cut would. After that, they have no further effect. */
   crash?(): void | Promise<void>;
   /** Changes a byte of the oldest record at the location. Only called while all storages are closed. */
   damage?(): void | Promise<void>;
-  /** Returns the names of all resources that keep the process alive now, as `process.getActiveResourcesInfo()` does. */
+  /** Returns the names of all resources that are keeping the process alive, as `process.getActiveResourcesInfo()` does. */
   resources?(): readonly string[];
 }

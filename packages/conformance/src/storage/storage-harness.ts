@@ -16,7 +16,7 @@ export interface OpenStorage {
   readonly records: readonly Uint8Array[];
 }
 
-/** The title of a case, its work, and the capabilities that it needs. */
+/** Each case's title, test function and required capabilities. */
 export type StorageCaseTable = readonly (readonly [
   title: string,
   work: (harness: StorageHarness) => Promise<void>,
@@ -60,13 +60,13 @@ export class StorageHarness implements AsyncDisposable {
   }
 }
 
-/** Returns a record of one part, with bytes that depend on the seed. */
+/** Returns a single-part record whose bytes depend on the seed. */
 export function recordOf(seed: number, rounds?: RoundRange, length = 40): LogRecord {
   const parts = [bytesOf(length, seed)];
   return rounds === undefined ? { parts } : { parts, rounds };
 }
 
-/** Returns a snapshot with these bytes. They arrive in chunks, and one of them is empty. */
+/** Returns a snapshot with these bytes. They arrive in chunks, one of which is empty. */
 export function snapshotOf(round: number, bytes: Uint8Array): Snapshot {
   return {
     round,

@@ -28,7 +28,7 @@ async function lose(harness: TransportHarness, ...members: RecordingNode[]): Pro
   await until(() => members.every(isLost), what);
 }
 
-/** Starts the bus. Resolves when every member has reported its return, and has received a frame from all other members. */
+/** Starts the bus. Resolves when every member has reported that the bus is back and has received a frame from all other members. */
 async function regain(harness: TransportHarness, ...members: RecordingNode[]): Promise<void> {
   expect(!members.some(isBack), 'a bus that is still down is not reported as reconnected');
   await busOf(harness).start();
@@ -160,7 +160,7 @@ function mebibytes(bytes: number): string {
   return `${Math.round(bytes / mebibyte)} MiB`;
 }
 
-/** Cases for a bus whose servers stop, return, or do not answer. */
+/** Cases for a bus whose servers stop, come back, or do not answer. */
 export const busCases: TransportCaseTable = [
   ['the loss and the return of the bus are reported, and frames flow again', comesBack, ['reportsBusLoss']],
   [

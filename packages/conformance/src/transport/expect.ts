@@ -8,14 +8,14 @@ export function expect(condition: boolean, what: string): asserts condition {
   if (!condition) throw new ConformanceFailure(`expected: ${what}`);
 }
 
-/** Resolves after this time, in ms. */
+/** Resolves after the given delay, in ms. */
 export function pause(timeMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, timeMs));
 }
 
 /**
- * The time after which a case fails if an expected event has not occurred, in ms. A wait adds up its own pauses instead of reading
- * a clock. So the time in which a busy machine does not run this process is not included.
+ * The timeout for each expected event, in ms. A wait adds up its own pauses instead of reading a clock, so time lost while a busy machine
+ * starves this process does not count.
  */
 export const eventTimeout = { ms: 60_000 };
 

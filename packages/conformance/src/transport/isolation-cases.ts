@@ -6,7 +6,7 @@ import {
   type TransportHarness,
 } from './transport-harness.ts';
 
-/** Names that have a special meaning for buses, file systems, shells or URLs, or that are almost equal. */
+/** Names that have a special meaning for buses, file systems, shells or URLs, or that are nearly identical. */
 const oddNames: readonly string[] = [
   'a',
   'A',
@@ -43,7 +43,7 @@ const oddNames: readonly string[] = [
   `${'x'.repeat(254)}y`,
 ];
 
-/** Pairs of a cluster name and a node id. A transport that only concatenates the two confuses some of these pairs. */
+/** Pairs of a cluster name and a node id. A transport that simply concatenates the two confuses some of these pairs. */
 const ambiguous: readonly (readonly [cluster: string, id: string])[] = [
   ['m', 'n.o'],
   ['m.n', 'o'],

@@ -5,8 +5,8 @@ import type { RecordingNode, TransportHarness } from './transport-harness.ts';
 const mebibyte = 1024 * 1024;
 
 /**
- * The memory that may remain in use after `measureMemoryGrowth` has sent 200 MiB, in bytes. The limit is not close to 0, because
- * allocators keep different amounts of memory.
+ * The memory that may remain in use after `measureMemoryGrowth` has sent 200 MiB, in bytes. The limit is not close to 0, because allocators
+ * differ in how much memory they hold on to.
  */
 export const keptBytesMax: number = 96 * mebibyte;
 
@@ -24,11 +24,10 @@ export async function memoryInUse(fixture: TransportFixture): Promise<number> {
 }
 
 /**
- * Sends 200 MiB to the receivers, in frames of up to 1 MiB. Calls `after` every 8 MiB. Returns the growth of the memory in use,
- * in bytes.
+ * Sends 200 MiB to the receivers, in frames of up to 1 MiB. Calls `after` every 8 MiB. Returns how much memory use has grown, in bytes.
  *
- * Before the measurement, the function sends as many frames as bounded queues may hold. The allocator takes memory for these frames
- * from the system, and keeps this memory. Otherwise, the measurement would include it.
+ * The function first warms up by sending enough frames to fill any bounded queues. The allocator holds on to the memory for these frames,
+ * so without the warm-up that memory would count as growth.
  */
 export async function measureMemoryGrowth(
   harness: TransportHarness,

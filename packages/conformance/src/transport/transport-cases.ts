@@ -21,9 +21,9 @@ export interface TransportCase {
 const allCases = [deliveryCases, isolationCases, loadCases, lifecycleCases, busCases, remoteCases].flat();
 
 /**
- * Returns the rules of the transport contract as cases for any test runner. Each case creates a fixture, uses it and disposes of
- * it. Run the cases one after another, because some of them measure memory. Cases that need a capability that is not in
- * `capabilities` are left out.
+ * Returns the rules of the transport contract as cases for any test runner. Each case creates a fixture, uses it and disposes of it. Run
+ * the cases one after another, because some of them measure memory. A case is left out if it needs a capability missing from
+ * `capabilities`.
  *
  * @example
  * ```ts

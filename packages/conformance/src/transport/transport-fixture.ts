@@ -2,10 +2,9 @@
 import type { NodeId, NodeInfo, Transport } from '@paxakos/core/contracts';
 
 /**
- * The abilities of a transport or of its fixture that the contract does not require. Cases that need an undeclared ability are
- * left out.
+ * Optional capabilities of a transport or its fixture. Cases that need an undeclared capability are left out.
  *
- * - `ordered`: the frames from one node to another arrive in the order in which they were sent, if they arrive.
+ * - `ordered`: the frames from one node to another may be lost, but never arrive out of order.
  * - `privateFrames`: if a receiver overwrites its frame, no other receiver is affected.
  * - `provesSenders`: each node has its own key, and `deliver` receives the id of the node whose key protects the frame.
  * - `multiCluster`: the fixture can create nodes of several clusters on one bus.
@@ -13,10 +12,9 @@ import type { NodeId, NodeInfo, Transport } from '@paxakos/core/contracts';
  * - `reportsConnections`: `onTrouble` reports when the connection to a peer is lost, and when it is restored.
  * - `resources`: the fixture has `resources()`.
  * - `memory`: the fixture has `memoryBytes()`.
- * - `reportsBusLoss`: the bus has servers that the `bus` of the fixture stops and starts. `onTrouble` reports the loss of the bus
+ * - `reportsBusLoss`: the bus has servers that the fixture's `bus` stops and starts. `onTrouble` reports the loss of the bus
  *   (`disconnected`, without a peer), every frame that is dropped during that time, and the return of the bus (`reconnected`).
- * - `pausesBus`: the `bus` of the fixture has `pause` and `resume`, and `onTrouble` reports frames that a paused bus does not
- *   accept.
+ * - `pausesBus`: the fixture's `bus` has `pause` and `resume`, and `onTrouble` reports frames that a paused bus does not accept.
  * - `remote`: the fixture has `remote()`.
  *
  * A transport over a broker declares `reportsBusLoss`, but not `reportsConnections`, because a broker does not report which nodes
@@ -74,9 +72,9 @@ export interface TransportFixture extends AsyncDisposable {
    * Another call with the same id and cluster simulates a restart of the node. The default cluster is `'main'`.
    */
   node(id: NodeId, cluster?: string): TransportNode | Promise<TransportNode>;
-  /** Returns the names of all resources that keep the process alive now, as `process.getActiveResourcesInfo()` does. */
+  /** Returns the names of all resources that are keeping the process alive, as `process.getActiveResourcesInfo()` does. */
   resources?(): readonly string[];
-  /** Returns the memory that the process uses now, in bytes. If possible, the result does not include garbage. */
+  /** Returns the process's current memory use in bytes, excluding garbage if possible. */
   memoryBytes?(): number | Promise<number>;
   /** The servers of the bus. */
   readonly bus?: BusControl;

@@ -6,7 +6,7 @@ import type { TransportCapability, TransportFixture, TransportNode } from './tra
 export interface RecordingNode {
   readonly info: NodeInfo;
   readonly transport: Transport;
-  /** Copies of all frames in the order of their arrival, without the greetings of `meet`. */
+  /** Copies of all frames in arrival order, excluding the greetings that `meet` sends. */
   readonly frames: Uint8Array[];
   /** The sender of each frame in `frames`, if the transport has proven it. */
   readonly senders: (NodeId | undefined)[];
@@ -18,10 +18,10 @@ export interface RecordingNode {
 /** An additional delay for transports that do not preserve the order, in ms. */
 const settleMs = 20;
 
-/** The first bytes of a greeting, which has 3 bytes. */
+/** The first bytes of a 3-byte greeting. */
 const greeting = [71, 114];
 
-/** The title of a case, its work, and the capabilities that it needs. */
+/** Each case's title, test function and required capabilities. */
 export type TransportCaseTable = readonly (readonly [
   title: string,
   work: (harness: TransportHarness) => Promise<void>,
@@ -82,7 +82,7 @@ export class TransportHarness implements AsyncDisposable {
     for (const from of members) for (const to of members) if (from !== to) await this.reach(from, to);
   }
 
-  /** Sends a frame again and again until it arrives. */
+  /** Sends a frame repeatedly until it arrives. */
   async reach(from: RecordingNode, to: RecordingNode): Promise<void> {
     this.#greetings = (this.#greetings + 1) % 256;
     const number = this.#greetings;
@@ -132,12 +132,12 @@ export function has(member: RecordingNode, seed: number): boolean {
   return member.frames.some((frame) => seedOf(frame) === seed && isSame(frame, bytesOf(frame.byteLength, seed)));
 }
 
-/** Returns the seeds of the received frames in the order of their arrival, each of them once. */
+/** Returns the distinct seeds of the received frames, in arrival order. */
 export function seedsOf(member: RecordingNode): Set<number> {
   return new Set(member.frames.map(seedOf));
 }
 
-/** Sends the same frame again and again until each receiver has it. */
+/** Sends the same frame repeatedly until each receiver has it. */
 export async function sendUntilReceived(
   from: RecordingNode,
   to: readonly RecordingNode[],

@@ -14,7 +14,7 @@ import type { CombinedState } from '../state/combined-state.ts';
 import { disabledWatch } from '../state/disabled-watch.ts';
 import { followState } from '../state/follow-state.ts';
 
-/** The time during which a node is the elected one. Each term has a greater `token` than all earlier terms. */
+/** The period for which a node is elected. Each term has a greater `token` than all earlier terms. */
 export type Term = Pick<Lock, 'token' | 'signal' | 'check'>;
 
 /** The options of `run`. */
@@ -31,9 +31,9 @@ export interface Elections {
    * Takes part in an election, and calls `job` once this node is elected. Only one node at a time is elected. If the term ends early,
    * `term.signal` is aborted, and the node takes part again as soon as `job` has ended.
    *
-   * Resolves when `job` returns during its term, when `signal` is aborted, or when the node stops. Another candidate is elected then.
+   * Resolves when `job` returns during its term, when `signal` is aborted, or when the node stops. Another candidate is then elected.
    *
-   * @throws Any error of `job`, except an `AbortError` after the end of the term; and the errors of `take` of `node.locks`.
+   * @throws Any error from `node.locks.take`, and any error that `job` throws, except an `AbortError` after the term has ended.
    */
   run(name: string, job: (term: Term) => unknown, options?: ElectionOptions): Promise<void>;
   /** Resolves to the elected node, or to `undefined` if no node is elected. Rejects with the errors of `node.read`. */
@@ -49,7 +49,7 @@ export interface Elections {
 export type ElectionsNeeds = { readonly locks: Need<Locks, false> };
 
 /**
- * Creates a decoration that elects one node for a job. If this node stops or fails, another one is elected. Add `locks` first.
+ * Creates a decoration that elects one node for a job. If the elected node stops or fails, another one is elected. Add `locks` first.
  *
  * @returns The decoration. Its API is `node.elections`.
  * @example
@@ -81,7 +81,7 @@ class NodeElections implements Elections {
 
   async run(name: string, job: (term: Term) => unknown, options: ElectionOptions = {}): Promise<void> {
     checkNames('run', options, ['value', 'signal']);
-    if (typeof job !== 'function') throw new InvalidError('run', job, 'pass a function that gets the term');
+    if (typeof job !== 'function') throw new InvalidError('run', job, 'pass a function that receives the term');
     const { signal } = options;
     const isOver = (): boolean => this.#host.signal.aborted || signal?.aborted === true;
     while (!isOver()) {

@@ -24,7 +24,7 @@ export interface TakeLockOptions {
   /** Cancels the wait. */
   readonly signal?: AbortSignal;
   /**
-   * Shares the lock with other holders that share it, as readers do.
+   * Takes the lock in shared mode, like a read lock.
    * @defaultValue false: there is only one holder
    */
   readonly shared?: boolean;
@@ -32,7 +32,7 @@ export interface TakeLockOptions {
   readonly limit?: number;
   /** A value that `holdersOf` returns on every node: plain data of at most 1,024 characters as JSON. */
   readonly value?: unknown;
-  /** Called with the place in line whenever it changes while the call waits. 1 means that the call is the next one. */
+  /** Called whenever the waiting call's place in line changes. 1 means that the call is next. */
   readonly onPlace?: (place: number) => void;
 }
 
@@ -51,8 +51,7 @@ export interface Locks {
    * once. If the lock is lost meanwhile, `lock.signal` is aborted.
    *
    * @returns The result of `fn`.
-   * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, any error of `fn`, and the errors of
-   * `take`.
+   * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, and any error from `fn` or `take`.
    */
   using<Result>(
     name: string | readonly string[],
@@ -63,8 +62,8 @@ export interface Locks {
    * Takes a lock, or several locks at once. The lock is held until it is released or lost, or until the node stops. `await using`
    * releases it at the end of the block.
    *
-   * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lock was not free within `waitMs`, and the other errors of
-   * `takeLease` of `@paxakos/leaser`.
+   * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lock was not free within `waitMs`, and any other error from `takeLease` in
+   * `@paxakos/leaser`.
    */
   take(name: string | readonly string[], options?: TakeLockOptions): Promise<Lock>;
   /** Resolves to the current holders of a lock. Rejects with the errors of `node.read`. */
@@ -74,14 +73,14 @@ export interface Locks {
 /** The options of `locks`. */
 export interface LocksOptions {
   /**
-   * The time after which a node that has crashed or is cut off loses its locks, in milliseconds. Others can take them soon after.
+   * The time until a crashed or cut-off node loses its locks, in milliseconds. Others can take them soon after.
    * @defaultValue 10,000
    */
   readonly durationMs?: number;
 }
 
 /**
- * Creates a decoration that provides distributed locks. The state of the node must be `coordinated()`, or `coordinated(state)`.
+ * Creates a decoration that provides distributed locks. The node's state must be `coordinated()`, or `coordinated(state)`.
  *
  * @returns The decoration. Its API is `node.locks`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
@@ -126,7 +125,7 @@ class NodeLocks implements Locks {
     fn: (lock: Lock) => Result | Promise<Result>,
     options?: TakeLockOptions,
   ): Promise<Result> {
-    if (typeof fn !== 'function') throw new InvalidError('using', fn, 'pass a function that gets the lock');
+    if (typeof fn !== 'function') throw new InvalidError('using', fn, 'pass a function that receives the lock');
     const lock = await this.take(name, options);
     try {
       const result = await fn(lock);

@@ -2,10 +2,10 @@ import type { MapOutcome } from './map-entry.ts';
 
 /** The number of callers to remember. A caller is forgotten once this many others have been active after it. */
 const callersMax = 256;
-/** The number of outcomes to remember for each caller. Beyond it, the caller counts as settled up to the oldest one. */
+/** The number of outcomes to remember for each caller. Beyond this limit, the oldest transactions count as settled. */
 const outcomesMax = 4_096;
 
-/** A caller, as `freeze` returns it: its id, `settled`, and the outcomes by the numbers of their transactions. */
+/** A caller, as `freeze` returns it: its id, `settled`, and the outcomes keyed by transaction number. */
 export type FrozenCaller = readonly [
   caller: string,
   settled: number,
@@ -19,7 +19,7 @@ interface Caller {
 
 /** Remembers the outcomes of transactions until their callers have received them, so that a repeated transaction has no effect. */
 export class CallerOutcomes {
-  /** The caller that has been inactive for the longest time comes first. */
+  /** The least recently active caller comes first. */
   readonly #callers = new Map<string, Caller>();
 
   constructor(frozen: readonly FrozenCaller[]) {

@@ -36,7 +36,7 @@ export class ChangeHistory {
       this.#bytes -= bytesOf(this.#changes.shift() as MapChange);
   }
 
-  /** Returns the last `count` changes, or `undefined` if there are no longer so many. */
+  /** Returns the last `count` changes, or `undefined` if the history no longer holds that many. */
   last(count: number): readonly MapChange[] | undefined {
     if (count <= 0) return [];
     return count <= this.#changes.length ? this.#changes.slice(-count) : undefined;

@@ -7,17 +7,17 @@ import type { MapTable } from './map-table.ts';
 
 /** The interval between checks, in milliseconds. */
 const checkMs = 200;
-/** The interval while further keys have expired. Meanwhile, watches can read the changes before the history is full. */
+/** The interval while more expired keys remain. The pause lets watches read the changes before the history overflows. */
 const busyCheckMs = 20;
 /**
- * The leader deletes expired keys. If it deletes none for this time, the first of the other members does so. Each further member waits
- * this much longer. This is also the time between attempts.
+ * The leader deletes expired keys. If it deletes none for this long, the first of the other members takes over. Each subsequent member
+ * waits this much longer. This is also the delay between attempts.
  */
 const staggerMs = 2_000;
 
 /**
- * Deletes keys whose time to live is over. Each node measures the time from the moment when it first saw the version of the key. If
- * the key changes before the entry that deletes it is committed, the key stays.
+ * Deletes keys whose time to live has elapsed. Each node counts from when it first saw the key's version. If the key changes before the
+ * entry that deletes it is committed, the key stays.
  */
 export class KeyExpirer {
   readonly #host: DecorationHost;
@@ -77,7 +77,7 @@ export class KeyExpirer {
     return keys;
   }
 
-  /** Returns the time for which this node leaves expired keys to others. */
+  /** Returns how long this node waits for other nodes to delete expired keys. */
   #delayMs(): number {
     const { id, members, status } = this.#host.node;
     if (status === 'leading') return 0;

@@ -1,6 +1,6 @@
 import type { LogEntry } from '@paxakos/core/contracts';
 
-/** Requires that a key has this version. Version 0 means that the map does not contain the key. */
+/** Requires a key to have this version. Version 0 means that the map does not contain the key. */
 export interface MapCondition {
   readonly map: string;
   readonly key: string;
@@ -11,7 +11,7 @@ export interface MapCondition {
 export interface MapOperation {
   readonly map: string;
   readonly key: string;
-  /** The value, encoded by the codec of the application. */
+  /** The value, encoded by the application's codec. */
   readonly value?: Uint8Array;
   /** The time after which the key expires unless it changes, in milliseconds. */
   readonly ttlMs?: number;
@@ -34,8 +34,8 @@ export type MapOutcome =
   | { readonly type: 'void' };
 
 /**
- * Carries out all operations if all conditions are met, and otherwise none. There can be up to 1,024 operations of up to 2 MiB, each
- * with a different key.
+ * Applies all operations if every condition is met, and none otherwise. An entry can contain up to 1,024 operations totalling 2 MiB, each
+ * on a different key.
  *
  * The log can contain copies of an entry, because a caller repeats it if it does not know the result. Only the first copy counts. The
  * others have the same outcome.
@@ -43,7 +43,7 @@ export type MapOutcome =
 export type TransactEntry = LogEntry<
   'map/transact',
   {
-    /** Identifies the caller: one start of a node. */
+    /** Identifies the caller, which is one run of a node. */
     readonly caller: string;
     /** The number of the transaction. A caller counts its transactions from 1. */
     readonly number: number;
@@ -61,5 +61,5 @@ export type TransactEntry = LogEntry<
  */
 export type ExpireEntry = LogEntry<'map/expire', { readonly keys: readonly MapCondition[] }, number>;
 
-/** The entries about maps. */
+/** The log entries that change maps. */
 export type MapEntry = TransactEntry | ExpireEntry;

@@ -1,6 +1,6 @@
 import { PaxakosError } from '@paxakos/core/contracts';
 
-/** A condition of a change is not met, and nothing has changed. Code: `PAXAKOS_MAP_CONFLICT`. */
+/** A conditional change had no effect, because its condition was not met. Code: `PAXAKOS_MAP_CONFLICT`. */
 export class MapConflictError extends PaxakosError {
   readonly map: string;
   readonly key: string;
@@ -28,7 +28,7 @@ export class MapCompactedError extends PaxakosError {
   constructor(map: string, after: number) {
     super(
       'PAXAKOS_MAP_COMPACTED',
-      `more than 4,096 changes or 4 MiB followed version ${after}, so some changes of map ${map} are no longer known: watch again without the option after`,
+      `more than 4,096 changes or 4 MiB followed version ${after}, so some changes to map ${map} are no longer known: watch again without the "after" option`,
     );
   }
 }

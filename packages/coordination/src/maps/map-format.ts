@@ -29,7 +29,7 @@ export class MapFormat<Value> {
       throw new InvalidError(what, undefined, result.issues.map(({ message }) => message).join('; '), 'is refused');
     const value = this.#codec.encode(result.value);
     if (value.length > valueBytesMax)
-      throw new InvalidError(what, undefined, 'a value can have up to 1 MiB', `has ${value.length} bytes`);
+      throw new InvalidError(what, undefined, 'a value can be up to 1 MiB', `has ${value.length} bytes`);
     // Keeps a copy, because some codecs reuse their output buffer.
     return { map: this.name, key, value: new Uint8Array(value) };
   }

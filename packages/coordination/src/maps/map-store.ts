@@ -16,7 +16,7 @@ import { MapConflictError, MapFullError } from './map-errors.ts';
 import type { MapTable } from './map-table.ts';
 import { TransactionTurns } from './transaction-turns.ts';
 
-/** If the result of a transaction is unknown, it is repeated at this interval for at most this time, in milliseconds. */
+/** The retry interval and the time limit for a transaction whose result is unknown, in milliseconds. */
 const repeatMs = 100;
 const repeatMsMax = 30_000;
 
@@ -80,7 +80,7 @@ export class MapStore {
     }
   }
 
-  /** Appends an entry. As long as it is unknown whether the entry was committed, appends copies, of which only one counts. */
+  /** Appends an entry, and keeps appending copies until the result is known. Only one copy takes effect. */
   async #append(entry: TransactEntry): Promise<MapOutcome> {
     const { clock, node, signal } = this.#host;
     const until = clock.now() + repeatMsMax;

@@ -6,12 +6,12 @@ import type { ExpireEntry, MapChange, MapEntry, MapOperation, MapOutcome, Transa
 /** The limits of a table: the number of its keys, and the size of its keys and values in bytes. */
 const keysMax = 65_536;
 const bytesMax = 64 * 1024 * 1024;
-/** The greatest length of a key or of the name of a map, in characters. */
+/** The maximum length of a key or a map name, in characters. */
 export const keyLengthMax = 1_024;
-/** The greatest size of an encoded value, in bytes. */
+/** The maximum size of an encoded value, in bytes. */
 export const valueBytesMax: number = 1024 * 1024;
 
-/** A key with its value, as the last change has set it. */
+/** A key and the value that its last change set. */
 export interface MapItem extends MapChange {
   readonly value: Uint8Array;
 }
@@ -56,7 +56,7 @@ export class MapTable {
     this.#outcomes = new CallerOutcomes(frozen.callers);
   }
 
-  /** The handlers for the entries about maps. */
+  /** The handlers for map entries. */
   readonly handlers: ApplyHandlers<MapEntry> = {
     'map/expire': (entry) => this.#expire(entry),
     'map/transact': (entry) => {
@@ -126,7 +126,10 @@ export class MapTable {
     return (keys <= 0 || this.#size + keys <= keysMax) && (bytes <= 0 || this.#bytes + bytes <= bytesMax);
   }
 
-  /** Carries out an operation. Deleting a key that does not exist is no change. A key that is set again moves to the end of its map. */
+  /**
+   * Carries out an operation. Deleting a key that does not exist does not count as a change. A key that is set again moves to the end of
+   * its map.
+   */
   #change({ map, key, value, ttlMs }: MapOperation): void {
     const isKnown = this.#remove(map, key);
     if (!isKnown && value === undefined) return;

@@ -11,9 +11,9 @@ export interface TransactionMap<Value = unknown> {
   delete(key: string): void;
 }
 
-/** One attempt of a transaction. It collects what the function reads and changes. */
+/** One attempt at a transaction. It records what the transaction's function reads and changes. */
 export class MapTransaction {
-  /** The versions that the function has read, and its changes. The keys consist of the name of the map and the key. */
+  /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
   readonly #conditions = new Map<string, MapCondition>();
   readonly #operations = new Map<string, MapOperation>();
   readonly #table: MapTable;

@@ -9,19 +9,19 @@ import { type TransactionFunction, TransactionRunner } from './transaction-runne
 import type { ValueSchema } from './value-schema.ts';
 import type { VersionedMap } from './versioned-map.ts';
 
-/** The maps of a node by their names: a schema that checks and types the values, or `true` for any values. */
+/** A node's maps, by name. Each has a schema that validates and types its values, or `true` to allow any value. */
 export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };
 
 /** The API of this decoration: `node.maps`. It has a property for each map. */
 export type Maps<Values> = { readonly [Name in keyof Values]: VersionedMap<Values[Name]> } & {
   /**
-   * Changes several keys of one or more maps at once: either all changes take effect, or none. `fn` gets the maps, and must not be
-   * asynchronous. If another change interferes with the keys that `fn` has read, `fn` runs again.
+   * Changes several keys of one or more maps at once: either all changes take effect, or none. `fn` receives the maps and must be
+   * synchronous. If another change interferes with the keys that `fn` has read, `fn` runs again.
    *
    * @returns The result of `fn`.
-   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if other changes interfere 100 times, `MapFullError`
-   * (`PAXAKOS_MAP_FULL`) if there is no room for the values, `InvalidError` (`PAXAKOS_INVALID`) if `fn` changes more than 1,024 keys or
-   * 2 MiB, and any error of `fn`. In these cases, nothing has changed.
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if other changes interfere 100 times, `MapFullError` (`PAXAKOS_MAP_FULL`) if there
+   * is no room for the values, `InvalidError` (`PAXAKOS_INVALID`) if `fn` changes more than 1,024 keys or 2 MiB, and any error that `fn`
+   * throws. In these cases, nothing has changed.
    * @example
    * ```ts
    * await node.maps.transaction(({ stock }) => {
@@ -34,8 +34,8 @@ export type Maps<Values> = { readonly [Name in keyof Values]: VersionedMap<Value
 };
 
 /**
- * Creates a decoration that provides maps that all nodes share, for example for a configuration. The state of the node must be
- * `coordinated()`, or `coordinated(state)`.
+ * Creates a decoration that provides maps shared by all nodes, for example to hold configuration. The node's state must be `coordinated()`,
+ * or `coordinated(state)`.
  *
  * @returns The decoration. Its API is `node.maps`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the name of a map or its schema is invalid.
@@ -81,7 +81,7 @@ function checkedSchemas(options: object): [name: string, schema: ValueSchema | u
 
 const refuse = disabledCall('maps');
 
-/** The map of a node on which the decoration is off. */
+/** The stand-in for a map while the decoration is off. */
 const inertMap: VersionedMap<never> = {
   get: refuse,
   entries: refuse,

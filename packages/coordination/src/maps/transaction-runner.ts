@@ -6,7 +6,7 @@ import { MapTransaction, type TransactionMap } from './map-transaction.ts';
 /** The number of attempts after which a transaction fails if other changes interfere each time. */
 const attemptsMax = 100;
 
-/** The function of a transaction. It gets the maps by their names. */
+/** The body of a transaction. It receives the maps, keyed by name. */
 export type TransactionFunction<Values, Result> = (
   maps: {
     readonly [Name in keyof Values]: TransactionMap<Values[Name]>;
@@ -17,7 +17,7 @@ export type TransactionFunction<Values, Result> = (
 export class TransactionRunner<Values> {
   readonly #store: MapStore;
   readonly #formats: readonly MapFormat<unknown>[];
-  /** The transactions of this node that need another attempt run one after another, so that they do not interfere again. */
+  /** This node retries its transactions one at a time, so that they do not conflict again. */
   #repeated: Promise<unknown> = Promise.resolve();
 
   constructor(store: MapStore, formats: readonly MapFormat<unknown>[]) {
@@ -26,7 +26,7 @@ export class TransactionRunner<Values> {
   }
 
   async run<Result>(fn: TransactionFunction<Values, Result>): Promise<Result> {
-    if (typeof fn !== 'function') throw new InvalidError('transaction', fn, 'pass a function that gets the maps');
+    if (typeof fn !== 'function') throw new InvalidError('transaction', fn, 'pass a function that receives the maps');
     try {
       return await this.#attempt(fn);
     } catch (error) {

@@ -1,11 +1,11 @@
 import { AppendError, type Clock } from '@paxakos/core/contracts';
 
 /**
- * The greatest number of open transactions. The cluster must remember all outcomes that a node may still ask for: less than twice
- * this number, because outcomes can arrive in another order.
+ * The maximum number of open transactions. The cluster must remember every outcome that a node may still ask for. Outcomes can arrive out
+ * of order, so that can be almost twice this number.
  */
 const openMax = 1_024;
-/** The limits for the transactions that wait: their number, and the time until they begin in milliseconds. */
+/** The limits on waiting transactions: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
 
@@ -65,6 +65,6 @@ export class TransactionTurns {
 
 function overloaded(): AppendError {
   const text =
-    'too many changes of maps are waiting for earlier ones: make fewer changes at once, and check that a majority runs';
+    'too many map changes are waiting for earlier ones: make fewer changes at once, and check that a majority is running';
   return new AppendError('PAXAKOS_OVERLOADED', 'none', text);
 }

@@ -1,6 +1,6 @@
 import type { Consistency } from '@paxakos/core/contracts';
 
-/** A key of a map with its value. */
+/** A key-value pair in a map. */
 export interface KeyValue<Value> {
   readonly key: string;
   readonly value: Value;
@@ -8,7 +8,7 @@ export interface KeyValue<Value> {
   readonly version: number;
 }
 
-/** A change of a key. */
+/** A change to a key. */
 export interface KeyChange<Value> {
   readonly key: string;
   /** The new value; `undefined` if the key was deleted or has expired. */
@@ -28,13 +28,13 @@ export interface MapReadOptions {
 /** The options of `set`. */
 export interface SetOptions {
   /**
-   * Sets the value only if the key has this version. If the option is `'absent'` or `undefined`, sets the value only if the map does
-   * not contain the key. So you can pass `(await map.get(key))?.version`, or `current` of a `MapConflictError`.
-   * @defaultValue none, if the option is left out; the call sets the value in any case
+   * Sets the value only if the key has this version. If the option is `'absent'` or `undefined`, sets the value only if the map does not
+   * contain the key. So you can pass `(await map.get(key))?.version`, or the `current` property of a `MapConflictError`.
+   * @defaultValue if the option is omitted, the call sets the value unconditionally
    */
   readonly if?: number | 'absent' | undefined;
   /**
-   * Deletes the key after this time unless it is set again, in milliseconds.
+   * Deletes the key after this many milliseconds, unless it is set again.
    * @defaultValue no limit
    */
   readonly ttlMs?: number;
@@ -52,7 +52,7 @@ export interface WatchOptions {
 }
 
 /**
- * A map with string keys that all nodes share. It can hold any value that the codec of the node can encode.
+ * A string-keyed map that all nodes share. It can hold any value that the node's codec can encode.
  *
  * Every call rejects with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. Reads reject with the errors of `node.read`,
  * and changes with those of `node.append`.
@@ -66,20 +66,20 @@ export interface VersionedMap<Value = unknown> {
    * Sets the value of a key, and resolves to the new version. The change takes effect exactly once, even if the leader fails
    * meanwhile.
    *
-   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the condition `if` is not met.
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the `if` condition is not met.
    * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room for the value.
    */
   set(key: string, value: Value, options?: SetOptions): Promise<{ readonly version: number }>;
   /**
-   * Deletes a key. Has no effect if the map does not contain it. With the option `if`, deletes the key only if it has this version.
+   * Deletes a key. Has no effect if the map does not contain it. With the `if` option, deletes the key only if it has this version.
    * `undefined` is the version of a key that does not exist.
    *
-   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has another version.
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has a different version.
    */
   delete(key: string, options?: { readonly if?: number | undefined }): Promise<void>;
   /**
-   * Yields the current value of one key, of all keys with a prefix, or of all keys, and then each change as soon as this node applies
-   * it. No change is missing or repeated. The watch ends when the node stops.
+   * Watches one key, all keys with a prefix, or all keys. Yields the current values first, and then each change as soon as this node
+   * applies it. No change is skipped or repeated. The watch ends when the node stops.
    *
    * @throws `MapCompactedError` (`PAXAKOS_MAP_COMPACTED`) if the reader is more than 4,096 changes or 4 MiB behind, or if `after` is
    * too old.

@@ -19,7 +19,7 @@ export interface FrozenCombination {
   readonly own?: unknown;
 }
 
-/** The leases, the maps and the application's own state in one state. */
+/** Combines the leases, the maps and the application's own state. */
 export class CombinedState {
   readonly own: OwnState | undefined;
   readonly leases: LeaseTable;
@@ -55,8 +55,8 @@ export class CombinedState {
   }
 
   /**
-   * Returns the content of the state, without the parts that are unused. As long as only the application's own state is used, this is
-   * the content of that state. So nodes with and without a part have equal states while an application adds this part.
+   * Returns the state's content, omitting unused parts. If only the application's own state is in use, returns just that state's content.
+   * While an application rolls out a new part, nodes with and without that part therefore have equal states.
    */
   freeze(): unknown {
     const leases = this.leases.freeze();

@@ -22,7 +22,7 @@ export interface CoordinatedState<S = undefined> {
  * Creates the `state` option of a node with `locks`, `elections` or `maps`. If the application has a state of its own, pass the
  * factory of that state. It is then available as `own`.
  *
- * The node does not start (`PAXAKOS_INVALID`) if the application's own state handles entries about locks or maps itself.
+ * The node does not start (`PAXAKOS_INVALID`) if the application's own state handles lock or map entries itself.
  *
  * @example
  * ```ts

@@ -8,7 +8,7 @@ export function disabledCall(decoration: string): () => Promise<never> {
   };
 }
 
-/** Returns a watch that throws at its first step, because the decoration is off. */
+/** Returns a watch that throws on its first iteration, because the decoration is off. */
 export function disabledWatch(decoration: string): () => AsyncGenerator<never> {
   return async function* () {
     yield await disabledCall(decoration)();

@@ -4,8 +4,8 @@ import type { CombinedState } from './combined-state.ts';
 import { combinedState } from './coordinated.ts';
 
 /**
- * Yields the items that `look` returns: at first, and again after each change of the state by an entry whose type begins with
- * `entryPrefix`, or by a snapshot. Ends when `signal` is aborted or the node stops. Throws the errors of `look`.
+ * Yields the items that `look` returns. Calls `look` initially, and again whenever the state is changed by a snapshot or by an entry whose
+ * type begins with `entryPrefix`. Ends when `signal` is aborted or the node stops. Throws the errors of `look`.
  */
 export function followState<Item>(
   { node, signal: stopping }: DecorationHost,

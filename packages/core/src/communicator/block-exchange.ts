@@ -66,7 +66,7 @@ export class BlockExchange {
     });
   }
 
-  /** Remembers the addresses of nodes to which this node sends. */
+  /** Remembers the addresses of the nodes that this node sends to. */
   noteReceivers(receivers: readonly NodeInfo[]): void {
     if (receivers === this.#lastReceivers) return;
     this.#lastReceivers = receivers;
@@ -124,7 +124,7 @@ export class BlockExchange {
     return Math.min(Math.max(this.#parts.bodyBytesMax() - requestBytesMax, 1), partBytesMax);
   }
 
-  /** Sends the bytes from `offset` on. If the frames of this node are smaller than those of the peer, sends several frames. */
+  /** Sends the bytes from `offset` on. If this node's frames are smaller than the peer's, sends several frames. */
   #sendPart(to: NodeInfo, key: string, bytes: Uint8Array, offset: number): void {
     const body = this.#body;
     const space = this.#frameSpace;

@@ -8,13 +8,13 @@ import { PartFlow } from './part-flow.ts';
 /** The interval between two checks for lost requests, in milliseconds. */
 const checkMs = 100;
 
-/** If no part of a block arrives for this time (in milliseconds), the rest may be requested from another peer. */
+/** If no part of a block arrives for this many milliseconds, the rest may be requested from another peer. */
 const silenceMsMax = 1_000;
 
-/** If no part of a block arrives for this time (in milliseconds), the block is abandoned. */
+/** If no part of a block arrives for this many milliseconds, the block is abandoned. */
 const givenUpMs = 30_000;
 
-/** The maximum number of blocks that arrive at the same time: in total, and from one peer. */
+/** The maximum number of blocks that may be arriving at once: in total, and from one peer. */
 const blocksMax = 256;
 const blocksOfPeerMax = 32;
 
@@ -35,8 +35,8 @@ export interface BlockFetcherParts {
 }
 
 /**
- * Requests the large blocks of messages from the peers that have sent the messages. The receiver decides how fast a block arrives,
- * so that small messages on the same link are hardly delayed. If a part is lost, only that part is requested again.
+ * Requests each message's large blocks from the peer that sent the message. The receiver decides how fast a block arrives, so that small
+ * messages on the same link are hardly delayed. If a part is lost, only that part is requested again.
  */
 export class BlockFetcher {
   readonly #parts: BlockFetcherParts;
@@ -182,8 +182,7 @@ export class BlockFetcher {
   }
 
   /**
-   * Abandons the block of which the fewest bytes have arrived. A peer that only announces blocks therefore cannot displace a nearly
-   * complete block.
+   * Abandons the block with the fewest bytes received. A peer that only announces blocks therefore cannot displace a nearly complete block.
    */
   #giveUpLeast(blocks: readonly IncomingBlock[]): void {
     let least = blocks[0] as IncomingBlock;

@@ -23,7 +23,7 @@ export class BlockHash {
   readonly #lanes = new Int32Array(4);
   #length = 0;
 
-  /** Adds bytes. Their number must be a multiple of 16, unless they are the last ones. */
+  /** Adds bytes. The length must be a multiple of 16, except in the final call. */
   add(bytes: Uint8Array): void {
     const whole = bytes.length - (bytes.length % 16);
     mix(this.#lanes, new DataView(bytes.buffer, bytes.byteOffset, whole));

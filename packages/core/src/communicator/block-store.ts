@@ -1,7 +1,7 @@
 import type { Clock } from '../contracts/index.ts';
 import { type BlockKey, blockKey } from './block-key.ts';
 
-/** The time for which an unused block stays in memory, in milliseconds. */
+/** The retention time for unused blocks in memory, in milliseconds. */
 const keptMs = 30_000;
 
 interface StoredBlock {

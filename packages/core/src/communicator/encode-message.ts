@@ -8,7 +8,7 @@ import { writeFact, writeFounding } from './write-members.ts';
 /** The longest name of a decoration's channel, in bytes. */
 export const channelBytesMax = 255;
 
-/** Writes a message. Throws if a value in it is invalid or too long. In that case, the writer contains a part of the message. */
+/** Writes a message. Throws if a value in it is invalid or too long. In that case, the writer contains a partial message. */
 export function encodeMessage(writer: ByteWriter, message: Message): void {
   writer.u8(messageCodes[message.type]);
   // The cast is safe, because the table has the right encoder for each type.

@@ -1,22 +1,22 @@
 import type { Entry, EntryKind } from '../contracts/index.ts';
 import { decodeUtf8 } from '../plugin-kit/utf8.ts';
 
-/** The version of the format of entries. Logs contain entries in this format, so every earlier version must remain readable. */
+/** The entry format version. Logs contain entries in this format, so every earlier version must remain readable. */
 const entryVersion = 1;
 
 /** The maximum size of an entry's id, and the maximum size of its type, in bytes. */
 export const entryIdBytesMax = 255;
 export const entryTypeBytesMax = 255;
 
-/** The offset of the id. Before it come the version, the kind, the length of the id and the length of the type, one byte each. */
+/** The offset of the id. The version, kind, id length and type length precede it, one byte each. */
 const idAt = 4;
 
 const kinds: readonly EntryKind[] = ['application', 'noop', 'rejoin', 'members'];
 const nothing: Uint8Array = new Uint8Array(0);
 
 /**
- * Creates an entry and its bytes: version, kind, length of the id, length of the type, id, type, payload. Only entries of the
- * application have a type.
+ * Creates an entry and its bytes: version, kind, length of the id, length of the type, id, type, payload. Only application entries have a
+ * type.
  */
 export function makeEntry(kind: EntryKind, id: Uint8Array, payload: Uint8Array, type: Uint8Array = nothing): Entry {
   if (id.length > entryIdBytesMax)

@@ -34,7 +34,7 @@ export type FrameHeads = { readonly [Kind in FrameKind]: Uint8Array };
 /** The cluster id in frames of a node that does not belong to a cluster yet. */
 const noCluster: ClusterId = '0'.repeat(32);
 
-/** The fields that are part of every frame of a node. */
+/** The fields that a node includes in every frame. */
 export interface FrameOrigin {
   /** The name of the cluster. */
   readonly name: string;

@@ -27,14 +27,17 @@ export class IncomingBlock {
   readonly #partBytes: number;
   /** The peer that is asked for the parts. */
   source: NodeId;
-  /** The time at which the most recent part arrived. Before the first part: the time at which a message first mentioned the block. */
+  /**
+   * The time at which the most recent part arrived. Until the first part arrives, this is the time at which a message first mentioned the
+   * block.
+   */
   heardAt: number;
   /** The number of bytes that have arrived. */
   arrived = 0;
   readonly messages: WaitingMessage[] = [];
   /** True if a message was repeated, and no part has arrived since. */
   isStalled = false;
-  /** The unanswered requests, by the number of the part. */
+  /** The unanswered requests, by part number. */
   readonly requests: Map<number, PartRequest> = new Map();
   /** The parts that must be requested again. */
   #lost: number[] = [];

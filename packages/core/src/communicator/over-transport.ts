@@ -36,8 +36,7 @@ export interface OverTransportOptions {
   /** The name of the cluster: 1 to 255 bytes of UTF-8. Frames from a cluster with a different name are refused. */
   readonly cluster: string;
   /**
-   * The clock that times the requests for parts of large blocks. It determines how fast parts are requested, and when a lost part is
-   * requested again.
+   * The clock that times the requests for parts of large blocks. It paces the requests, and determines when a lost part is requested again.
    * @defaultValue no clock; a lost part is requested again after the peer has repeated the message twice
    */
   readonly clock?: Clock;

@@ -19,9 +19,9 @@ export interface SentRequest {
 }
 
 /**
- * Limits how many parts are requested from one peer at the same time. The limit depends on how long an answer takes. If an answer
- * takes `delayMsMax` longer than the fastest one, the parts queue up on the link, and delay all other messages. FAST TCP (Wei, Jin,
- * Low, Hegde, 2006) controls its window with the same idea.
+ * Limits how many parts are requested from one peer at the same time. The limit depends on how long an answer takes. If an answer takes
+ * `delayMsMax` longer than the fastest one, the parts queue up on the link, and delay all other messages. FAST TCP (Wei, Jin, Low, Hegde,
+ * 2006) controls its window in the same way.
  */
 export class PartFlow<Request extends SentRequest> {
   /** The unanswered requests, the oldest first. */

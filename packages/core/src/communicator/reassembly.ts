@@ -52,9 +52,9 @@ interface SenderUsage {
  * Assembles long messages from chunks that may arrive in any order, more than once, or never. It allocates memory only for bytes
  * that have arrived, whatever length a chunk announces.
  *
- * If there are too many messages, it looks at the half of them that has waited longest for a chunk, and drops the one with the
- * fewest bytes. Tiny chunks therefore cannot displace a message that is nearly complete (H81), and messages that lost a chunk do
- * not block new ones. If there are too many bytes, it drops the message that has waited longest.
+ * If there are too many messages, it drops the smallest message among the half that have waited longest for a chunk. Tiny chunks therefore
+ * cannot displace a message that is nearly complete (H81), and messages that lost a chunk do not block new ones. If there are too many
+ * bytes, it drops the message that has waited longest.
  */
 export class Reassembly {
   readonly #limits: ReassemblyLimits;
@@ -69,7 +69,7 @@ export class Reassembly {
     this.#onGivenUp = onGivenUp;
   }
 
-  /** The memory that the chunks take now, in bytes. */
+  /** The memory currently used by chunks, in bytes. */
   get heldBytes(): number {
     return this.#heldBytes;
   }

@@ -5,8 +5,8 @@ export interface Clock {
   /** Calls `callback` once, after at least `delayMs` milliseconds. Returns a function that cancels the call. */
   after(delayMs: number, callback: () => void): () => void;
   /**
-   * Returns the time of a clock that keeps running while the machine is suspended, such as `Date.now`, in milliseconds. This clock
-   * may jump. Without this function, the node does not notice that its machine was suspended.
+   * Returns the reading of a clock that keeps running while the machine is suspended, such as `Date.now`, in milliseconds. This clock may
+   * jump. Without this function, the node does not notice that its machine was suspended.
    */
   wallNow?(): number;
 }

@@ -8,9 +8,8 @@ export interface Codec<T = unknown> {
   encode(value: T): Uint8Array;
   decode(bytes: Uint8Array): T;
   /**
-   * Encodes a large value in parts of at most about 64 KiB. The node encodes frozen states in this way, and does other work
-   * between two parts. Equal values are encoded to equal parts on every node. Without this function, the node encodes a state in
-   * one step.
+   * Encodes a large value in parts of at most about 64 KiB. The node encodes frozen states in this way, and does other work between parts.
+   * Equal values are encoded to equal parts on every node. Without this function, the node encodes a state in one step.
    */
   encodeParts?(value: T): Iterable<Uint8Array>;
   /** Decodes the parts of one value. Required if `encodeParts` is defined. */

@@ -7,10 +7,10 @@ import type { TransportTrouble } from './transport.ts';
  * A problem that an operator should know about. It does not stop the node.
  *
  * - `'refused'`: a frame or message from a peer was dropped.
- * - `'differs'`: the options of this node differ from the log, which takes precedence.
+ * - `'differs'`: this node's options differ from the log, which takes precedence.
  * - `'damaged'`: the storage cannot read old entries that a peer needs. The peer gets them from another node.
- * - `'slow'`: the storage cannot keep up with the writes of this node. `'recovered'`: the storage is no longer slow.
- * - `'rejects'`: the voter hook of `peer` has rejected a proposal of this node, for a reason that was not reported before.
+ * - `'slow'`: the storage cannot keep up with this node's writes. `'recovered'`: the storage is no longer slow.
+ * - `'rejects'`: the voter hook of `peer` has rejected a proposal from this node, for a reason that was not reported before.
  */
 export interface CommunicatorTrouble {
   readonly type: TransportTrouble['type'] | 'refused' | 'differs' | 'damaged' | 'slow' | 'recovered' | 'rejects';
@@ -26,8 +26,8 @@ export interface CommunicatorTrouble {
  */
 export interface Communicator {
   /**
-   * Starts to receive messages. Every frame contains `life`, which identifies this run of the node's process (rule P13), and
-   * `version`, the version of the application's code, which is 1 by default.
+   * Starts receiving messages. Every frame contains `life`, which identifies this run of the node's process (rule P13), and `version`, the
+   * version of the application's code, which is 1 by default.
    */
   open(
     self: NodeInfo,
@@ -41,9 +41,9 @@ export interface Communicator {
   send(receivers: readonly NodeInfo[], message: Message): void;
   onTrouble(listener: (trouble: CommunicatorTrouble) => void): void;
   /**
-   * Sets the listener for the progress of long messages, and replaces any earlier one. The listener is called while parts of such
-   * a message from or to a peer arrive, at most every 100 ms for each peer. Without these calls, a peer that is busy with a long
-   * message could seem to be gone.
+   * Sets the listener for the progress of long messages, and replaces any earlier one. While parts of such a message travel to or from a
+   * peer, the listener is called at most once every 100 ms per peer. Without these calls, a peer that is busy with a long message could
+   * seem to be gone.
    */
   onTransfer(listener: (peer: NodeId) => void): void;
   close(): Promise<void>;

@@ -11,7 +11,7 @@ import type { Voter } from './voter.ts';
 
 declare const needOf: unique symbol;
 
-/** The dependency of a decoration on another decoration, whose API must have the type `Api`. */
+/** A decoration's dependency on another decoration, whose API must have the type `Api`. */
 export interface Need<Api, Optional extends boolean = boolean> {
   readonly optional: Optional;
   readonly [needOf]?: (() => Api) | undefined;
@@ -73,8 +73,8 @@ export function later(): Later {
 export type Stability = 'stable' | 'experimental';
 
 /**
- * Exchanges messages with the same decoration on other nodes. Messages can be lost, repeated or reordered. A message is dropped if,
- * together with its header, it is longer than the `messageBytesMax` of the communicator (64 MiB by default).
+ * Exchanges messages with the same decoration on other nodes. Messages can be lost, repeated or reordered. A message is dropped if its
+ * length, including the header, exceeds the communicator's `messageBytesMax` (64 MiB by default).
  */
 export interface Channel {
   /** Sends bytes to each receiver. Never throws and never waits. */
@@ -83,7 +83,7 @@ export interface Channel {
   onMessage(listener: (sender: NodeInfo, bytes: Uint8Array) => void): void;
 }
 
-/** A vote on a bid, a proposal or a heartbeat of this node. */
+/** A vote on one of this node's bids, proposals or heartbeats. */
 export interface VoteSeen {
   /** `'support'` is the answer to a heartbeat. */
   readonly kind: 'promise' | 'abstention' | 'acceptance' | 'rejection' | 'support';
@@ -99,9 +99,9 @@ export interface VoteSeen {
   /** The data that the voter's hook returned with the vote, decoded; `undefined` if the hook returned no data. */
   readonly data: unknown;
   /**
-   * The earliest time at which this node may have sent the request that the vote answers, in milliseconds of the node's clock. For
-   * a vote on an entry that is not committed yet, this is the time of the proposal. For the answer to a heartbeat, it is the time
-   * of the heartbeat. For any other vote, it is the start of the bid for leadership.
+   * The earliest time at which this node may have sent the request that the vote answers, in milliseconds on the node's clock. For a vote
+   * on an entry that is not committed yet, this is the time of the proposal. For the answer to a heartbeat, it is the time of the
+   * heartbeat. For any other vote, it is the start of the bid for leadership.
    */
   readonly requestedAt: number;
 }
@@ -121,7 +121,7 @@ export interface OpenRounds {
   readonly to: RoundNum;
   /** The greatest round that this node knows to be committed. This node may lack the entries of some lower rounds. */
   readonly committed: RoundNum;
-  /** The clusters that govern the open rounds, in the order of their rounds; empty before the founding. */
+  /** The clusters that govern the open rounds, in round order; empty before the founding. */
   readonly clusters: readonly GoverningCluster[];
 }
 
@@ -133,8 +133,8 @@ export interface MandateSeen {
   /** The last round of this mandate in which an earlier leader may have placed an entry. */
   readonly inheritedThrough: RoundNum;
   /**
-   * Since this time, a majority of the voters, including this node, has answered a heartbeat. The time is in milliseconds of the
-   * node's clock. If no majority has answered yet, it is minus infinity. If this node alone is a majority, it is the current time.
+   * A majority of the voters, including this node, has answered a heartbeat since this time, in milliseconds on the node's clock. If no
+   * majority has answered yet, it is minus infinity. If this node alone is a majority, it is the current time.
    */
   readonly supportedAt: number;
 }
@@ -148,16 +148,16 @@ export type ReadFunction = <Result>(
   options: ReadOptions,
 ) => Promise<Result>;
 
-/** An option of a decoration: a value, or a function that computes the value from the current state on each use. */
+/** A decoration option: a value, or a function that computes the value from the current state on each use. */
 export type OfState<S, Value = number> = Value | ((state: S) => Value);
 
 /** A timer whose due time can change at any moment. It ends when the node stops. */
 export interface DueTimer {
-  /** The time at which the timer fires next, in milliseconds of the node's clock; infinite if the timer is not set. */
+  /** The time at which the timer fires next, in milliseconds on the node's clock; infinite if the timer is not set. */
   readonly armedFor: number;
   /**
-   * Sets the timer to the due time, unless it is already set to an earlier time. Call it whenever the due time has become
-   * earlier. If the due time has become later, no call is needed, because the timer checks it again when it fires.
+   * Sets the timer to the due time, unless it is already set to an earlier time. Call it whenever the due time moves earlier. If the due
+   * time moves later, no call is needed, because the timer checks it again when it fires.
    */
   arm(): void;
   /** Calls `arm` once the node has applied the entries that it is applying now. */
@@ -174,7 +174,7 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly random: Random;
   /** The greatest coordination number that this node has promised; `undefined` if its present incarnation has never voted. */
   readonly promised: CoordNum | undefined;
-  /** The application's codec. It encodes frozen states, the data of votes, and entries (without their ids). */
+  /** The application's codec. It encodes frozen states, vote data, and entries (without their ids). */
   readonly codec: Codec;
   /** Aborted when the node stops. */
   readonly signal: AbortSignal;
@@ -184,34 +184,31 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
     listener: (event: EventOfType<PaxakosEvent<E>, Type>) => void,
   ): void;
   /**
-   * Wraps every append of the application and of the layers above. The wrapper that was added last runs first. Must be called
-   * before `install` ends.
+   * Wraps every append from the application and from the layers above. The wrapper that was added last runs first. Must be called before
+   * `install` ends.
    */
   aroundAppend(this: void, wrap: (next: AppendFunction) => AppendFunction): void;
   /**
-   * Wraps every read of the application and of the layers above. The wrapper that was added last runs first. Must be called
-   * before `install` ends.
+   * Wraps every read from the application and from the layers above. The wrapper that was added last runs first. Must be called before
+   * `install` ends.
    */
   aroundRead(this: void, wrap: (next: ReadFunction) => ReadFunction): void;
-  /** Wraps the voter hook of the node. The wrapper that was added last is asked first. */
+  /** Wraps the node's voter hook. The wrapper that was added last is asked first. */
   aroundVoter(this: void, wrap: (next: Required<Voter<E>>) => Voter<E>): void;
-  /**
-   * Calls `listener` for each vote on a request of this node. If the listener throws, the node emits a `hookError`
-   * event.
-   */
+  /** Calls `listener` for each vote on a request from this node. If the listener throws, the node emits a `hookError` event. */
   onVote(this: void, listener: (vote: VoteSeen) => void): void;
   /** Returns the rounds that are open now, and the clusters that govern them. */
   openRounds(this: void): OpenRounds;
-  /** Returns the current mandate of this node, or `undefined` if it has none. `node.status` may change a little later. */
+  /** Returns this node's current mandate, or `undefined` if it has none. `node.status` may change a little later. */
   mandate(this: void): MandateSeen | undefined;
   /**
-   * If this node leads, sends a heartbeat to these nodes, or to all members. A heartbeat adds nothing to the log. The receivers
-   * emit a `directive` event, and the voters among them vote on it as on a no-op. Their answers reach `onVote`, and update
-   * `supportedAt` of the mandate. If a voter has promised a greater coordination number, this node stops leading.
+   * If this node leads, sends a heartbeat to these nodes, or to all members. A heartbeat adds nothing to the log. The receivers emit a
+   * `directive` event, and the voters among them vote on it as if it were a no-op. Their answers reach `onVote`, and update the mandate's
+   * `supportedAt`. If a voter has promised a greater coordination number, this node stops leading.
    */
   sendHeartbeat(this: void, receivers?: readonly NodeInfo[]): void;
   /**
-   * Returns the channel with this name to the same decoration on other nodes. Different decorations can use the same names, because
+   * Returns the named channel that connects to the same decoration on other nodes. Different decorations can use the same names, because
    * each of them has its own channels.
    */
   channel(this: void, name: string): Channel;
@@ -221,9 +218,9 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    */
   poll(this: void, fn: () => number | undefined | Promise<number | undefined>): void;
   /**
-   * Creates a timer. Call `arm` to set it. `dueAt` returns the due time in milliseconds of the clock, or infinity if the timer
-   * must not fire. At the due time, the timer calls `onDue` and then sets itself again. If one of the functions throws, the timer
-   * ends, and the node emits a `hookError` event.
+   * Creates a timer. Call `arm` to set it. `dueAt` returns the due time in milliseconds on the node's clock, or infinity if the timer must
+   * not fire. At the due time, the timer calls `onDue` and then sets itself again. If one of the functions throws, the timer ends, and the
+   * node emits a `hookError` event.
    */
   dueTimer(this: void, dueAt: () => number, onDue: () => void): DueTimer;
   /** Discards the node's state, as `node.eject` does. */
@@ -267,7 +264,7 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
     initial: Value,
     check: (value: unknown) => Value,
   ): () => Value;
-  /** Emits a `hookError` event that names the decoration and the hook. Use it for errors of the application's functions. */
+  /** Emits a `hookError` event that names the decoration and the hook. Use it for errors thrown by application code. */
   reportError(this: void, hook: string, error: unknown): void;
 }
 
@@ -287,7 +284,7 @@ export interface Decoration<
   readonly stability: Stability;
   readonly needs: N;
   /**
-   * The values of properties while the decoration is off. Every other property is then a function that rejects with
+   * The values that the API's properties have while the decoration is off. Every other property is then a function that rejects with
    * `PAXAKOS_DECORATION_DISABLED`.
    */
   readonly inert: Readonly<Record<string, unknown>> & { readonly [K in keyof Api]?: unknown };

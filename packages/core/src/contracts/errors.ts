@@ -77,7 +77,7 @@ export class IdentityError extends PaxakosError {
   }
 }
 
-/** A reader of events was too slow, and its buffer is full. Code: `PAXAKOS_SLOW_CONSUMER`. */
+/** An event reader was too slow, and its buffer is full. Code: `PAXAKOS_SLOW_CONSUMER`. */
 export class SlowConsumerError extends PaxakosError {
   constructor(bufferedMax: number) {
     super('PAXAKOS_SLOW_CONSUMER', `more than ${bufferedMax} events were unread: read faster or raise bufferedMax`);
@@ -100,7 +100,7 @@ export class TransportError extends PaxakosError {
 
 const changeRefusals: { readonly [Refusal in ChangeRefusal]: string } = {
   notMember: 'no member has this id: node.members.all lists the members',
-  outdated: 'another change of this member came first: look at node.members.all, and repeat the call if needed',
+  outdated: 'another change to this member came first: check node.members.all, and repeat the call if needed',
   alreadyMember: 'the new node is already a member: remove the old member with node.members.remove()',
   lastVoter: 'no voter would remain: add another voter first',
   noMajority:
@@ -337,7 +337,7 @@ export class ExiledError extends AppendError {
 
 /** More than `tuning.queuedBytesMax` bytes are waiting to be appended. Code: `PAXAKOS_OVERLOADED`; effect: none. */
 export class OverloadedError extends AppendError {
-  /** `isDiskBusy`: true if the appends are waiting because the disk of this node is slow. This only changes the message. */
+  /** `isDiskBusy`: true if the appends are waiting because this node's disk is slow. This only changes the message. */
   constructor(queuedBytesMax: number, isDiskBusy = false) {
     const remedy = isDiskBusy
       ? 'the disk of this node cannot keep up: append more slowly, or use a faster disk'

@@ -9,8 +9,8 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
   /** The node has started. */
   | { readonly type: 'init'; readonly status: Status; readonly round: RoundNum }
   /**
-   * The list of founders for which this node is waiting has changed. Once the cluster is founded, `cluster` is its id and
-   * `waitingFor` is empty.
+   * The list of founders that this node is waiting for has changed. Once the cluster is founded, `cluster` is its id and `waitingFor` is
+   * empty.
    */
   | { readonly type: 'founding'; readonly waitingFor: readonly NodeId[]; readonly cluster: ClusterId | undefined }
   /** The status changed. */
@@ -39,7 +39,7 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
   | { readonly type: 'gaps'; readonly gaps: readonly RoundRange[] }
   /**
    * A message from a candidate or a leader arrived. `'accept'` stands for a proposal, and `'lead'` for a heartbeat. The range of a
-   * heartbeat is empty: `from` is the next round, and `to` the round before it. `at` is in milliseconds of the node's clock.
+   * heartbeat is empty: `from` is the next round, and `to` the round before it. `at` is in milliseconds on the node's clock.
    */
   | {
       readonly type: 'directive';
@@ -50,8 +50,8 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
       readonly at: number;
     }
   /**
-   * The log contains an entry of a type that the code of this node does not handle. The status is `outdated` from now on. If the
-   * node is outdated when it starts, only decorations see this event.
+   * The log contains an entry of a type that this node's code does not handle. The status is `outdated` from now on. If the node is
+   * outdated when it starts, only decorations see this event.
    */
   | { readonly type: 'outdated'; readonly round: RoundNum; readonly entryType: string }
   /**
@@ -66,7 +66,7 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
    * retains. The node needs a snapshot.
    */
   | { readonly type: 'stranded'; readonly round: RoundNum; readonly retained: RoundNum }
-  /** A function of the application threw or rejected. `hook` says which function. */
+  /** An application function threw or rejected. `hook` says which function. */
   | { readonly type: 'hookError'; readonly hook: string; readonly error: unknown }
   /**
    * A connection was lost or restored, a frame or message was dropped or refused, the options differ from the log, old entries

@@ -15,8 +15,8 @@ export interface Rejoin {
 }
 
 /**
- * The payload of a `members` entry: one change of the members or of the window. `since` has the same meaning as in `Rejoin`.
- * `force` permits the change even if the log knows the incarnations of less than a majority of the resulting voters.
+ * The payload of a `members` entry: a single change to the members or the window. `since` has the same meaning as in `Rejoin`. `force`
+ * permits the change even if the log knows the incarnations of less than a majority of the resulting voters.
  */
 export type MemberChange =
   | { readonly type: 'add'; readonly member: Member }

@@ -10,8 +10,8 @@ export interface MemberChangeOptions {
 /** The options of a change that can leave the cluster without a majority. */
 export interface ForcibleChangeOptions extends MemberChangeOptions {
   /**
-   * Makes the change even if no majority of the remaining voters has ever started. Until a majority has started, the current voters
-   * continue to decide. Do not switch off a removed voter before then.
+   * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current
+   * voters continue to decide. Do not switch off a removed voter before then.
    * @defaultValue `false`
    */
   readonly force?: boolean;
@@ -20,9 +20,9 @@ export interface ForcibleChangeOptions extends MemberChangeOptions {
 /**
  * The members of the cluster, and the calls that change them.
  *
- * Each call appends one entry, which contains one change. If two changes are concurrent, either both take effect or one of them is
- * refused. A call resolves once the resulting voters govern the next round, and a majority of them has stored the log up to the
- * first round that they govern.
+ * Each call appends one entry, which contains one change. If two changes are concurrent, either both take effect or one of them is refused.
+ * A call resolves once the resulting voters govern the next round. By then, a majority of them has also stored the log up to the first
+ * round that they govern.
  *
  * A call rejects with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid, with `MemberChangeError` (`PAXAKOS_MEMBERS`) if
  * the change is refused, and with an `AppendError` if its entry cannot be appended.

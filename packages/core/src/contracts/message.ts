@@ -118,7 +118,7 @@ export interface ProposeMessage {
   readonly repeated?: true;
 }
 
-/** Phase 2b: the voter has accepted the entries. If its storage is durable, so is the acceptance. */
+/** Phase 2b: the voter has accepted the entries. With durable storage, the acceptance has been persisted. */
 export interface AcceptanceMessage {
   readonly type: 'acceptance';
   readonly number: CoordNum;
@@ -159,7 +159,7 @@ export interface LeaderVote {
 }
 
 /**
- * A heartbeat: the sender leads under `number`. The receiver votes on it as on a proposal, but there is no entry to store. `beat`
+ * A heartbeat: the sender leads under `number`. The receiver votes on it as if it were a proposal, but there is no entry to store. `beat`
  * is the number of this heartbeat within the mandate.
  */
 export interface LeadMessage {
@@ -168,7 +168,7 @@ export interface LeadMessage {
   readonly beat: number;
 }
 
-/** Answers a heartbeat. Like an acceptance, it is sent only after the promise of `number` is durable. */
+/** Answers a heartbeat. Like an acceptance, it is sent only after the voter has durably promised `number`. */
 export interface SupportMessage {
   readonly type: 'support';
   readonly number: CoordNum;
@@ -222,9 +222,9 @@ export interface ProgressMessage {
 }
 
 /**
- * Asks for the last round that the receiver knows, because the sender must answer linearizable reads. `query` is the number of the
- * question. If the sender still waits for the commit of some rounds, `through` is the last of them, otherwise 0. A leader then
- * proposes entries in the free rounds up to `through`.
+ * Asks for the last round that the receiver knows of, so that the sender can serve linearizable reads. `query` identifies the request.
+ * `through` is the last round whose commit the sender is still waiting for, or 0. A leader proposes entries in the free rounds up to
+ * `through`.
  */
 export interface ReadQueryMessage {
   readonly type: 'readQuery';
@@ -283,9 +283,9 @@ export interface FoundedMessage {
 }
 
 /**
- * Asks a member to append a `rejoin` entry, because the log does not know the sender's incarnation. `since` has the same meaning as
- * in `Rejoin`, so that a late request from a former life has no effect. `since` is `undefined` until a member has reported it.
- * `attempt` is the number of the request, from 1.
+ * Asks a member to append a `rejoin` entry, because the log does not know the sender's incarnation. `since` has the same meaning as in
+ * `Rejoin`, so that a late request from a former life has no effect. `since` is `undefined` until a member has reported it. `attempt` is
+ * the request number, starting at 1.
  */
 export interface RejoinMessage {
   readonly type: 'rejoin';
@@ -309,7 +309,7 @@ export interface AnnouncedMessage {
   readonly life: LifeId;
 }
 
-/** Asks every life of this incarnation for an answer with the same `nonce`. */
+/** Asks every life of this incarnation to answer with the same `nonce`. */
 export interface ChallengeMessage {
   readonly type: 'challenge';
   readonly incarnation: IncarnationId;

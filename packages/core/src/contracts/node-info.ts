@@ -7,8 +7,8 @@ export interface NodeInfo {
 }
 
 /**
- * The sender of a message, as the header of the frame identifies it. It has no address, so a message cannot make the receiver
- * connect to an address that the sender has chosen (H81).
+ * The sender of a message, as the frame header identifies it. It has no address, so a message cannot make the receiver connect to an
+ * address that the sender has chosen (H81).
  */
 export interface Sender {
   readonly id: NodeId;

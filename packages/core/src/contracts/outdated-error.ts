@@ -2,10 +2,10 @@ import { type AppendEffect, AppendError } from './errors.ts';
 import type { RoundNum } from './numbers.ts';
 
 /**
- * The code of this node does not handle entries of this type. Code: `PAXAKOS_UNKNOWN_ENTRY`; effect: none.
+ * This node's code does not handle entries of this type. Code: `PAXAKOS_UNKNOWN_ENTRY`; effect: none.
  *
- * `append` rejects with this error before it proposes anything. If your state does not use `applyWith`, let its `apply` function
- * throw this error for a type that it does not know, before it changes the state. The node then keeps its state and is `outdated`.
+ * `append` rejects with this error before it proposes anything. If your state does not use `applyWith`, have `apply` throw this error for
+ * an unknown type before changing anything. The node then keeps its state and is `outdated`.
  */
 export class UnknownEntryError extends AppendError {
   readonly entryType: string;
@@ -20,8 +20,8 @@ export class UnknownEntryError extends AppendError {
 }
 
 /**
- * The log contains an entry of a type that the code of this node does not handle. Until the node is restarted with newer code, it
- * applies nothing, and appends and reads fail. Code: `PAXAKOS_OUTDATED`.
+ * The log contains an entry of a type that this node's code does not handle. Until the node is restarted with newer code, it applies
+ * nothing, and appends and reads fail. Code: `PAXAKOS_OUTDATED`.
  */
 export class OutdatedError extends AppendError {
   /** The round and the type of the first entry that the code does not handle. */

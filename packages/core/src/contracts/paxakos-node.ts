@@ -31,7 +31,7 @@ export interface EventsOptions {
   /** Ends the iteration. */
   readonly signal?: AbortSignal;
   /**
-   * The number of events that may wait for their reader. If there are more, the iterator throws a `SlowConsumerError`.
+   * The maximum number of unread events. If there are more, the iterator throws a `SlowConsumerError`.
    * @defaultValue 65,536
    */
   readonly bufferedMax?: number;
@@ -47,7 +47,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
   readonly waitingFor: readonly NodeId[];
   readonly status: Status;
   readonly participation: Participation;
-  /** Shows whether the storage keeps up with the writes of this node. */
+  /** Shows whether the storage keeps up with this node's writes. */
   readonly storageStatus: StorageStatus;
   /** The last round that this node has applied; 0 before the first one. */
   readonly round: RoundNum;
@@ -66,13 +66,13 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
   readonly failure: unknown;
 
   /**
-   * Appends an entry to the log. Resolves once the entry is committed, which means that a majority has accepted it. If the
-   * storages are durable, the entry is then on the disks of that majority.
+   * Appends an entry to the log. Resolves once the entry is committed, which means that a majority has accepted it. With durable storage,
+   * the entry is then on the disks of that majority.
    *
    * @throws `AppendError` if the append fails. `code` is the reason, and `effect` says whether the entry may still be committed.
-   * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the code of this node does not handle the type of the entry, and
-   * `OutdatedError` (`PAXAKOS_OUTDATED`) if the log has such an entry. Both are `AppendError`s.
-   * @throws `UpgradeError` (`PAXAKOS_UPGRADE`), an `AppendError`, if a member runs code that is older than `entryVersions` demands.
+   * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if this node's code does not handle the type of the entry, and `OutdatedError`
+   * (`PAXAKOS_OUTDATED`) if the log has such an entry. Both are `AppendError`s.
+   * @throws `UpgradeError` (`PAXAKOS_UPGRADE`), an `AppendError`, if a member runs code that is older than `entryVersions` requires.
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if the entry or an option is invalid, and any error that the codec throws. In both
    * cases, nothing has been proposed.
    */
@@ -84,8 +84,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * Calls `fn` with the state, and resolves to its result. `fn` must not change the state. A stale read calls `fn` before `read`
    * returns.
    *
-   * @throws `DisorientedError` (`PAXAKOS_DISORIENTED`) if the node has no state, `OutdatedError` (`PAXAKOS_OUTDATED`) if its code
-   * does not handle an entry of the log, `StoppedError` (`PAXAKOS_STOPPED`) after the node has stopped, and any error of `fn`.
+   * @throws `DisorientedError` (`PAXAKOS_DISORIENTED`) if the node has no state, `OutdatedError` (`PAXAKOS_OUTDATED`) if its code does not
+   * handle a log entry, `StoppedError` (`PAXAKOS_STOPPED`) after the node has stopped, and any error that `fn` throws.
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if a linearizable read gets no answer from a majority within 30 s,
    * `ExiledError` (`PAXAKOS_EXILED`) if the node is not a member, and `AbortedError` (`PAXAKOS_ABORTED`) if `signal` is aborted.
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid, or if a lease is required without the `masterLeases`
@@ -131,8 +131,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    */
   installSnapshot(snapshot: SnapshotSource): Promise<void>;
   /**
-   * Sets the number of rounds that may be open at once, from 1 to 65,536. Resolves and rejects under the same conditions as the
-   * calls of `members`.
+   * Sets the number of rounds that may be open at once, from 1 to 65,536. Resolves and rejects under the same conditions as the `members`
+   * methods.
    */
   setConcurrency(rounds: number, options?: MemberChangeOptions): Promise<void>;
   /**
@@ -142,8 +142,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    */
   eject(reason: unknown): Promise<void>;
   /**
-   * Makes a passive node vote immediately. Use this only as a last resort, if none of the votes that the node has forgotten still
-   * matters. DANGER: if one of them does, committed entries can be lost.
+   * Makes a passive node vote immediately. Use this only as a last resort, and only if the node's forgotten votes no longer matter. DANGER:
+   * if any of them still matters, committed entries can be lost.
    *
    * @throws `PassiveError` (`PAXAKOS_PASSIVE`) if the log contains no incarnation of this node, or if the node is a learner.
    * @throws `ExiledError` (`PAXAKOS_EXILED`) if the node is not a member.
@@ -156,7 +156,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * frozen. The result is also `undefined` if the node is outdated, and only its storage contains the entries that its state
    * lacks. Further calls return the same promise.
    *
-   * @throws The error of the storage or the bus. Everything is closed in that case, too.
+   * @throws Any error from the storage or the bus. Everything is still closed.
    */
   stop(): Promise<Snapshot | undefined>;
   [Symbol.asyncDispose](): Promise<void>;

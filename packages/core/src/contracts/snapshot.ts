@@ -10,5 +10,5 @@ export interface Snapshot extends AsyncIterable<Uint8Array> {
   readonly round: RoundNum;
 }
 
-/** The bytes of a snapshot: a `Snapshot`, a stream such as that of `fs.createReadStream`, or all bytes at once. */
+/** The bytes of a snapshot: a `Snapshot`, a stream such as one from `fs.createReadStream`, or all bytes at once. */
 export type SnapshotSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array> | Uint8Array;

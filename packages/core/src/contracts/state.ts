@@ -43,7 +43,7 @@ export interface State<E extends AnyLogEntry, Frozen = unknown, Change = unknown
   readonly entryTypes?: readonly E['type'][];
   /**
    * Returns the whole state as a value that the node's codec encodes. The value must not change afterwards, because the node encodes a
-   * large value in parts, while it applies further entries.
+   * large value in parts while it continues to apply entries.
    *
    * The node does nothing else while `freeze` runs. If the state is large, keep its collections in `StateMap`s, which freeze in
    * a few microseconds.
@@ -60,7 +60,7 @@ export interface StateFactory<S, Frozen = unknown> {
   thaw(frozen: Frozen): S;
 }
 
-/** One handler for each type of entry. A handler returns the outcome of its entry. */
+/** One handler for each entry type. A handler returns the outcome of its entry. */
 export type ApplyHandlers<E extends AnyLogEntry, Change = unknown> = {
   readonly [Type in E['type']]: (
     entry: Extract<E, { readonly type: Type }>,

@@ -7,8 +7,8 @@ import type { RoundNum } from './numbers.ts';
  * - `following`: it has every entry that it knows to be committed.
  * - `lagging`: it lacks entries that it knows to be committed.
  * - `leading`: it may propose entries, because a majority has promised to follow it.
- * - `outdated`: the log contains an entry of a type that the code of this node does not handle. The node keeps its state and
- *   votes, but applies nothing until it is restarted with newer code.
+ * - `outdated`: the log contains an entry of a type that this node's code does not handle. The node keeps its state and votes, but applies
+ *   nothing until it is restarted with newer code.
  * - `failed`: it has stopped permanently, because its storage failed, an invariant broke, or an `IdentityError` occurred. `failure`
  *   is the error.
  * - `stopped`: it was stopped with `stop()`.
@@ -23,8 +23,8 @@ export type Participation =
 
 /** The status of a node's storage. */
 export interface StorageStatus {
-  /** True once a write has waited for `tuning.persistMsMax`. It is false again after the storage has kept up for 10 s. */
+  /** True once a write has waited for `tuning.persistMsMax`. It returns to false after the storage has kept up for 10 s. */
   readonly isSlow: boolean;
-  /** The memory that the waiting writes take, in bytes. */
+  /** The memory used by pending writes, in bytes. */
   readonly waitingBytes: number;
 }

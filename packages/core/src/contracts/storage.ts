@@ -50,7 +50,7 @@ export interface Storage {
    */
   open(): Promise<StoredLog>;
   /**
-   * Resolves when these records and all earlier ones are durable. Keeps the order of the records. The appends of one turn of the
+   * Resolves when these records and all earlier ones are durable. Keeps the order of the records. Appends made in the same turn of the
    * event loop share one sync.
    */
   append(records: readonly LogRecord[]): Promise<void>;
@@ -60,8 +60,8 @@ export interface Storage {
    * `snapshot.round`. Each storage decides how many rounds it retains. A storage that is not durable may drop the records without
    * reading the snapshot.
    *
-   * If the snapshot throws while it is read, rejects with that error, and keeps the previous snapshot and all records. This is not a
-   * fault of the storage.
+   * If reading the snapshot throws, rejects with that error, and keeps the previous snapshot and all records. This is not a fault of the
+   * storage.
    */
   saveSnapshot(snapshot: Snapshot): Promise<void>;
   /** Opens the snapshot that was saved last. Resolves to `undefined` if the storage has none. */

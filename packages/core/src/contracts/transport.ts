@@ -4,7 +4,7 @@ import type { NodeId } from './numbers.ts';
 /** Reports a lost or restored connection, or dropped frames. Never fatal, because the protocol tolerates any loss. */
 export interface TransportTrouble {
   readonly type: 'disconnected' | 'reconnected' | 'dropped';
-  /** The peer concerned; `undefined` if the whole bus is concerned. */
+  /** The affected peer; `undefined` if the whole bus is affected. */
   readonly peer?: NodeId;
   /** The number of dropped frames. */
   readonly count?: number;
@@ -24,11 +24,11 @@ export interface Transport {
    */
   readonly frameBytesMax: number;
   /**
-   * Starts to receive the frames of the other nodes of the cluster. Resolves when frames from peers can arrive. `deliver` never
-   * throws. Before it returns, it copies the parts of the frame that it needs later.
+   * Starts receiving frames from the other nodes in the cluster. Resolves when frames from peers can arrive. `deliver` never throws. Before
+   * it returns, it copies the parts of the frame that it needs later.
    *
-   * If the transport checks a key for each node, it passes the id of the key's owner as `sender`. The receiver then drops the frame
-   * if the header of the frame contains a different sender.
+   * If the transport checks a key for each node, it passes the id of the key's owner as `sender`. The receiver then drops the frame if the
+   * frame header contains a different sender.
    *
    * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened.
    */

@@ -2,8 +2,7 @@ import { AppendError } from './errors.ts';
 import type { NodeId } from './numbers.ts';
 
 /**
- * Some members may run code that is too old for the entry, according to the option `entryVersions`. Code: `PAXAKOS_UPGRADE`;
- * effect: none.
+ * Some members may run code that is too old for the entry, according to the `entryVersions` option. Code: `PAXAKOS_UPGRADE`; effect: none.
  */
 export class UpgradeError extends AppendError {
   readonly entryType: string;

@@ -16,27 +16,23 @@ export interface ProposalSeen<E extends AnyLogEntry> {
   readonly number: CoordNum;
   readonly leader: NodeId;
   /**
-   * False if a nay counts as a yea: for a system entry, and for an entry that may be committed already. Such an entry must be
-   * accepted, so that the log can continue.
+   * False for system entries and for entries that may already be committed. Such entries must be accepted so that the log can continue, and
+   * a nay counts as a yea.
    */
   readonly mayReject: boolean;
   /** Decodes the entry. Returns `undefined` for a system entry. */
   entry(): E | undefined;
 }
 
-/** A vote on a candidate. The data of an abstention appears in the `abstentions` of the candidate's `NoQuorumError`. */
+/** A vote on a candidate. An abstention's data appears in the candidate's `NoQuorumError.abstentions`. */
 export type CandidateVote = { readonly vote: 'yea' } | { readonly vote: 'abstain'; readonly data?: unknown };
-/**
- * A vote on a proposal. `data` is sent to the leader. The data of a nay appears in the `rejections` of the leader's
- * `NoQuorumError`.
- */
+/** A vote on a proposal. `data` is sent to the leader. For a nay, it appears in the leader's `NoQuorumError.rejections`. */
 export type ProposalVote =
   | { readonly vote: 'yea'; readonly data?: unknown }
   | { readonly vote: 'nay'; readonly data?: unknown };
 
 /**
- * Lets the application take part in the votes of its node. Each hook must return synchronously. The node's codec encodes the `data`
- * of a vote.
+ * Lets the application take part in its node's votes. Each hook must return synchronously. The node's codec encodes the `data` of a vote.
  *
  * If a hook throws, the vote is `abstain` or `nay`, and the node emits a `hookError` event.
  *

@@ -1,6 +1,6 @@
 import { InvalidError } from '../contracts/index.ts';
 
-/** The faults of the link from one node to another. `set` and `setAll` do not change the faults that are omitted. */
+/** The faults of the link from one node to another. `set` and `setAll` leave omitted faults unchanged. */
 export interface LinkFaults {
   /**
    * The probability that a frame is lost, from 0 to 1.
@@ -18,13 +18,12 @@ export interface LinkFaults {
    */
   readonly delayMs?: number;
   /**
-   * The maximum of an additional random delay, in milliseconds. It lets frames overtake one another. Requires a clock and random
-   * numbers.
+   * The maximum additional random delay, in milliseconds. It lets frames overtake one another. Requires a clock and random numbers.
    * @defaultValue 0
    */
   readonly jitterMs?: number;
   /**
-   * The number of bytes that the link carries in a second. Frames cross the link one after another. Requires a clock.
+   * The link's bandwidth, in bytes per second. Frames cross the link one after another. Requires a clock.
    * @defaultValue no limit
    */
   readonly bytesPerSecond?: number;

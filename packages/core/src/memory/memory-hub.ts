@@ -82,7 +82,7 @@ export class MemoryHub {
     return hasRoom;
   }
 
-  /** Returns the time that a frame needs on a slow link in milliseconds, including the wait for earlier frames. */
+  /** Returns how many milliseconds a frame takes to cross a slow link, including the wait for earlier frames. */
   #pass(from: NodeId, to: NodeId, { length }: Uint8Array, bytesPerSecond: number): number {
     const now = this.parts.clock?.now() ?? 0;
     const links = this.#carriedAt.get(from) ?? new Map<NodeId, number>();

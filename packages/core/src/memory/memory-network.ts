@@ -8,7 +8,7 @@ import { MemoryTransport } from './memory-transport.ts';
 export interface MemoryNetworkOptions {
   /** The source of time, required for delays. With a clock, timers fire even if the nodes never stop sending. */
   readonly clock?: Clock;
-  /** The source of random numbers, required for loss, duplication and jitter. If they come from a seed, a run can be repeated. */
+  /** The source of random numbers, required for loss, duplication and jitter. A seeded source makes runs reproducible. */
   readonly random?: Random;
   /**
    * The size of the largest frame, in bytes.
@@ -42,7 +42,7 @@ export interface MemoryNetworkOptions {
 export interface MemoryLink {
   /** The current faults. */
   readonly faults: Required<LinkFaults>;
-  /** Changes some faults, beginning with the next frame. */
+  /** Updates the given faults, beginning with the next frame. */
   set(faults: LinkFaults): void;
 }
 

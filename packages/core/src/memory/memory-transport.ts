@@ -58,7 +58,7 @@ export class MemoryTransport implements Transport {
   #reportDropped(): void {
     const dropped = [...this.#dropped];
     this.#dropped.clear();
-    const reason = 'the frame is too long, or the receiver does not keep up';
+    const reason = 'the frame is too long, or the receiver cannot keep up';
     for (const [peer, count] of dropped) {
       try {
         this.#listener?.({ type: 'dropped', peer, count, reason });

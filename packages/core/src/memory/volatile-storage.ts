@@ -18,7 +18,8 @@ export interface VolatileStorageOptions {
  */
 export function volatileStorage(options: VolatileStorageOptions = {}): Storage {
   const { retain = 65_536 } = options;
-  if (!Number.isSafeInteger(retain) || retain < 0) throw new InvalidError('retain', retain, 'pass 0 or more rounds');
+  if (!Number.isSafeInteger(retain) || retain < 0)
+    throw new InvalidError('retain', retain, 'pass a whole number of rounds, 0 or more');
   return new VolatileStorage(retain);
 }
 

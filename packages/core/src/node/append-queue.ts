@@ -51,7 +51,7 @@ const leaderships: ReadonlySet<unknown> = new Set(['acquire', 'require', 'check'
 const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal'];
 const retryDefault: RetryPolicy = backoff();
 
-/** Accepts appends, submits those of one turn of the event loop together, and retries them according to their policies. */
+/** Accepts appends, submits them in one batch per event loop turn, and retries them according to their policies. */
 export class AppendQueue {
   readonly #parts: AppendQueueParts;
   readonly #calls = new Map<number, AppendCall>();

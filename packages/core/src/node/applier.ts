@@ -11,7 +11,7 @@ import { EntryTypes } from './entry-types.ts';
 import type { EventHub } from './event-hub.ts';
 import type { MemberVersions } from './member-versions.ts';
 
-/** The limits of one slice: a number of entries, and a time in milliseconds. Other work runs between two slices. */
+/** The limits of one slice: a number of entries, and a time in milliseconds. Other work runs between slices. */
 const sliceEntries = 1_024;
 const sliceMs = 8;
 
@@ -28,10 +28,7 @@ export interface ApplierParts {
   onHookError(hook: string, error: unknown): void;
 }
 
-/**
- * Applies committed entries to the state, in the order of their rounds (rule P12). It works in slices, so that votes are not
- * delayed.
- */
+/** Applies committed entries to the state, in round order (rule P12). It works in slices, so that votes are not delayed. */
 export class Applier {
   readonly #parts: ApplierParts;
   readonly #slots = new Map<RoundNum, OutcomeSlot>();
@@ -40,13 +37,13 @@ export class Applier {
   #due = false;
   #cancelSlice = (): void => {};
   #change: unknown;
-  /** The members and the window size that the state has set while it applies the current entry. */
+  /** The members and the window size that the state has set while applying the current entry. */
   #report: Partial<StateReport> | undefined;
   #round: RoundNum = 0;
   #running = false;
   /** The type of the next entry if the state does not handle that type. */
   #unknownType: string | undefined;
-  /** The types of entry that the most recent state handles. */
+  /** The entry types that the most recent state handles. */
   #types: EntryTypes | undefined;
   state: AnyState | undefined;
 
@@ -177,8 +174,8 @@ export class Applier {
   };
 
   /**
-   * Sets a value. An invalid value is reported and ignored, on every node in the same way. If this function threw instead, every
-   * node would lose its state.
+   * Sets a value. Every node reports and ignores an invalid value in the same way. If this function threw instead, every node would lose
+   * its state.
    */
   #set(name: string, check: (name: string) => Partial<StateReport>): void {
     try {
@@ -231,7 +228,7 @@ export class Applier {
   }
 }
 
-/** Throws if the outcome is a promise, because it would settle at a different moment on each node. */
+/** Throws if the outcome is a promise, because a promise would settle at a different moment on each node. */
 function synchronous(outcome: unknown): unknown {
   if (!isThenable(outcome)) return outcome;
   outcome.then(undefined, () => {});

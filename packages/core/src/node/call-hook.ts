@@ -1,4 +1,4 @@
-/** Calls a hook of the application. Passes any error to `onError`, whether the hook throws or its promise rejects later. */
+/** Calls an application hook. Passes any error to `onError`, whether the hook throws or its promise rejects later. */
 export function callHook(call: () => unknown, onError: (error: unknown) => void): void {
   try {
     const result = call();

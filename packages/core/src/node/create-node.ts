@@ -46,7 +46,7 @@ export interface NodeBuilder<S extends AnyState, Apis extends object> {
     decoration: Decoration<Name, Api, N, A> & Fits<Name, N, A, EntryOf<S>, Apis>,
   ): NodeBuilder<S, Apis & Named<Name, Api>>;
   /**
-   * Starts the node. Can be called only once. If the start fails, nothing stays open.
+   * Starts the node. Can be called only once. If startup fails, nothing is left open.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid, or if `start` was called before.
    * @throws `DecorationError` if a decoration is missing, in the wrong order or added twice, or fails to install.

@@ -4,8 +4,8 @@ import { fromBase64, toBase64 } from './base64.ts';
 import { StateMap } from './state-map.ts';
 
 /**
- * The keys that mark bytes and maps: an object with only this key stands for a `Uint8Array` or a `StateMap`. If a value of the
- * application has such a key itself, the key is encoded with an additional `$`.
+ * The keys that mark bytes and maps: an object with only this key stands for a `Uint8Array` or a `StateMap`. If an application value
+ * already has such a key, the key is encoded with an additional `$`.
  */
 const bytesKey = '$bytes';
 const mapKey = '$map';
@@ -18,7 +18,7 @@ export const depthMax = 500;
 /** The path to a value inside the encoded value: keys and indexes. */
 export type Path = (string | number)[];
 
-/** Encodes a value as JSON. Error messages contain `path`, the place of the value. */
+/** Encodes a value as JSON. Error messages contain `path`, the value's location. */
 export function encodeJson(value: unknown, path: Path = []): Uint8Array {
   return encodeUtf8(JSON.stringify(escaped(value, path)));
 }
@@ -39,8 +39,8 @@ function mayHoldSpecialKeys(text: string): boolean {
 }
 
 /**
- * Returns a copy of the value in which bytes, maps and keys such as `$bytes` are replaced, or the value itself if it contains none.
- * Error messages contain `path`, the place of the value.
+ * Returns a copy of the value in which bytes, maps and keys such as `$bytes` are replaced, or the value itself if it contains none. Error
+ * messages contain `path`, the value's location.
  */
 export function escaped(value: unknown, path: Path): unknown {
   switch (typeof value) {

@@ -13,9 +13,9 @@ import { InvalidError } from '../contracts/index.ts';
 
 /** Converts the application's entries to the form in which they are sent and stored, and back. */
 export interface EntryCodec {
-  /** Encodes an entry. Throws an `InvalidError` if it is invalid, and any error of the codec. */
+  /** Encodes an entry. Throws an `InvalidError` if the entry is invalid. Codec errors propagate. */
   encode(entry: AnyLogEntry): Entry;
-  /** Decodes an entry. Throws an `InvalidError` if it is a system entry or malformed, and any error of the codec. */
+  /** Decodes an entry. Throws an `InvalidError` for a system entry or a malformed one. Codec errors propagate. */
   decode(entry: Entry): AnyLogEntry;
 }
 

@@ -10,7 +10,7 @@ export class EntryEncoder {
   /** The errors that the codec threw. In these cases, nothing was proposed. */
   readonly errors: WeakSet<object> = new WeakSet();
 
-  /** `checkType` throws if the code of this node does not handle a type of entries. */
+  /** `checkType` throws if this node's code does not handle an entry type. */
   constructor(codec: EntryCodec, checkType: (type: unknown) => void, entryBytesMax: number) {
     this.#codec = codec;
     this.#checkType = checkType;

@@ -1,7 +1,7 @@
 import { InvalidError, UnknownEntryError } from '../contracts/index.ts';
 import type { AnyState } from './any-state.ts';
 
-/** The types of entry that the code of a node handles, as its state or `applyWith` lists them. */
+/** The entry types that a node's code handles, as listed by its state or by `applyWith`. */
 export class EntryTypes {
   readonly #types: ReadonlySet<unknown> | undefined;
 

@@ -1,7 +1,7 @@
 import { IdentityError, InvariantViolation } from '../contracts/index.ts';
 import { BrokenInvariant, IdentityConflict } from '../protocol/index.ts';
 
-/** Converts an error of the protocol to the error that an application sees. */
+/** Converts a protocol error to the error that an application sees. */
 export function failureOf(cause: unknown): unknown {
   if (cause instanceof BrokenInvariant) return new InvariantViolation(cause.message, { cause });
   return cause instanceof IdentityConflict ? new IdentityError(cause.kind, cause.message) : cause;

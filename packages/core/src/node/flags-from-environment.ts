@@ -4,7 +4,7 @@ const listVariable = 'PAXAKOS_FLAGS';
 const singlePrefix = 'PAXAKOS_FLAG_';
 
 /**
- * Reads the flags of decorations from environment variables, for `createNode({ flags: flagsFromEnvironment(process.env) })`.
+ * Reads decoration flags from environment variables, for `createNode({ flags: flagsFromEnvironment(process.env) })`.
  *
  * `PAXAKOS_FLAGS="delegation=on,verify=off"` lists decorations by name. `PAXAKOS_FLAG_TRACK_LEADERSHIP=off` switches
  * `trackLeadership` off, and takes precedence over the list. The values are `on`, `true` and `1`, or `off`, `false` and `0`. An empty

@@ -3,8 +3,8 @@ import { SnapshotError } from '../contracts/index.ts';
 import type { AnyState } from './any-state.ts';
 
 /**
- * A state as it was at one moment, encoded in parts. A small state is encoded immediately. The parts of a large one are encoded each
- * time that they are read.
+ * A state as it was at one moment, encoded in parts. A small state is encoded immediately. The parts of a large one are encoded each time
+ * they are read.
  */
 export class FrozenState {
   readonly #codec: Codec;

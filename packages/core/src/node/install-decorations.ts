@@ -114,7 +114,7 @@ export async function installDecorations(
 
 /**
  * Converts unknown errors to a `DecorationAppendError`. Only a decoration can cause an error that is not an `AppendError`, an
- * `InvalidError` or an error of the codec.
+ * `InvalidError` or a codec error.
  */
 function wrapped(append: AppendFunction, encodingErrors: WeakSet<object>): AppendFunction {
   return async (entry, options) => {

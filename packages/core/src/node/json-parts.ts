@@ -149,10 +149,5 @@ function add({ type, value }: OpenContainer, item: unknown): void {
 }
 
 function malformed(what: string): InvalidError {
-  return new InvalidError(
-    'encoded value',
-    undefined,
-    'pass all parts of a single value, in their order',
-    `has ${what}`,
-  );
+  return new InvalidError('encoded value', undefined, 'pass all parts of a single value, in order', `has ${what}`);
 }

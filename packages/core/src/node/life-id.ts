@@ -2,13 +2,10 @@ import type { LifeId, Random } from '../contracts/index.ts';
 import { hashId } from '../protocol/index.ts';
 import { randomId } from './random-id.ts';
 
-/** The number of digits at the end of a life id that are computed from the other digits and the secret of the storage. */
+/** The number of trailing digits in a life id that are derived from its other digits and the storage's secret. */
 const markDigits = 8;
 
-/**
- * Creates the id of a new life. Later, the node can tell from the secret of its storage that the id is its own, even if the
- * storage has forgotten that life.
- */
+/** Creates the id of a new life. The storage's secret lets the node recognise the id later, even if the storage has forgotten that life. */
 export function newLifeId(random: Random, secret: string): LifeId {
   const digits = randomId(random).slice(markDigits);
   return digits + markOf(digits, secret);

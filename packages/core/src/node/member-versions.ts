@@ -4,10 +4,7 @@ import type { Input, ReplicaView } from '../protocol/index.ts';
 import type { AnyState } from './any-state.ts';
 import type { CheckedOptions } from './node-options.ts';
 
-/**
- * Learns from each frame which version of the application its sender runs. Refuses entries that the code of a member may not
- * handle.
- */
+/** Learns from each frame which version of the application its sender runs. Refuses entries that a member's code might not handle. */
 export class MemberVersions implements Versions {
   readonly #options: Pick<CheckedOptions<AnyState>, 'clock' | 'version'>;
   readonly #view: ReplicaView;
@@ -42,7 +39,7 @@ export class MemberVersions implements Versions {
     return new Map(started.map(({ id }) => [id, id === self.id ? this.own : this.#heard.get(id)]));
   }
 
-  /** Notes the version in the frame of a member. */
+  /** Records the version that a member's frame carries. */
   note({ cluster, id, version }: Sender): void {
     if (version === undefined || this.#heard.get(id) === version) return;
     const { audience, clusterId } = this.#view;
@@ -53,8 +50,8 @@ export class MemberVersions implements Versions {
   }
 
   /**
-   * The greatest version that an entry in the state needs. Entries that need this version or a lower one are no longer refused. A
-   * member with older code is outdated anyway, and a member that is down must not block types of entries that were possible before.
+   * The greatest version that an entry in the state needs. Entries that need this version or a lower one are no longer refused. A member
+   * with older code is outdated anyway, and a member that is down must not block entry types that were already allowed.
    */
   get used(): number {
     return this.#used;
@@ -87,7 +84,7 @@ export class MemberVersions implements Versions {
     return new UpgradeError(type as string, version, new Map(older));
   }
 
-  /** Asks these members for an answer, because their frames, which contain their versions, may have been lost. */
+  /** Prompts these members to answer, because the frames that carried their versions may have been lost. */
   #ask(members: readonly NodeId[]): void {
     const now = this.#options.clock.now();
     if (now < this.#askedAt + this.#view.settings.tuning.retransmitMs) return;

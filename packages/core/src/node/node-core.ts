@@ -377,7 +377,7 @@ export class NodeCore {
     return await this.snapshots.storeFinal();
   }
 
-  /** Waits for the storage, but at most for `persistMsMax` (H47). */
+  /** Waits for the storage, but for at most `persistMsMax` (H47). */
   async #written(): Promise<void> {
     const { clock, tuning } = this.options;
     let cancel = (): void => {};

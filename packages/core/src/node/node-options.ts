@@ -66,19 +66,16 @@ export interface NodeOptions<S extends AnyState> {
    * @defaultValue 1,024
    */
   readonly concurrency?: number;
-  /**
-   * Creates the states of the node. `create` returns the initial state, and `thaw` restores a state from a value that `freeze`
-   * returned.
-   */
+  /** Creates the node's state. `create` returns the initial state, and `thaw` restores a state from a value that `freeze` returned. */
   readonly state: StateFactory<S, ReturnType<S['freeze']>>;
   /**
-   * The version of the application's code: a positive integer. Raise it in each release that adds types of entry.
+   * The version of the application's code: a positive integer. Raise it in each release that adds entry types.
    * @defaultValue 1
    */
   readonly version?: number;
   /**
-   * For each type of entry that the first version did not have, the version that every member must run. As long as a member runs an
-   * older version, `append` rejects entries of this type with an `UpgradeError`.
+   * Maps each entry type added after version 1 to the version that every member must run. While any member runs an older version, `append`
+   * rejects entries of this type with an `UpgradeError`.
    * @defaultValue every type needs version 1
    */
   readonly entryVersions?: { readonly [Type in EntryOf<S>['type']]?: number };
@@ -88,15 +85,15 @@ export interface NodeOptions<S extends AnyState> {
    */
   readonly cluster?: string;
   /**
-   * The id of the cluster to join: 32 hexadecimal digits, as `node.clusterId` returns them. It is needed only if several clusters
-   * with the same name share a bus.
+   * The id of the cluster to join: 32 hexadecimal digits, as in `node.clusterId`. It is needed only if several clusters with the same name
+   * share a bus.
    * @defaultValue the only cluster that answers
    */
   readonly clusterId?: ClusterId;
   /** Carries the messages. Set either `transport` or `communicator`. */
   readonly transport?: Transport;
   readonly communicator?: Communicator;
-  /** Keeps the promises of the node. Without a storage, a restarted node cannot vote until it has rejoined its cluster. */
+  /** Persists the node's promises. Without storage, a restarted node cannot vote until it has rejoined its cluster. */
   readonly storage?: Storage;
   /** Lets the application refuse candidates and proposals when this node votes. */
   readonly voter?: Voter<EntryOf<S>>;
@@ -111,7 +108,7 @@ export interface NodeOptions<S extends AnyState> {
    */
   readonly random?: Random;
   /**
-   * Converts entries, frozen states and the data of votes to bytes.
+   * Converts entries, frozen states and vote data to bytes.
    * @defaultValue `jsonCodec`
    */
   readonly codec?: Codec;
@@ -128,13 +125,13 @@ export interface NodeOptions<S extends AnyState> {
   /** Switches decorations on or off, by name. By default, every decoration that is not experimental is on. */
   readonly flags?: Readonly<Record<string, boolean>>;
   /**
-   * The node stores a snapshot each time its log has grown by this many bytes, on average. The number varies by up to half, so
-   * that the nodes do not all store their snapshots at the same time. After a snapshot of more than four times this size, the
-   * node waits until the log has grown by a quarter of the size of that snapshot.
+   * The node stores a snapshot each time its log has grown by this many bytes, on average. The number varies by up to half, so that the
+   * nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits until the
+   * log has grown by a quarter of that snapshot's size.
    * @defaultValue 64 MiB
    */
   readonly snapshotEveryBytes?: number;
-  /** Overrides delays and limits of the protocol. The defaults suit a local network. */
+  /** Overrides the protocol's delays and limits. The defaults suit a local network. */
   readonly tuning?: Partial<Tuning>;
 }
 
@@ -264,7 +261,7 @@ const rules: { readonly [Name in keyof NodeOptions<AnyState>]-?: Rule } = {
     fits: (value) => isText(value, clusterBytesMax),
   },
   clusterId: {
-    remedy: 'pass 32 lower-case hexadecimal digits, as node.clusterId returns them',
+    remedy: 'pass 32 lower-case hexadecimal digits, as in node.clusterId',
     fits: (value) => typeof value === 'string' && /^[0-9a-f]{32}$/.test(value),
   },
   transport: methods('a transport', 'open', 'send', 'close'),
@@ -292,7 +289,7 @@ const rules: { readonly [Name in keyof NodeOptions<AnyState>]-?: Rule } = {
     fits: (value) => isText(value, addressBytesMax),
   },
   flags: {
-    remedy: 'pass an object that maps the names of decorations to true or false',
+    remedy: 'pass an object that maps decoration names to true or false',
     fits: (value) => isObject(value) && Object.values(value as object).every((flag) => typeof flag === 'boolean'),
   },
   snapshotEveryBytes: {

@@ -82,8 +82,8 @@ export interface OpenedSnapshot {
 }
 
 /**
- * Reads the image of a snapshot. Rejects with a `SnapshotError` if the bytes are truncated, damaged, of another version, or not a
- * snapshot, and with the error that `check` throws. The bytes must not change until the last part has been read.
+ * Reads the image of a snapshot. Rejects with a `SnapshotError` if the bytes are truncated, damaged, of another version, or not a snapshot.
+ * Also rejects with any error that `check` throws. The bytes must not change until the last part has been read.
  */
 export async function openSnapshot(
   source: SnapshotSource,

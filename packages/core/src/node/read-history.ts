@@ -6,8 +6,8 @@ import { decodeRecord } from './record-codec.ts';
 const recordsPerTurn = 64;
 
 /**
- * Reads committed entries of these rounds from the storage. Returns consecutive entries from the first round on, with at most about
- * `bytesMax` bytes. Stops reading as soon as it has found them all.
+ * Reads committed entries of these rounds from the storage. Returns consecutive entries from the first round on, up to roughly `bytesMax`
+ * bytes. Stops reading as soon as it has found them all.
  *
  * An entry counts only if a record says that it is committed. If a proposal was only accepted, a different entry may have
  * been committed.

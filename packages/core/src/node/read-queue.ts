@@ -10,7 +10,7 @@ interface ReadGroup {
   readonly reject: (error: AppendError) => void;
 }
 
-/** Makes linearizable reads wait until the state is recent enough. The reads of one turn of the event loop wait together. */
+/** Makes linearizable reads wait until the state is recent enough. Reads from the same turn of the event loop wait together. */
 export class ReadQueue {
   readonly #start: (key: number) => void;
   readonly #errorOf: (failure: AttemptFailure) => AppendError;
@@ -26,7 +26,7 @@ export class ReadQueue {
     this.#errorOf = errorOf;
   }
 
-  /** Resolves once the state of this node contains every entry that was committed before this call. */
+  /** Resolves once this node's state contains every entry that was committed before this call. */
   wait(signal: AbortSignal | undefined): Promise<void> {
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal);
     if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));

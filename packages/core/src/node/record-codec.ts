@@ -13,7 +13,7 @@ import type { Entry, LogRecord, Proposal } from '../contracts/index.ts';
 import { StorageError } from '../contracts/index.ts';
 import type { AcceptRecord, CommitRecord, DurableRecord, EntriesRecord, IdentityRecord } from '../protocol/index.ts';
 
-/** The version of the format of records. Every later release of this library can read the earlier versions. */
+/** The record format version. Every later release of this library can read the earlier versions. */
 export const recordCodecVersion = 1;
 
 const codes: { readonly [Type in DurableRecord['type']]: number } = {

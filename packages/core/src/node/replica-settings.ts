@@ -17,7 +17,7 @@ export interface NodeIdentity {
   readonly snapshot: FoundingSnapshot | undefined;
 }
 
-/** Returns the settings of a replica, from the options, the identity and the voter of its node. */
+/** Builds a replica's settings from its node's options, identity and voter. */
 export function replicaSettings(
   { cluster, clusterId, concurrency, members, random, tuning }: CheckedOptions<AnyState>,
   identity: NodeIdentity,

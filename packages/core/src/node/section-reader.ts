@@ -1,7 +1,7 @@
 import { crc32 } from '../communicator/index.ts';
 import { SnapshotError } from '../contracts/index.ts';
 
-/** The version of the format of snapshots. Every later release of this library can read the earlier versions. */
+/** The snapshot format version. Every later release of this library can read the earlier versions. */
 export const snapshotCodecVersion = 1;
 
 /** The letters "PXS", and a byte that is not text. */
@@ -15,7 +15,7 @@ const nameOfType = new Map<number, SectionType>(
   Object.entries(sectionTypes).map(([name, code]) => [code, name as SectionType]),
 );
 
-/** The size of the header of a section: type, length, and two checksums. */
+/** The size of a section header: type, length, and two checksums. */
 const headerBytes = 13;
 
 export interface Section {
@@ -30,9 +30,9 @@ interface SectionHeader {
 }
 
 /**
- * Yields the bytes of a snapshot: magic and version, then the sections, then an end. The header of a section contains a checksum of
- * itself, and one of the content of all sections so far. So a missing, repeated or truncated section is detected, and a damaged
- * length is never used.
+ * Yields the bytes of a snapshot: magic and version, then the sections, then an end marker. Each section header contains its own checksum,
+ * and a running checksum of all section content so far. So a missing, repeated or truncated section is detected, and a damaged length is
+ * never used.
  */
 export function* encodeSections(sections: Iterable<Section>): Generator<Uint8Array> {
   yield Uint8Array.of(...magic, snapshotCodecVersion);

@@ -1,6 +1,6 @@
 import type { Random } from '../contracts/index.ts';
 
-/** Decides after how many bytes of log the next snapshot is due. */
+/** Decides how much the log may grow before the next snapshot is due. */
 export class SnapshotSchedule {
   readonly #everyBytes: number;
   readonly #random: Random;
@@ -14,7 +14,7 @@ export class SnapshotSchedule {
     this.#dueBytes = this.#varied(snapshotEveryBytes);
   }
 
-  /** The number of bytes of log after which a snapshot is due. */
+  /** The log growth, in bytes, after which a snapshot is due. */
   get dueBytes(): number {
     return this.#dueBytes;
   }

@@ -139,7 +139,7 @@ export class Snapshots {
     return !this.#hasBase && replica.view.storedFrom > 1 && !replica.isProvisional;
   }
 
-  /** False while a part of the log is missing from the storage, and the storage has no snapshot that replaces it. */
+  /** False while part of the log is missing from the storage, and the storage has no snapshot that replaces it. */
   get isStorageWhole(): boolean {
     return this.#installed === 0 && (this.#hasBase || this.#parts.replica.view.storedFrom === 1);
   }
@@ -159,7 +159,7 @@ export class Snapshots {
       });
   }
 
-  /** Stores the last snapshot of a node that stops. Resolves to `undefined` if none can be taken. */
+  /** Stores the final snapshot of a stopping node. Resolves to `undefined` if none can be taken. */
   async storeFinal(): Promise<Snapshot | undefined> {
     try {
       return await this.store(true);
@@ -170,7 +170,7 @@ export class Snapshots {
     }
   }
 
-  /** Reports that the state cannot be frozen. Of several failures in a row, reports only the first one. */
+  /** Reports that the state cannot be frozen. Reports only the first of several consecutive failures. */
   #reportFailure(error: unknown): void {
     this.#isOverdue = false;
     if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) return;
@@ -183,7 +183,7 @@ export class Snapshots {
     this.#pauses.end();
   }
 
-  /** Ends the snapshot that is being stored, if there is one. */
+  /** Abandons the snapshot that is being stored, if there is one. */
   abandon(): void {
     this.#saving = undefined;
   }

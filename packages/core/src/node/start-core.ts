@@ -97,7 +97,7 @@ async function newCore(options: CheckedOptions<AnyState>, communicator: Communic
 interface Identity {
   readonly incarnation: IncarnationId;
   readonly secret: string;
-  /** True if the incarnation was created at this start. */
+  /** True if the incarnation was created during this startup. */
   readonly isNew: boolean;
 }
 

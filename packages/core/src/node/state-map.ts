@@ -31,7 +31,7 @@ interface Page<V> {
  * ```
  */
 export class StateMap<V> implements Iterable<readonly [string, V]> {
-  /** There is one page for 64 entries, so the pages depend only on the entries, and not on the order of the changes. */
+  /** There is one page per 64 entries, so the pages depend only on the entries, and not on the order of the changes. */
   readonly #pages: Page<V>[];
   #size = 0;
   #owner: object = {};
@@ -126,7 +126,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     return entries;
   }
 
-  /** Adds a page, and moves the entries to it that now belong there. */
+  /** Adds a page, and moves over the entries that now belong on it. */
   #split(): void {
     const added = this.#pages.length;
     const mask = maskOf(added + 1);
@@ -153,7 +153,7 @@ function* entriesOf<V>(pages: readonly Page<V>[]): IterableIterator<readonly [st
   for (const { entries } of pages) for (const key of [...entries.keys()].sort()) yield [key, entries.get(key) as V];
 }
 
-/** Returns the lowest power of two that is not below `count`, minus one. */
+/** Rounds `count` up to a power of two, and subtracts one. */
 function maskOf(count: number): number {
   return 2 ** (32 - Math.clz32(count - 1)) - 1;
 }
@@ -167,7 +167,7 @@ function hashOf(key: string): number {
   return hash ^ (hash >>> 16);
 }
 
-/** Makes a value read-only, with everything in it. Otherwise, a change would also affect frozen copies of the map. */
+/** Makes a value deeply read-only. Otherwise, a change would also affect frozen copies of the map. */
 function readOnly<V>(value: V): V {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value;
   Object.freeze(value);

@@ -5,7 +5,7 @@ import { voteData } from './append-error-of.ts';
 /** The maximum number of characters of a voter's reason in a report. */
 const reasonLengthMax = 200;
 
-/** An event of the protocol that an operator should know about. */
+/** A protocol event that an operator should know about. */
 type TroubleEvent = Extract<ReplicaEvent, { readonly type: 'distrust' | 'difference' | 'disk' | 'rejects' }>;
 
 const types: ReadonlySet<string> = new Set<TroubleEvent['type']>(['distrust', 'difference', 'disk', 'rejects']);
@@ -14,7 +14,7 @@ export function isTrouble(event: ReplicaEvent): event is TroubleEvent {
   return types.has(event.type);
 }
 
-/** Converts an event of the protocol to a report for an operator. `storage` identifies the storage, if it has a name. */
+/** Converts a protocol event to a report for an operator. `storage` identifies the storage, if it has a name. */
 export function troubleOf(event: TroubleEvent, codec: Codec, storage: string | undefined): CommunicatorTrouble {
   if (event.type === 'distrust') return { type: 'refused', peer: event.peer, reason: event.reason };
   if (event.type === 'difference') return { type: 'differs', reason: event.reason };

@@ -1,7 +1,7 @@
 import type { CoordNum, NodeInfo } from '../contracts/index.ts';
 import { encodeUtf8, putAscii } from './utf8.ts';
 
-/** A buffer that is larger than this is released after use, so that a single large message does not occupy memory forever. */
+/** A buffer larger than this is released after use, so that a single large message does not occupy memory forever. */
 const keptBytesMax = 1 << 20;
 
 /** The longest node id, in bytes. */
@@ -39,7 +39,7 @@ export class ByteWriter {
     if (this.#length === 0 && this.#bytes.length > keptBytesMax) this.#bytes = new Uint8Array(256);
   }
 
-  /** Discards all bytes. Later writes change the content of views that `view` has returned. */
+  /** Discards all bytes. Later writes overwrite any views previously returned by `view`. */
   reset(): void {
     this.truncate(0);
   }

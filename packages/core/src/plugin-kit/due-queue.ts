@@ -7,10 +7,10 @@ interface Entry<Item> {
 }
 
 /**
- * A queue of items with times. The item with the earliest time leaves first. The cost of a call is logarithmic on average.
+ * A priority queue that returns the item with the earliest time first. Calls take logarithmic time on average.
  *
- * An item is unwanted if `isWanted` returns false for it. `take` skips unwanted items. Such an item stays in memory until its
- * time has come, or until the queue has doubled in size since it last removed all unwanted items.
+ * An item is unwanted if `isWanted` returns false for it. `take` skips unwanted items. Such an item stays in memory until it is due, or
+ * until the queue has doubled in size since it last removed all unwanted items.
  */
 export class DueQueue<Item> {
   readonly #isWanted: (item: Item) => boolean;
@@ -38,10 +38,7 @@ export class DueQueue<Item> {
     entries[index] = entry;
   }
 
-  /**
-   * Removes and returns the wanted item with the earliest time. Returns `undefined` if this time is after `now`, or if there is no
-   * such item.
-   */
+  /** Removes and returns the earliest wanted item. Returns `undefined` if no wanted item is due by `now`. */
   take(now: number): Item | undefined {
     for (let [first] = this.#entries; first !== undefined && first.at <= now; [first] = this.#entries) {
       const last = this.#entries.pop() as Entry<Item>;

@@ -14,12 +14,12 @@ interface Tally {
 /**
  * Reports the trouble of a transport to one listener, and ignores errors that the listener throws.
  *
- * The reporter counts dropped frames for each peer and each reason. It reports the first ones immediately, and later ones together
- * every 100 ms. Each report contains the number of frames dropped since the previous report. The reporter uses a timer of the
- * platform that does not keep the process alive.
+ * The reporter counts dropped frames for each peer and each reason. It reports the first ones immediately, and later ones together every
+ * 100 ms. Each report contains the number of frames dropped since the previous report. The reporter uses a platform timer that does not
+ * keep the process alive.
  */
 export class TroubleReporter {
-  /** The listener that was passed to `onTrouble` of the transport. Without a listener, trouble is not reported. */
+  /** The listener that was passed to the transport's `onTrouble`. Without a listener, trouble is not reported. */
   listener: ((trouble: TransportTrouble) => void) | undefined;
   readonly #tallies = new Map<string, Tally>();
   #timer: ReturnType<typeof setTimeout> | undefined;

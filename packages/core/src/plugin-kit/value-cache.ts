@@ -1,7 +1,7 @@
 import type { ClusterId, CoordNum, LifeId, NodeId, NodeInfo, Sender } from '../contracts/index.ts';
 import { decodeUtf8 } from './utf8.ts';
 
-/** The number of places in each table, a power of two. A new value replaces an old one, so the tables cannot grow. */
+/** The number of slots in each table, a power of two. A new value replaces an old one, so the tables cannot grow. */
 const places = 64;
 
 /** The longest string that is cached, in characters. */

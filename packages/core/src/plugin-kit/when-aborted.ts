@@ -1,4 +1,4 @@
-/** The calls that wait for a signal, and the only listener of this module on that signal. */
+/** The callbacks waiting for a signal, and the single listener that they share. */
 interface SharedListener {
   readonly calls: Set<() => void>;
   readonly onAbort: () => void;

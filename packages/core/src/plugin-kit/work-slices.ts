@@ -6,7 +6,7 @@ const sliceMs = 4;
 /** The longest pause, in milliseconds. Without this limit, a slice whose results are slow to store or send would cause a long pause. */
 const pauseMsMax = 8;
 
-/** Interrupts the long work of a node, so that the node can do other work. */
+/** Pauses a node's long-running work, so that other work can run. */
 export class WorkPauses {
   readonly clock: Clock;
   readonly #running = new Set<() => void>();
@@ -37,7 +37,7 @@ export class WorkPauses {
 }
 
 /**
- * Divides long work into slices. After each slice, other work runs for as long as the slice took, but for at most 8 ms. The long
+ * Divides long-running work into slices. After each slice, other work runs for as long as the slice took, but for at most 8 ms. The sliced
  * work therefore usually takes at most half of the time.
  */
 export class WorkSlices {

@@ -80,7 +80,7 @@ export class AcceptorHandler {
     this.#promise(sender, { type: 'promise', number, incarnation, from: bound, through, accepted, committed });
   }
 
-  /** Promises the number of the reply. Sends the reply once the promise is durable. */
+  /** Promises the reply's coordination number. Sends the reply once the promise is durable. */
   #promise(sender: NodeInfo, reply: PromiseMessage | SupportMessage): void {
     const { acceptor, effects } = this.#shared;
     this.#shared.hasVoted = true;
@@ -186,8 +186,8 @@ export class AcceptorHandler {
   }
 
   /**
-   * Votes on a heartbeat as on a proposal of a no-op, but stores no entry. The answer is also a promise of the number, so it must
-   * be durable. In an idle cluster, the number is already promised, and nothing is written.
+   * Votes on a heartbeat as if it were a proposed no-op, but stores no entry. Answering also promises the leader's number, and that promise
+   * must be durable. In an idle cluster, the number is already promised, and nothing is written.
    */
   lead(sender: NodeInfo, { number, beat }: LeadMessage): void {
     const { acceptor, incarnation, learner, participation, settings } = this.#shared;

@@ -1,20 +1,18 @@
 import type { LifeId, NodeId, NodeInfo, Sender } from '../contracts/index.ts';
 
-/** The number of unanswered requests to a member after which its address in the options is tried. */
+/** After this many unanswered requests to a member, this node tries the address from its options. */
 const unansweredMax = 3;
 
 /**
- * The duration of the first try with the address in the options, in milliseconds. Each further try lasts this much longer than
+ * The duration of the first attempt to use the address from the options, in milliseconds. Each later attempt lasts this much longer than
  * the previous one, so that two nodes cannot miss each other forever.
  */
 const tryMs = 1_000;
 
-/**
- * The time after a switch, in milliseconds, in which an answer may still belong to a message that was sent to the previous address.
- */
+/** For this many milliseconds after a switch, an answer may still be a reply to a message sent to the previous address. */
 const settleMs = 400;
 
-/** The time for which the address in the options stays in use after an answer, in milliseconds. */
+/** After an answer, the address from the options stays in use for this many milliseconds. */
 const keepMs = 3_000;
 
 interface Contact {

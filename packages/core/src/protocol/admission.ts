@@ -10,7 +10,7 @@ import { Offers } from './offers.ts';
 import type { PendingAppend, ProposalQueue } from './proposal-queue.ts';
 import type { SharedState } from './shared-state.ts';
 
-/** Accepts or refuses appends, depending on the state of this node. */
+/** Accepts or refuses appends, depending on this node's state. */
 export class Admission {
   readonly #shared: SharedState;
   readonly #queue: ProposalQueue;
@@ -112,8 +112,8 @@ export class Admission {
   }
 
   /**
-   * Returns true if the cluster is committing the entries of this leader, but has not reached this entry yet, because disks or
-   * links are slow. If the disk of the leader hangs, the leader soon steps down (H47).
+   * Returns true if the cluster is committing the entries of this leader, but has not reached this entry yet, because disks or links are
+   * slow. If the leader's disk hangs, the leader soon steps down (H47).
    */
   #waitsItsTurn({ placed, rounds }: PendingAppend, mandate: Mandate): boolean {
     const { now, settings, writes } = this.#shared;

@@ -133,8 +133,8 @@ export class AppliedLog {
   }
 
   /**
-   * Updates the window and the members after the state has applied all rounds up to `through`. If the code of this node does not
-   * handle the next entry, `unknownType` is the type of that entry, and this node is outdated.
+   * Updates the window and the members after the state has applied all rounds up to `through`. If this node's code does not handle the next
+   * entry, `unknownType` is the type of that entry, and this node is outdated.
    */
   applied(through: RoundNum, reports: readonly StateReport[], unknownType?: string): void {
     const { window } = this.#shared;
@@ -182,8 +182,8 @@ export class AppliedLog {
   }
 
   /**
-   * Begins the log. A restored cluster begins with the state of a snapshot. A node without this state must get it from a peer. Any
-   * other cluster begins with the initial state, even if the options of this node contain a backup.
+   * Begins the log. A restored cluster begins with the state of a snapshot. A node without this state must get it from a peer. Any other
+   * cluster begins with the initial state, even if this node's options contain a backup.
    */
   #begin({ snapshot }: Founding): void {
     const { learner, effects, settings } = this.#shared;

@@ -16,9 +16,9 @@ export interface ReportedEntry {
  * Returns the reported entry that a leader proposes in a round; `undefined` if the leader may propose any entry. If voters have
  * rejected an entry in this round, `rejected` is that entry.
  *
- * The reports of any majority of the round's cluster decide: the leader proposes the reported entry with the greatest number, or
- * any entry if this majority reports none (Paxos Made Simple, section 2.2, P2c). The leader may choose the majority. So it avoids
- * the voters that report `rejected`, unless there is no majority without them. In that case, `rejected` may be committed already.
+ * Reports from any majority of the round's cluster are sufficient: the leader proposes the reported entry with the greatest number, or any
+ * entry if this majority reports none (Paxos Made Simple, section 2.2, P2c). The leader may choose the majority. So it avoids the voters
+ * that report `rejected`, unless there is no majority without them. In that case, `rejected` may already be committed.
  */
 export function chooseEntry(
   mandate: Mandate,

@@ -5,7 +5,7 @@ import type { AttemptFailure, Effect, ReplicaEvent, Settlement } from './effect.
 import { defaultTuning } from './settings.ts';
 import { WriteQueue } from './write-queue.ts';
 
-/** The time for which a record may wait for the next write, in milliseconds. */
+/** The longest that a record may wait for the next write, in milliseconds. */
 const deferMsMax = 50;
 
 /** Collects the effects of one step. */

@@ -58,9 +58,9 @@ export type Settlement =
 /** Says whether the storage is keeping up with the writes of its node. */
 export interface DiskReport {
   readonly isSlow: boolean;
-  /** The memory that the waiting writes take, in bytes. */
+  /** The memory used by pending writes, in bytes. */
   readonly bytes: number;
-  /** The time for which the oldest write has waited, or for which the storage was slow, in milliseconds. */
+  /** The age of the oldest pending write, or the duration of the slowdown, in milliseconds. */
   readonly ms: number;
 }
 
@@ -78,13 +78,12 @@ export type ReplicaEvent =
       readonly at: number;
     }
   | { readonly type: 'stranded'; readonly round: RoundNum; readonly retained: RoundNum }
-  /** The code of this node does not handle an entry of the log. The node applies nothing from that entry on. */
+  /** This node's code does not handle a log entry. The node applies nothing from that entry on. */
   | ({ readonly type: 'outdated' } & UnknownEntry)
   /** A no-op was committed in place of an entry that voters had rejected. */
   | ({ readonly type: 'replaced'; readonly round: RoundNum } & ReplacedEntry)
   /**
-   * The voter hook of `peer` has rejected a proposal of this leader. `data` is the reason. Each reason of a peer is reported only
-   * once.
+   * The voter hook of `peer` has rejected a proposal from this leader. `data` is the reason. Each reason is reported only once per peer.
    */
   | { readonly type: 'rejects'; readonly peer: NodeId; readonly data: Uint8Array }
   /** A `members` entry was applied. If it had no effect, `refusal` is the reason. */
@@ -94,9 +93,9 @@ export type ReplicaEvent =
    * initial state if `round` is 0.
    */
   | { readonly type: 'baseless'; readonly round: RoundNum }
-  /** The list of founders for which this node is waiting has changed. `cluster` is the id of the cluster once it is founded. */
+  /** The list of founders that this node is waiting for has changed. `cluster` is the id of the cluster once it is founded. */
   | { readonly type: 'founding'; readonly waitingFor: readonly NodeId[]; readonly cluster: ClusterId | undefined }
-  /** The options of this node differ from the log, which takes precedence. */
+  /** This node's options differ from the log, which takes precedence. */
   | { readonly type: 'difference'; readonly reason: string }
   /** The storage has become slow, or has recovered. */
   | ({ readonly type: 'disk' } & DiskReport)

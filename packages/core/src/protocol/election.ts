@@ -25,9 +25,9 @@ export class Election {
   #losses = 0;
   #lostAt = 0;
   #notBefore = 0;
-  /** The time that the first answer to the last bid took. A leader needs several times as long to commit its first entry. */
+  /** The delay between the last bid and its first answer. A leader needs several times as long to commit its first entry. */
   #answerMs = 0;
-  /** The last number of another node for which this node has voted. */
+  /** The last coordination number under which this node voted for another node. */
   #yieldedTo: CoordNum | undefined;
 
   constructor(shared: SharedState, onProgress: (mandate: Mandate) => void) {
@@ -55,7 +55,7 @@ export class Election {
     return window.epochs.some((epoch) => epoch.incarnations.get(self.id) === incarnation);
   }
 
-  /** Starts a bid, unless a bid is in progress, the back-off has not passed, or this node may not propose. */
+  /** Starts a bid, unless a bid is in progress, the back-off has not elapsed, or this node may not propose. */
   start(): void {
     const { acceptor, isConfirmed, leader, learner, settings, self, now, effects, writes } = this.#shared;
     if (this.mandate !== undefined || !isConfirmed || this.eligible() !== true) return;
@@ -190,8 +190,8 @@ export class Election {
   }
 
   /**
-   * Returns true while the promise of a voter that has rejected an entry is missing. Without this promise, the leader may have to
-   * propose the entry again. The wait is limited, so that waiting appends do not time out.
+   * Returns true while a voter that rejected an entry has not yet sent its promise. Without this promise, the leader may have to propose
+   * the entry again. The wait is limited, so that waiting appends do not time out.
    */
   awaitsRejecters(mandate: Mandate): boolean {
     const { now, effects, settings } = this.#shared;
@@ -311,7 +311,7 @@ export class Election {
     return epoch.members.length - against < majorityOf(epoch.members.length);
   }
 
-  /** Determines up to which round the mandate covers all uncommitted rounds. */
+  /** Determines how far the mandate covers all uncommitted rounds. */
   #extend(mandate: Mandate): void {
     const { window, learner } = this.#shared;
     let horizon = learner.committed;

@@ -15,8 +15,8 @@ export class Fetcher {
   readonly #stored: () => RoundNum;
   #asked: { readonly peer: NodeId; readonly from: RoundNum; readonly until: number } | undefined;
   /**
-   * The number of times in a row that no peer has answered in time. The time limit grows with this number, because an answer takes
-   * longer on a slow link.
+   * The number of consecutive times that no peer answered in time. The time limit grows with this number, because an answer takes longer on
+   * a slow link.
    */
   #attempts = 0;
   #skipped = new Set<NodeId>();
@@ -124,7 +124,7 @@ export class Fetcher {
     effects.wakeAt(until);
   }
 
-  /** Returns the time until which to wait for an answer. The wait is longer while parts of a long answer arrive. */
+  /** Returns the deadline for an answer. The deadline is extended while parts of a long answer are arriving. */
   #answerEnd({ peer, until }: { readonly peer: NodeId; readonly until: number }): number {
     const { peers, settings } = this.#shared;
     return Math.max(until, (peers.get(peer)?.transferredAt ?? 0) + settings.tuning.retransmitMs * 4);
@@ -288,7 +288,7 @@ export class Fetcher {
       );
   }
 
-  /** Reports the progress of this node. If `reply` is true, the receivers answer with their own progress. */
+  /** Reports this node's progress. If `reply` is true, the receivers answer with their own progress. */
   sendProgress(to: readonly NodeInfo[], reply: boolean): void {
     const { effects, learner, peers } = this.#shared;
     const partial = !reply && !this.#shared.isStorageWhole() && ({ partial: true } as const);

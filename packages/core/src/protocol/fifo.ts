@@ -1,7 +1,7 @@
 /** The number of removed items after which the others move to the front. */
 const removedMax = 1_024;
 
-/** A queue in which each call has a constant cost. An array would move all other items whenever the first one is removed. */
+/** A queue with constant-time operations. An array would move all other items whenever the first one is removed. */
 export class Fifo<Item> {
   #items: (Item | undefined)[] = [];
   #head = 0;
@@ -14,7 +14,7 @@ export class Fifo<Item> {
     return this.#items[this.#head];
   }
 
-  /** The items, the first one first. */
+  /** The items, in queue order. */
   get items(): Item[] {
     return this.#items.slice(this.#head) as Item[];
   }

@@ -27,10 +27,7 @@ const turnsMin = 4;
 export class Founder {
   readonly #shared: SharedState;
   readonly #onFounded: (founding: Founding) => void;
-  /**
-   * Returns true if this node must not take part in this founding, because another cluster, which is already running, has
-   * answered.
-   */
+  /** Returns true if this founding is forbidden because another running cluster has answered. */
   readonly #isForbidden: (founding: Founding | undefined) => boolean;
   readonly #met = new Map<NodeId, IncarnationId>();
   readonly #rivals = new Map<NodeId, Rival>();
@@ -78,8 +75,7 @@ export class Founder {
   }
 
   /**
-   * The founding that this node sends to the other founders. Once the node is bound, not even a restart with other options
-   * changes it.
+   * The founding that this node sends to the other founders. Once the node is bound, not even a restart with different options changes it.
    */
   get #stated(): Founding {
     return this.#bond ?? this.#proposal;
@@ -217,7 +213,7 @@ export class Founder {
     this.#rivals.set(sender.id, { incarnation: before, heardAt: now, turns });
     if (turns < turnsMin) return;
     effects.send([sender], { type: 'occupied', incarnation: before < incarnation ? before : incarnation });
-    const reason = `the founder "${sender.id}" seems to run in two processes: give each process its own id`;
+    const reason = `the founder "${sender.id}" seems to be running in two processes: give each process its own id`;
     effects.emit({ type: 'difference', reason });
   }
 

@@ -51,7 +51,7 @@ export class Heartbeat {
 }
 
 /**
- * Returns the time since which a majority of the next round's voters has answered a heartbeat of this mandate; minus infinity if
+ * Returns the time since which a majority of the next round's voters has answered a heartbeat under this mandate. Returns minus infinity if
  * no majority has answered yet, and infinity if this node alone is a majority.
  */
 export function supportedAt({ supporters }: Mandate, { incarnation, learner, self, window }: ReplicaView): number {

@@ -26,7 +26,7 @@ export interface StateReport {
   readonly concurrency?: number;
 }
 
-/** The first entry of the log that the code of this node does not handle. */
+/** The first entry of the log that this node's code does not handle. */
 export interface UnknownEntry {
   readonly round: RoundNum;
   readonly entryType: string;
@@ -40,13 +40,13 @@ export type Input =
   | { readonly type: 'retry'; readonly key: number }
   /** The caller is no longer waiting for this append. */
   | { readonly type: 'abandon'; readonly key: number }
-  /** Linearizable reads begin. The effect `readable` with the same key says when the state is recent enough for them. */
+  /** Starts a group of linearizable reads. A `readable` effect with the same key signals when the state is recent enough. */
   | { readonly type: 'read'; readonly key: number }
   /** The records of this ticket and of all earlier ones are durable. */
   | { readonly type: 'persisted'; readonly ticket: number }
   /**
-   * All rounds up to `through` are applied. `reports` lists the rounds in which the application set the members or the window size.
-   * If the code of this node does not handle the next entry, `unknownType` is the type of that entry.
+   * All rounds up to `through` are applied. `reports` lists the rounds in which the application set the members or the window size. If this
+   * node's code does not handle the next entry, `unknownType` is the type of that entry.
    */
   | {
       readonly type: 'applied';
@@ -56,7 +56,7 @@ export type Input =
     }
   /** The state of a snapshot has been installed. */
   | { readonly type: 'installed'; readonly image: SnapshotImage }
-  /** A part of a long message from or to `node` has arrived. */
+  /** A part of a long message to or from `node` has arrived. */
   | { readonly type: 'transfer'; readonly node: NodeId }
   /** Asks another node for its progress, and for proof that it is running under its incarnation in the log. */
   | { readonly type: 'probe'; readonly node: NodeId }

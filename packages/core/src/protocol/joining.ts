@@ -21,7 +21,7 @@ interface CandidateCluster {
 }
 
 /**
- * Finds the cluster of a node that does not know its cluster: a new node, or a member that has lost its disk (see Identity in
+ * Finds the cluster for a node that does not know where it belongs: a new node, or a member that has lost its disk (see Identity in
  * docs/protocol.md).
  *
  * The node believes only the members in its `members` option. A founder joins immediately if the founding contains its current
@@ -31,7 +31,7 @@ export class Joining {
   readonly #shared: SharedState;
   readonly #onFounded: (founding: Founding) => void;
   readonly #candidates = new Map<ClusterId, CandidateCluster>();
-  /** The first cluster that has answered this node or a former life of it. */
+  /** The first cluster that has answered this node or one of its former lives. */
   #lateFor: ClusterId | undefined;
   /** The time at which this node began to wait for an answer after a restart; `undefined` once the silence has been reported. */
   #silentSince: number | undefined = Number.NEGATIVE_INFINITY;
@@ -41,7 +41,7 @@ export class Joining {
     this.#onFounded = onFounded;
   }
 
-  /** True if a running cluster has answered this node or a former life of it. */
+  /** True if a running cluster has answered this node or one of its former lives. */
   get isLate(): boolean {
     return this.#lateFor !== undefined;
   }
@@ -57,7 +57,7 @@ export class Joining {
     this.#lateFor = cluster;
   }
 
-  /** Handles a member's report of the founding of its cluster. Returns whether this may be the cluster of this node. */
+  /** Handles a member's report of how its cluster was founded. Returns whether that cluster may be this node's. */
   founded(sender: Sender, { founding }: FoundedMessage): boolean {
     const { incarnation, now, effects, self, settings } = this.#shared;
     const { cluster } = sender;
@@ -113,7 +113,7 @@ export class Joining {
     else this.#onFounded(candidate.founding);
   }
 
-  /** Reports that the cluster for which this node is waiting does not answer. An operator may have removed it. */
+  /** Reports that the cluster that this node is waiting for is not answering. An operator may have removed it. */
   #reportSilence(): void {
     const { effects, now, settings } = this.#shared;
     const cluster = settings.clusterId ?? this.#lateFor;

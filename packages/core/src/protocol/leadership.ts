@@ -48,8 +48,8 @@ export class Leadership {
 
   /**
    * Makes this node propose entries in all free rounds up to `through`, as soon as it leads, because a linearizable read needs these
-   * rounds. If `mustBid` is true, it also bids for leadership. Ignores rounds beyond the window: the request is false, or this node is
-   * behind.
+   * rounds. If `mustBid` is true, it also bids for leadership. Ignores rounds beyond the window: either the request is bogus, or this node
+   * is behind.
    */
   fill(through: RoundNum, mustBid: boolean): void {
     if (through > this.#shared.window.reach) return;
@@ -73,8 +73,8 @@ export class Leadership {
   }
 
   /**
-   * Returns the maximum total size of the open entries, in bytes. The disk of the leader must keep up with them (H87), although the
-   * other voters can commit without it.
+   * Returns the maximum total size of the open entries, in bytes. The leader's disk must keep up with them (H87), although the other voters
+   * can commit without it.
    */
   #openBytesMax(mandate: Mandate): number {
     const { settings, writes } = this.#shared;
@@ -93,7 +93,7 @@ export class Leadership {
     return mandate.next;
   }
 
-  /** Proposes the entries that promises have reported, in the order of their rounds. No-ops only fill real gaps (H14). */
+  /** Proposes the entries that promises have reported, in round order. No-ops only fill real gaps (H14). */
   #placeReported(mandate: Mandate, opened: OpenRound[]): void {
     const { learner, settings, self } = this.#shared;
     mandate.fillThrough ??= Math.max(learner.greatest, this.#queue.placedThrough);
@@ -111,9 +111,9 @@ export class Leadership {
   }
 
   /**
-   * Returns the entry to propose in a round that an earlier leader may have used. If no promise reports an entry, but this node has
-   * already placed an append in this round, returns the entry of that append, so that its outcome is settled. Otherwise, returns a
-   * no-op. An entry that voters have rejected is proposed again only if it may be committed already.
+   * Returns the entry to propose in a round that an earlier leader may have used. If no promise reports an entry, but this node has already
+   * placed an append in this round, returns the entry of that append, so that its outcome is settled. Otherwise, returns a no-op. An entry
+   * that voters have rejected is proposed again only if it may already be committed.
    */
   #inherited(mandate: Mandate, round: RoundNum): ReportedEntry {
     const { settings, window } = this.#shared;
@@ -266,7 +266,7 @@ export class Leadership {
     else effects.persistLater({ type: 'entries', entries: run.map(({ round, entry }) => ({ round, number, entry })) });
   }
 
-  /** Repeats overdue proposals to the members that have not voted. */
+  /** Resends overdue proposals to the members that have not voted. */
   retransmit(mandate: Mandate): void {
     const { now, effects, settings, audience } = this.#shared;
     const { retransmitMs, retransmitMsMax, messageEntryBytesMax } = settings.tuning;

@@ -183,8 +183,8 @@ export class Learner {
   }
 
   /**
-   * Returns consecutive committed entries in memory, from the round `from` up to `to`. They have at most `bytesMax` bytes in total,
-   * but there is at least one entry if the first round is in memory.
+   * Returns consecutive committed entries in memory, from the round `from` up to `to`. They total at most `bytesMax` bytes, except that the
+   * first entry is always returned if it is in memory.
    */
   slice(from: RoundNum, to: RoundNum, bytesMax: number): Proposal[] {
     const slice: Proposal[] = [];

@@ -47,7 +47,7 @@ export interface Liveness {
 /**
  * Ensures that each incarnation has only one life at a time (rule P15).
  *
- * Messages from two lives alone prove nothing, because late frames of a former life look the same. Two lives certainly run at the
+ * Merely hearing from two lives proves nothing, because late frames of a former life look the same. Two lives are provably running at the
  * same time if both answer a challenge that was created after both were known.
  */
 export class Lives {
@@ -168,8 +168,8 @@ export class Lives {
   }
 
   /**
-   * Returns the state of an incarnation: whether it still answers. While the state is `waiting`, each call sends the challenge,
-   * and the caller must call again. A challenge that was created before `from` proves nothing, because it may have been lost.
+   * Returns whether an incarnation still answers. While the result is `waiting`, each call sends the challenge, and the caller must call
+   * again. A challenge that was created before `from` proves nothing, because it may have been lost.
    */
   livenessOf(node: NodeId, incarnation: IncarnationId, from: number): Liveness {
     const { now, settings } = this.#shared;

@@ -11,7 +11,7 @@ export const offeredBytesMin: number = 256 * 1024;
 /** The maximum time for which a proposal may queue behind earlier ones on a slow link, in milliseconds. */
 const delayMsMax = 250;
 
-/** Proposals of this total size, in bytes, may always be on their way, however slow the links are. */
+/** This many bytes of proposals may always be in flight, however slow the links are. */
 const sentBytesMin: number = 256 * 1024;
 
 /** A round in which this node has proposed an entry, and which is not known to be committed yet. */
@@ -56,7 +56,7 @@ export interface OwnPromise {
   readonly from: RoundNum;
 }
 
-/** The accepted proposals that promises report for one round, by the incarnations of the voters. */
+/** The accepted proposals that promises report for one round, keyed by voter incarnation. */
 export type Reports = ReadonlyMap<IncarnationId, Proposal>;
 
 const noReports: Reports = new Map();
@@ -74,10 +74,10 @@ export class Mandate {
   readonly open: Map<RoundNum, OpenRound> = new Map();
   /** For each node, the greatest round in which it has accepted an entry, and the time of its last acceptance. */
   readonly accepted: Map<NodeId, { readonly through: RoundNum; readonly at: number }> = new Map();
-  /** The time that the last acceptance of an open round took, counted from its proposal, in milliseconds. */
+  /** The delay between proposal and acceptance for the latest acceptance in an open round, in milliseconds. */
   acceptedInMs = 0;
   openBytes = 0;
-  /** The total size of the open entries that were not offered before, in bytes. Their proposals may still be on their way. */
+  /** The total size of the open entries that were not offered before, in bytes. Their proposals may still be in flight. */
   #sentBytes = 0;
   #sentBytesMax = sentBytesMin;
   /** The shortest time from a proposal to its commit, in milliseconds. */
@@ -105,7 +105,7 @@ export class Mandate {
   committedAt: number = Number.NEGATIVE_INFINITY;
   /** The time of the last vote from another node. */
   heardAt: number;
-  /** The number of the last heartbeat, and the times of the last heartbeats by their numbers. */
+  /** The number of the last heartbeat, and the times of recent heartbeats, keyed by number. */
   beat = 0;
   readonly beats: Map<number, number> = new Map();
   /** The last answer of each voter to a heartbeat. */
@@ -121,7 +121,7 @@ export class Mandate {
   readonly #reports = new Map<RoundNum, Map<IncarnationId, Proposal>>();
   /** The rounds before the mandate, and those for which a promise has reported a proposal. */
   readonly #reported = new RoundSet();
-  /** The transmissions, by their `resendMs`. In each queue, the first one is due first. */
+  /** The transmissions, grouped by `resendMs`. Each queue is ordered by due time. */
   readonly #transmissions = new Map<number, Fifo<Transmission>>();
 
   /** `known` contains the rounds that are known to be committed. */
@@ -198,7 +198,7 @@ export class Mandate {
     queue.push({ round, sentAt });
   }
 
-  /** Returns the open rounds whose proposals must be sent again, in the order of the rounds. */
+  /** Returns the open rounds whose proposals must be sent again, in round order. */
   takeOverdue(now: number): OpenRound[] {
     const overdue: OpenRound[] = [];
     for (const [resendMs, queue] of this.#transmissions) {
@@ -234,10 +234,7 @@ export class Mandate {
     return this.#sentBytes >= this.#sentBytesMax;
   }
 
-  /**
-   * Notes that proposals are committed. The faster the commit, the more proposals may be on their way. Must be called before
-   * `learned`.
-   */
+  /** Notes that proposals are committed. The faster the commit, the more proposals may be in flight. Must be called before `learned`. */
   noteCommit({ openedAt }: OpenRound, now: number): void {
     const tookMs = Math.max(now - openedAt, 1);
     this.#fastestMs = Math.min(this.#fastestMs, tookMs);

@@ -2,8 +2,8 @@ import type { Entry, Proposal } from '../contracts/index.ts';
 import type { EncodedProposalVote, VoterHooks } from './settings.ts';
 
 /**
- * Returns true if the voter hook may reject a proposal. A repeated entry may be committed already, so its round can only be
- * completed with this entry. System entries have no content that an application could judge, and the log needs them to continue.
+ * Returns true if the voter hook may reject a proposal. A repeated entry may already be committed, so its round can only be completed with
+ * this entry. System entries have no content that an application could judge, and the log needs them to continue.
  */
 export function mayReject(entry: Entry, isRepeated: boolean): boolean {
   return !isRepeated && entry.kind === 'application';

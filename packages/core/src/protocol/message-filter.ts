@@ -8,7 +8,7 @@ import type { SharedState } from './shared-state.ts';
 const counterStepMax = 2 ** 32;
 
 /**
- * The difference is also limited to the remaining range divided by this number, so that no number of messages can use up all
+ * The difference is also limited to the remaining range divided by this number, so that even a flood of messages cannot exhaust the
  * counters (H77).
  */
 const counterStepShare = 2 ** 20;
@@ -25,7 +25,7 @@ const fromUnfounded: ReadonlySet<Message['type']> = new Set(['meet', 'rejoin']);
 /** The messages that a node accepts from a stranger of its own cluster. Their only effect is that the node answers them. */
 const fromStrangers: ReadonlySet<Message['type']> = new Set(['fetch', 'inquire', 'rejoin']);
 
-/** The maximum number of remembered strangers to which decorations have written. */
+/** The maximum number of strangers to remember as recipients of decoration messages. */
 const correspondentsMax = 64;
 
 /** The messages that only candidates and leaders send. */
@@ -35,7 +35,7 @@ const directives: ReadonlySet<Message['type']> = new Set(['prepare', 'propose', 
 export class MessageFilter {
   readonly #shared: SharedState;
   readonly #fetcher: Fetcher;
-  /** The strangers to which decorations of this node have written, so that they may answer. */
+  /** The strangers that this node's decorations have sent messages to, and that may therefore answer. */
   readonly #correspondents = new Set<NodeId>();
 
   constructor(shared: SharedState, fetcher: Fetcher) {
@@ -55,7 +55,7 @@ export class MessageFilter {
     return fromStrangers.has(message.type) || this.#isAnswerOrHint(sender, message);
   }
 
-  /** Returns whether the node accepts messages of decorations from this sender. */
+  /** Returns whether the node accepts decoration messages from this sender. */
   admitsChannel(sender: Sender): boolean {
     const { clusterId, self } = this.#shared;
     if (clusterId === undefined || sender.id === self.id) return false;
@@ -63,7 +63,7 @@ export class MessageFilter {
     return this.#shared.knows(sender.id) || this.#correspondents.has(sender.id) || this.#fetcher.isAlone;
   }
 
-  /** Records that a decoration of this node writes to these nodes, so that they may answer. */
+  /** Records that one of this node's decorations is sending to these nodes, so that their answers are accepted. */
   expectAnswersFrom(receivers: readonly NodeInfo[]): void {
     for (const { id } of receivers) {
       if (this.#shared.knows(id)) continue;
@@ -95,9 +95,9 @@ export class MessageFilter {
   }
 
   /**
-   * If this node is the only voter, it learns no entries from strangers. But if a stranger sends an entry that was committed
-   * under a number of this node, and this node lacks the entry, the storage of this node was rolled back (H9). The entry was
-   * durable here before it was committed.
+   * If this node is the only voter, it learns no entries from strangers. A stranger can still reveal that this node's storage was rolled
+   * back (H9), by sending an entry that this node committed under its own number but now lacks. The entry was durable here before it was
+   * committed.
    */
   #checkOwnVotes({ id }: Sender, entries: readonly Proposal[]): void {
     const { incarnation, learner, self, window } = this.#shared;

@@ -29,10 +29,10 @@ export class Offers {
   readonly #onHeld: (request: AppendRequest) => void;
   /** Returns true if there is space for this append in the queue of appends that are waiting for a round. */
   readonly #fits: (request: AppendRequest) => boolean;
-  /** The offers by the keys of their appends, in the order of the appends. */
+  /** The offers, indexed by append key, in append order. */
   readonly #offers = new Map<number, Offer>();
   #bytes = 0;
-  /** The last time at which a slow disk of this node delayed an entry that a majority had already received. */
+  /** The last time that this node's slow disk delayed an entry that a majority had already received. */
   #heldUpAt = Number.NEGATIVE_INFINITY;
 
   constructor(

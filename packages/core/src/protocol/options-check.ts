@@ -16,7 +16,7 @@ export class OptionsCheck {
     this.#progressProbe = progressProbe;
   }
 
-  /** True once the options were compared. */
+  /** True once the options have been compared. */
   get isDone(): boolean {
     return this.#isDone;
   }

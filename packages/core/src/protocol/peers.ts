@@ -9,7 +9,7 @@ export interface Peer {
   info: NodeInfo;
   /** The time of the last message from the node; `undefined` if there was none since this node started. */
   heardAt: number | undefined;
-  /** The last time at which a part of a long message from or to the node arrived. */
+  /** The last time that part of a long message to or from the node arrived. */
   transferredAt: number;
   /** The node claims to know that every round up to this one is committed. */
   committed: RoundNum;
@@ -52,7 +52,7 @@ export class Peers {
     return this.#peers.values();
   }
 
-  /** Records that this life of a node has sent a message. The proof of another life no longer counts. */
+  /** Records that this life of a node has sent a message. Any proof from another life no longer counts. */
   noteLife(id: NodeId, life: LifeId): void {
     const peer = this.#peers.get(id);
     if (peer?.proven !== undefined && peer.proven.life !== life) peer.proven = undefined;

@@ -3,8 +3,8 @@ import { majorityOf } from './majority-of.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * Asks the other nodes for their progress, from the start until a majority has answered. If the node is passive or not a member,
- * it continues to ask.
+ * Asks the other nodes for their progress, from startup until a majority has answered. If the node is passive or not a member, it continues
+ * to ask.
  */
 export class ProgressProbe {
   readonly #shared: SharedState;
@@ -17,7 +17,7 @@ export class ProgressProbe {
     this.#fetcher = fetcher;
   }
 
-  /** True if a majority, including this node, has been heard from since the start. */
+  /** True if a majority, including this node, has been heard from since startup. */
   get hasContact(): boolean {
     const { audience, peers } = this.#shared;
     const heard = audience.filter(({ id }) => peers.get(id)?.heardAt !== undefined).length;

@@ -31,7 +31,7 @@ export interface PendingAppend {
   under: CoordNum | undefined;
   /** The current attempt; `undefined` between attempts. */
   attempt: Attempt | undefined;
-  /** The reasons of the voters that have rejected the entry. */
+  /** The voters' reasons for rejecting the entry. */
   rejection: NoQuorum | undefined;
 }
 
@@ -49,8 +49,8 @@ export class ProposalQueue {
   #queue = new RangeQueue<PendingAppend>();
   #queuedBytes = 0;
   /**
-   * All attempts, in the order of their deadlines. An attempt that has ended stays in the list until it is the first one, but at
-   * most until its deadline.
+   * All attempts, in the order of their deadlines. An attempt that has ended stays in the list until it reaches the front, and never beyond
+   * its deadline.
    */
   readonly #attempts = new Fifo<Attempt>();
   readonly #ended = new Fifo<EndedQueue>();
@@ -64,7 +64,7 @@ export class ProposalQueue {
     return this.#queue.size;
   }
 
-  /** Returns true if an append is waiting that can be placed in this round or an earlier one. */
+  /** Returns true if a waiting append can be placed in this round or an earlier one. */
   isWaitingFor(through: RoundNum): boolean {
     return this.#queue.first(through) !== undefined;
   }
@@ -97,9 +97,8 @@ export class ProposalQueue {
   }
 
   /**
-   * Returns true if the queue has space for this append. Without space, the queue still accepts one append of any size if no other
-   * one can be placed in the next round. Otherwise, appends that wait for later rounds could fill the queue, and the log would never
-   * reach these rounds.
+   * Returns true if the queue has space for this append. A full queue still accepts one append of any size if no other one can be placed in
+   * the next round. Otherwise, appends that wait for later rounds could fill the queue, and the log would never reach these rounds.
    */
   fits(request: AppendRequest): boolean {
     if (this.#queuedBytes + bytesOf(request) <= this.#shared.settings.tuning.queuedBytesMax) return true;
@@ -310,7 +309,7 @@ export class ProposalQueue {
   }
 }
 
-/** Returns the memory that an append takes while it waits for a round, in bytes. */
+/** Returns the memory that an append occupies while it waits for a round, in bytes. */
 function bytesOf({ entry }: Pick<PendingAppend, 'entry'>): number {
   return entry.bytes.length + overheadBytes;
 }

@@ -22,8 +22,8 @@ function emptyTree<Item>(size: number): Tree<Item> {
 }
 
 /**
- * A queue of items that may each be limited to a range of rounds. To find the first item that can leave, it does not check every
- * item before that one. The cost of each call is logarithmic.
+ * A queue of items that may each be limited to a range of rounds. It finds the first eligible item without scanning the items before it.
+ * Each call takes logarithmic time.
  */
 export class RangeQueue<Item extends { readonly rounds: RoundRange | undefined }> {
   /** The position of each item, in the order of the queue. */

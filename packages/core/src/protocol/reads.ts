@@ -17,10 +17,10 @@ import type { SharedState } from './shared-state.ts';
 /** The maximum number of queries in progress. Further reads wait, and then share one query. */
 const queriesMax = 4;
 
-/** The time after which a read fails, in milliseconds. By default, an append is also retried for this time. */
+/** The time after which a read fails, in milliseconds. By default, an append is also retried for this long. */
 const readMsMax = 30_000;
 
-/** The reads of one turn of the event loop. */
+/** The reads that began in the same turn of the event loop. */
 interface ReadGroup {
   readonly key: number;
   readonly deadline: number;
@@ -49,8 +49,7 @@ interface Query {
 }
 
 /**
- * Determines when the state of this node is recent enough for linearizable reads (Charapko et al., Linearizable Quorum Reads in
- * Paxos, 2019).
+ * Determines when this node's state is recent enough for linearizable reads (Charapko et al., Linearizable Quorum Reads in Paxos, 2019).
  *
  * It asks the voters for the last round that they know. A majority has accepted each committed entry, so every majority of answers
  * contains a voter that knows the entry. A read needs no entry in the log, no write and no leader.
@@ -98,7 +97,7 @@ export class Reads {
     if (isConfirmed) effects.send([sender], { type: 'readAnswer', query, incarnation, last: this.#last, isLeader });
   }
 
-  /** Counts an answer for its query and for all earlier ones, because it is also more recent than the reads of those. */
+  /** Counts an answer towards its own query and all earlier ones, because the answer is also newer than their reads. */
   answered({ id: node }: NodeInfo, { incarnation, isLeader, last, query: id }: ReadAnswerMessage): void {
     // A greater id belongs to a query of a former life of this node.
     if (this.#lastId === undefined || id > this.#lastId) return;
@@ -172,7 +171,7 @@ export class Reads {
     this.#queries = this.#queries.filter(({ groups }) => groups.size > 0);
   }
 
-  /** Adds the answer of this node itself, as soon as it may vote. */
+  /** Adds this node's own answer as soon as the node may vote. */
   #answerOwn({ answers }: Query): void {
     const { incarnation, isConfirmed, self } = this.#shared;
     if (isConfirmed && answers.get(self.id)?.incarnation !== incarnation)
@@ -180,7 +179,7 @@ export class Reads {
   }
 
   /**
-   * Returns the round that must be applied before the reads can be answered; `undefined` while a majority of answers is missing.
+   * Returns the round that must be applied before the reads can be answered; `undefined` until a majority has answered.
    *
    * Each epoch that governs rounds after the last applied one needs a majority of its own, because it can commit entries without
    * the other epochs. Answers count only under the incarnations that the log names (rule P10). The majority with the lowest answers

@@ -51,7 +51,7 @@ export class Rejections {
     open.rejections.push({ node, data });
   }
 
-  /** Keeps the reasons of the voters for the append of this entry, in case a different entry is committed in the round. */
+  /** Keeps the voters' reasons with this entry's append, in case a different entry is committed in the round. */
   explain(asked: Mandate, { entry, round }: OpenRound): void {
     this.#queue.explain(round, entry, noQuorum(this.#shared, asked, round));
   }
@@ -83,7 +83,7 @@ export class Rejections {
     return false;
   }
 
-  /** Reports each reason of a member once, and at most one reason every `reportMs`. */
+  /** Reports each reason once per member, and at most one reason every `reportMs`. */
   #report(node: NodeId, data: Uint8Array): void {
     const { effects, now } = this.#shared;
     const reason = data.subarray(0, reasonBytesMax).join();

@@ -13,8 +13,8 @@ import type { Lives } from './lives.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * After this many requests without effect, a node that does not lead appends the entry itself, and bids for leadership to do so.
- * The number is greater if the entry replaces an incarnation, because the leader must first challenge that incarnation.
+ * After this many unsuccessful requests, a node that does not lead appends the entry itself, and bids for leadership to do so. The number
+ * is greater if the entry replaces an incarnation, because the leader must first challenge that incarnation.
  */
 const requestsMin = 3;
 const requestsMinToReplace = 10;
@@ -22,7 +22,7 @@ const requestsMinToReplace = 10;
 /** The newcomer gives up if the incarnation that it would replace still answers this long after the first request, in milliseconds. */
 const occupiedMs = 30_000;
 
-/** The maximum time between two requests from one node that belong together, in milliseconds. */
+/** Two requests from one node belong to the same series if they are at most this many milliseconds apart. */
 const requestGapMsMax = 10_000;
 
 /** A request from another node to rejoin. */
@@ -119,7 +119,7 @@ export class Rejoining {
     this.#append({ node: sender.id, incarnation, since });
   }
 
-  /** Returns whether it is the turn of this node to append the entry. Without a leader, the voters take turns. */
+  /** Returns whether it is this node's turn to append the entry. Without a leader, the voters take turns. */
   #isTurn(asker: NodeId, turn: number): boolean {
     const { self, window } = this.#shared;
     const voters = (window.latest?.members ?? [])

@@ -29,7 +29,7 @@ import { SharedState } from './shared-state.ts';
 import type { SnapshotImage } from './snapshot-image.ts';
 import { Startup } from './startup.ts';
 
-/** The role of a replica, from which the status of its node follows. */
+/** A replica's role, which determines its node's status. */
 export type ReplicaStatus = 'disoriented' | 'following' | 'lagging' | 'leading' | 'outdated';
 
 /**
@@ -60,8 +60,8 @@ export class Replica {
   #stopped = false;
 
   /**
-   * `retained` returns the first round whose entry the storage still has. `isStorageWhole` returns false while a part of the log
-   * is missing from the storage, and the storage has no snapshot that replaces it.
+   * `retained` returns the first round whose entry the storage still has. `isStorageWhole` returns false while part of the log is missing
+   * from the storage, and the storage has no snapshot that replaces it.
    */
   constructor(settings: ReplicaSettings, retained: () => RoundNum, isStorageWhole: () => boolean = () => true) {
     const shared = new SharedState(settings, isStorageWhole);
@@ -148,7 +148,7 @@ export class Replica {
     return this.#appliedLog.replay(records);
   }
 
-  /** Reports that the state has applied replayed entries, as the input `applied` does. Must be called before `start`. */
+  /** Reports that the state has applied replayed entries, as the `applied` input does. Must be called before `start`. */
   replayApplied(through: RoundNum, reports: readonly StateReport[], unknownType?: string): void {
     this.#appliedLog.applied(through, reports, unknownType);
   }

@@ -22,7 +22,7 @@ export class RoundSet {
     return this.#runs.length - 1;
   }
 
-  /** Returns the gaps between the rounds of the set, in order, but at most `countMax` of them. */
+  /** Returns the first `countMax` gaps in the set, in order. */
   gaps(countMax: number): RoundRange[] {
     const runs = this.#runs.slice(0, countMax + 1);
     return runs.slice(1).map(({ from }, index) => ({ from: (runs[index] as RoundRange).to + 1, to: from - 1 }));

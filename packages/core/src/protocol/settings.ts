@@ -55,8 +55,8 @@ export interface Tuning {
    */
   readonly retransmitMsMax: number;
   /**
-   * The time after which an attempt to append fails, in milliseconds. For an entry of 256 KiB or more, the time starts again with
-   * each part of a long message that arrives.
+   * The timeout for one append attempt, in milliseconds. For an entry of 256 KiB or more, the timeout restarts whenever part of a long
+   * message arrives.
    * @defaultValue 2,000
    */
   readonly attemptMs: number;
@@ -71,8 +71,8 @@ export interface Tuning {
    */
   readonly backoffMsMax: number;
   /**
-   * The time after which a write is late, in milliseconds. If a write is late, the node reports that its storage is slow. If the
-   * storage completes no write for this time, plus 1 ms for each KB of the oldest write, the node gives up leadership (H47).
+   * The time after which a write counts as late, in milliseconds. If a write is late, the node reports that its storage is slow. If the
+   * storage completes no write for this long, plus 1 ms for each KB of the oldest write, the node gives up leadership (H47).
    * @defaultValue 5,000
    */
   readonly persistMsMax: number;
@@ -82,7 +82,7 @@ export interface Tuning {
    */
   readonly challengeMs: number;
   /**
-   * The time for which founders wait after they have met, in milliseconds. In this time, a cluster that is already running can answer.
+   * Founders wait this many milliseconds after they have met, so that a cluster that is already running can answer.
    * @defaultValue 300
    */
   readonly foundingDelayMs: number;
@@ -92,7 +92,7 @@ export interface Tuning {
    */
   readonly entryBytesMax: number;
   /**
-   * The maximum total size of the entries that wait for a round, in bytes. Each of them counts 1 KiB more than its own size.
+   * The maximum total size of the entries that wait for a round, in bytes. Each entry counts as its own size plus 1 KiB.
    * @defaultValue 64 MiB
    */
   readonly queuedBytesMax: number;
@@ -152,7 +152,7 @@ export interface ReplicaSettings {
   readonly cluster: string;
   readonly self: NodeInfo;
   readonly incarnation: IncarnationId;
-  /** True if the incarnation was created for this start, so that it cannot have another life. */
+  /** True if the incarnation was created during this startup, and therefore cannot have another life. */
   readonly isNewIncarnation: boolean;
   readonly life: LifeId;
   /** A secret in this node's storage. The end of each life id is computed from it, so that the node can recognise its own ids. */

@@ -67,7 +67,7 @@ export class SharedState {
   #storing: { readonly ticket: number; readonly committed: RoundNum } | undefined;
   /** The new members in entries that are committed but not applied yet (rule P14). */
   readonly named: Set<NodeId> = new Set();
-  /** Returns false while a part of the log is missing from the storage, and the storage has no snapshot that replaces it. */
+  /** Returns false while part of the log is missing from the storage, and the storage has no snapshot that replaces it. */
   readonly isStorageWhole: () => boolean;
   /** The greatest coordination number under which a node has led, as far as this node knows. */
   #ledUnder: CoordNum | undefined;

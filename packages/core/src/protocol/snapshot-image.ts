@@ -40,10 +40,10 @@ export interface SnapshotImage {
   readonly secret: string;
   /** The last round that the state includes. */
   readonly round: RoundNum;
-  /** True if the node took this snapshot when it stopped, so that it has promised nothing since. */
+  /** True if the node took this snapshot when it stopped, and has therefore promised nothing since. */
   readonly final: boolean;
   /**
-   * The greatest version of the application that an entry in the state needs, according to the options of the node.
+   * The highest application version that any entry in the state needs, according to the node's options.
    * @defaultValue 1
    */
   readonly version?: number;
@@ -53,7 +53,7 @@ export interface SnapshotImage {
   readonly promised: CoordNum | undefined;
   /** The greatest coordination number that the node had seen. */
   readonly greatest: CoordNum | undefined;
-  /** The accepted proposals for rounds after `round`, in the order of their rounds. */
+  /** The accepted proposals for rounds after `round`, in round order. */
   readonly accepted: readonly Proposal[];
   /** The entries after `round` that are known to be committed and that the state does not contain yet, in order. */
   readonly committed: readonly Proposal[];

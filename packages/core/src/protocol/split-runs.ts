@@ -1,8 +1,8 @@
 import type { Entry, RoundNum } from '../contracts/index.ts';
 
 /**
- * Splits items into runs of consecutive rounds. The items must be in the order of their rounds. The entries of a run have at most
- * `bytesMax` bytes in total, unless the run is a single entry.
+ * Splits items into runs of consecutive rounds. The items must be in round order. The entries of a run have at most `bytesMax` bytes in
+ * total, unless the run is a single entry.
  */
 export function splitRuns<Item extends { readonly round: RoundNum; readonly entry: Entry }>(
   items: readonly Item[],

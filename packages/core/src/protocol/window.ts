@@ -184,7 +184,7 @@ export class Window {
   }
 
   /**
-   * Extends the window after all rounds up to `round` were applied. The caller must first set the facts that the entry of `round`
+   * Extends the window after all rounds up to `round` have been applied. The caller must first set the facts that the entry of `round`
    * contains.
    */
   advance(round: RoundNum): void {

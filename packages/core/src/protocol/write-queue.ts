@@ -6,10 +6,10 @@ import type { Tuning } from './settings.ts';
 /** The estimated overhead of an entry, a record or a message that waits for the disk, in bytes. */
 const overheadBytes = 256;
 
-/** The disk gets one more millisecond for this many bytes of a write before it counts as hanging. */
+/** A write is allowed one extra millisecond per this many bytes before the disk counts as hung. */
 const bytesPerMsMin = 1_000;
 
-/** The time for which a slow disk must keep up before it is reported as recovered, in milliseconds. */
+/** A slow disk must keep up for this many milliseconds before it is reported as recovered. */
 const calmMs = 10_000;
 
 /** A deferred write begins immediately if more than this many bytes of entries wait for it. */
@@ -26,7 +26,7 @@ interface Write {
 export class WriteQueue {
   /** The last ticket known to be durable. */
   durable = 0;
-  /** The memory that all waiting writes take, in bytes. */
+  /** The memory used by all pending writes, in bytes. */
   bytes = 0;
   readonly #tuning: Pick<Tuning, 'openBytesMax' | 'persistMsMax'>;
   #ticket = 0;
@@ -90,7 +90,7 @@ export class WriteQueue {
     return this.bytes >= this.#tuning.openBytesMax * 2;
   }
 
-  /** The time at which the storage counts as hanging, unless it confirms a write before then; infinite if no write is waiting. */
+  /** The time at which the storage counts as hung, unless it confirms a write before then; infinite if no write is waiting. */
   get hangsAt(): number {
     const { first } = this.#writes;
     if (first === undefined) return Number.POSITIVE_INFINITY;
@@ -132,7 +132,7 @@ export class WriteQueue {
   }
 }
 
-/** Returns the memory that a record takes until it is written, in bytes. */
+/** Returns the memory that a record occupies until it is written, in bytes. */
 function sizeOf(record: DurableRecord): number {
   let bytes = overheadBytes;
   if (record.type === 'accept') for (const entry of record.entries) bytes += entry.bytes.length + overheadBytes;

@@ -109,7 +109,7 @@ test('H56: a node that returns after being cut off deposes the leader at most on
   await cluster.stopAll();
 });
 
-test('H55: a node that reaches a majority can append, even if some links are cut in one or both directions', async (t) => {
+test('H55: a node that can reach a majority can append, even if some links are cut in one or both directions', async (t) => {
   const cluster = await startedCluster();
   cluster.network.link('a', 'c').set({ isCut: true });
   cluster.network.link('c', 'a').set({ isCut: true });
@@ -160,7 +160,7 @@ test('H18: all appends succeed if five nodes append at once over a slow network'
   await cluster.stopAll();
 });
 
-test('H57: a node that is far behind catches up in batches from the storages of its peers', async (t) => {
+test("H57: a node that is far behind catches up in batches from its peers' storage", async (t) => {
   const cluster = await startedCluster({ tuning: { messageEntryBytesMax: 2_000, recentBytesMax: 20_000 } });
   cluster.network.cut('c');
   const working = load(cluster, ['a'], 8);

@@ -32,7 +32,7 @@ function failureOf(seed: number): string | undefined {
   }
 }
 
-test('P1 to P12, H16, H53: random runs break no rule of the protocol, and make progress once all faults end', (t) => {
+test('P1 to P12, H16, H53: random runs break no protocol rule, and make progress once all faults end', (t) => {
   t.timeout(Math.max(600_000, seeds.length * 2_000));
   const failures = seeds.flatMap((seed) => failureOf(seed) ?? []);
   t.deepEqual(failures.slice(0, 20), [], `${failures.length} of ${seeds.length} seeds failed`);

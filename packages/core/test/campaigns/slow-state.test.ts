@@ -21,7 +21,7 @@ test('takeSnapshot: rejects while the state is more than 131,072 entries behind 
   await cluster.stopAll();
 });
 
-test('a node whose state is slow keeps only a part of the log in memory while it catches up', async (t) => {
+test('a node with a slow state keeps only part of the log in memory while it catches up', async (t) => {
   const cluster = await startedCluster({ ids: ['a'], window: 4_096 });
   const a = cluster.node('a');
   await cluster.clock.run(Promise.all(Array.from({ length: 10_000 }, () => a.append(add()))));

@@ -71,7 +71,7 @@ test('a large block arrives in parts, and small messages overtake it', async (t)
 });
 
 for (const frameBytesMax of [300, 5_000, 40_000]) {
-  test(`a large block arrives even if frames have at most ${frameBytesMax} bytes`, async (t) => {
+  test(`a large block arrives even if frames are limited to ${frameBytesMax} bytes`, async (t) => {
     const { sender, receiver, carry } = await pair(frameBytesMax);
     sender.communicator.send([b], longMessage(150 * kibibyte));
     await carry((frame) => frame.length > frameBytesMax);
@@ -184,7 +184,7 @@ test('H81: a receiver discards messages whose blocks never arrive, and still rec
   t.deepEqual(textsOf(receiver), [textOf(longMessage(140 * kibibyte))]);
 });
 
-test('H81: a receiver accepts parts of a block only from the peer from which it has requested them', async (t) => {
+test("H81: a receiver accepts a block's parts only from the peer it requested them from", async (t) => {
   const { sender, receiver, carry } = await pair();
   const { sealFrame, frameHead } = await import('../../src/communicator/frame.ts');
   const head = frameHead({ name: 'test', cluster: undefined, sender: 'c', life: lifeOf(c), version: 1 }, 'part');
@@ -201,7 +201,7 @@ test('H81: a receiver accepts parts of a block only from the peer from which it 
   t.deepEqual(textsOf(receiver), [textOf(large)]);
 });
 
-test('PartFlow: requests so few parts at once that other messages wait at most about 100 ms', (t) => {
+test('PartFlow: limits how many parts it requests at once, so that other messages wait at most about 100 ms', (t) => {
   for (const [bytesPerMs, delayMs] of [
     [64, 5],
     [1_000, 5],
@@ -236,7 +236,7 @@ test('PartFlow: requests so few parts at once that other messages wait at most a
   }
 });
 
-test('blockKey: returns different keys for blocks that differ in one bit, in their length or in the order of their bytes', (t) => {
+test('blockKey: returns different keys for blocks that differ in one bit, in length or in byte order', (t) => {
   const bytes = Uint8Array.from({ length: 1_000 }, (_, index) => index * 7);
   const keys = new Set([blockKey(bytes), blockKey(bytes.subarray(0, 999)), blockKey(bytes.toReversed())]);
   for (let bit = 0; bit < 8_000; bit += 1) {

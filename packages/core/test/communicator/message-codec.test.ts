@@ -72,7 +72,7 @@ test('H67: random bytes are refused or decode to a valid message', (t) => {
   t.pass();
 });
 
-test('H67: a length beyond the remaining bytes is refused before memory is allocated for it', (t) => {
+test('H67: a length that exceeds the remaining bytes is refused before memory is allocated for it', (t) => {
   const huge = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f];
   const head = encode({ type: 'commit', number, from: 1, ids: [hello.id] }).slice(0, -6);
   const before = process.memoryUsage();
@@ -86,7 +86,7 @@ test('H67: a length beyond the remaining bytes is refused before memory is alloc
   t.true(after.rss + after.arrayBuffers - before.rss - before.arrayBuffers < 64 * 1_024 * 1_024);
 });
 
-test('H63: the encoder and the decoder refuse a run of rounds that ends after the last possible one', (t) => {
+test('H63: the encoder and the decoder refuse a run that extends past the last possible round', (t) => {
   const last = Number.MAX_SAFE_INTEGER;
   const fits: Message = { type: 'propose', number, from: last - 1, entries: [hello, hello] };
   t.deepEqual(decode(encode(fits)), fits);

@@ -124,7 +124,7 @@ test('no frame exceeds frameBytesMax, whatever the length of its messages', asyn
   t.is(receiver.received.length, 600);
 });
 
-test('messages arrive complete, whatever the size of the frames, even if the frames arrive twice and in any order', async (t) => {
+test('messages arrive intact at any frame size, even if the frames arrive twice and in any order', async (t) => {
   const property = fc.asyncProperty(
     fc.array(message, { minLength: 1, maxLength: 6 }),
     fc.integer({ min: 200, max: 700 }),
@@ -236,7 +236,7 @@ test('H67: a malformed message is refused, and the other messages in its frame a
   t.is(receiver.troubles.length, 1);
 });
 
-test('H67: a message is decoded only after the node has handled the previous one, so that a frame takes little memory', async (t) => {
+test('H67: a message is decoded only after the node has handled the previous one, so that a frame uses little memory', async (t) => {
   const sender = await openPeer(a);
   const [frame = new Uint8Array()] = await sender.framesOf(prepare, commit, progress);
   const { sealFrame, frameHead } = await import('../../src/communicator/frame.ts');
@@ -275,7 +275,7 @@ test('H67: a flood of invalid frames is counted and reported at a bounded rate',
   t.true(counted > 97_000 && counted <= 100_000);
 });
 
-test('an exception in the handler of the node does not reach the transport, and the next message is still delivered', async (t) => {
+test("an exception in the node's handler does not reach the transport, and the next message is still delivered", async (t) => {
   const wire = new Wire();
   const communicator = overTransport(wire, { cluster: 'test' });
   const seen: Message[] = [];
@@ -291,7 +291,7 @@ test('an exception in the handler of the node does not reach the transport, and 
   t.deepEqual(seen, [prepare, commit]);
 });
 
-test('P13: a frame names the life of its sender, and also the cluster once the sender belongs to one', async (t) => {
+test("P13: a frame identifies its sender's life, and also its cluster once the sender belongs to one", async (t) => {
   const cluster = 'cd'.repeat(16);
   const peer = await openPeer(a);
   peer.communicator.send([b], prepare);
@@ -316,7 +316,7 @@ test('a frame is refused if it was signed with the key of a node other than its 
   t.deepEqual(receiver.received, [[senderOf(b), prepare]]);
 });
 
-test('onTrouble: listeners also receive the trouble events of the transport', async (t) => {
+test("onTrouble: listeners also receive the transport's trouble events", async (t) => {
   const peer = await openPeer(a);
   peer.wire.trouble({ type: 'disconnected', peer: 'b' });
   t.deepEqual(peer.troubles, [{ type: 'disconnected', peer: 'b' }]);

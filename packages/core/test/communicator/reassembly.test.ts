@@ -101,7 +101,7 @@ test('H67: overlapping chunks do not form a message', (t) => {
   t.is(it.heldBytes, 0);
 });
 
-test('H67: a chunk uses memory only for its own bytes, not for the announced length of its message', (t) => {
+test('H67: a chunk uses memory only for its own bytes, not for the announced message length', (t) => {
   const { it } = reassembly();
   for (let sequence = 0; sequence < 100; sequence++) {
     it.add('a', { sequence, messageBytes: 10_000, checksum: 0, offset: 0, bytes: new Uint8Array(1) });
@@ -123,7 +123,7 @@ test('H67: incomplete messages use bounded memory, and a new message still compl
   t.deepEqual(results.at(-1), text(9_000, 3));
 });
 
-test('H67: a flood of chunks from one sender does not displace the message of another sender', (t) => {
+test("H67: a flood of chunks from one sender does not displace another sender's message", (t) => {
   const { it } = reassembly();
   const slow = chunksOf(1, text(9_000, 3), 1_000);
   it.add('slow', slow[0] as Chunk);

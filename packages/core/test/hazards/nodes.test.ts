@@ -88,7 +88,7 @@ test('H7: a node that has lost its data does not vote, even if frames from its f
   await cluster.stopAll();
 });
 
-test('H7: replayed frames change nothing for nodes that restart with their disks', async (t) => {
+test('H7: replayed frames have no effect on nodes that restart with their disks intact', async (t) => {
   const { cluster, recorder, start } = await recordedCluster({ disks: true });
   const working = load(cluster, ['a'], 2);
   for (const id of ['c', 'b', 'c']) {
@@ -229,7 +229,7 @@ test('H64: a stall is not followed by a burst of elections', async (t) => {
   await cluster.stopAll();
 });
 
-test('H18: two nodes that append all the time do not depose each other forever, however slow the network is', async (t) => {
+test('H18: two nodes that append continuously do not depose each other forever, however slow the network is', async (t) => {
   const cluster = await startedCluster();
   cluster.kill('c');
   cluster.network.setAll({ delayMs: 500, jitterMs: 300 });

@@ -54,7 +54,7 @@ test('H19: a read on a new leader waits until all committed entries are applied'
   await cluster.stopAll();
 });
 
-test('H21: a replaced leader that does not know of its successor answers no linearizable read', async (t) => {
+test('H21: a replaced leader that is unaware of its successor serves no linearizable reads', async (t) => {
   const cluster = await startedCluster({ tuning: { attemptMs: 500 } });
   await cluster.append('a', add());
   await cluster.level();
@@ -203,7 +203,7 @@ for (const seed of [1, 2, 3, 4]) {
   });
 }
 
-test('H20: an append of a no-op is not confirmed by a no-op that another node proposed', async (t) => {
+test('H20: a no-op append is not confirmed by a no-op that another node proposed', async (t) => {
   const noops = defineDecoration()({ name: 'noops', install: ({ appendNoop }) => ({ append: () => appendNoop() }) });
   const cluster = await startedCluster(
     { tuning: { messageEntryBytesMax: 1 } },

@@ -103,7 +103,7 @@ test('H12: late answers from a former incarnation do not delay the leader', (t) 
   world.checker.finish();
 });
 
-test('H31: a node that uses the id of a member, but has an empty disk, does not help to elect a leader', (t) => {
+test("H31: a node with a member's id but an empty disk does not help to elect a leader", (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 2 });
   world.append('a', 'x2 x3');
   world.runFor(2_000);

@@ -31,7 +31,7 @@ for (const [first, leaders] of [
   ['b', 'two leaders'],
   ['a', 'one leader'],
 ] as const)
-  test(`H9: a node whose disk was rolled back after votes for ${leaders} fails and no longer votes`, async (t) => {
+  test(`H9: a node fails and stops voting if its disk is rolled back after it voted for ${leaders}`, async (t) => {
     const cluster = await rolledBack(first);
     const c = await cluster.start('c');
     await cluster.clock.until(() => c.status === 'failed');
@@ -80,7 +80,7 @@ test('H9: a node that restarts with its current disk does not fail', async (t) =
   await cluster.stopAll();
 });
 
-test('H9: a node that has lost its data, and votes because of forceActive(), does not fail after restarts', async (t) => {
+test('H9: a node that was forced active after losing its data does not fail after restarts', async (t) => {
   const cluster = await startedCluster({ disks: true });
   await cluster.append('a', add());
   await cluster.level();

@@ -61,7 +61,7 @@ test('H37: no entry is lost if snapshots are taken and installed while a node ca
 
 for (const isWritten of [false, true]) {
   const when = isWritten ? 'after' : 'before';
-  test(`H38: a node that crashes right ${when} any write to its storage applies each entry once`, async (t) => {
+  test(`H38: a node applies each entry once, even if it crashes right ${when} any storage write`, async (t) => {
     const kinds = new Set<string>();
     for (let fatal = 1; fatal <= 18; fatal += 1) {
       const cluster = new TestCluster({ disks: true });
@@ -97,7 +97,7 @@ for (const isWritten of [false, true]) {
   });
 }
 
-test('H40: a snapshot that takes minutes to arrive and to store does not disturb the leader', async (t) => {
+test('H40: a snapshot that takes minutes to transfer and store does not disturb the leader', async (t) => {
   const cluster = new TestCluster({ disks: true, retain: 2, tuning: { recentBytesMax: 1 } });
   let slowMs = 0;
   const clock = cluster.clock.view();

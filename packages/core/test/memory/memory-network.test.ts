@@ -51,7 +51,7 @@ test('frames arrive in order, in a later microtask, at all receivers except the 
   t.deepEqual(received, { a: [], b: [1, 2, 3], c: [1, 2, 3] });
 });
 
-test('frames from and to a transport that is not open are lost', async (t) => {
+test('frames to or from a transport that is not open are lost', async (t) => {
   const { network, transports, received } = await open();
   const late = network.transport('late');
   t.notThrows(() => late.send([b], frame(1)));
@@ -66,7 +66,7 @@ test('frames from and to a transport that is not open are lost', async (t) => {
   t.is(network.queuedFrames('b'), 0);
 });
 
-test('the transport that was opened last under an id receives the frames for that id', async (t) => {
+test('frames for an id go to the transport most recently opened under that id', async (t) => {
   const { network, transports, received } = await open();
   const again: number[] = [];
   const second = network.transport('b');
@@ -155,7 +155,7 @@ test('delayMs delays each frame, and jitterMs reorders frames', async (t) => {
   );
 });
 
-test('a slow link carries one frame after another, and does not delay other links', async (t) => {
+test('a slow link carries one frame at a time, and does not delay other links', async (t) => {
   const { network, clock, transports, received } = await open();
   network.link('a', 'b').set({ bytesPerSecond: 1_000, delayMs: 5 });
   const { length } = frame(1);
@@ -200,7 +200,7 @@ test('invalid faults are refused, and so are faults that need a clock or random 
   t.throws(() => memoryNetwork({ frameBytesMax: 0 }), { code: 'PAXAKOS_INVALID' });
 });
 
-test('H58: the queue of a paused node is limited in frames and bytes, and senders learn of dropped frames', async (t) => {
+test("H58: a paused node's queue has frame and byte limits, and senders learn of dropped frames", async (t) => {
   const { network, transports, received, troubles } = await open({ queuedFramesMax: 10, queuedBytesMax: 1_000 });
   network.pause('b');
   for (let index = 0; index < 25; index++) transports.a.send([b], frame(index));
@@ -231,7 +231,7 @@ test('a frame longer than frameBytesMax is dropped with a trouble event', async 
   t.is(troubles.length, 1);
 });
 
-test('H62: scribbles: each receiver gets its own copy of a frame, which is overwritten after the delivery', async (t) => {
+test('H62: scribbles: each receiver gets its own copy of a frame, which is overwritten after delivery', async (t) => {
   const network = memoryNetwork({ scribbles: true });
   const kept: Uint8Array[] = [];
   const seen: number[] = [];

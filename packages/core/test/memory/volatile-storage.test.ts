@@ -47,7 +47,7 @@ test('P10: volatileStorage: finds an empty log each time it is opened', async (t
   }
 });
 
-test('read: returns the records of the requested rounds in append order, each of them once', async (t) => {
+test('read: returns each record for the requested rounds once, in append order', async (t) => {
   const storage = await opened();
   await storage.append([record(1, 1, 300), record(2, 5), record(3)]);
   await storage.append([record(4, 250, 1_000), record(5, 5)]);
@@ -58,7 +58,7 @@ test('read: returns the records of the requested rounds in append order, each of
   t.deepEqual(await namesOf(storage, { from: 1_001, to: 5_000 }), []);
 });
 
-test('H63: records of the greatest possible rounds can be read like any others', async (t) => {
+test('H63: records for the highest possible rounds can be read like any others', async (t) => {
   const last = Number.MAX_SAFE_INTEGER;
   const storage = await opened();
   await storage.append([record(1, last - 1), record(2, last)]);

@@ -160,7 +160,7 @@ test('no quorum: the error names the members that abstained, with the data from 
   await cluster.stopAll();
 });
 
-test('H84: no quorum: the error names the members that rejected, and the log continues without the entry', async (t) => {
+test('H84: no quorum: the error names the members that rejected the entry, and the log continues without it', async (t) => {
   const cluster = new TestCluster();
   const rejects = {
     contemplateProposal: (proposal: { entry(): Op | undefined }) =>
@@ -194,7 +194,7 @@ test('H84: no quorum: the error names the members that rejected, and the log con
   await cluster.stopAll();
 });
 
-test('no quorum: the error names the members whose incarnation the log does not know', async (t) => {
+test('no quorum: the error names the members whose incarnation is not in the log', async (t) => {
   const cluster = await startedCluster({ window: 1 });
   await cluster.append('a', setMembers('a', 'b', 'c', 'd'));
   await cluster.level();
@@ -230,7 +230,7 @@ test('no quorum: the error names a promoted learner that does not vote on the ro
   await cluster.stopAll();
 });
 
-test('unacceptable: the voter hook of the appending node rejects the entry, and nothing is proposed', async (t) => {
+test("unacceptable: the appending node's voter hook rejects the entry, and nothing is proposed", async (t) => {
   const cluster = new TestCluster();
   await cluster.start('a', { voter: { contemplateProposal: () => ({ vote: 'nay', data: ['no'] }) } });
   await cluster.start('b');

@@ -125,7 +125,7 @@ test('never: this retry policy permits only one attempt', async (t) => {
   await cluster.stopAll();
 });
 
-test('backoff: this retry policy repeats an append until elapsedMsMax has passed', async (t) => {
+test('backoff: this policy retries an append until elapsedMsMax has passed', async (t) => {
   const cluster = await startedCluster();
   cluster.network.cut('a');
   const startedAt = cluster.clock.now;
@@ -141,7 +141,7 @@ test('backoff: this retry policy repeats an append until elapsedMsMax has passed
   await cluster.stopAll();
 });
 
-test('indefinitely: this retry policy repeats an append until its entry is committed, and the entry takes effect once', async (t) => {
+test('indefinitely: this policy retries an append until its entry is committed, and the entry takes effect once', async (t) => {
   const cluster = await startedCluster();
   cluster.network.cut('a');
   const outcome = cluster.node('a').append(add(4), { retry: indefinitely() });
@@ -175,7 +175,7 @@ test('retry: a custom policy is called after each failed attempt, and decides wh
   await cluster.stopAll();
 });
 
-test('H65: retry: a policy that throws or returns an invalid delay ends the append and is reported', async (t) => {
+test('H65: retry: if a policy throws or returns an invalid delay, the append ends and the error is reported', async (t) => {
   const cluster = await startedCluster();
   cluster.network.cut('a');
   const cause = new Error('policy broke');

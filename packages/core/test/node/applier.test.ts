@@ -39,7 +39,7 @@ test('Applier: stops before an unknown entry, reports its type once, and rejects
   t.true(isPaxakosError(error, 'PAXAKOS_OUTDATED'));
 });
 
-test('H82: Applier: lets other work run once it has applied entries for 8 ms, however few they were', async (t) => {
+test('H82: Applier: lets other work run after 8 ms, no matter how few entries it has applied', async (t) => {
   let now = 0;
   const slices: (() => void)[] = [];
   const applied: string[] = [];

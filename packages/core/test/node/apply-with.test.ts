@@ -24,7 +24,7 @@ class Calculator implements State<Operation> {
 
 const plain: ApplyContext = { round: 1, change() {}, setMembers() {}, setConcurrency() {} };
 
-test('applyWith: calls the handler for the type of the entry and returns its outcome', (t) => {
+test("applyWith: calls the handler for the entry's type and returns its outcome", (t) => {
   const changes: unknown[] = [];
   const context: ApplyContext = { ...plain, change: (change) => changes.push(change) };
   const state = new Calculator();

@@ -72,7 +72,7 @@ for (const at of ['a', 'b'])
     t.is(await cluster.append('b', add()), 2);
   });
 
-test('a node that has lost the backup from which its cluster was restored has no state, not even after a restart', async (t) => {
+test('a node in a restored cluster has no state if it has lost the backup, even after a restart', async (t) => {
   const old = await startedCluster({ disks: true });
   await old.append('a', add());
   const snapshot = await old.node('a').takeSnapshot();

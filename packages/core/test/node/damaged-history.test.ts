@@ -25,7 +25,7 @@ const damagesOf = (cluster: TestCluster, id: string): readonly (string | undefin
     .filter(({ trouble }) => trouble.type === 'damaged')
     .map(({ trouble }) => trouble.reason);
 
-test('a node that reads damaged entries for a peer continues, and the peer gets the entries from a different node', async (t) => {
+test('a node keeps running if the entries that a peer requests are damaged, and the peer gets them from another node', async (t) => {
   for (const damaged of ['a', 'b']) {
     const cluster = await clusterWithLateNode();
     damage(cluster, damaged);

@@ -44,7 +44,7 @@ test('host: provides the node, its clock and randomness, and a signal that is ab
   await cluster.stopAll();
 });
 
-test('host: provides the codec of the node', async (t) => {
+test("host: provides the node's codec", async (t) => {
   const cluster = new TestCluster({ ids: ['a'] });
   const { hosts, options } = opened();
   const codec = { ...jsonCodec };
@@ -87,7 +87,7 @@ test('sendHeartbeat: the members answer, and learn who leads, without a new entr
   await cluster.stopAll();
 });
 
-test('channel: carries bytes only between the same decoration on different nodes', async (t) => {
+test('channel: carries bytes only between instances of the same decoration on different nodes', async (t) => {
   const cluster = new TestCluster();
   const { hosts, options } = opened();
   const other = opened('other');
@@ -156,7 +156,7 @@ test('H65: a listener for channel messages or votes is reported if it throws or 
   await cluster.stopAll();
 });
 
-test('poll: calls the function after the start and after each returned delay, until it returns undefined', async (t) => {
+test('poll: calls the function after startup and after each returned delay, until it returns undefined', async (t) => {
   const cluster = new TestCluster({ ids: ['a'] });
   const at: number[] = [];
   let release = (): void => {};
@@ -188,7 +188,7 @@ test('poll: calls the function after the start and after each returned delay, un
   await cluster.stopAll();
 });
 
-test('dueTimer: fires at the current due time, even if that has changed, and ends when the node stops', async (t) => {
+test('dueTimer: fires at the current due time, even if that time has changed, and ends when the node stops', async (t) => {
   const { cluster, hosts } = await withHosts();
   const { clock, dueTimer } = hostOf(hosts, 0);
   const began = clock.now();
@@ -303,7 +303,7 @@ test('H64: poll: ends when the node stops, even during a call', async (t) => {
   await cluster.stopAll();
 });
 
-test('awaitCommitOf: resolves to the round of the entry, and rejects if the signal is aborted or the node stops', async (t) => {
+test("awaitCommitOf: resolves to the entry's round, and rejects if the signal is aborted or the node stops", async (t) => {
   const { cluster, hosts } = await withHosts();
   const c = hostOf(hosts, 2);
   const entry = add();
@@ -443,7 +443,7 @@ test('openRounds and mandate: return the open rounds, their clusters and the cur
   await cluster.stopAll();
 });
 
-test('an append during the installation of a decoration waits until the node has started', async (t) => {
+test('an append made while a decoration is being installed waits until the node has started', async (t) => {
   const cluster = new TestCluster({ ids: ['a'], disks: true });
   const committed: number[] = [];
   const eager = defineDecoration()({

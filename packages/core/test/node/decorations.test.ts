@@ -54,7 +54,7 @@ test('with: installs decorations in order, and appends pass through the last one
   await cluster.stopAll();
 });
 
-test('a decoration exposes its API under its name to the application and to other decorations', async (t) => {
+test("a decoration's API is available by name to the application and to other decorations", async (t) => {
   const counter = defineDecoration()({
     name: 'counter',
     inert: { next: () => 0 },
@@ -85,7 +85,7 @@ test('a decoration exposes its API under its name to the application and to othe
   await cluster.clock.run(node.stop());
 });
 
-test('an append of a decoration passes only through the layers below it', async (t) => {
+test("a decoration's own append passes only through the layers below that decoration", async (t) => {
   const cluster = single();
   const notes: string[] = [];
   const appender = defineDecoration<Op>()({
@@ -115,7 +115,7 @@ test('an append of a decoration passes only through the layers below it', async 
   await cluster.stopAll();
 });
 
-test('aroundAppend: a decoration can answer an append by itself, and can change the options of an append', async (t) => {
+test("aroundAppend: a decoration can handle an append itself or change the append's options", async (t) => {
   const cluster = single();
   const canned = defineDecoration()({
     name: 'canned',
@@ -307,7 +307,7 @@ test('flags: ignores inherited property names', async (t) => {
   await cluster.clock.run(node.stop());
 });
 
-test('a decoration that is off is undefined for decorations that need it optionally, and inert for those that require it', async (t) => {
+test('a decoration that is off is undefined as an optional dependency, and inert as a required one', async (t) => {
   const base = defineDecoration()({ name: 'base', inert: { value: 0 }, install: () => ({ value: 1 }) });
   const user = (name: string, need: typeof required<{ value: number }>) =>
     defineDecoration()({

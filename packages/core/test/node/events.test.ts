@@ -5,7 +5,7 @@ import { flushMicrotasks } from './test-clock.ts';
 import { createNode, startedCluster, TestCluster, type TestNode } from './test-cluster.ts';
 import { add, breakIt, setMembers } from './test-state.ts';
 
-test('init: names the status and the round with which the node starts', async (t) => {
+test("init: reports the node's initial status and round", async (t) => {
   const cluster = new TestCluster({ ids: ['a'], disks: true });
   await cluster.start('a');
   await cluster.clock.until(() => cluster.node('a').participation.type === 'active');
@@ -17,7 +17,7 @@ test('init: names the status and the round with which the node starts', async (t
   await cluster.stopAll();
 });
 
-test('on: refuses an unknown type of event', async (t) => {
+test('on: refuses an unknown event type', async (t) => {
   const cluster = await startedCluster();
   for (const type of ['bogus', 'constructor', undefined])
     t.throws(() => cluster.node('a').on(type as never, () => {}), {
@@ -27,7 +27,7 @@ test('on: refuses an unknown type of event', async (t) => {
   await cluster.stopAll();
 });
 
-test('statusChange: reports each change of the status, including the final change to stopped', async (t) => {
+test('statusChange: reports each status change, including the final change to stopped', async (t) => {
   const cluster = await startedCluster();
   const a = cluster.node('a');
   const changes: string[] = [];

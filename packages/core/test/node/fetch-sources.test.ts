@@ -18,14 +18,14 @@ async function clusterWithGap(): Promise<TestCluster> {
   return cluster;
 }
 
-test('a node that lacks an entry gets it from another member if its requests do not reach the leader', async (t) => {
+test('a node fetches a missing entry from another member if its requests do not reach the leader', async (t) => {
   const cluster = await clusterWithGap();
   await cluster.clock.pass(10_000);
   t.true(cluster.node('b').round >= 3);
   await cluster.stopAll();
 });
 
-test('a node that lacks an entry gets it from another member if the leader is dead and nothing is appended', async (t) => {
+test('a node fetches a missing entry from another member if the leader is dead and nothing is appended', async (t) => {
   const cluster = await clusterWithGap();
   cluster.kill('a');
   await cluster.clock.pass(10_000);

@@ -30,7 +30,7 @@ test('jsonCodec: plain data of any kind round-trips', (t) => {
   );
 });
 
-test('jsonCodec: encodes bytes in base64 under $bytes, and escapes similar keys of the application', (t) => {
+test('jsonCodec: encodes bytes in base64 under $bytes, and escapes application keys that look similar', (t) => {
   t.is(textOf({ a: Uint8Array.of(1, 2, 255) }), '{"a":{"$bytes":"AQL/"}}');
   t.is(textOf({ $bytes: 'AQL/' }), '{"$$bytes":"AQL/"}');
   for (const value of [
@@ -58,7 +58,7 @@ test('jsonCodec: keeps the order of properties, as JSON.stringify does', (t) => 
   t.is(textOf({ b: 1, a: Uint8Array.of(0), c: 2 }), '{"b":1,"a":{"$bytes":"AA=="},"c":2}');
 });
 
-test('H63: jsonCodec: refuses values that would not round-trip, and names their place', (t) => {
+test('H63: jsonCodec: refuses values that would not round-trip, and reports their path', (t) => {
   const cases: readonly (readonly [unknown, RegExp])[] = [
     [undefined, /^value is undefined/],
     [{ a: { b: [1, undefined] } }, /^value\.a\.b\[1\] is undefined: leave the property out/],
@@ -84,7 +84,7 @@ test('jsonCodec: refuses cycles and values that are nested too deeply', (t) => {
   t.throws(() => jsonCodec.decode(encodeUtf8(deep)), { code: 'PAXAKOS_INVALID' });
 });
 
-test('H67: jsonCodec: drops a __proto__ key of foreign JSON, however it is escaped', (t) => {
+test('H67: jsonCodec: drops a __proto__ key in external JSON, however it is escaped', (t) => {
   for (const text of [
     '{"a":{"__proto__":{"x":1},"b":2}}',
     '{"a":{"\\u005f_proto__":{"x":1},"b":2}}',

@@ -43,7 +43,7 @@ for (const [what, value] of cases) {
   });
 }
 
-test('H82: encodeParts: no part of a large collection of small items is longer than 80 KB', (t) => {
+test('H82: encodeParts: splits a large collection of small items into parts of at most 80 KB', (t) => {
   const items = Array.from(
     { length: 3_000 },
     (_, index) => [`${index}`, { index, text: 'ab'.repeat(index % 700) }] as const,
@@ -82,7 +82,7 @@ test('jsonCodec: a frozen StateMap round-trips, and a StateMap that is not froze
   }
 });
 
-test('H63: encodeParts: names the place of a value that it refuses', (t) => {
+test('H63: encodeParts: reports the path of a value that it refuses', (t) => {
   const value = {
     a: { items: Array.from({ length: 500 }, (_, index) => ({ text, x: index === 400 ? undefined : 1 })) },
   };
@@ -95,7 +95,7 @@ test('H63: encodeParts: names the place of a value that it refuses', (t) => {
   t.throws(() => [...jsonCodec.encodeParts(cycle)], { message: /nested deeper than 500 levels/ });
 });
 
-test('decodeParts: refuses missing, additional and malformed parts', async (t) => {
+test('decodeParts: refuses missing, extra and malformed parts', async (t) => {
   const parts = [...jsonCodec.encodeParts({ a: Array.from({ length: 200 }, () => text), b: 1 })];
   const part = (step: unknown): Uint8Array => jsonCodec.encode(step);
   const wrong = [

@@ -170,7 +170,7 @@ test('H82: a node encodes and decodes a large state in slices when it stores, se
   return await cluster.stopAll();
 });
 
-test('H37, H82: a snapshot contains the state as it was at one moment, even if entries are applied while it is stored', async (t) => {
+test('H37, H82: a snapshot captures a single point in time, even if entries are applied while it is being stored', async (t) => {
   const cluster = await largeCluster();
   const disk = cluster.disks.get('b') as TestDisk;
   const before = disk.snapshot;

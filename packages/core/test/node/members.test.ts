@@ -30,7 +30,7 @@ test('add: the new member votes once it has started, and the other nodes need no
   await cluster.stopAll();
 });
 
-test('remove: resolves once the removed member may be switched off', async (t) => {
+test('remove: resolves once the removed member can safely be shut down', async (t) => {
   const cluster = await startedCluster({ window: 16 });
   await cluster.append('a', add());
   cluster.network.link('a', 'c').set({ isCut: true });
@@ -139,7 +139,7 @@ test('promote: rejects if the learner is removed while the call waits for it', a
   await cluster.stopAll();
 });
 
-test('promote: rejects if the node that waits for the learner is removed', async (t) => {
+test('promote: rejects if the calling node is removed while it waits for the learner', async (t) => {
   const cluster = await startedCluster({ window: 4 });
   await cluster.clock.run(cluster.node('a').members.add({ id: 'd', votes: false }));
   const promoted = cluster.clock.failure(cluster.node('c').members.promote('d'));
@@ -168,7 +168,7 @@ test('promote: a node that is removed while it waits for a learner does not prom
   await cluster.stopAll();
 });
 
-test('a change is refused if no majority of the remaining voters has joined the cluster, unless the change is forced', async (t) => {
+test('a change is refused unless it is forced or a majority of the remaining voters has joined the cluster', async (t) => {
   const cluster = await startedCluster({ ids: ['a', 'b'], window: 4 });
   const { members } = cluster.node('a');
   await cluster.clock.run(members.add({ id: 'c' }));

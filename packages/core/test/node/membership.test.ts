@@ -97,7 +97,7 @@ test('a node that joins can replace the leader under load', async (t) => {
   await cluster.stopAll();
 });
 
-test('H32: a member that never starts does not lower availability', async (t) => {
+test('H32: a member that never starts does not reduce availability', async (t) => {
   const cluster = await startedCluster({ window: 4 });
   await cluster.append('a', setMembers('a', 'b', 'c', 'd'));
   for (let count = 0; count < 10; count += 1) await cluster.append('a', add());
@@ -107,7 +107,7 @@ test('H32: a member that never starts does not lower availability', async (t) =>
   await cluster.stopAll();
 });
 
-test('H32: several members that never start do not lower availability', async (t) => {
+test('H32: several members that never start do not reduce availability', async (t) => {
   const cluster = await startedCluster({ window: 4 });
   await cluster.append('a', setMembers('a', 'x', 'y', 'z', 'u'));
   for (let count = 0; count < 10; count += 1) await cluster.append('a', add());
@@ -116,7 +116,7 @@ test('H32: several members that never start do not lower availability', async (t
   await cluster.stopAll();
 });
 
-test('a cluster grows from one node to three and shrinks to one again', async (t) => {
+test('a cluster grows from one node to three and shrinks back to one', async (t) => {
   const cluster = await startedCluster({ ids: ['a'], window: 4 });
   t.is(await cluster.append('a', add()), 1);
   for (const id of ['b', 'c']) await cluster.start(id, { starting: { as: 'join' } });

@@ -112,7 +112,7 @@ test('H39: openSnapshot: refuses a snapshot that is truncated, has a flipped bit
     await t.throwsAsync(read(Buffer.concat(wrong)), isRefused);
 });
 
-test('H41: openSnapshot: reports a snapshot of another version instead of misreading it', async (t) => {
+test('H41: openSnapshot: reports a snapshot with a different version instead of misreading it', async (t) => {
   const bytes = bytesOf(pinned);
   bytes[4] = snapshotCodecVersion + 1;
   await t.throwsAsync(read(bytes), { ...isRefused, message: /version 2.*reads version 1/ });

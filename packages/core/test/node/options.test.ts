@@ -62,7 +62,7 @@ const misfits: readonly (readonly [name: string, value: unknown, said: RegExp])[
   ['stroage', volatileStorage(), /^options\.stroage is an object: this option does not exist; the options are id, /],
 ];
 
-test('createNode: the error for an invalid option states its name, its value and the remedy', (t) => {
+test('createNode: the error for an invalid option names the option, its value and the remedy', (t) => {
   for (const [name, value, said] of misfits) {
     const options = { ...fitting(), [name]: value } as never;
     const error = t.throws(() => createNode<Ledger>(options), { instanceOf: InvalidError, code: 'PAXAKOS_INVALID' });

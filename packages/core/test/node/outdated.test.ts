@@ -27,7 +27,7 @@ async function informed(cluster: TestCluster, ...ids: readonly string[]): Promis
   await cluster.clock.until(() => ids.every((id) => cluster.node(id).committed === committed));
 }
 
-test('H85: append: refuses an entry without a handler before it reaches the log', async (t) => {
+test('H85: append: refuses an entry that has no handler, so the entry never reaches the log', async (t) => {
   const cluster = await startedCluster({}, former);
   await cluster.append('a', add());
   const typo = { ...add(), type: 'ad' } as never;
@@ -84,7 +84,7 @@ test('applyWith: names the types that it handles, so that append refuses a typo'
 });
 
 for (const order of ['abc', 'cba'])
-  test(`H85: no node loses its state if a rolling upgrade in the order ${order} introduces a new type of entry`, async (t) => {
+  test(`H85: no node loses its state if a rolling upgrade in the order ${order} introduces a new entry type`, async (t) => {
     const cluster = await startedCluster({ disks: true }, former);
     await cluster.append('a', add());
     await cluster.level();
@@ -110,7 +110,7 @@ for (const order of ['abc', 'cba'])
     await cluster.stopAll();
   });
 
-test('an outdated node refuses appends and reads with errors that name the entry that it cannot apply', async (t) => {
+test('an outdated node refuses appends and reads with errors that name the entry it cannot apply', async (t) => {
   const cluster = await startedCluster({ disks: true, tuning: { recentBytesMax: 1 } });
   await cluster.append('a', add());
   await cluster.level();
@@ -222,7 +222,7 @@ test('a leader steps down if apply() throws an UnknownEntryError, and applied() 
   await cluster.stopAll();
 });
 
-test('H85: a cluster whose nodes are all outdated continues with its state once they run newer code', async (t) => {
+test('H85: a cluster whose nodes are all outdated resumes with its state intact once they run newer code', async (t) => {
   const cluster = await startedCluster({ disks: true });
   await cluster.append('a', add(7));
   await cluster.level();

@@ -31,7 +31,7 @@ test('H19: linearizable read: sees everything that was acknowledged before the r
   await cluster.stopAll();
 });
 
-test('linearizable read: rejects without a majority, and if its signal is aborted', async (t) => {
+test('linearizable read: rejects if there is no majority or if its signal is aborted', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add(3));
   cluster.kill('b');
@@ -105,7 +105,7 @@ test('aroundRead: if a decoration throws, the read rejects', async (t) => {
   await cluster.stopAll();
 });
 
-test('aroundRead: throws if it is called after the installation', async (t) => {
+test('aroundRead: throws if it is called after installation', async (t) => {
   let late: (() => void) | undefined;
   const cluster = await startedCluster(
     {},

@@ -65,7 +65,7 @@ for (const record of samples) {
   });
 }
 
-test('H41: decodeRecord: reports a record of another version instead of misreading it', (t) => {
+test('H41: decodeRecord: reports a record with a different version instead of misreading it', (t) => {
   t.throws(() => decodeRecord(Uint8Array.of(recordCodecVersion + 1, 3)), {
     code: 'PAXAKOS_STORAGE_VERSION',
     message: /version 2.*reads version 1/,
@@ -111,7 +111,7 @@ test('H62: an encoded record keeps its header when the next one is encoded', (t)
   );
 });
 
-test('encodeRecord: names the rounds that the record concerns', (t) => {
+test('encodeRecord: reports which rounds the record refers to', (t) => {
   const roundsOf = (record: DurableRecord) => encodeRecord(record).rounds;
   t.deepEqual(roundsOf({ type: 'accept', number: pinnedNumber, from: 7, entries: [hello, hello] }), { from: 7, to: 8 });
   const entries = [5, 3].map((round) => ({ round, number: pinnedNumber, entry: hello }));

@@ -31,7 +31,7 @@ async function reading(option: OfState<Ledger>): Promise<{ cluster: TestCluster;
 
 const reported = (cluster: TestCluster): readonly string[] => cluster.events('a', 'hookError').map(({ hook }) => hook);
 
-test('setting: returns an option that is a plain value', async (t) => {
+test('setting: returns the option unchanged if it is a plain value', async (t) => {
   const { cluster, paceMs } = await reading(3);
   t.is(paceMs(), 3);
   await cluster.stopAll();

@@ -69,7 +69,7 @@ async function appendBeside(cluster: TestCluster, id: string, isOver: () => bool
   return times.sort((x, y) => x - y);
 }
 
-test('H83: an entry of 16 MiB is committed over links of 1 MB/s, and meanwhile, 99 % of small appends take less than 1 s', async (t) => {
+test('H83: a 16 MiB entry is committed over 1 MB/s links while 99% of small appends take less than 1 s', async (t) => {
   const cluster = await SlowCluster.started();
   const bytes = 16 * mebibyte - 1_024;
   let isApplied = false;
@@ -105,7 +105,7 @@ test('H83: a large entry is committed even if 5 % of the frames are lost, and on
   await cluster.stopAll();
 });
 
-test('H83: a node that restarts while it receives a large entry gets the entry afterwards', async (t) => {
+test('H83: a node that restarts while receiving a large entry gets the entry afterwards', async (t) => {
   const cluster = await SlowCluster.started({ disks: true });
   const bytes = 4 * mebibyte;
   const commit = cluster.node('a').append(large(bytes));
@@ -119,7 +119,7 @@ test('H83: a node that restarts while it receives a large entry gets the entry a
   await cluster.stopAll();
 });
 
-test('H83: a follower requests from a new leader only the parts of a large entry that it still lacks', async (t) => {
+test('H83: a follower asks a new leader for only the missing parts of a large entry', async (t) => {
   const cluster = await SlowCluster.started({ disks: true });
   const entry = large(4 * mebibyte);
   const lost = cluster.node('a').append(entry);
@@ -163,7 +163,7 @@ test('H83: a large entry is committed even if frames overtake one another', asyn
   await cluster.stopAll();
 });
 
-test('proposals of many small appends are not sent again while they are still on their way over slow links', async (t) => {
+test('proposals for many small appends are not resent while they are still in flight on slow links', async (t) => {
   const cluster = await SlowCluster.started();
   const note = 'x'.repeat(1_000);
   const appends = Array.from({ length: 5_000 }, () => cluster.node('a').append({ ...add(), note } as never));

@@ -5,7 +5,7 @@ import { bytesOf } from './snapshot-bytes.ts';
 import { startedCluster, TestCluster } from './test-cluster.ts';
 import { add, breakIt, type Ledger, setMembers } from './test-state.ts';
 
-test('installSnapshot: brings a node that is behind to the round of the snapshot', async (t) => {
+test("installSnapshot: brings a node that is behind up to the snapshot's round", async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add());
   await cluster.level();
@@ -83,7 +83,7 @@ test('installSnapshot: refuses damaged, truncated and invalid snapshots', async 
   await cluster.stopAll();
 });
 
-test('installSnapshot: refuses a snapshot of another cluster, and one that is not ahead of the node', async (t) => {
+test('installSnapshot: refuses a snapshot from another cluster, and one that is not ahead of the node', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add());
   const old = await cluster.clock.run(cluster.node('a').takeSnapshot());
@@ -205,7 +205,7 @@ test('applied: rejects if the node installs a snapshot of a later round', async 
   return cluster.stopAll();
 });
 
-test('a node that has ejected its state continues from a snapshot, even from an older one', async (t) => {
+test('a node that has ejected its state continues from a snapshot, even an older one', async (t) => {
   const cluster = await startedCluster({ disks: true });
   await cluster.append('a', add(1));
   await cluster.level();

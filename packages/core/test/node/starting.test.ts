@@ -70,7 +70,7 @@ test('P3, H62: a final snapshot contains the accepted proposals, so that the nex
   return cluster.stopAll();
 });
 
-test('resume: refuses damaged snapshots, and those of other nodes and clusters', async (t) => {
+test('resume: refuses damaged snapshots, and snapshots from other nodes and clusters', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add());
   const snapshot = await cluster.stop('a');
@@ -204,7 +204,7 @@ test('starting: has no effect if the storage holds a log', async (t) => {
   await cluster.stopAll();
 });
 
-test('forceActive: makes a passive node vote under its incarnation in the log', async (t) => {
+test('forceActive: makes a passive node vote under the incarnation that the log lists for it', async (t) => {
   const cluster = await startedCluster({ window: 8 });
   await cluster.append('a', add());
   await cluster.level();
@@ -251,7 +251,7 @@ test('clusters with different names on one bus do not affect one another', async
   await Promise.all([first.stopAll(), second.stopAll()]);
 });
 
-test('founder: a new cluster continues with the state of a backup, in the rounds after the backup', async (t) => {
+test("founder: a new cluster starts from a backup's state and continues its round numbering", async (t) => {
   const cluster = await startedCluster({ disks: true, window: 8 });
   for (let count = 0; count < 5; count += 1) await cluster.append('a', add());
   const { clusterId } = cluster.node('a');
@@ -301,7 +301,7 @@ test('founders with different backups report the difference, and do not found a 
   await cluster.stopAll();
 });
 
-test('unfounded: the error of an append, node.waitingFor and the founding event name the missing founders', async (t) => {
+test('unfounded: the append error, node.waitingFor and the founding event all name the missing founders', async (t) => {
   const cluster = new TestCluster();
   const a = await cluster.start('a');
   await cluster.start('b');

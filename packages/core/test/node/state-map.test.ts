@@ -49,7 +49,7 @@ test('StateMap: the order of the entries does not depend on the order of the cha
   );
 });
 
-test('StateMap: an iteration sees the map as it was when it began', (t) => {
+test('StateMap: an iteration sees the map as it was when the iteration began', (t) => {
   const map = new StateMap(Array.from({ length: 500 }, (_, index) => [`${index}`, index] as const));
   const iteration = map[Symbol.iterator]();
   for (let index = 0; index < 1_000; index += 1) map.set(`${index}`, -1);

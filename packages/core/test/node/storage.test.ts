@@ -45,7 +45,7 @@ test('H8: a cluster that loses power restarts by itself with every acknowledged 
   }
 });
 
-test('a node that restarts with its storage has its former state immediately, and can vote', async (t) => {
+test('a node that restarts with its storage recovers its state immediately, and can vote', async (t) => {
   const cluster = await startedCluster({ disks: true });
   for (let count = 0; count < 10; count += 1) await cluster.append('a', add());
   await cluster.level();
@@ -143,7 +143,7 @@ for (const mode of ['fails', 'throws'] as const) {
   });
 }
 
-test('H45: an acceptor whose write has failed does not count in any majority', async (t) => {
+test('H45: an acceptor whose write has failed does not count towards any majority', async (t) => {
   const cluster = await startedCluster({ disks: true });
   await cluster.append('a', add());
   cluster.network.cut('c');
@@ -201,7 +201,7 @@ test('stop: rejects if a write fails while the node is stopping', async (t) => {
   await cluster.stopAll();
 });
 
-test('a node whose snapshot cannot be stored has the status failed', async (t) => {
+test('a node enters the failed status if its snapshot cannot be stored', async (t) => {
   const cluster = await startedCluster({ disks: true }, { snapshotEveryBytes: 500 });
   const disk = diskOf(cluster, 'c');
   disk.mode = 'failsSnapshots';

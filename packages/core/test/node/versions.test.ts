@@ -20,7 +20,7 @@ function versionsOf(cluster: TestCluster, id: string): object {
   return { own, lowest, ...Object.fromEntries(members) };
 }
 
-test('H85: append: refuses a new type of entry until every member runs the new version', async (t) => {
+test('H85: append: refuses a new entry type until every member runs the new version', async (t) => {
   const cluster = await startedCluster({ disks: true }, first);
   await cluster.append('a', add());
   for (const id of ['a', 'b']) await cluster.restart(id, second);
@@ -62,7 +62,7 @@ test('append: accepts a new type immediately after the founding, and immediately
   }
 });
 
-test('append: refuses a new type of entry until the node knows the version of every member', async (t) => {
+test("append: refuses a new entry type until the node knows every member's version", async (t) => {
   const cluster = await startedCluster({ disks: true }, second);
   await cluster.append('a', add());
   cluster.network.cut('c');
@@ -99,7 +99,7 @@ test('append: after an UpgradeError, asks the members for their versions again, 
 });
 
 for (const isClean of [true, false])
-  test(`append: a dead member blocks no type of entry that is in the log, even after a ${isClean ? 'restart' : 'crash'}`, async (t) => {
+  test(`append: a dead member does not block entry types already in the log, even after a ${isClean ? 'restart' : 'crash'}`, async (t) => {
     const cluster = await startedCluster({ disks: true }, second);
     await cluster.append('a', bytes());
     await cluster.level();
@@ -127,7 +127,7 @@ test('H32: versions: ignores members that have never started, and those that wer
   await cluster.stopAll();
 });
 
-test('versions: a node that waits for the founding knows only its own version', async (t) => {
+test('versions: a node that is waiting for the founding knows only its own version', async (t) => {
   const cluster = new TestCluster();
   await cluster.start('a', second);
   t.deepEqual(versionsOf(cluster, 'a'), { own: 2, lowest: undefined });

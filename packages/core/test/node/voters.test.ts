@@ -125,7 +125,7 @@ test('onVote: reports each vote with its data and the time of the request', asyn
   await cluster.stopAll();
 });
 
-test('a proposal is committed although a minority rejects it', async (t) => {
+test('a proposal is committed even if a minority rejects it', async (t) => {
   const cluster = await withVoters({ contemplateProposal: () => ({ vote: 'nay' }) });
   t.is(await cluster.append('a', add()), 1);
   await cluster.level();
@@ -215,7 +215,7 @@ const places: readonly (readonly [where: string, options: StartOptions])[] = [
 const misplaced = broken.flatMap(([what, voter]) => places.map(([where, below]) => ({ what, voter, where, below })));
 
 for (const { what, voter, where, below } of misplaced) {
-  test(`H65: if a voter hook${where} ${what}, the node votes against, and reports the error`, async (t) => {
+  test(`H65: if a voter hook${where} ${what}, the node votes no and reports the error`, async (t) => {
     const cluster = await withVoters(voter, {}, {}, below);
     t.is(await cluster.append('a', add()), 1);
     cluster.network.cut('c');
@@ -234,7 +234,7 @@ for (const { what, voter, where, below } of misplaced) {
   });
 }
 
-test('H62: the data of a vote does not change if the codec reuses its buffer', async (t) => {
+test("H62: a vote's data does not change if the codec reuses its buffer", async (t) => {
   const { votes, options } = voteRecorder();
   const shared = new Uint8Array(65_536);
   const codec: Codec = {

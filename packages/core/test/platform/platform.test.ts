@@ -25,7 +25,7 @@ test('systemClock: calls back once, not before the delay has passed, and never a
   t.is(cancelled, 0);
 });
 
-test('systemClock: supports delays longer than 25 days, which is the limit of a platform timer', async (t) => {
+test('systemClock: supports delays longer than the 25-day limit of platform timers', async (t) => {
   let calls = 0;
   const warnings: Error[] = [];
   process.on('warning', (warning) => warnings.push(warning));
@@ -51,7 +51,7 @@ test('systemClock: a timer keeps the process alive until it fires or is cancelle
   t.is(stdout.toString(), 'due\n');
 });
 
-test('systemClock: time never decreases', (t) => {
+test('systemClock: time never goes backwards', (t) => {
   let last = systemClock.now();
   for (let reading = 0; reading < 1_000; reading++) {
     const now = systemClock.now();
@@ -60,7 +60,7 @@ test('systemClock: time never decreases', (t) => {
   }
 });
 
-test('systemRandom: returns evenly distributed numbers from 0 up to 1', (t) => {
+test('systemRandom: returns uniformly distributed numbers from 0 up to 1', (t) => {
   const drawn = Array.from({ length: 20_000 }, () => systemRandom());
   t.true(drawn.every((value) => value >= 0 && value < 1));
   t.true(new Set(drawn).size > 19_900);

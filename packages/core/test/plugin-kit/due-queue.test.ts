@@ -11,7 +11,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ type: fc.constant('drop' as const), at: time }) },
 );
 
-test('DueQueue: take returns the wanted item with the earliest time, if that time has come', (t) => {
+test('DueQueue: take returns the earliest item that is still wanted, if it is due', (t) => {
   const alike = fc.property(fc.array(step, { minLength: 10, maxLength: 100 }), (steps) => {
     let wanted: { readonly at: number }[] = [];
     const queue = new DueQueue<{ readonly at: number }>((item) => wanted.includes(item));
@@ -33,7 +33,7 @@ test('DueQueue: take returns the wanted item with the earliest time, if that tim
   t.notThrows(() => fc.assert(alike, { numRuns: 1_000 }));
 });
 
-test('DueQueue: removes unwanted items before their time if they are the majority', (t) => {
+test('DueQueue: removes unwanted items early if they make up most of the queue', (t) => {
   let looks = 0;
   const queue = new DueQueue<number>((item) => {
     looks += 1;

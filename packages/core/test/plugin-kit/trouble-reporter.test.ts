@@ -18,7 +18,7 @@ async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
 
-test('dropped: reports the first frames immediately, and later ones together', async (t) => {
+test('dropped: reports the first frames immediately, and batches later ones', async (t) => {
   const { trouble, reports } = reporter(t);
   for (let count = 0; count < 1_000; count += 1) trouble.dropped('b', 2, 'the queue is full');
   t.deepEqual(reports, [{ type: 'dropped', peer: 'b', count: 2, reason: 'the queue is full' }]);
@@ -50,7 +50,7 @@ test('dropped: a flood of different reasons causes a bounded number of reports, 
   t.is(sumOf(reports), 10_000);
 });
 
-test('report: passes trouble on immediately, and ignores the errors of the listener', (t) => {
+test('report: passes trouble on immediately, and ignores errors from the listener', (t) => {
   const { trouble, reports } = reporter(t);
   trouble.report({ type: 'reconnected' });
   t.deepEqual(reports, [{ type: 'reconnected' }]);

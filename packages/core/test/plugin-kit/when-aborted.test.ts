@@ -26,7 +26,7 @@ test('whenAborted: calls each function once, in order, except those that were re
   t.is(listenersOf(controller.signal), 0);
 });
 
-test('whenAborted: removes its listener if no function waits, and adds one again for the next function', (t) => {
+test('whenAborted: removes its listener when no function is waiting, and adds it back for the next function', (t) => {
   const { signal } = new AbortController();
   for (let count = 0; count < 3; count += 1) {
     const remove = whenAborted(signal, () => t.fail());

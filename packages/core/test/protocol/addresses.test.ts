@@ -19,19 +19,19 @@ function ask(addresses: Addresses, answeringAt: string | undefined, from: number
   return tried;
 }
 
-test('a node tries both addresses of a silent member in turn until the member answers', (t) => {
+test("a node alternates between a silent member's two addresses until the member answers", (t) => {
   const addresses = new Addresses([{ id: 'b', address: 'new' }]);
   t.deepEqual(new Set(ask(addresses, undefined, 0, 5_000)), new Set(['old', 'new']));
   t.deepEqual(new Set(ask(addresses, 'new', 20_000, 60_000).slice(20)), new Set(['new']));
   t.is(addresses.resolve([logged], 70_000)[0], logged, 'the first request after a pause uses the address in the log');
 });
 
-test('a node never uses the address in the options for a member that answers', (t) => {
+test('a node never uses the address from its options as long as the member answers', (t) => {
   const addresses = new Addresses([{ id: 'b', address: 'outdated' }]);
   t.deepEqual(new Set(ask(addresses, 'old', 0, 20_000)), new Set(['old']));
 });
 
-test('a node first uses the address in the log for a member that has restarted', (t) => {
+test('a node tries the address from the log first after a member restarts', (t) => {
   const addresses = new Addresses([{ id: 'b', address: 'outdated' }]);
   addresses.noteRequest([logged], 0);
   addresses.noteMessage({ id: 'b', life: 'first', cluster: undefined });

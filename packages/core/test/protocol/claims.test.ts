@@ -85,7 +85,7 @@ test('H77: entries that a node has requested may carry any counter', (t) => {
   t.is(acceptor.greatest?.counter, 2 ** 40);
 });
 
-test('H77: an entry that a node already knows does not raise the counter of the node', (t) => {
+test("H77: an entry that a node already knows does not raise the node's counter", (t) => {
   const world = World.led('a', { founders: 'abc' });
   const { acceptor, learner } = world.node('b').replica.view;
   world.forge('c', 'b', { type: 'progress', committed: 2 ** 40, retained: 1, reply: false });
@@ -113,7 +113,7 @@ test('H91: a voter fetches entries if it receives a bid for rounds beyond its wi
   t.is(world.roundOf(key), 7);
 });
 
-test('H78: a node that receives an entry of a distant round fetches entries instead of filling the log with no-ops', (t) => {
+test('H78: a node that receives an entry for a distant round fetches entries instead of filling the log with no-ops', (t) => {
   for (const sender of ['c', 'z']) {
     const world = World.led('a', { founders: 'abc', concurrency: 3 });
     const proposal = { round: 60_000, number: number(1), entry: entryOf('y') };
@@ -129,7 +129,7 @@ test('H78: a node that receives an entry of a distant round fetches entries inst
   }
 });
 
-test('H78: a node that receives a false commit of a distant round fetches entries, but does not count as lagging', (t) => {
+test('H78: a node that receives a false commit for a distant round fetches entries, but does not count as lagging', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 3 });
   world.forge('c', 'b', { type: 'commit', number: number(1), from: 60_000, ids: [entryOf('y').id] });
   world.runFor(2_000);
@@ -139,7 +139,7 @@ test('H78: a node that receives a false commit of a distant round fetches entrie
   t.is(world.roundOf(key), 2);
 });
 
-test('H79, H81: a request to rejoin from a stranger does not change the incarnation of a member', (t) => {
+test("H79, H81: a stranger's rejoin request does not change a member's incarnation", (t) => {
   const world = World.led('a', { founders: 'abc' });
   for (let count = 0; count < 1_000; count += 1)
     for (const to of ['a', 'c'])
@@ -151,7 +151,7 @@ test('H79, H81: a request to rejoin from a stranger does not change the incarnat
   t.is(world.checker.log.size, 1);
 });
 
-test('H81: invented sender ids do not enlarge the table of peers', (t) => {
+test('H81: made-up sender ids do not grow the peer table', (t) => {
   const world = World.led('a', { founders: 'abc' });
   const { peers } = world.node('b').replica.view;
   for (let count = 0; count < 5_000; count += 1)
@@ -159,7 +159,7 @@ test('H81: invented sender ids do not enlarge the table of peers', (t) => {
   t.deepEqual([...peers.all()].map(({ info }) => info.id).sort(), ['a', 'c']);
 });
 
-test('H81: a node that is behind fetches from members, however many strangers claim to know more entries', (t) => {
+test('H81: a node that is behind fetches from members, no matter how many strangers claim to know more entries', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.partition('ac', 'b');
   world.append('a', 'x2 x3');
@@ -188,7 +188,7 @@ test('H81: a voter that is flooded with proposals stores a limited number of byt
   t.is(acceptor.bytes, 0);
 });
 
-test('H79, H81: requests to rejoin for invented ids add nothing to the log', (t) => {
+test('H79, H81: rejoin requests for made-up ids add nothing to the log', (t) => {
   const world = World.led('a', { founders: 'abc' });
   for (let count = 0; count < 5_000; count += 1)
     world.forge(`z${count}`, 'a', { type: 'rejoin', incarnation: `z${count}`, since: 1, attempt: 100 });
@@ -213,7 +213,7 @@ test('H81: a node never adopts an address from a message', (t) => {
   t.true(view.audience.every(({ address }) => address === undefined));
 });
 
-test('H79: a message is dropped if its sender uses the id of the receiver', (t) => {
+test("H79: a message is dropped if its sender uses the receiver's id", (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.toleratesViolations = true;
   const a = world.node('a');

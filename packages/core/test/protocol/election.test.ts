@@ -1,10 +1,10 @@
-// Goal: a candidate leads only with durable promises for its present number, and gives other candidates time. Method: replicas
+// Goal: a candidate leads only with durable promises for its present number, and waits for other candidates. Method: replicas
 // without I/O. The test decides which messages arrive.
 import test from 'ava';
 import { entryOf } from './support/entries.ts';
 import { World } from './support/world.ts';
 
-test('P6: a promise for an earlier bid does not count for the present one', (t) => {
+test('P6: a promise for an earlier bid does not count towards the current one', (t) => {
   const world = World.founded({ founders: 'abc' });
   world.append('a', 'x');
   world.deliverAll('prepare');

@@ -32,7 +32,7 @@ test('fingerprint: contains every private field of the protocol', (t) => {
   t.deepEqual(unlisted, ['effect-buffer.ts #effects', 'effect-buffer.ts #wakeAt', 'range-queue.ts #tree']);
 });
 
-test('fingerprint: the check of the private fields finds a field that is not listed', (t) => {
+test('fingerprint: the private-field check detects an unlisted field', (t) => {
   const source = `export class A {
   readonly #given: B;
   readonly #kept = new Map<string, string>();
@@ -93,7 +93,7 @@ function replicaAfter(history: readonly number[]): { readonly replica: Replica; 
   return { replica, effects };
 }
 
-test('fingerprint: replicas with the same fingerprint react alike to each input', (t) => {
+test('fingerprint: replicas with the same fingerprint react identically to each input', (t) => {
   const known = new Map<string, readonly number[]>();
   let pairs = 0;
   const reactionsAfter = (history: readonly number[]): string =>

@@ -26,7 +26,7 @@ function changeUnderWay(): { readonly world: World; readonly k: number } {
   return { world, k };
 }
 
-test('H68: a new leader proposes in a round only with promises of the cluster that governs it', (t) => {
+test('H68: a new leader proposes in a round only with promises from the cluster that governs it', (t) => {
   const { world, k } = changeUnderWay();
   const from = world.transcript.length;
   // Nodes a and d accept an entry in round k+3 under the coordination number 1.A1. They are a majority there, so the entry is
@@ -118,7 +118,7 @@ test('H70: a voter that has lost its acceptance of a committed entry does not he
   world.checker.finish();
 });
 
-test('H70: a voter that loses its data after a promise helps no leader to commit an entry until it has rejoined', (t) => {
+test('H70: a voter that loses its data after a promise does not help any leader commit an entry until it has rejoined', (t) => {
   const world = fiveOfOne();
   const from = world.transcript.length;
   // Node d bids for leadership, and c promises the number. This promise is still on its way when c restarts without its data.
@@ -150,7 +150,7 @@ test('H70: a voter that loses its data after a promise helps no leader to commit
   world.checker.finish();
 });
 
-test('H70: a promise of a lost incarnation does not count in rounds of the new one', (t) => {
+test("H70: a promise from a lost incarnation does not count in the new incarnation's rounds", (t) => {
   const world = World.founded({ founders: 'abc', volatile: 'abc', concurrency: 1 });
   const from = world.transcript.length;
   // Node b bids for leadership, and c promises the number 1.B1 for all rounds. This promise is late, and b gives up.

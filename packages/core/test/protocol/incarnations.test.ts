@@ -28,7 +28,7 @@ test('P11, H7: late rejoin requests from former lives have no effect', (t) => {
   );
 });
 
-test('P11: a rejoin request has no effect if it does not state which round last changed the record of the member in the log', (t) => {
+test("P11: a rejoin request has no effect unless it names the round in which the member's record last changed", (t) => {
   const world = World.led('a', { founders: 'ac', volatile: 'c', concurrency: 1 });
   world.forge('c', 'a', { type: 'rejoin', incarnation: 'c0', since: undefined, attempt: 1 });
   const [key] = world.append('a', 'x2');
@@ -134,7 +134,7 @@ test('P10: a founder that received an answer from a running cluster does not fou
   t.is(world.node('b').replica.view.founding, undefined);
 });
 
-test('P15: two founders under one id do not make the other founders send more and more messages', (t) => {
+test('P15: two founders under one id do not make the other founders send an ever-growing number of messages', (t) => {
   const world = new World({ founders: 'abc', tuning: { foundingDelayMs: 300 } });
   world.startTwin('a', undefined);
   world.start('abc');

@@ -63,7 +63,7 @@ test('P15, H73: a clone that starts alongside its original stops before it votes
   t.is(world.settlements.get(key as number)?.type, 'committed', 'the votes of the original still count');
 });
 
-test('P15, H73: one of two clones of a stopped node stops before it votes, and the other one votes', (t) => {
+test('P15, H73: if a stopped node has two clones, one stops before voting and the other votes', (t) => {
   const world = ledWithClones();
   const { disk } = world.node('c');
   world.crash('c');
@@ -95,7 +95,7 @@ test('P15, H73: a restarted node waits a while for answers from other lives befo
   t.true(waitedMs >= 150, `c voted only ${waitedMs} ms after the first answer`);
 });
 
-test('P15, H73: at most one of two lives of a joining node votes', (t) => {
+test('P15, H73: if a joining node has two lives, at most one of them votes', (t) => {
   const world = ledWithClones();
   const c = world.node('c');
   world.crash('c');
@@ -175,7 +175,7 @@ test('P11, P15: late frames from a former life do not count as a second life', (
   t.is(world.textsOf('c'), world.textsOf('a'));
 });
 
-test('P15, H74: if a second process with its own storage uses the id of a node, it stops, and the first process keeps its vote', (t) => {
+test('P15, H74: a second process with the same id but its own storage stops, and the first process keeps its vote', (t) => {
   const world = ledWithClones();
   const second = world.startTwin('c', undefined);
   world.runFor(25_000);
@@ -230,7 +230,7 @@ test('P15, H74: an old unanswered challenge does not let a later rejoin request 
   t.is(world.node('c').conflict, undefined);
 });
 
-test('P15, H74: of two new processes under one id, the second does not replace the first', (t) => {
+test('P15, H74: if two new processes share an id, the second does not replace the first', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.idle = true;
   world.checker.toleratesViolations = true;

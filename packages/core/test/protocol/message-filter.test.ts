@@ -145,7 +145,7 @@ test('P13, H79: a false answer from a stranger does not keep a node from joining
   t.is(world.node('c').replica.view.participation.type, 'active');
 });
 
-test('P16, H9: a false report about the votes of a node does not stop this node', (t) => {
+test("P16, H9: a false report about a node's votes does not stop that node", (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.toleratesViolations = true;
   const number: CoordNum = { counter: 50, node: 'a', life: 'A1' };
@@ -161,7 +161,7 @@ test('P16, H9: a false report about the votes of a node does not stop this node'
   t.is(world.node('b').conflict, undefined);
 });
 
-test('P13: the id of a cluster depends on all facts of its founding, but not on their order', (t) => {
+test('P13: the cluster id depends on all the founding facts, but not on their order', (t) => {
   const base: Founding = {
     members: [{ id: 'a' }, { id: 'b', address: 'x' }],
     concurrency: 3,

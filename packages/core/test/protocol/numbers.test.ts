@@ -68,7 +68,7 @@ test('H11: two majorities of up to 9 members always share a member', (t) => {
   }
 });
 
-test('H11: duplicate votes, and votes of strangers and other incarnations, do not count', (t) => {
+test('H11: duplicate votes, and votes from strangers and other incarnations, do not count', (t) => {
   const votes = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'z'), fc.constantFrom('1', '2')));
   const members: fc.Arbitrary<string[]> = fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd', 'e'), { minLength: 1 });
   const counts = fc.property(members, votes, (ids, cast) => {

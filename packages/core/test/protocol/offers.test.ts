@@ -28,7 +28,7 @@ test('H83: a large entry gets its round once a majority has received it, and oth
   t.is(world.roundOf(key), 3);
 });
 
-test('H83: an offer is repeated to members that have not received it, and the append fails if no majority receives it', (t) => {
+test('H83: an offer is resent to members that have not received it, and the append fails if no majority receives it', (t) => {
   const world = World.led('a', { founders: 'abcde' });
   const to: string[] = [];
   world.onMessage = ({ message, to: receiver }) => message.type === 'offer' && to.push(receiver);
@@ -42,7 +42,7 @@ test('H83: an offer is repeated to members that have not received it, and the ap
   t.is(to.length, length);
 });
 
-test('H83: large entries are offered one after another', (t) => {
+test('H83: large entries are offered one at a time', (t) => {
   const world = World.led('a', { founders: 'abc', tuning: { entryBytesMax: 400 * 1024 } });
   const offers = world.watch('offer');
   world.loses = (_from, _to, { type }) => type === 'received';
@@ -72,7 +72,7 @@ test('H53: an append has no effect if it is abandoned, or if its node stops, bef
   }
 });
 
-test("leadership 'require': an append of a large entry fails if its node no longer leads when a majority has the entry", (t) => {
+test("leadership 'require': a large append fails if its node no longer leads by the time a majority has the entry", (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.loses = (_from, _to, { type }) => type === 'received';
   const [key = 0] = world.append('a', 'large', { entry: large('large'), leadership: 'require' });
@@ -139,7 +139,7 @@ test('H83: a node waits longer before each new request for entries if no peer an
   t.true(fetches() < 30, `${fetches()}`);
 });
 
-test('H83: a leader does not repeat proposals to a voter that is still accepting earlier ones', (t) => {
+test('H83: a leader does not resend proposals to a voter that is still accepting earlier ones', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 100, tuning: { messageEntryBytesMax: 100 } });
   const waiting = world.flights;
   world.append('a', Array.from({ length: 50 }, (_, index) => `entry-with-a-long-name-${index}`).join(' '));

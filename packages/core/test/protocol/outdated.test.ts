@@ -175,7 +175,7 @@ test('P3: an outdated node takes a snapshot only if the snapshot can contain the
   world.checker.finish();
 });
 
-test('if all nodes are outdated, the log stops, and it continues once one of them is upgraded', (t) => {
+test('if all nodes are outdated, the log stalls until one of them is upgraded', (t) => {
   const world = mixed('a', 'abc');
   world.append('a', 'new');
   world.runFor(1_000);

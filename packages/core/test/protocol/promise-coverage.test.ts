@@ -32,7 +32,7 @@ const epochs = fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 
   incarnations: new Map(ids.map((id) => [id, `${id}1`])),
 }));
 
-test('P5: PromiseCoverage: covers a round if and only if a majority of its voters has promised for this round', (t) => {
+test('P5: PromiseCoverage: covers a round if and only if a majority of its voters has promised for that round', (t) => {
   const alike = fc.property(fc.array(promises, { maxLength: 15 }), epochs, (given, epoch) => {
     const coverage = new PromiseCoverage();
     for (const { node, incarnation, from, through } of given) coverage.add(node, incarnation, from, through);

@@ -115,7 +115,7 @@ test('ProposalQueue: takes the first append that fits into a free round, and fai
   t.notThrows(() => fc.assert(alike, { numRuns: 1_000 }));
 });
 
-test('ProposalQueue: appends that wait for later rounds do not keep the log from reaching these rounds', (t) => {
+test('ProposalQueue: appends that wait for later rounds do not keep the log from reaching those rounds', (t) => {
   const shared = {
     effects: new EffectBuffer(),
     now: 0,

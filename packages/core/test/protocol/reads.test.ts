@@ -40,7 +40,7 @@ test('read: reads share the next query while four queries are waiting for answer
   t.is(queries(), 5);
 });
 
-test('read: the only voter answers immediately', (t) => {
+test('read: a sole voter answers immediately', (t) => {
   const world = World.led('a', { founders: 'a' });
   t.is(world.reads.get(world.read('a')), 1);
 });
@@ -58,7 +58,7 @@ test('H19: a read waits until the entries that it must see are applied', (t) => 
   t.is(world.reads.get(key), 2);
 });
 
-test('H19: a read waits for an entry that a majority has accepted, although the node has never heard of the entry', (t) => {
+test('H19: a read waits for an entry that a majority has accepted, even if the node has never heard of the entry', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.loses = (_, to) => to === 'b';
   world.append('a', 'x2');
@@ -95,7 +95,7 @@ test('H20: an answer to an earlier query does not count, not even after a restar
   }
 });
 
-test('H20: the answer of a node whose incarnation is not in the log does not count', (t) => {
+test('H20: an answer from a node whose incarnation is not in the log does not count', (t) => {
   const world = World.led('a', { founders: 'abc' });
   const key = world.read('b');
   world.forge('a', 'b', answerTo(world, 'b', { incarnation: 'a2', last: 0 }));
@@ -104,7 +104,7 @@ test('H20: the answer of a node whose incarnation is not in the log does not cou
   t.is(world.reads.get(key), 1);
 });
 
-test('P15: a restarted node answers no read before it may vote, because its storage may be an old copy', (t) => {
+test('P15: a restarted node answers no reads until it is allowed to vote, because its storage may be an old copy', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.crash('b');
   world.start('b');
@@ -166,7 +166,7 @@ test('read: if an accepted entry is not committed and there is no leader, the no
   t.is(world.node('b').replica.status, 'leading');
 });
 
-test('read: if the node may not bid itself, it asks a voter to bid', (t) => {
+test('read: if the node is not allowed to bid, it asks a voter to bid', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.startLearners('a', 'd');
   const { committed } = world.node('a').replica.view.learner;
@@ -200,7 +200,7 @@ test('read: an idle leader fills the rounds that a read needs, and stays the lea
   t.is(bids(), 0);
 });
 
-test('read: a leader that cannot reach the new members gives up, so that a needed round is committed', (t) => {
+test('read: a leader that cannot reach the new members gives up, so that a round that the read needs can be committed', (t) => {
   const world = World.led('b', { founders: 'abc', concurrency: 12, tuning: { messageEntryBytesMax: 1 } });
   world.startLearners('b', 'def');
   const epochs = () => world.node('b').replica.view.window.epochs;
@@ -230,7 +230,7 @@ test('read: a leader that cannot reach the new members gives up, so that a neede
   t.is(world.reads.get(key), last + 1);
 });
 
-test('read: a node that restarts counts its own answer as soon as it may vote', (t) => {
+test('read: a node that restarts counts its own answer as soon as it is allowed to vote', (t) => {
   const world = World.led('a', { founders: 'ab' });
   world.crash('b');
   world.start('b');
@@ -260,7 +260,7 @@ test('read: a node that was cut off while the other members got new incarnations
   t.is(world.reads.get(key), world.node('a').replica.view.learner.committed);
 });
 
-test('read: if the bid of the node fails, it asks a voter to bid', (t) => {
+test('read: a node whose own bid fails asks a voter to bid', (t) => {
   const settings = (id: string) => ({
     voter: {
       ...willingVoter,
@@ -281,7 +281,7 @@ test('read: if the bid of the node fails, it asks a voter to bid', (t) => {
   t.is(world.reads.get(key), 2);
 });
 
-test('P16: a false answer of one member delays no read, and makes no leader propose more than a window', (t) => {
+test("P16: one member's false answer neither delays a read nor makes a leader propose more than a window of rounds", (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 4 });
   const key = world.read('b');
   world.deliverAll('readQuery', 'b', 'a');

@@ -55,7 +55,7 @@ function eventsOf<Type extends ReplicaEvent['type']>(world: World, type: Type) {
 const texts = (prefix: string, count: number): string =>
   Array.from({ length: count }, (_, index) => `${prefix}${index}`).join(' ');
 
-test('H84: the log continues if two of three voters reject one type of entry forever', (t) => {
+test('H84: the log continues if two of three voters always reject one entry type', (t) => {
   const world = contested('bc', { concurrency: 1_024 });
   const [bad] = world.append('a', 'bad');
   const keys = world.append('a', texts('y', 1_023));
@@ -139,7 +139,7 @@ test('P4, H84: an entry is proposed again if a voter accepted it after rejecting
   world.checker.finish();
 });
 
-test('H84: voters can reject a new entry that shares a message with a repeated no-op', (t) => {
+test('H84: voters can reject a new entry that shares a message with a re-proposed no-op', (t) => {
   const settings = (id: NodeId) => (id === 'a' ? {} : { voter: againstBad });
   const world = World.founded({ founders: 'abc', settings });
   const number = { counter: 0, node: 'c', life: 'C1' };
@@ -166,7 +166,7 @@ test('H84: if some voters reject an entry and others are down, the leader propos
   t.is(world.textsOf('c'), 'x1 bad x2');
 });
 
-test('H84: the leader waits for the promises of the voters that rejected an entry', (t) => {
+test('H84: the leader waits for promises from the voters that rejected an entry', (t) => {
   const world = contested('bc');
   // Nodes a and b are a majority, but node a has accepted the entry and reports it. Only the promise of c allows the leader to
   // drop the entry.
@@ -182,7 +182,7 @@ test('H84: the leader waits for the promises of the voters that rejected an entr
   t.is(world.textsOf('b'), 'x1 noop(bad) x2');
 });
 
-test('H84: if a voter dies after its rejection, the leader waits for a bounded time, and then repeats the entry', (t) => {
+test('H84: if a voter dies after rejecting an entry, the leader proposes the entry again after a bounded wait', (t) => {
   const world = contested('bc');
   const [bad] = world.append('a', 'bad');
   for (const type of ['propose', 'rejection'] as const) world.deliverAll(type);

@@ -43,7 +43,7 @@ test('P1, H3, H4: an acceptance is sent only after it is durable, even if it is 
   t.is(world.roundOf(key), 2);
 });
 
-test('P2, H1: a promised number never decreases, not even after restarts and snapshots', (t) => {
+test('P2, H1: a promised number never decreases, even after restarts and snapshots', (t) => {
   const world = World.led('a', { founders: 'abc' });
   const b = world.node('b');
   const refusesLess = (when: string): void => {
@@ -72,7 +72,7 @@ test('P2, H1: a promised number never decreases, not even after restarts and sna
   refusesLess('after it has installed the snapshot of another node');
 });
 
-test('P2: a promise survives the removal of the node and its return', (t) => {
+test("P2: a promise survives the node's removal and return", (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 1 });
   world.append('a', '-b');
   world.runFor(5_000);
@@ -159,7 +159,7 @@ test('P8, H17: a node fetches the entry if a commit message does not match the p
   }
 });
 
-test('P8: a commit message that contains only the id of an entry commits the accepted proposal', (t) => {
+test('P8: a commit message that contains only an entry id commits the accepted proposal', (t) => {
   const world = World.founded({ founders: 'abc' });
   for (const id of idsIn('bc')) world.forge('a', id, propose(number(5, 'a'), 1, 'x'));
   world.forge('a', 'b', { type: 'commit', number: number(5, 'a'), from: 1, ids: [entryOf('x').id] });

@@ -62,7 +62,7 @@ test('P10: a new incarnation votes only in rounds that enter the window after it
   t.is(a.replica.view.learner.committed, round);
 });
 
-test('P10, H7: votes of a former incarnation do not count once a later one is in the log', (t) => {
+test('P10, H7: votes from a former incarnation do not count once a later one is in the log', (t) => {
   const world = World.founded({ founders: 'abc', concurrency: 2 });
   const old: Flight[] = [];
   world.onMessage = (flight) => {
@@ -126,7 +126,7 @@ test('P10: a node can rejoin even if it loses its data again while it is rejoini
   t.is(world.node('c').replica.view.incarnation, 'c5');
 });
 
-test('H28: concurrent membership changes by two leaders take effect in the order of the log', (t) => {
+test('H28: concurrent membership changes by two leaders take effect in log order', (t) => {
   for (let seed = 0; seed < 20; seed += 1) {
     const world = World.founded({ founders: 'abc', seed, concurrency: 2 });
     world.start('de', 'newcomer');
@@ -139,7 +139,7 @@ test('H28: concurrent membership changes by two leaders take effect in the order
   }
 });
 
-test('H32: adding members that never start does not lower availability', (t) => {
+test('H32: adding members that never start does not reduce availability', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 2 });
   world.append('a', '+d +e');
   world.runFor(1_000);
@@ -255,7 +255,7 @@ test('H33, H69: no two nodes use the same number while members join and leave', 
   t.notThrows(() => fc.assert(runs, { numRuns: 60 }));
 });
 
-test('H55: a node that reaches a majority can append, even if two others cannot communicate', (t) => {
+test('H55: a node that can reach a majority can append, even if two others cannot communicate', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.loses = (from, to) => from !== 'b' && to !== 'b';
   for (const id of ['b', 'a', 'c', 'b']) {

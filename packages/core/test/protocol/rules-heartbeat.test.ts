@@ -56,7 +56,7 @@ test('P2: a former leader steps down when a voter answers that it has promised a
   t.is(answers(), 0);
 });
 
-test('P1: the answer to a heartbeat is sent only after the promise of its number is durable', (t) => {
+test("P1: a voter answers a heartbeat only after it has durably promised the heartbeat's number", (t) => {
   const world = World.founded({ founders: 'abc' });
   world.loses = (_, to) => to === 'c';
   world.append('a', 'x1');
@@ -73,7 +73,7 @@ test('P1: the answer to a heartbeat is sent only after the promise of its number
   t.deepEqual(c.replica.view.acceptor.promised, number(1, 'a'));
 });
 
-test('P10: an answer to a heartbeat does not count if the log does not contain the incarnation of its sender', (t) => {
+test("P10: an answer to a heartbeat does not count unless the sender's incarnation is in the log", (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.toleratesViolations = true;
   world.loses = (from) => from !== 'a';

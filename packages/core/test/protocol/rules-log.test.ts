@@ -45,7 +45,7 @@ test('P11: delivering all earlier messages again, in any order, changes nothing'
   world.checker.finish();
 });
 
-test('P11: lost, repeated and reordered messages change only the time at which entries are committed', (t) => {
+test('P11: lost, repeated and reordered messages affect only when entries are committed', (t) => {
   const logs = new Set<string>();
   for (let seed = 0; seed < 40; seed += 1) {
     const world = World.founded({ founders: 'abc', seed });
@@ -137,7 +137,7 @@ test('P12: each entry is applied once, in order, whatever the order of the commi
   t.deepEqual(applied, ['b applied 1=x1', 'b applied 2=x2 3=x3 4=x4']);
 });
 
-test('P12: a restarted node applies the same entries as the other nodes, and each of them once', (t) => {
+test('P12: a restarted node applies the same entries as the other nodes, each exactly once', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.append('a', 'x2 x3');
   world.runFor(1_000);
@@ -174,7 +174,7 @@ test('H16, H80: entries that contradict the log are dropped, and their sender is
   t.is(world.textsOf('b'), 'x1 x2');
 });
 
-test('H1, H8: acknowledged entries survive a power failure of the whole cluster', (t) => {
+test('H1, H8: acknowledged entries survive a cluster-wide power failure', (t) => {
   const world = World.led('a', { founders: 'abc' });
   const keys = world.append('a', 'x2 x3');
   world.run();
@@ -186,7 +186,7 @@ test('H1, H8: acknowledged entries survive a power failure of the whole cluster'
   for (const id of idsIn('abc')) t.is(world.textsOf(id), 'x1 x2 x3', id);
 });
 
-test('H47: a leader whose write never ends steps down in bounded time', (t) => {
+test('H47: a leader whose write never completes steps down in bounded time', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.node('a').holdWrites = true;
   world.append('a', 'x2');

@@ -7,7 +7,7 @@ import { World } from './support/world.ts';
 
 const number = (counter: number, node: string): CoordNum => ({ counter, node, life: `${node.toUpperCase()}1` });
 
-test('P4, H13: a proposer that crashes after any write never uses its number again', (t) => {
+test('P4, H13: a proposer that crashes after any write never reuses its number', (t) => {
   // The node crashes after 0 to 3 durable writes. So its disk contains nothing, some, or all of the records of its bid and its
   // proposal.
   for (let writes = 0; writes <= 3; writes += 1) {
@@ -76,7 +76,7 @@ function changedUnderLeader(): { readonly world: World; readonly from: number } 
   return { world, from: world.node('a').replica.view.window.latest?.from ?? 0 };
 }
 
-test('P5: a leader proposes in a round only after a majority of the voters of that round has promised', (t) => {
+test("P5: a leader proposes in a round only after a majority of that round's voters has promised", (t) => {
   const { world, from } = changedUnderLeader();
   const proposed: number[] = [];
   world.onMessage = ({ message }) => {
@@ -94,7 +94,7 @@ test('P5: a leader proposes in a round only after a majority of the voters of th
   t.true(keys.every((key) => world.roundOf(key) !== undefined));
 });
 
-test('P5: a leader proposes the entries that the promises of new voters report', (t) => {
+test('P5: a leader proposes the entries that new voters report in their promises', (t) => {
   const { world, from } = changedUnderLeader();
   for (const id of ['d', 'e']) {
     const accepted = { type: 'propose', number: number(0, 'b'), from, entries: [entryOf('chosen')] } as const;
@@ -297,7 +297,7 @@ test('H53: an abandoned append has an unknown effect only if it was proposed', (
   }
 });
 
-test('liveness: a leader does not propose further ahead than voters accept', (t) => {
+test('liveness: a leader does not propose further ahead than voters will accept', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 64, tuning: { acceptAheadMax: 4 } });
   const before = world.now;
   const keys = world.append('a', Array.from({ length: 60 }, (_, index) => `y${index}`).join(' '));

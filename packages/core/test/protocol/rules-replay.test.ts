@@ -90,7 +90,7 @@ test('P7: a restarted leader still has the proposals that it had made and accept
   t.deepEqual(held?.number, number(1, 'a'));
 });
 
-test('P4, H13: a new life never uses a number of an earlier one, even with the same counter', (t) => {
+test('P4, H13: a new life never reuses a number from an earlier life, even with the same counter', (t) => {
   const world = World.founded({ founders: 'abc' });
   world.partition('a', 'bc');
   const before = world.watch('prepare 1.A1');
@@ -108,7 +108,7 @@ test('P4, H13: a new life never uses a number of an earlier one, even with the s
   t.truthy(world.roundOf(key));
 });
 
-test('P10: a restarted node knows the founding from its storage', (t) => {
+test('P10: a restarted node recovers the founding from its storage', (t) => {
   const world = World.founded({ founders: 'abc' });
   const { founding } = world.node('c').replica.view;
   t.truthy(founding);
@@ -117,7 +117,7 @@ test('P10: a restarted node knows the founding from its storage', (t) => {
   t.deepEqual(world.node('c').replica.view.participation, { type: 'active' });
 });
 
-test('P1, H1: a promise that only the snapshot contains survives a restart', (t) => {
+test('P1, H1: a promise that is stored only in the snapshot survives a restart', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.forge('c', 'b', { type: 'prepare', number: number(9, 'c'), from: 2 });
   world.node('b').takeSnapshot();
@@ -186,7 +186,7 @@ test('H9: a node whose disk was rolled back to a state before its last vote lear
   t.regex(String(conflict), /has seen a vote under counter \d+, in life C1/);
 });
 
-test('H9: a leader whose disk was rolled back learns this from a peer, although it has voted for no other node', (t) => {
+test('H9: a leader whose disk was rolled back learns this from a peer, even if it never voted for another node', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.idle = true;
   const disk = world.node('a').disk;

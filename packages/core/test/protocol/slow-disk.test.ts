@@ -99,7 +99,7 @@ test('H87: every append that a leader does not immediately refuse is committed, 
   t.deepEqual(new Set(codes), new Set(['committed', 'overloaded none']));
 });
 
-test('H87: a large entry waits for the disk of the leader before it gets a place in the queue', (t) => {
+test("H87: a large entry waits for the leader's disk before it is queued", (t) => {
   const world = worldOf({ openBytesMax: 500_000, queuedBytesMax: 2_000_000, entryBytesMax: 400_000 });
   const appendHuge = (text: string) =>
     world.append('a', '', { entry: entryOf(text, 'x'.repeat(300 * 1_024)) })[0] as number;
@@ -155,7 +155,7 @@ test('H87: a voter whose disk hangs keeps a limited number of bytes in memory, w
   t.true(c.writes.length < 50, `${c.writes.length}`);
 });
 
-test('H87: the error of an append reports a voter with a slow disk as unreachable, not as rejecting the entry', (t) => {
+test('H87: an append error reports a voter with a slow disk as unreachable, not as rejecting the entry', (t) => {
   const world = worldOf();
   world.crash('c');
   world.node('b').holdWrites = true;
@@ -171,7 +171,7 @@ test('H87: the error of an append reports a voter with a slow disk as unreachabl
   t.pass();
 });
 
-test('H87: a node reports once that its disk is slow, and once that the disk has kept up again for a while', (t) => {
+test('H87: a node reports once that its disk is slow, and once that the disk has been keeping up again for a while', (t) => {
   const world = worldOf();
   const b = world.node('b');
   b.holdWrites = true;
@@ -201,7 +201,7 @@ test('H87: a node reports once that its disk is slow, and once that the disk has
   t.deepEqual(reportsOf(world, 'a'), []);
 });
 
-test('H47: a leader whose slow disk is storing a large entry does not assume that the disk hangs', (t) => {
+test('H47: a leader whose slow disk is storing a large entry does not assume that the disk has hung', (t) => {
   const world = worldOf();
   const a = world.node('a');
   a.holdWrites = true;

@@ -63,7 +63,7 @@ test('P14: a node does not fetch from a stranger while its members answer', (t) 
   );
 });
 
-test('P14, H79: the only voter of a cluster learns nothing from a stranger, and reports the stranger', (t) => {
+test("P14, H79: a cluster's sole voter learns nothing from a stranger, and reports the stranger", (t) => {
   const world = World.led('a', { founders: 'a' });
   const { learner } = world.node('a').replica.view;
   const { committed } = learner;
@@ -98,7 +98,7 @@ test('P14: a node that has fetched from a stranger fetches only from members onc
   t.is(world.node('b').replica.view.learner.committed, 2);
 });
 
-test('P14, H79: the only voter learns nothing from a stranger, even if it asked this stranger while there were other voters', (t) => {
+test('P14, H79: the sole voter learns nothing from a stranger, even if it asked that stranger while there were other voters', (t) => {
   const world = World.led('a', { founders: 'ab' });
   world.checker.toleratesViolations = true;
   world.partition('a', 'b');
@@ -138,7 +138,7 @@ for (const leader of ['a', 'b'])
     t.true(conflict?.kind === 'rolledBack' || world.textsOf('a') === world.textsOf('b'));
   });
 
-test('H79: a removed member that is still running does not make the only voter advise operators to delete data', (t) => {
+test('H79: a removed member that is still running does not make the sole voter advise operators to delete data', (t) => {
   const world = World.led('a', { founders: 'ab' });
   world.append('a', '-b');
   world.runFor(5_000);
@@ -153,7 +153,7 @@ test('H79: a removed member that is still running does not make the only voter a
   );
 });
 
-test('P14, P11: a late answer from a former member does not stop the only voter', (t) => {
+test('P14, P11: a late answer from a former member does not stop the sole voter', (t) => {
   const world = World.founded({ founders: 'abc' });
   // Node a leads with the votes of b and c. It crashes before its own votes are durable.
   world.node('a').holdWrites = true;
@@ -239,7 +239,7 @@ test('H9: a former sole voter stops if its disk is an old copy, even if it commi
   t.false(world.textsOf('b').includes('y'), 'the other members learn none of these entries');
 });
 
-test('H9: the only voter detects that its disk was rolled back if it receives an entry that it proposed but now lacks', (t) => {
+test('H9: the sole voter detects that its disk was rolled back if it receives an entry that it proposed but now lacks', (t) => {
   const world = World.led('a', { founders: 'a' });
   world.checker.toleratesViolations = true;
   const { acceptor, learner } = world.node('a').replica.view;
@@ -278,7 +278,7 @@ test('P14: a node that has fetched from a removed founder fetches only from memb
   t.is(world.node('b').replica.status, 'following');
 });
 
-test('P14: the only voter reports its progress to a removed member, even if it has requested entries from that member before', (t) => {
+test('P14: the sole voter reports its progress to a removed member, even if it has requested entries from that member before', (t) => {
   const world = World.led('a', { founders: 'ab' });
   world.append('a', '-b');
   world.runFor(5_000);

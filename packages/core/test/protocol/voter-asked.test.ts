@@ -23,7 +23,7 @@ function worldOf(): { readonly world: World; readonly asked: Candidacy[]; readon
   return { world, asked, mind };
 }
 
-test('contemplateCandidate: is called before a promise, even if the node has accepted a proposal of the candidate', (t) => {
+test('contemplateCandidate: is called before a promise, even if the node has accepted a proposal from the candidate', (t) => {
   const { world, asked, mind } = worldOf();
   const votes = world.watch('b → c: promise');
   const abstentions = world.watch('b → c: abstention');

@@ -88,7 +88,7 @@ test('P9, H29: the voters of each round depend only on the log, not on the batch
   t.notThrows(() => fc.assert(alike, { numRuns: 1_000 }));
 });
 
-test('P9, H29: the end of the window never decreases, and the voters of a round never change', (t) => {
+test('P9, H29: the end of the window never moves backwards, and the voters of a round never change', (t) => {
   const steady = fc.property(fc.array(entries, { maxLength: 60 }), (log) => {
     let reach = 0;
     const governed = new Map<number, string>();
@@ -111,7 +111,7 @@ test('P9, H29: the end of the window never decreases, and the voters of a round 
   t.notThrows(() => fc.assert(steady, { numRuns: 1_000 }));
 });
 
-test('P9: a window that is restored from a snapshot continues like the original', (t) => {
+test('P9: a window that is restored from a snapshot behaves like the original', (t) => {
   const alike = fc.property(fc.array(entries, { minLength: 2, maxLength: 40 }), fc.nat(), (log, at) => {
     const cut = 1 + (at % (log.length - 1));
     const whole = windowAfter(
@@ -139,7 +139,7 @@ test('P9: a window that is restored from a snapshot continues like the original'
   t.notThrows(() => fc.assert(alike, { numRuns: 500 }));
 });
 
-test('a forced replacement of the only voter by a learner is refused', (t) => {
+test('a learner cannot replace the sole voter, even if the change is forced', (t) => {
   const window = new Window();
   window.found({ ...founding, members: [{ id: 'a' }], incarnations: [['a', 'a1']] });
   const learner = { id: 'b', votes: false };

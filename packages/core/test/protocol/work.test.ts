@@ -23,7 +23,7 @@ function stepsOf(world: World): readonly number[] {
   return [append, countSteps(() => world.runFor(100))];
 }
 
-test('leader: the work does not grow with the number of appends that wait for a later round', (t) => {
+test('leader: the work does not grow with the number of appends waiting for a later round', (t) => {
   const stepsWith = (waiting: number): readonly number[] => {
     const world = World.led('a', { founders: 'abc' });
     const [key = 0] = world.append('a', texts(waiting), { rounds: { from: 1_000_000, to: Number.MAX_SAFE_INTEGER } });
@@ -34,7 +34,7 @@ test('leader: the work does not grow with the number of appends that wait for a 
   isBounded(t, stepsWith, 100, 10_000);
 });
 
-test('leader: the work does not grow with the number of appends that wait because a gap holds up the window', (t) => {
+test('leader: the work does not grow with the number of appends waiting while a gap holds up the window', (t) => {
   const stepsWith = (waiting: number): readonly number[] => {
     const world = World.led('a', { founders: 'abc', concurrency: 8 });
     // Three of these appends get a round. The others wait until further appends have filled the earlier rounds.
@@ -60,7 +60,7 @@ test('leader: the work does not grow with the number of appends whose last attem
   isBounded(t, stepsWith, 10, 1_000);
 });
 
-test('follower: the work for a message does not grow with the number of appends that wait for answers from other nodes', (t) => {
+test('follower: the work per message does not grow with the number of appends awaiting answers from other nodes', (t) => {
   const stepsWith = (waiting: number): readonly number[] => {
     const world = World.led('a', { founders: 'abcde' });
     const [key = 0] = world.append('b', texts(waiting), { leadership: 'check', rounds: { from: 9, to: 9 } });
@@ -134,7 +134,7 @@ test('follower: the work for a commit after a gap does not grow with the size of
   isBounded(t, stepsWith, 100, 5_000);
 });
 
-test('leader: the work for a message or a timer does not grow with the number of open rounds', (t) => {
+test('leader: the work per message or timer does not grow with the number of open rounds', (t) => {
   const stepsWith = (rounds: number): readonly number[] => {
     const world = World.led('a', { founders: 'abc', concurrency: rounds + 10 });
     world.checker.idle = true;
@@ -150,7 +150,7 @@ test('leader: the work for a message or a timer does not grow with the number of
   isBounded(t, stepsWith, 100, 5_000);
 });
 
-test('leader: the work for an append does not grow with the size of the window', (t) => {
+test('leader: the work per append does not grow with the size of the window', (t) => {
   const stepsWith = (concurrency: number): readonly number[] => {
     const world = new World({ founders: 'abc', concurrency });
     world.checker.idle = true;

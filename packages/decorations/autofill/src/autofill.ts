@@ -6,7 +6,7 @@ import { lastingRounds } from './lasting-rounds.ts';
 /** The options of `autofill`. */
 export interface AutofillOptions<S = unknown> {
   /**
-   * The time for which a gap must stay open before it is filled, in milliseconds. Can be a function of the state.
+   * A gap is filled once it has stayed open for this many milliseconds. Can be a function of the state.
    * @defaultValue 500
    */
   readonly delayMs?: OfState<S>;
@@ -34,8 +34,8 @@ const names: readonly string[] = ['delayMs', 'batchRounds', 'leadership'];
 /** The longest wait before another attempt to fill a gap, as a multiple of the delay. The wait doubles up to this limit. */
 const delaysMax = 32;
 /**
- * The fraction of the delay for which a node waits for further gaps after the first one has appeared. Gaps often appear in bursts,
- * and the node fills all gaps of a burst together.
+ * The fraction of the delay that a node spends waiting for more gaps after the first one appears. Gaps often appear in bursts, and the node
+ * fills all the gaps in a burst together.
  */
 const burstShare = 0.1;
 

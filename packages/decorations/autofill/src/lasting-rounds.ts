@@ -1,9 +1,6 @@
 import type { RoundNum, RoundRange } from '@paxakos/core/contracts';
 
-/**
- * Returns the rounds that both lists of gaps contain, in ascending order, but no more than `roundsMax`. The gaps of each list must
- * be in ascending order.
- */
+/** Returns up to `roundsMax` rounds that appear in both lists of gaps, in ascending order. Each list must be sorted in ascending order. */
 export function lastingRounds(
   before: readonly RoundRange[],
   now: readonly RoundRange[],

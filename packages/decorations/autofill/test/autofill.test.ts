@@ -265,7 +265,7 @@ test('autofill: throws if an option is unknown or invalid', (t) => {
   invalid({ delay: 5 } as never, /the options are delayMs, batchRounds/);
 });
 
-test('lastingRounds: returns the rounds that both lists of gaps contain, oldest first', (t) => {
+test('lastingRounds: returns the rounds that appear in both gap lists, oldest first', (t) => {
   const gap = (from: number, to: number) => ({ from, to });
   t.deepEqual(lastingRounds([], [gap(1, 3)], 9), []);
   t.deepEqual(lastingRounds([gap(1, 3)], [], 9), []);

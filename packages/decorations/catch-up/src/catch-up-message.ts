@@ -1,6 +1,6 @@
 import type { NodeInfo, RoundNum } from '@paxakos/core/contracts';
 
-/** The version of the messages. Messages of other versions are refused. */
+/** The message format version. Messages of other versions are refused. */
 export const messageVersion = 1;
 /** The types of messages. A message contains the index of its type in this list. */
 export const messageTypes = ['find', 'have', 'none', 'open', 'pending', 'opened', 'want', 'chunk', 'gone'] as const;
@@ -17,7 +17,7 @@ export interface SnapshotName {
   readonly low: number;
 }
 
-/** The messages that nodes exchange to transfer a snapshot. An answer repeats the nonce of its question. */
+/** The messages that nodes exchange to transfer a snapshot. An answer echoes the request's nonce. */
 export type CatchUpMessage =
   /** Asks for nodes that can serve a snapshot of round `atLeast` or later. */
   | { readonly type: 'find'; readonly nonce: number; readonly atLeast: RoundNum }

@@ -2,8 +2,8 @@ import type { OfState } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 
 /**
- * The options of `catchUp`. An option that is a time can also be a function of the state. The node calls this function whenever it
- * needs the value.
+ * The options of `catchUp`. Any duration option can also be a function of the state. The node calls this function whenever it needs the
+ * value.
  */
 export interface CatchUpOptions<S = never> {
   /**
@@ -39,7 +39,7 @@ export interface CatchUpOptions<S = never> {
    */
   readonly snapshotEveryMs?: OfState<S>;
   /**
-   * The time for which the node keeps a snapshot after the last request for it, in milliseconds.
+   * The node keeps a snapshot for this many milliseconds after the last request for it.
    * @defaultValue 60,000
    */
   readonly holdMs?: OfState<S>;
@@ -58,7 +58,7 @@ export interface CatchUpOptions<S = never> {
 /** The options with every default filled in. */
 export type CheckedCatchUpOptions = Required<CatchUpOptions<never>>;
 
-/** The names of the options that are times. */
+/** The names of the duration options. */
 export type TimeName = 'checkMs' | 'stalledMs' | 'answerMs' | 'retryMs' | 'retryMsMax' | 'snapshotEveryMs' | 'holdMs';
 
 export const defaults: Readonly<Record<keyof CatchUpOptions, number>> = {

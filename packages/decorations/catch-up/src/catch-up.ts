@@ -43,7 +43,7 @@ export interface CatchUp {
 
 /** The part of the `verify` decoration that `catchUp` uses. */
 interface Confirming {
-  /** Resolves to true if a majority has confirmed the state of this node in this round or a later one. This may take a while. */
+  /** Resolves to true if a majority has confirmed this node's state in this round or a later one. This may take a while. */
   confirms(round: RoundNum): Promise<boolean>;
 }
 

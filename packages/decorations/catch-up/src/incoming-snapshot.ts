@@ -30,8 +30,8 @@ export class IncomingSnapshot implements AsyncIterable<Uint8Array> {
   }
 
   /**
-   * Returns the indexes of the chunks to request next. These are the chunks for which there is space, except for those that have
-   * arrived or are in `asked`.
+   * Returns the indexes of the chunks to request next. These are the chunks that fit in the buffer, have not arrived, and are not in
+   * `asked`.
    */
   missing(asked: ReadonlySet<number>): number[] {
     const end = Math.min(this.#next + this.#waitingMax, Math.ceil(this.name.length / this.chunkBytes));

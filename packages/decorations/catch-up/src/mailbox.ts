@@ -14,13 +14,13 @@ export interface Mail {
 const waitingMax = 2_048;
 const waitingBytesMax = 32 * 1_024 ** 2;
 
-/** A queue of limited size for the answers from peers. */
+/** A bounded queue for answers from peers. */
 export class Mailbox {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   #waiting: Mail[] = [];
   #waitingBytes = 0;
-  /** Ends the wait of `next`, if it is waiting. */
+  /** Wakes a pending `next` call, if any. */
   endReading = (): void => {};
   #endSleep = (): void => {};
 
@@ -44,7 +44,7 @@ export class Mailbox {
     this.#waitingBytes = 0;
   }
 
-  /** Ends the wait of `next` or `sleep`, if one of them is waiting. */
+  /** Wakes a pending `next` or `sleep` call, if any. */
   wake(): void {
     this.endReading();
     this.#endSleep();
@@ -61,7 +61,7 @@ export class Mailbox {
     return mail;
   }
 
-  /** Resolves after this time, or immediately if the node stops or `wake` is called. */
+  /** Resolves after the given delay, or immediately if the node stops or `wake` is called. */
   sleep(ms: number): Promise<void> {
     return this.#pause(ms, (end) => {
       this.#endSleep = end;

@@ -11,12 +11,12 @@ import type { KnownPeers } from './known-peers.ts';
 import type { Mailbox } from './mailbox.ts';
 import { sameName } from './same-name.ts';
 
-/** If this many questions in a row are not answered, the node asks another peer. */
+/** If this many requests in a row go unanswered, the node asks another peer. */
 const silencesMax = 4;
 /** After this many `pending` answers, the node asks another peer. */
 const pendingMax = 30;
 
-/** The progress of the transfer of a snapshot. */
+/** The progress of a snapshot transfer. */
 export interface CatchUpProgress {
   /** The peer that serves the snapshot. */
   readonly peer: NodeId;
@@ -44,7 +44,7 @@ interface Offer {
   readonly held: SnapshotName | undefined;
 }
 
-/** A snapshot that the node installs while it arrives. */
+/** A snapshot that the node installs as it arrives. */
 interface Transfer {
   readonly incoming: IncomingSnapshot;
   peer: NodeId;

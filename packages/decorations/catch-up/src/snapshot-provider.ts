@@ -49,7 +49,7 @@ export class SnapshotProvider {
   readonly vets: Vet[] = [];
   readonly #parts: SnapshotProviderParts;
   #held: HeldSnapshot[] = [];
-  /** The peers that wait for the snapshot that is being prepared. */
+  /** The peers waiting for the snapshot that is being prepared. */
   readonly #waiting = new Map<
     NodeId,
     { readonly peer: NodeInfo; readonly nonce: number; readonly atLeast: RoundNum }

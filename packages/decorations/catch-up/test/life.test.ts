@@ -76,7 +76,7 @@ test('catchUp: fetches nothing, and now() rejects, if the flag is off', async (t
   }
 });
 
-test('catchUp: the waits between attempts grow from retryMs to retryMsMax, and retryMs keeps its value if the state is lost', async (t) => {
+test('catchUp: the retry delay grows from retryMs to retryMsMax, and retryMs keeps its value if the state is lost', async (t) => {
   const peer = new FakePeer();
   const catchUpOptions = { retryMs: (state: { retryMs: number }) => state.retryMs, retryMsMax: 4_000, answerMs: 10 };
   const cluster = new TestCluster({ catchUp: catchUpOptions });
@@ -123,7 +123,7 @@ test('H65: an invalid checkMs is reported once, and the last valid value stays i
   await cluster.stopAll();
 });
 
-test('H65: a listener that throws, and a state that cannot be frozen, are reported', async (t) => {
+test('H65: errors from a listener or from freezing the state are reported', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', fill(10_000));
   await cluster.level();

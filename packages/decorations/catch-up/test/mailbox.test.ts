@@ -27,7 +27,7 @@ test('H67: a mailbox holds at most 32 MiB of chunks, and accepts more once they 
   t.like((await mailbox.next(1))?.message, { index: 200 });
 });
 
-test('Mailbox: accepts a chunk that is larger than the limit if no other chunk waits', async (t) => {
+test('Mailbox: accepts a chunk that is larger than the limit if no other chunk is queued', async (t) => {
   const mailbox = new Mailbox(new TestClock().view(), new AbortController().signal);
   const bytes = new Uint8Array(40 * 1_024 ** 2);
   mailbox.put({ sender: { id: 'b' }, message: { type: 'chunk', name, index: 7, bytes } });

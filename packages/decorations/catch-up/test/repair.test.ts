@@ -18,7 +18,7 @@ test('catchUp: a node recovers by itself if no peer retains the entries that it 
   await cluster.stopAll();
 });
 
-test('catchUp: a stranded node asks only for snapshots after which the peers still retain every entry', async (t) => {
+test('catchUp: a stranded node asks only for snapshots recent enough that its peers retain every later entry', async (t) => {
   const peer = new FakePeer();
   const cluster = new TestCluster({ catchUp: { stalledMs: 86_400_000 } });
   await Promise.all([cluster.start('a'), cluster.start('b', { fake: peer.install }), cluster.start('c')]);

@@ -32,7 +32,7 @@ test('catchUp: fetches a snapshot in chunks, and reports the progress', async (t
   await cluster.stopAll();
 });
 
-test('catchUp: asks again for lost chunks', async (t) => {
+test('catchUp: requests lost chunks again', async (t) => {
   const cluster = await leftBehind({ catchUp: chunks, seed: 3 });
   cluster.network.heal();
   cluster.network.setAll({ loss: 0.2, duplication: 0.2, delayMs: 1, jitterMs: 20 });
@@ -248,7 +248,7 @@ test('catchUp: also asks members that it learns about from a peer', async (t) =>
   await cluster.stopAll();
 });
 
-test('catchUp.vet(): a snapshot is served only if the function that was passed to vet() returns true', async (t) => {
+test('catchUp.vet(): a snapshot is served only if the callback returns true', async (t) => {
   const cluster = await startedCluster();
   await cluster.appendMany('a', 10);
   const asked: number[] = [];

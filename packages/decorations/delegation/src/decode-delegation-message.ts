@@ -9,7 +9,7 @@ import {
   wireVersion,
 } from './encode-delegation-message.ts';
 
-/** The maximum length of an id or an error message, in code units. No node sends longer texts. */
+/** The maximum length of an id or an error message, in code units. No node sends longer strings. */
 const textMax = 4_096;
 const refusalsMax = 256;
 /** The maximum number of items in one message. No node sends more. */

@@ -32,7 +32,7 @@ export type DelegationResult =
 
 /** Sends appends to other nodes. */
 export interface AppendSender {
-  /** Functions that end the waits between attempts. */
+  /** Functions that cut short the waits between attempts. */
   readonly pausing: Set<() => void>;
   /** Returns true if a node has recently failed to answer. */
   isGone(id: NodeId): boolean;
@@ -40,16 +40,13 @@ export interface AppendSender {
   send(peer: NodeId, mustLead: boolean, append: EncodedAppend): Promise<DelegationResult>;
 }
 
-/** The retry policy of an append that specifies none. It is the same as in core. */
+/** The default retry policy for appends, the same as in core. */
 const defaultRetry: RetryPolicy = backoff();
 
 /** The number of redirections after which an attempt counts as failed. */
 const redirectsMax = 4;
 
-/**
- * The codes of the errors that mean that the delegatee cannot append anything at the moment. This node may still be able to append
- * the entry.
- */
+/** Error codes indicating that the delegatee cannot append anything at the moment. This node may still be able to append the entry. */
 const unable: ReadonlySet<string> = new Set([
   'PAXAKOS_SHUT_DOWN',
   'PAXAKOS_PASSIVE',
@@ -59,8 +56,8 @@ const unable: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * One append with all its attempts. The next attempt begins only after it is proven that the previous one has had no effect, and
- * never will.
+ * One append with all its attempts. The next attempt begins only once it is certain that the previous one has not taken effect and never
+ * will.
  */
 export class DelegatedAppend {
   readonly #sender: AppendSender;

@@ -15,7 +15,7 @@ import { NoAnswerError } from './no-answer-error.ts';
 import type { Request, RequestResult } from './request.ts';
 import { errorOfWire } from './wire-error.ts';
 
-/** The times that a session uses, in milliseconds. They can change, so the session reads them whenever it needs them. */
+/** The durations that a session uses, in milliseconds. They can change, so the session reads them whenever it needs them. */
 export interface DelegateeSessionTimes {
   resendMs(): number;
   answerMs(): number;
@@ -40,8 +40,8 @@ export interface DelegateeSessionParts {
 const openMax = 8_192;
 const messageBytesMax = 1024 * 1024;
 /**
- * The minimum size of a request that is sent in a message of its own, in bytes. If such a request is sent again, the new message
- * is identical to the first one. The peer can therefore continue a transfer that is still in progress.
+ * A request of at least this many bytes is sent in a message of its own. If such a request is sent again, the new message is identical to
+ * the first one. The peer can therefore continue a transfer that is still in progress.
  */
 const loneBytesMin = 64 * 1024;
 /**
@@ -49,19 +49,16 @@ const loneBytesMin = 64 * 1024;
  * size.
  */
 const resendsMax = 8;
-/**
- * The maximum number of times that the interval between questions about a large request doubles. It doubles whenever the request
- * is sent again.
- */
+/** The polling interval for a large request doubles each time the request is resent, up to this many times. */
 const doublingsMax = 4;
 /**
- * If the session has not heard from the peer for this time, it asks whether the peer is still running before it sends a request.
- * The effect of an append that is sent to a dead peer would stay unknown.
+ * If the session has not heard from the peer for this long, it checks that the peer is still running before sending a request. If an append
+ * went to a dead peer, its effect would stay unknown.
  */
 const idleMs = 10_000;
 
 /**
- * The requests of this node to one delegatee. The delegatee opens the session, and opens a new one after a restart.
+ * This node's requests to one delegatee. The delegatee opens the session, and opens a new one after a restart.
  *
  * The session asks about each request until it is answered. It sends a request again only if the delegatee reports that the
  * request never arrived. If the delegatee has not answered for too long, the session holds back new requests, because a request
@@ -255,7 +252,7 @@ export class DelegateeSession {
     else if (this.#owesSince === undefined) this.#send([]);
   }
 
-  /** Returns true if the peer may be dead. The effect of a request that is sent to it now could stay unknown for a long time. */
+  /** Returns true if the peer may be dead. If a request were sent now, its effect could stay unknown for a long time. */
   #isSuspect(): boolean {
     const now = this.#parts.clock.now();
     if (this.#owesSince === undefined)

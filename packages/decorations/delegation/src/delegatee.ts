@@ -16,7 +16,7 @@ import { newToken } from './new-token.ts';
 import { RequestTable } from './request-table.ts';
 import { isAppendError, wireErrorOf } from './wire-error.ts';
 
-/** The limits of what this node remembers for its peers. */
+/** Limits on how much this node remembers for its peers. */
 const requestsMax = 16_384;
 const sessionsMax = 256;
 const sessionsOfPeerMax = 2;
@@ -54,7 +54,7 @@ export class Delegatee {
   readonly #doubtMs: () => number;
   /** Returns another node that leads or seems to lead; `undefined` if none is known. */
   readonly #leader: () => NodeId | undefined;
-  /** The sessions in the order of their last use. */
+  /** The sessions, ordered by last use. */
   readonly #sessions = new Map<string, AppenderSession>();
 
   constructor(host: DecorationHost, channel: Channel, doubtMs: () => number, leader: () => NodeId | undefined) {
@@ -204,8 +204,7 @@ class Doubt {
   }
 
   /**
-   * Returns true if this error leaves the effect unknown. The first such error starts the time limit after which the append is
-   * given up.
+   * Returns true if this error leaves the effect unknown. The first such error starts the time limit after which the append is abandoned.
    */
   about(error: AppendError): boolean {
     if (error.effect === 'none') return false;

@@ -1,6 +1,6 @@
 import type { AppendEffect, AppendErrorCode, AppendLeadership, NodeId, RoundNum } from '@paxakos/core/contracts';
 
-/** An append error in the form in which it is sent. The codec encodes its data. */
+/** An append error in its wire format. The codec encodes its data. */
 export interface WireError {
   readonly code: AppendErrorCode | 'PAXAKOS_INVALID';
   readonly effect: AppendEffect;
@@ -32,7 +32,7 @@ export interface AppendItem {
   readonly payload: Uint8Array;
 }
 
-/** An item about one request of an appender: appends the entry, asks for the result, or cancels the request. */
+/** An item that concerns one of an appender's requests. The item appends the entry, asks for the result, or cancels the request. */
 export type RequestItem =
   | AppendItem
   | { readonly type: 'again'; readonly id: number }
@@ -52,7 +52,7 @@ export type AnswerItem =
 export type DelegationMessage =
   /** Asks for a session. */
   | { readonly type: 'hello'; readonly nonce: string }
-  /** Opens a session, which lasts no longer than this life of the delegatee. */
+  /** Opens a session, which lasts no longer than the delegatee's current life. */
   | { readonly type: 'welcome'; readonly nonce: string; readonly session: string }
   /** Contains items about requests. The appender has the results of all requests below `floor`. */
   | {
@@ -62,5 +62,5 @@ export type DelegationMessage =
       readonly items: readonly RequestItem[];
     }
   | { readonly type: 'answers'; readonly session: string; readonly items: readonly AnswerItem[] }
-  /** The session does not exist. No request of this session will be appended any more. */
+  /** The session does not exist. No further requests from this session will be appended. */
   | { readonly type: 'unknownSession'; readonly session: string };

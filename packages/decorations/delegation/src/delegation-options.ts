@@ -15,8 +15,8 @@ export interface DelegateeContext {
 /** The options of `delegation`. All times are in milliseconds. Each of them can also be a function of the state. */
 export interface DelegationOptions<S = unknown> {
   /**
-   * Returns the id of the node that must append the entry, or `undefined` for this node. Called before each attempt. If the
-   * function throws, the append fails without effect with a `DecorationAppendError`, and the node emits a `hookError` event.
+   * Returns the id of the node that must append the entry, or `undefined` for this node. Called before each attempt. If the function
+   * throws, the append has no effect and fails with a `DecorationAppendError`, and the node emits a `hookError` event.
    * @defaultValue the leader
    */
   readonly delegatee?: (context: DelegateeContext) => NodeId | undefined;
@@ -32,12 +32,12 @@ export interface DelegationOptions<S = unknown> {
    */
   readonly cancelMs?: OfState<S>;
   /**
-   * The time after which the node asks a delegatee again if it has not answered.
+   * The time to wait for a delegatee's answer before asking again.
    * @defaultValue 200
    */
   readonly resendMs?: OfState<S>;
   /**
-   * The maximum total size of the encoded entries that delegatees are handling or that wait for a delegatee, in bytes. An append
+   * The maximum total size of the encoded entries that delegatees are handling or that are waiting for a delegatee, in bytes. An append
    * that would exceed this size fails with an `OverloadedError`, unless no other append is in progress.
    * @defaultValue 64 MiB
    */

@@ -22,9 +22,9 @@ export interface Delegation {
    * node sends its appends there.
    */
   readonly leader: NodeId | undefined;
-  /** The number of this node's appends that other nodes are handling, or that wait for another node. */
+  /** The number of this node's appends that other nodes are handling, or that are waiting for another node. */
   readonly inFlight: number;
-  /** The size of the encoded entries of these appends, in bytes. */
+  /** The total size of those appends' encoded entries, in bytes. */
   readonly inFlightBytes: number;
   /** The number of other nodes' appends that this node is handling. */
   readonly working: number;
@@ -45,9 +45,9 @@ export type DelegationNeeds = {
 };
 
 /**
- * Creates a decoration that sends each append to the leader, or to the node that `delegatee` returns. The caller gets the same
- * result as from `append` on that node. No entry is committed twice, because the next attempt begins only after it is proven that
- * the previous one had no effect.
+ * Creates a decoration that sends each append to the leader, or to the node that `delegatee` returns. The caller gets the same result as
+ * from `append` on that node. No entry is committed twice, because the next attempt begins only once the previous one is known to have had
+ * no effect.
  *
  * @returns The decoration. Its API is `node.delegation`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.

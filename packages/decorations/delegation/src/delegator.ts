@@ -39,12 +39,12 @@ const payloadBytesMax = 32 * 1024 * 1024;
 const sessionsMax = 64;
 const leaderships: ReadonlySet<unknown> = new Set<AppendLeadership>(['acquire', 'require', 'check']);
 
-/** Sends the appends of this node to their delegatees, and returns the results. */
+/** Sends this node's appends to their delegatees, and returns the results. */
 export class Delegator implements AppendSender {
   readonly #parts: DelegatorParts;
   readonly #sessions = new Map<NodeId, DelegateeSession>();
   readonly #outcomes: Outcomes;
-  /** Functions that end the waits between attempts. */
+  /** Functions that cut short the waits between attempts. */
   readonly pausing: Set<() => void> = new Set();
   #inFlight = 0;
   #inFlightBytes = 0;
@@ -63,7 +63,7 @@ export class Delegator implements AppendSender {
     });
   }
 
-  /** The number of appends that delegatees are handling, or that wait for a delegatee. */
+  /** The number of appends that delegatees are handling, or that are waiting for a delegatee. */
   get inFlight(): number {
     return this.#inFlight;
   }
@@ -184,7 +184,7 @@ export class Delegator implements AppendSender {
   }
 }
 
-/** Returns true if the options of the append are valid, and also the fields of the entry that delegation uses. */
+/** Returns true if both the append's options and the entry fields that delegation uses are valid. */
 function isWellFormed(entry: AnyLogEntry, options: AppendOptions): boolean {
   const { leadership = 'acquire', retry, round = {}, signal, ...others } = options;
   if (typeof entry !== 'object' || entry === null) return false;

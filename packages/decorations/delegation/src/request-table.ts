@@ -19,9 +19,9 @@ interface RequestRecord<Answer> {
 }
 
 /**
- * Remembers the requests of one session, so that each one is handled at most once. Copies may arrive at any time and in any
- * order. The table holds at most `requestsMax` requests, and keeps each answer for `rememberMs`. Once it has forgotten a request,
- * it refuses this request and all earlier ones that it does not remember.
+ * Remembers the requests of one session, so that each one is handled at most once. Copies may arrive at any time and in any order. The
+ * table holds at most `requestsMax` requests, and keeps each answer for `rememberMs`. Once it has forgotten a request, it refuses that
+ * request, along with any earlier ones that it does not remember.
  */
 export class RequestTable<Answer> {
   readonly #requestsMax: number;

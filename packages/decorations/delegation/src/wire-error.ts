@@ -25,9 +25,7 @@ import {
 import type { WireError, WireRefusal } from './delegation-message.ts';
 import { errorCodes } from './encode-delegation-message.ts';
 
-/**
- * The limits for one error, so that answers stay small. Longer messages are cut. Larger data and further refusals are left out.
- */
+/** The limits for one error, so that answers stay small. Longer messages are truncated. Larger data and further refusals are left out. */
 const messageMax = 1_000;
 const dataBytesMax = 16_384;
 const refusalsMax = 64;

@@ -23,7 +23,7 @@ async function clusterForA() {
   return { cluster, bid: (id: string) => below.get(id)?.(add(), { retry: never }) ?? Promise.reject(new Error(id)) };
 }
 
-test('delegation: appends still go to the leader after the bid of another node has failed', async (t) => {
+test("delegation: appends still go to the leader after another node's bid has failed", async (t) => {
   const { cluster, bid } = await clusterForA();
   await cluster.lead('a');
   t.is(((await cluster.clock.failure(bid('c'))) as { code?: string }).code, 'PAXAKOS_NO_QUORUM');

@@ -119,7 +119,7 @@ test('DelegateeSession: an unsent request to a silent peer has no effect, and th
   t.is(results.length, 2);
 });
 
-test('DelegateeSession: the time for which this process is suspended does not count as silence of the peer', async (t) => {
+test('DelegateeSession: time that this process spends suspended does not count as silence from the peer', async (t) => {
   const { answer, clock, items, ownClock, results, submit, welcome } = sessionOf();
   submit();
   await welcome();
@@ -156,7 +156,7 @@ test('DelegateeSession: the effect is unknown if the peer has forgotten the requ
   t.is(errorOf(results[0]).effect, 'unknown');
 });
 
-test('DelegateeSession: sends a missing request again up to eight times, and then cancels it', async (t) => {
+test('DelegateeSession: resends a missing request up to eight times, and then cancels it', async (t) => {
   const { answer, clock, items, results, submit, welcome } = sessionOf();
   submit();
   await welcome();
@@ -174,7 +174,7 @@ test('DelegateeSession: sends a missing request again up to eight times, and the
   t.deepEqual(items(), []);
 });
 
-test('DelegateeSession: after it has sent a request again, waits for resendMs before it asks for the result', async (t) => {
+test('DelegateeSession: waits for resendMs after resending a request before asking for the result', async (t) => {
   const { answer, clock, items, submit, welcome } = sessionOf();
   submit();
   await welcome();

@@ -90,7 +90,7 @@ test('delegation: 1,000 appends in one turn of the event loop take at most 12 fr
   await cluster.stopAll();
 });
 
-test('delegation: passes the append options round and leadership on to the delegatee', async (t) => {
+test("delegation: forwards an append's round and leadership options to the delegatee", async (t) => {
   const cluster = await ledCluster();
   const round = { from: 7, to: 9 };
   const commit = await cluster.clock.run(cluster.node('b').append(add(), { round }));
@@ -136,7 +136,7 @@ test('delegation: a delegated entry stays intact after its frame is overwritten'
   await cluster.stopAll();
 });
 
-test('delegation: requests beyond the limits of a session wait, and all of them are appended', async (t) => {
+test("delegation: requests beyond a session's limits are queued, and all are eventually appended", async (t) => {
   const cluster = await ledCluster();
   const many = Array.from({ length: 9_000 }, () => add());
   const large = [1, 2, 3].map((id) => ({ id: `large ${id}`, type: 'bytes', bytes: new Uint8Array(500_000) }) as const);

@@ -78,7 +78,7 @@ const fieldsOf = (error: object): object =>
   Object.fromEntries(Object.entries(error).filter(([name]) => name !== 'cause'));
 
 for (const error of all) {
-  test(`delegation: an error of the delegatee keeps its class and data: ${error.code}, ${error.effect}`, (t) => {
+  test(`delegation: an error from the delegatee keeps its class and data: ${error.code}, ${error.effect}`, (t) => {
     const back = sent(error);
     t.is(back.constructor, error.constructor);
     t.deepEqual(fieldsOf(back), fieldsOf(error));
@@ -163,7 +163,7 @@ test('delegation: invalid entries and options are refused locally, with the same
   await cluster.stopAll();
 });
 
-test('delegation: appends beyond queuedBytesMax fail without effect, but a large entry is accepted if nothing else waits', async (t) => {
+test('delegation: appends beyond queuedBytesMax fail without effect, but a large entry is accepted if the queue is empty', async (t) => {
   const cluster = new TestCluster();
   await cluster.startAll({ delegation: { queuedBytesMax: 1_000 } });
   await cluster.lead('a');

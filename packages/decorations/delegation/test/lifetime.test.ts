@@ -45,7 +45,7 @@ test('delegation: an append that is aborted before it is sent has no effect', as
   await cluster.stopAll();
 });
 
-test('delegation: if an append is aborted after it has reached the leader, its error has the effect that the leader reports', async (t) => {
+test('delegation: if an append is aborted after reaching the leader, its error carries the effect that the leader reports', async (t) => {
   const cluster = await ledCluster();
   await cluster.append('b', add());
   const b = cluster.node('b');

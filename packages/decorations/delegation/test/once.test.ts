@@ -176,7 +176,7 @@ test('delegation: a node that has not sent an entry yet appends it locally if th
   await cluster.stopAll();
 });
 
-test('delegation: an append that waits for a silent leader goes to the next leader', async (t) => {
+test('delegation: an append waiting on a silent leader goes to the next leader', async (t) => {
   const cluster = await clusterWithSession();
   cluster.kill('a');
   const doubtful = ending(cluster.node('b').append(add()));
@@ -248,7 +248,7 @@ test('delegation: a lost request is sent again, and appended once', async (t) =>
   await cluster.stopAll();
 });
 
-test('delegation: a late request that was sent again is appended once', async (t) => {
+test('delegation: a delayed request is appended only once, even though it was resent', async (t) => {
   const cluster = await clusterWithSession();
   const there = cluster.network.link('b', 'a');
   there.set({ delayMs: 1_000 });
@@ -266,7 +266,7 @@ test('delegation: a late request that was sent again is appended once', async (t
   await cluster.stopAll();
 });
 
-test('delegation: two successive appends with the same id are not confused', async (t) => {
+test('delegation: two successive appends with the same id are not mixed up', async (t) => {
   const cluster = await clusterWithSession();
   const b = cluster.node('b');
   // Answers are short and proposals are long, so `b` receives only the answers.

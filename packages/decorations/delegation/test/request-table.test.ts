@@ -80,7 +80,7 @@ test('RequestTable: never forgets a request in progress, and accepts no new requ
   t.deepEqual(table.take(5, 1_000), { type: 'forgotten' });
 });
 
-test('RequestTable: keeps an answer until the appender has it, or rememberMs have passed', (t) => {
+test('RequestTable: keeps an answer until the appender has it or rememberMs has elapsed', (t) => {
   const table = new RequestTable<string>(10, 50);
   for (const id of [1, 2, 3]) table.take(id, 0);
   for (const id of [1, 2, 3]) table.answer(id, `done ${id}`, 10);

@@ -120,7 +120,7 @@ test('delegation: a node appends locally if the leader does not run delegation',
   await cluster.stopAll();
 });
 
-test('delegation: an append succeeds although the leader stops, and its entry is committed once', async (t) => {
+test('delegation: an append succeeds even if the leader stops, and its entry is committed once', async (t) => {
   const cluster = await ledCluster();
   await cluster.append('b', add());
   const a = cluster.node('a');
@@ -180,7 +180,7 @@ test('AppendRouter: a lagging node chooses the node with the greatest coordinati
   }
 });
 
-test('delegation: an append that waits for a dead leader goes to the new leader as soon as there is one', async (t) => {
+test('delegation: an append waiting on a dead leader goes to the new leader as soon as there is one', async (t) => {
   const cluster = await ledCluster({ delegation: { resendMs: 5_000, answerMs: 60_000 } });
   await cluster.append('b', add());
   cluster.kill('a');

@@ -6,14 +6,14 @@ import { LeaderMonitor } from './leader-monitor.ts';
 /** The options of `ensureLeadership`. */
 export interface EnsureLeadershipOptions<S = unknown, E extends AnyLogEntry = never> {
   /**
-   * The interval at which the nodes check whether there is a leader, in milliseconds. If the leader dies, another node leads within
+   * The interval at which the nodes check whether there is a leader, in milliseconds. If the leader dies, another node takes over within
    * two intervals. Can be a function of the state.
    * @defaultValue 500
    */
   readonly intervalMs?: OfState<S>;
   /**
    * Returns the entry to append. Each entry needs a new id.
-   * @defaultValue a no-op of the protocol
+   * @defaultValue a protocol no-op
    */
   readonly entry?: () => E;
 }
@@ -29,9 +29,9 @@ export interface EnsureLeadership {
 const intervalMsDefault = 500;
 
 /**
- * Creates a decoration that makes sure that the cluster has a leader. If the log is idle, the nodes take turns to ask whether the
- * leader is still there. If no leader answers, the node that asked appends an entry, and so becomes the leader. If a leader dies,
- * another node therefore leads within twice `intervalMs`.
+ * Creates a decoration that ensures the cluster has a leader. If the log is idle, the nodes take turns to ask whether the leader is still
+ * there. If no leader answers, the node that asked appends an entry, and so becomes the leader. If a leader dies, another node therefore
+ * takes over within twice `intervalMs`.
  *
  * @returns The decoration. Its API is `node.ensureLeadership`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.

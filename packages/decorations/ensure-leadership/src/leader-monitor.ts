@@ -20,15 +20,15 @@ const questions = 3;
 const lateMax = 3;
 
 /**
- * The number of intervals for which a leader may leave a proposal open. After that, the node bids although the leader answers. The
- * number doubles with each attempt, because a large entry takes a long time on a slow network.
+ * The number of intervals for which a leader may leave a proposal open. After that, the node bids even if the leader answers. The number
+ * doubles with each attempt, because a large entry takes a long time on a slow network.
  */
 const patienceMin = 4;
 
 /** The statuses in which every append fails. */
 const unable: ReadonlySet<Status> = new Set(['disoriented', 'outdated', 'failed']);
 
-/** The codes of the errors that mean that the entry itself was refused. A no-op then replaces the entry. */
+/** Error codes indicating that the entry itself was refused. A no-op then replaces the entry. */
 const refusals: ReadonlySet<string> = new Set(['PAXAKOS_INVALID', 'PAXAKOS_UNKNOWN_ENTRY', 'PAXAKOS_UPGRADE']);
 
 const question = new Uint8Array();
@@ -170,7 +170,7 @@ export class LeaderMonitor {
     return this.#voters.some((voter) => voter.id === id);
   }
 
-  /** Appends an entry. If the append fails, resolves to the error, otherwise to `undefined`. */
+  /** Appends an entry. Resolves to the error if the append fails, or to `undefined` if it succeeds. */
   async #append(): Promise<unknown> {
     const { appendNoop, node, reportError } = this.#host;
     const { entry } = this.#parts;

@@ -1,6 +1,6 @@
 import type { NodeInfo, PaxakosNode } from '@paxakos/core/contracts';
 
-/** The fraction of the interval over which the first turns of the nodes are spread. */
+/** The fraction of the interval over which the nodes' first turns are spread. */
 const spread = 0.75;
 
 /** The facts that determine the turns of a node. */

@@ -65,7 +65,7 @@ for (const size of [3, 5, 7]) {
   });
 }
 
-test('ensureLeadership: a leader that dies right after the first entry in a long time is replaced as quickly as under load', async (t) => {
+test('ensureLeadership: a leader that dies just after an entry ends a long idle period is replaced as fast as under load', async (t) => {
   for (let seed = 1; seed <= 8; seed += 1) {
     const nodes = await cluster({ intervalMs }, { seed }).startAll();
     nodes.network.setAll({ delayMs: 2 });
@@ -138,7 +138,7 @@ test('ensureLeadership: a node that is cut off bids at most once per interval, a
   await nodes.stopAll();
 });
 
-test('ensureLeadership: a leader that was replaced while it was cut off stops leading once it gets a question from a peer', async (t) => {
+test('ensureLeadership: a leader that was replaced while it was cut off stops leading once a peer queries it', async (t) => {
   const nodes = await cluster().startAll();
   await nodes.append('a', add());
   nodes.network.cut('a');
@@ -150,7 +150,7 @@ test('ensureLeadership: a leader that was replaced while it was cut off stops le
   await nodes.stopAll();
 });
 
-test('ensureLeadership: an entry is committed although one member rejects it and the vote of another is lost', async (t) => {
+test("ensureLeadership: an entry is committed even if one member rejects it and another member's vote is lost", async (t) => {
   const nodes = cluster();
   await Promise.all([nodes.start('a'), nodes.start('c')]);
   // `b` rejects the entry `x`, and `a` does not receive the vote of `c`. So `x` can be committed only if `b` leads.
@@ -220,7 +220,7 @@ test('ensureLeadership: a node appends nothing before the cluster is founded', a
   await nodes.stopAll();
 });
 
-test('ensureLeadership: a pause of all processes does not cause an election', async (t) => {
+test('ensureLeadership: pausing all processes does not cause an election', async (t) => {
   const nodes = cluster();
   nodes.network.setAll({ delayMs: 2, jitterMs: 5 });
   await nodes.startAll();

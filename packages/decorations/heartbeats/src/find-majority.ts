@@ -5,16 +5,16 @@ import { never } from '@paxakos/core/plugin-kit';
 /** The result of a search. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is certain. */
 export type MajorityFinding = 'found' | 'none' | 'unclear';
 
-/** The number of requests if the node does not lead. There are several, so that a single lost message does not matter. */
+/** The number of requests that a non-leader sends. There are several, so that a single lost message does not matter. */
 const asks = 3;
 
-/** The codes of the errors that mean that the entry itself was refused. A no-op then replaces the entry. */
+/** Error codes indicating that the entry itself was refused. A no-op then replaces the entry. */
 const refusals: ReadonlySet<string> = new Set(['PAXAKOS_INVALID', 'PAXAKOS_UNKNOWN_ENTRY', 'PAXAKOS_UPGRADE']);
 
 const foundBy: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED']);
 /**
- * The codes of the errors that show that no majority answers. `PAXAKOS_OVERLOADED` is one of them, because the appends of a leader
- * that is cut off accumulate until the queue is full.
+ * Error codes indicating that no majority is answering. `PAXAKOS_OVERLOADED` is one of them, because a cut-off leader's appends pile up
+ * until the queue is full.
  */
 const missedBy: ReadonlySet<string> = new Set(['PAXAKOS_NO_QUORUM', 'PAXAKOS_ABORTED', 'PAXAKOS_OVERLOADED']);
 

@@ -5,7 +5,7 @@ import { findMajority } from './find-majority.ts';
 /** The dependencies of a sender. */
 export interface HeartbeatSenderParts {
   readonly interval: () => number;
-  /** The interval between the heartbeats of a leader. Default: `interval`. */
+  /** The interval between a leader's heartbeats. Default: `interval`. */
   readonly ofLeader: (() => number) | undefined;
   readonly dependsOnState: boolean;
   readonly entry: (() => AnyLogEntry) | undefined;
@@ -13,25 +13,25 @@ export interface HeartbeatSenderParts {
 
 // The following times are multiples of the interval. Together, they let a node notice within two intervals that it is cut off.
 /**
- * The time without a sign of the leader after which a node asks the other nodes. It is longer than one interval, so that a regular
+ * If a node sees no sign of the leader for this long, it asks the other nodes. The limit is longer than one interval, so that a regular
  * heartbeat arrives first.
  */
 const silenceMax = 1.25;
-/** The time in which a majority must answer the heartbeats of a leader. After that, the leader appends a no-op. */
+/** The time within which a majority must answer a leader's heartbeats. After that, the leader appends a no-op. */
 const answerMax = 0.25;
 /**
- * The time for which a proposal may stay open in an idle log. After that, this node searches for a majority, because it may be cut
- * off together with the leader.
+ * The maximum time that a proposal may stay open in an idle log. After that, this node searches for a majority, because it may be cut off
+ * together with the leader.
  */
 const openMax = 0.125;
-/** The time for which a node searches for a majority. */
+/** The maximum time that a node spends searching for a majority. */
 const searchMax = 0.5;
 
 const never = Number.POSITIVE_INFINITY;
 
 /**
- * Sends the heartbeats of a leader, which add nothing to the log. Searches for a majority if the heartbeats are not answered, or
- * if this node does not lead and hears nothing from the leader.
+ * Sends a leader's heartbeats, which add nothing to the log. Searches for a majority if the heartbeats are not answered, or if this node
+ * does not lead and hears nothing from the leader.
  */
 export class HeartbeatSender {
   readonly #host: DecorationHost;
@@ -52,8 +52,8 @@ export class HeartbeatSender {
   #proposedAt = never;
   #isSearching = false;
   /**
-   * True if this node led when the last search began, and the search had no clear result. Another node may then lead already,
-   * although the status of this node has not changed yet.
+   * True if this node led when the last search began, and the search had no clear result. Another node may already be leading, even though
+   * this node's status has not changed yet.
    */
   #isInDoubt = false;
 
@@ -148,7 +148,7 @@ export class HeartbeatSender {
     this.#host.sendHeartbeat();
   }
 
-  /** Returns false if no majority has answered the heartbeats of this leader in time. */
+  /** Returns false if no majority has answered this leader's heartbeats in time. */
   #isAnswered(now: number): boolean {
     const supportedAt = this.#host.mandate()?.supportedAt ?? Number.NEGATIVE_INFINITY;
     if (supportedAt >= this.#unansweredSince) {

@@ -13,7 +13,7 @@ export interface HeartbeatsOptions<S = unknown, E extends AnyLogEntry = never> {
    */
   readonly intervalMs?: OfState<S>;
   /**
-   * The interval between the heartbeats of a leader, in milliseconds. Can be a function of the state.
+   * The interval between a leader's heartbeats, in milliseconds. Can be a function of the state.
    * @defaultValue `intervalMs`
    */
   readonly leaderIntervalMs?: OfState<S>;
@@ -28,7 +28,7 @@ export interface HeartbeatsOptions<S = unknown, E extends AnyLogEntry = never> {
 export interface Heartbeats {
   /** True if no majority answered when this node last asked, and no entry has been applied since. */
   readonly isCutOff: boolean;
-  /** The last time at which an entry was applied or a majority answered, in milliseconds of the node's clock. */
+  /** The last time at which an entry was applied or a majority answered, in milliseconds on the node's clock. */
   readonly lastAliveAt: number | undefined;
   /**
    * Calls `listener` whenever `isCutOff` changes. If the listener throws, the node emits a `hookError` event.

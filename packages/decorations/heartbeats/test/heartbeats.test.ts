@@ -116,7 +116,7 @@ test('heartbeats: leaderIntervalMs defaults to intervalMs', async (t) => {
   await nodes.stopAll();
 });
 
-test('heartbeats: a follower notices within two intervals that it is cut off together with the leader', async (t) => {
+test('heartbeats: a follower notices within two intervals that both it and the leader are cut off', async (t) => {
   for (let seed = 1; seed <= 5; seed += 1) {
     const nodes = cluster({ intervalMs }, { ids: ['a', 'b', 'c', 'd', 'e'], seed });
     nodes.network.setAll({ delayMs: 2, jitterMs: 10 });
@@ -182,7 +182,7 @@ test('heartbeats: an applied entry updates lastAliveAt and sets isCutOff to fals
   await nodes.stopAll();
 });
 
-test('heartbeats: isCutOff is true if a node reaches no majority, but not if a single message is lost', async (t) => {
+test('heartbeats: isCutOff is true if a node cannot reach a majority, but not if a single message is lost', async (t) => {
   const nodes = await cluster(pace, { ids: ['a', 'b', 'c', 'd', 'e'] }).startAll();
   nodes.network.partition(['a', 'b'], ['c', 'd', 'e']);
   await nodes.clock.pass(intervalMs * 2);
@@ -219,7 +219,7 @@ test('heartbeats: a leader notices that it is cut off even if its append queue i
   await nodes.stopAll();
 });
 
-test("heartbeats: keep their pace if the node's own voter rejects them, and stop if the node has no state", async (t) => {
+test("heartbeats: stay on schedule if the node's own voter rejects them, and stop if the node has no state", async (t) => {
   let vote: 'yea' | 'nay' = 'yea';
   let votes = 0;
   const voter = {

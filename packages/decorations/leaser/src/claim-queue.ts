@@ -1,7 +1,7 @@
 import type { ClaimRequest } from './lease-entry.ts';
 import type { LeaseHandle } from './lease-handle.ts';
 
-/** An entry gets no further claims once it has this length as JSON, in characters. */
+/** No more claims are added to an entry once its JSON reaches this many characters. */
 const entryTextMax = 32_768;
 
 /** The claims of a session that are not in the table yet, as far as this node knows. */
@@ -22,7 +22,7 @@ export class ClaimQueue {
     this.#claims.add(claim);
   }
 
-  /** Adds a claim again that was removed from the table. It goes before the claims of later calls. */
+  /** Requeues a claim that was removed from the table, ahead of claims from later calls. */
   addAgain(claim: LeaseHandle): void {
     this.#claims.add(claim);
     this.#isUnsorted = true;

@@ -1,9 +1,9 @@
 import type { ClaimRequest } from './lease-entry.ts';
 import { plainCopy } from './plain-copy.ts';
 
-/** The greatest length of a name or an id, in characters. */
+/** The maximum length of a name or an id, in characters. */
 const textMax = 1_024;
-/** The greatest length of a value as JSON, in characters. */
+/** The maximum length of a value's JSON, in characters. */
 const valueTextMax = 1_024;
 const namesMax = 64;
 
@@ -12,7 +12,7 @@ export function isText(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && value.length <= textMax;
 }
 
-/** Returns true for a list of 1 to 64 different names. */
+/** Returns true for a list of 1 to 64 distinct names. */
 export function isNames(value: unknown): value is readonly string[] {
   return (
     Array.isArray(value) &&
@@ -28,7 +28,7 @@ export function isLimit(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) > 0;
 }
 
-/** Returns true for plain data of at most 1,024 characters as JSON. */
+/** Returns true for plain data whose JSON is at most 1,024 characters long. */
 export function isPublishable(value: unknown): boolean {
   try {
     return JSON.stringify(plainCopy(value)).length <= valueTextMax;

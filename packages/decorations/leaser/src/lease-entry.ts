@@ -10,9 +10,9 @@ export interface LeaseClaim {
   readonly session: string;
   /** The id of the node that made the claim. */
   readonly holder: string;
-  /** The number of claims that may hold each of the leases at the same time as this one, including this one. */
+  /** The maximum number of claims, including this one, that may hold each of the leases while this claim does. */
   readonly limit: number;
-  /** The fencing token, if the claim holds its leases. It is greater than all earlier tokens of the table. */
+  /** The fencing token, if the claim holds its leases. It is greater than any token that the table issued earlier. */
   readonly token?: number;
   /** The value that the claim publishes, if there is one. */
   readonly value?: unknown;
@@ -24,7 +24,7 @@ export interface LeaseSession {
   readonly session: string;
   /** The id of the node that made the claims. */
   readonly holder: string;
-  /** The time for which the claims are valid after each renewal, in milliseconds. */
+  /** The claims stay valid for this many milliseconds after each renewal. */
   readonly durationMs: number;
   /** The number of the last renewal. A table never uses a number twice. */
   readonly renewal: number;
@@ -39,7 +39,7 @@ export interface ClaimRequest extends Pick<LeaseClaim, 'names' | 'claim' | 'limi
 /** The outcome for one claim: the claim itself, or the reason why it was refused. */
 export type TakeResult = LeaseClaim | 'busy' | 'full';
 
-/** Makes claims, in order, and renews their session. The outcome has one result for each claim. A known claim does not change. */
+/** Makes claims, in order, and renews their session. The outcome has one result for each claim. Existing claims are left unchanged. */
 export type TakeEntry = LogEntry<
   'lease/take',
   {
@@ -54,7 +54,7 @@ export type TakeEntry = LogEntry<
 /** Renews a session, and so all its claims. The outcome is false if the table does not know the session. */
 export type ExtendEntry = LogEntry<'lease/extend', { readonly session: string }, boolean>;
 
-/** Removes claims, whether they hold their leases or wait. The outcome is the number of claims that existed. */
+/** Removes claims, whether they hold their leases or are still waiting. The outcome is the number of claims that existed. */
 export type ReleaseEntry = LogEntry<'lease/release', { readonly claims: readonly string[] }, number>;
 
 /** Removes all claims of a session whose node has stopped. The outcome is false if the table does not know the session. */
@@ -66,5 +66,5 @@ export type EndEntry = LogEntry<'lease/end', { readonly session: string }, boole
  */
 export type ClearEntry = LogEntry<'lease/clear', { readonly session: string; readonly renewal: number }, boolean>;
 
-/** The entries that a lease table applies. The type of the application's log entries must include them. */
+/** The entries that a lease table applies. The application's log entry type must include them. */
 export type LeaseEntry = TakeEntry | ExtendEntry | ReleaseEntry | EndEntry | ClearEntry;

@@ -6,7 +6,7 @@ import { LeaseLostError } from './lease-errors.ts';
 /** The session of a lease, as the lease sees it. */
 export interface HandleSession {
   readonly holder: NodeId;
-  /** The end of the session, in milliseconds of the node's clock. */
+  /** The end of the session, in milliseconds on the node's clock. */
   readonly expiresAt: number;
   readonly leftMs: number;
   /** Ends all leases of the session if it has expired. A timer does this, too, but may be late. */
@@ -80,7 +80,7 @@ export class LeaseHandle implements Lease {
     return this.isHeld ? Math.max(0, this.#session.leftMs) : 0;
   }
 
-  /** The phase, without a look at the clock. */
+  /** The phase, without checking the clock. */
   get phase(): 'waiting' | 'held' | 'over' {
     return this.#phase;
   }
@@ -103,7 +103,7 @@ export class LeaseHandle implements Lease {
     return this.release();
   }
 
-  /** Resolves the call, because the claim has got its leases. */
+  /** Resolves the call, because the claim has acquired its leases. */
   grant(token: number): void {
     this.#phase = 'held';
     this.#token = token;

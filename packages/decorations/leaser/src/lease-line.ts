@@ -1,6 +1,6 @@
 import type { LeaseClaim } from './lease-entry.ts';
 
-/** The claims of one lease, by their ids: those that hold it, and those that wait. Both are in the order in which they were made. */
+/** The claims on one lease, by id: its holders and its waiters. Both groups are in creation order. */
 export class LeaseLine {
   readonly holders: Set<string> = new Set();
   readonly waiters: Set<string> = new Set();

@@ -61,7 +61,7 @@ export class LeaseTable {
     for (const claim of claims) this.#add(claim);
   }
 
-  /** The handlers for all entries about leases, for `applyWith({ …, ...leases.handlers })`. */
+  /** The handlers for all lease entries, for `applyWith({ …, ...leases.handlers })`. */
   readonly handlers: ApplyHandlers<LeaseEntry> = {
     'lease/take': (entry) => this.#begin().#take(entry),
     'lease/extend': ({ session }) => this.#begin().#extend(session),
@@ -73,7 +73,7 @@ export class LeaseTable {
   /**
    * Applies an entry and returns its outcome.
    *
-   * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the entry is not about leases. The node then keeps its state.
+   * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the entry is not a lease entry. The node then keeps its state.
    */
   apply<const E extends LeaseEntry>(entry: E): OutcomeOf<EntryOfType<LeaseEntry, E['type']>> {
     if (!Object.hasOwn(this.handlers, entry.type)) throw new UnknownEntryError(entry.type, Object.keys(this.handlers));
@@ -92,17 +92,17 @@ export class LeaseTable {
     return first === undefined ? undefined : this.#claims.get(first);
   }
 
-  /** Returns the claims that wait for a lease, the next one first. */
+  /** Returns the claims waiting for a lease, starting with the next in line. */
   waitersFor(name: string): readonly LeaseClaim[] {
     return this.#all(this.#lines.get(name)?.waiters);
   }
 
-  /** Returns a claim by its id, whether it holds its leases or waits. */
+  /** Returns a claim by its id, whether it holds its leases or is still waiting. */
   find(claim: string): LeaseClaim | undefined {
     return this.#claims.get(claim);
   }
 
-  /** Returns all claims, both those that hold their leases and those that wait, in the order in which they were made. */
+  /** Returns all claims, holders and waiters alike, in the order in which they were made. */
   claims(): IterableIterator<LeaseClaim> {
     return this.#claims.values();
   }
@@ -122,17 +122,17 @@ export class LeaseTable {
     return this.#sessions.get(session)?.about;
   }
 
-  /** The claims that the last entry made, gave their leases or removed. */
+  /** The claims that the last entry created, granted or removed. */
   get changed(): readonly LeaseClaim[] {
     return this.#changed;
   }
 
-  /** The number of all claims. */
+  /** The total number of claims. */
   get size(): number {
     return this.#claims.size;
   }
 
-  /** Returns the content of the table as a value that does not change afterwards. */
+  /** Returns the table's contents as a value that does not change afterwards. */
   freeze(): FrozenLeases {
     return { version: 1, last: this.#last, sessions: [...this.sessions()], claims: [...this.claims()] };
   }

@@ -5,9 +5,9 @@ import type { NodeId } from '@paxakos/core/contracts';
  * A lease that this process holds until `signal` is aborted. The lease is extended automatically. If `takeLease` was called with
  * several names, the object stands for all these leases.
  *
- * There are never more holders at a time than the limits of the claims permit, as long as no clock deviates by more than `driftMax`.
- * Regardless of the clocks, a later holder always has a greater `token`. Pass the token to the resource that an exclusive lease
- * protects. The resource must refuse any token that is smaller than one it has seen.
+ * As long as no clock drifts by more than `driftMax`, the number of simultaneous holders never exceeds the claims' limits. Regardless of
+ * the clocks, a later holder always has a greater `token`. Pass the token to the resource that an exclusive lease protects. The resource
+ * must refuse any token that is smaller than one it has seen.
  */
 export interface Lease extends AsyncDisposable {
   /** The name of the lease, or the first one if there are several. */
@@ -34,7 +34,7 @@ export interface Lease extends AsyncDisposable {
    * timer has fired.
    */
   readonly isHeld: boolean;
-  /** The time at which the lease ends unless it is extended, in milliseconds of the node's clock. */
+  /** The time at which the lease ends unless it is extended, in milliseconds on the node's clock. */
   readonly expiresAt: number;
   /** The time until the lease ends unless it is extended, in milliseconds; 0 if the lease is no longer held. */
   readonly remainingMs: number;
@@ -45,8 +45,8 @@ export interface Lease extends AsyncDisposable {
    */
   check(): void;
   /**
-   * Ends the lease immediately. Resolves when the release is committed. If that does not succeed in time, the call also resolves,
-   * and a releaser clears the claim later. Never rejects. Idempotent. `await using` calls it.
+   * Ends the lease immediately. Resolves when the release is committed. If the release cannot be committed in time, the call resolves
+   * anyway, and a releaser clears the claim later. Never rejects. Idempotent. `await using` calls this method.
    */
   release(): Promise<void>;
 }

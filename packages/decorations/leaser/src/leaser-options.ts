@@ -8,8 +8,7 @@ export interface LeaserOptions<S> {
   /** Returns the lease table of the state. */
   readonly table: (state: S) => LeaseTable;
   /**
-   * The time for which a lease is valid unless it is extended, in milliseconds. Can be a function of the state. `takeLease` can
-   * override it.
+   * The lifetime of a lease if it is not extended, in milliseconds. Can be a function of the state. `takeLease` can override it.
    * @defaultValue 10,000
    */
   readonly durationMs?: OfState<S>;
@@ -24,7 +23,7 @@ export interface LeaserOptions<S> {
 /** The options of `takeLease`. */
 export interface TakeLeaseOptions {
   /**
-   * The time for which the lease is valid unless it is extended, in milliseconds.
+   * The lifetime of the lease if it is not extended, in milliseconds.
    * @defaultValue the decoration's `durationMs`
    */
   readonly durationMs?: number;
@@ -37,21 +36,20 @@ export interface TakeLeaseOptions {
   /** Cancels the wait. Has no effect once the lease is held. */
   readonly signal?: AbortSignal;
   /**
-   * The number of holders that the lease may have at the same time as this one, including this one. 1 makes the lease exclusive, and
-   * `Number.MAX_SAFE_INTEGER` shares it with any number of others. Each holder's limit counts, so a shared lease never has an
-   * exclusive holder.
+   * The maximum number of simultaneous holders, including this one. A limit of 1 makes the lease exclusive, and `Number.MAX_SAFE_INTEGER`
+   * shares it with any number of others. Every holder's limit applies, so a shared lease never has an exclusive holder.
    * @defaultValue 1
    */
   readonly limit?: number;
   /**
-   * A value that every node can see in the lease table, for example the address of this process. It must be plain data of at most
-   * 1,024 characters as JSON, and at most 32 nested levels.
+   * A value that every node can see in the lease table, for example the address of this process. It must be plain data, at most 1,024
+   * characters long as JSON and nested at most 32 levels deep.
    * @defaultValue none
    */
   readonly value?: unknown;
   /**
-   * Called with the place in line whenever it changes while the call waits. 1 means that the call is the next one. For several
-   * leases, it is the greatest of the places.
+   * Called whenever the waiting call's place in line changes. Place 1 means that the call is next. If the call is waiting for several
+   * leases, the place furthest back is reported.
    */
   readonly onPlace?: (place: number) => void;
 }

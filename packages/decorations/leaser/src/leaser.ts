@@ -76,10 +76,10 @@ class Leaser implements LeaserApi {
   readonly #options: CheckedLeaserOptions;
   readonly #durationMs: () => number;
   readonly #parts: SessionKeeperParts;
-  /** The sessions of this node by their ids, and by their durations. */
+  /** This node's sessions, indexed by id and by duration. */
   readonly #sessions = new Map<string, SessionKeeper>();
   readonly #byDuration = new Map<number, SessionKeeper>();
-  /** The sessions that have ended, while the appends that remove them are in flight. */
+  /** The sessions that have ended, but whose removal is still in flight. */
   readonly #ending = new Set<string>();
   readonly #places = new PlaceWatch();
   readonly #handOver: SessionHandOver;
@@ -189,7 +189,7 @@ class Leaser implements LeaserApi {
     return table;
   }
 
-  /** If there is a state, calls `fn` immediately and throws its errors. */
+  /** If there is a state, calls `fn` immediately and lets its errors propagate. */
   #read(fn: (state: unknown) => void): void {
     let failure: { readonly error: unknown } | undefined;
     const guarded = (state: unknown): void => {

@@ -19,7 +19,7 @@ export class PlaceWatch {
     return this.#lines.size === 0;
   }
 
-  /** Calls `onPlace` whenever the place of a claim changes. Returns a function that ends the calls. */
+  /** Calls `onPlace` whenever the place of a claim changes. Returns a function that stops watching. */
   watch(claim: string, names: readonly string[], onPlace: (place: number) => void): () => void {
     const watched: WatchedClaim = { places: new Map(), place: 0, onPlace };
     for (const name of names) this.#lines.set(name, (this.#lines.get(name) ?? new Map()).set(claim, watched));

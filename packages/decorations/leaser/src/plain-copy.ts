@@ -1,4 +1,4 @@
-/** The greatest nesting of a value. A value is nested deeper in a frozen state than in an entry, and the codec must accept both. */
+/** The maximum nesting depth of a value. A value is nested deeper in a frozen state than in an entry, and the codec must accept both. */
 const depthMax = 32;
 
 /**

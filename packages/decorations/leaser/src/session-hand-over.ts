@@ -3,9 +3,9 @@ import { backoff, never } from '@paxakos/core/plugin-kit';
 import type { EndEntry } from './lease-entry.ts';
 import type { LeaseTable } from './lease-table.ts';
 
-/** The delay between the attempts of different nodes to end a session, in milliseconds. */
+/** The delay between different nodes' attempts to end a session, in milliseconds. */
 const staggerMs = 100;
-/** The longest id of a session, in bytes. */
+/** The maximum length of a session id, in bytes. */
 const sessionBytesMax = 4_096;
 const retry = backoff({ elapsedMsMax: 1_000 });
 

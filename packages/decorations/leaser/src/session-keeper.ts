@@ -23,11 +23,11 @@ export interface SessionKeeperParts {
     entry: LeaseEntry,
     options: { readonly retry: RetryPolicy; readonly signal: AbortSignal },
   ): Promise<Commit<unknown>>;
-  /** Called when no claim of the session holds its leases or waits any more. */
+  /** Called when the session has no holding or waiting claims left. */
   onEnd(this: void, keeper: SessionKeeper): void;
 }
 
-/** The codes of the errors after which another attempt would fail, too. */
+/** Error codes indicating that a retry would also fail. */
 const permanent: ReadonlySet<string> = new Set([
   'PAXAKOS_INVALID',
   'PAXAKOS_UNACCEPTABLE',
@@ -44,8 +44,8 @@ const renewalsMax = 2;
 const releasedMax = 1_000;
 
 /**
- * Keeps one lease session: makes the claims of this node that have the same duration, and renews all of them with one entry after
- * each third of the duration.
+ * Maintains one lease session. The keeper makes all of this node's claims that share a duration, and renews them with a single entry every
+ * `durationMs / 3` milliseconds.
  *
  * Only one entry that makes claims is in flight at a time. Calls that arrive in the meantime share the next entry. So the claims are
  * made in the order of the calls, even if appends fail, and many calls need only a few entries.
@@ -56,10 +56,10 @@ export class SessionKeeper implements HandleSession {
   readonly #parts: SessionKeeperParts;
   readonly #retry: RetryPolicy;
   readonly #validity: SessionValidity;
-  /** The claims that hold their leases or wait, by their ids, in the order of the calls. */
+  /** The holding and waiting claims, keyed by id, in call order. */
   readonly #handles = new Map<string, LeaseHandle>();
   readonly #queue = new ClaimQueue();
-  /** The id of the entry in flight that makes claims. */
+  /** The id of the in-flight entry that makes claims. */
   #taking: string | undefined;
   readonly #renewals: AbortController[] = [];
   /** True if the session was renewed and has not expired. Otherwise, no claim holds its leases. */
@@ -164,7 +164,7 @@ export class SessionKeeper implements HandleSession {
     if (this.#renewals.length > renewalsMax) this.#renewals.shift()?.abort();
   }
 
-  /** Renews the session. Also sends the claims again that are not in the table yet, because their entry may be too old. */
+  /** Renews the session. Also resends any claims that are not in the table yet, because their entry may be too old. */
   renew(): void {
     this.lookAtClock();
     if (this.#handles.size === 0) return;
@@ -260,7 +260,7 @@ export class SessionKeeper implements HandleSession {
     if (expired.length > 0) void this.#release(expired.map(({ request }) => request.claim));
   }
 
-  /** Looks at the clock when the session expires, unless it is renewed until then. */
+  /** Checks the clock when the session is due to expire, unless the session is renewed first. */
   #watchExpiry(): void {
     this.#cancelExpiry = this.#parts.clock.after(Math.max(0, this.leftMs), () => {
       this.lookAtClock();
@@ -304,7 +304,7 @@ export class SessionKeeper implements HandleSession {
     this.#parts.onEnd(this);
   }
 
-  /** Releases the claims that no call uses any more, because an earlier attempt to release them has failed. */
+  /** Releases unused claims that were left behind by a failed release. */
   #releaseUnused(): void {
     const claims = this.#parts.table()?.claimsOf(this.session) ?? new Set();
     if (claims.size <= this.#handles.size - this.#queue.size) return;

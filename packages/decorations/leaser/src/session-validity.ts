@@ -1,8 +1,8 @@
 import type { Clock } from '@paxakos/core/contracts';
 
 /**
- * A moment on the node's clock and on the wall clock, which continues while the machine is suspended. Without a wall clock, both
- * values are equal.
+ * A moment on the node's clock and on the wall clock, which keeps running while the machine is suspended. Without a wall clock, both values
+ * are equal.
  */
 export interface Moment {
   readonly own: number;
@@ -16,9 +16,9 @@ const sentMax = 4;
 /**
  * The time until which the leases of a session are valid.
  *
- * Each applied renewal is valid for the duration of the session. The holder counts this time from just before it sent the renewal,
- * and subtracts the possible drift of the clocks. A releaser counts it from the moment when it applies the renewal, and adds the
- * possible drift. So no releaser clears the session too early.
+ * Each applied renewal is valid for the duration of the session. The holder counts this time from just before it sent the renewal, and
+ * subtracts the possible clock drift. A releaser counts it from the moment when it applies the renewal, and adds the possible drift. So no
+ * releaser clears the session too early.
  */
 export class SessionValidity {
   readonly #clock: Clock;
@@ -26,18 +26,18 @@ export class SessionValidity {
   readonly #sent = new Map<string, Moment>();
   #until = distantPast;
 
-  /** `goodMs` is the duration of the session, minus the possible drift of the clocks. */
+  /** `goodMs` is the session's duration minus the possible clock drift. */
   constructor(clock: Clock, goodMs: number) {
     this.#clock = clock;
     this.#goodMs = goodMs;
   }
 
-  /** The end of the session, in milliseconds of the node's clock. */
+  /** The end of the session, in milliseconds on the node's clock. */
   get expiresAt(): number {
     return this.#until.own;
   }
 
-  /** The remaining time, by the clock on which the session ends first, in milliseconds. It is negative after the end. */
+  /** The remaining time in milliseconds, by whichever clock ends the session first. The value is negative once the session has ended. */
   get leftMs(): number {
     const { own, wall } = this.#now();
     return Math.min(this.#until.own - own, this.#until.wall - wall);
@@ -67,8 +67,8 @@ export class SessionValidity {
   }
 
   /**
-   * Ignores all renewals up to now, because the node has lost its state. The next state may be older, and may name a claim as a
-   * holder although it has been cleared since.
+   * Ignores all renewals up to now, because the node has lost its state. The next state may be older, and may still list a claim as a
+   * holder even though that claim has since been cleared.
    */
   forget(): void {
     this.#sent.clear();

@@ -67,7 +67,7 @@ test('leaser: every node can see the value of a lease', async (t) => {
   await cluster.stopAll();
 });
 
-test('leaser: onPlace is called whenever the place of the call changes', async (t) => {
+test("leaser: onPlace is called whenever the call's place in line changes", async (t) => {
   const cluster = await startedCluster();
   const first = await cluster.clock.run(cluster.node('a').leaser.takeLease('x'));
   const second = cluster.node('b').leaser.takeLease('x');
@@ -118,7 +118,7 @@ test('leaser: takeLease rejects immediately if the lease table is full', async (
   await cluster.stopAll();
 });
 
-test('leaser: publishes the value as it was at the call, even if the caller changes it', async (t) => {
+test('leaser: publishes the value as it was at call time, even if the caller mutates it later', async (t) => {
   const cluster = await startedCluster();
   const value = { urls: ['http://a'] };
   const taking = cluster.node('a').leaser.takeLease('x', { value });

@@ -49,7 +49,7 @@ test('LeaseTable: a shared lease has several holders, each with a greater token'
   t.true((tokenOf(table, 'two') as number) < (tokenOf(table, 'three') as number));
 });
 
-test('LeaseTable: a later shared claim does not overtake an exclusive claim that waits', (t) => {
+test('LeaseTable: a later shared claim does not overtake a waiting exclusive claim', (t) => {
   const table = new LeaseTable();
   taken(table, 'one', shared);
   taken(table, 'exclusive');
@@ -62,7 +62,7 @@ test('LeaseTable: a later shared claim does not overtake an exclusive claim that
   t.deepEqual(idsOf(table.holdersOf('x')), ['two', 'three']);
 });
 
-test('LeaseTable: the smallest limit of all holders and of the next claim decides how many may hold a lease', (t) => {
+test('LeaseTable: the lowest limit among the current holders and the next claim caps the number of holders', (t) => {
   const table = new LeaseTable();
   for (const [claim, limit] of Object.entries({ one: 3, two: 5, three: 3, four: 9 })) taken(table, claim, { limit });
   t.deepEqual(idsOf(table.holdersOf('x')), ['one', 'two', 'three']);
@@ -107,7 +107,7 @@ test('LeaseTable: refuses a claim with queue: false unless it gets its leases im
   t.deepEqual(idsOf(table.claims()), ['three', 'four', 'five']);
 });
 
-test('LeaseTable: a clear entry has no effect if the session was renewed since the renewal that the entry names', (t) => {
+test('LeaseTable: a clear entry has no effect if the session has a newer renewal than the one the entry names', (t) => {
   const table = new LeaseTable();
   taken(table, 'one');
   taken(table, 'two', {}, 'other');
@@ -124,7 +124,7 @@ test('LeaseTable: a clear entry has no effect if the session was renewed since t
   t.false(table.apply(entryOf({ type: 'lease/clear', session: 's', renewal: later })), 'the session is a new one');
 });
 
-test('LeaseTable: a session ends with all its claims, and is forgotten without claims', (t) => {
+test('LeaseTable: ending a session removes all its claims, and a session with no claims is forgotten', (t) => {
   const table = new LeaseTable();
   table.apply(take([{ claim: 'one' }, { claim: 'two', names: ['y'] }, { claim: 'three' }]));
   taken(table, 'four', {}, 'other');

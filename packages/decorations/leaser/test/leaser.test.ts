@@ -68,7 +68,7 @@ test('leaser: await using releases a lease at the end of its scope', async (t) =
   await cluster.stopAll();
 });
 
-test('leaser: extends a held lease every third of its duration, and stops after the release', async (t) => {
+test('leaser: extends a held lease every durationMs / 3 milliseconds until it is released', async (t) => {
   const cluster = await startedCluster();
   const lease = await taken(cluster, 'a');
   const { token, expiresAt } = lease;
@@ -95,7 +95,7 @@ test('leaser: a lease ends durationMs after its request was sent, minus the drif
   await cluster.stopAll();
 });
 
-test('H24: a lease that cannot be extended is lost as soon as it expires on the clock of its holder', async (t) => {
+test("H24: a lease that cannot be extended is lost as soon as it expires on its holder's clock", async (t) => {
   const cluster = await startedCluster();
   const lease = await taken(cluster, 'a');
   cluster.network.partition(['a'], ['b', 'c']);
@@ -170,7 +170,7 @@ test('leaser: a lease is lost if its node ejects its state or stops', async (t) 
   await cluster.stopAll();
 });
 
-test('leaser: calls get a lease in the order in which they were made, whatever their nodes', async (t) => {
+test('leaser: calls get a lease in the order in which they were made, regardless of which node made them', async (t) => {
   const cluster = await startedCluster();
   const order: string[] = [];
   const first = await taken(cluster, 'a');
@@ -372,7 +372,7 @@ test('leaser: a waiter gets its lease even if a snapshot skips the round in whic
   await cluster.stopAll();
 });
 
-test('leaser: a waiter whose last extension is too old gets the lease only after the next extension', async (t) => {
+test("leaser: if a waiter's last extension is too old, it does not get the lease until the next extension", async (t) => {
   const cluster = await startedCluster();
   const first = await taken(cluster, 'a');
   let lease: Lease | undefined;

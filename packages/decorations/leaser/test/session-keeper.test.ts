@@ -15,7 +15,7 @@ function news({ appended }: SoloSession): readonly string[] {
   });
 }
 
-test('SessionKeeper: claims that are made while an entry is in flight share the next entry, in the order of the calls', async (t) => {
+test('SessionKeeper: claims that are made while an entry is in flight share the next entry, in call order', async (t) => {
   const solo = new SoloSession();
   const one = solo.take('one');
   await flushMicrotasks();
@@ -28,7 +28,7 @@ test('SessionKeeper: claims that are made while an entry is in flight share the 
   t.deepEqual(news(solo), ['take two,three,four']);
 });
 
-test('SessionKeeper: the claims of a failed append are made at the next renewal, before later ones', async (t) => {
+test('SessionKeeper: claims from a failed append are retried at the next renewal, ahead of newer claims', async (t) => {
   const solo = new SoloSession();
   solo.errorOf = () => Object.assign(new InvalidError('x', 1, 'y'), { code: 'PAXAKOS_DISORIENTED' });
   void solo.take('one');
@@ -39,7 +39,7 @@ test('SessionKeeper: the claims of a failed append are made at the next renewal,
   t.deepEqual(news(solo), ['take one', 'take one,two']);
 });
 
-test('SessionKeeper: if the append of several claims is refused, only the claim that causes it fails', async (t) => {
+test('SessionKeeper: if an append with several claims is refused, only the offending claim fails', async (t) => {
   const solo = new SoloSession();
   const isWrong = (entry: LeaseEntry): boolean =>
     entry.type === 'lease/take' && entry.claims.some(({ claim }) => claim === 'wrong');
@@ -69,7 +69,7 @@ test('SessionKeeper: if the release of a lease fails, the next renewal releases 
   t.deepEqual(news(solo), ['lease/extend', 'release one']);
 });
 
-test('SessionKeeper: releases a claim that a late entry makes after its call has ended', async (t) => {
+test('SessionKeeper: releases a claim that a late entry recreates after the call has ended', async (t) => {
   const solo = new SoloSession();
   const taking = [solo.take('one', ['x']), solo.take('two', ['y'])];
   await flushMicrotasks();
@@ -85,7 +85,7 @@ test('SessionKeeper: releases a claim that a late entry makes after its call has
   t.deepEqual(news(solo), ['release one']);
 });
 
-test('SessionKeeper: if the session is cleared, its leases are lost together, and its waiting claims join their lines again', async (t) => {
+test('SessionKeeper: if the session is cleared, its leases are lost together, and its waiting claims queue up again', async (t) => {
   const solo = new SoloSession();
   const held = [solo.take('one', ['x']), solo.take('two', ['y'])];
   void solo.take('three', ['x']);

@@ -42,7 +42,7 @@ test('H24: the signal of a lease is aborted at the next extension after a suspen
   );
 });
 
-test('H24: an extension moves the end of a lease on both clocks', async (t) => {
+test("H24: an extension pushes back a lease's expiry on both clocks", async (t) => {
   const { solo, lease } = await held();
   solo.pass(1_000);
   solo.applyLast();
@@ -52,7 +52,7 @@ test('H24: an extension moves the end of a lease on both clocks', async (t) => {
   t.false(lease.isHeld);
 });
 
-test('H24: a wall clock that is set back neither ends nor prolongs a lease', async (t) => {
+test('H24: setting the wall clock back neither ends nor prolongs a lease', async (t) => {
   const { solo, lease } = await held();
   solo.pass(0, -3_600_000);
   t.true(lease.isHeld);

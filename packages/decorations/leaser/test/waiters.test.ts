@@ -38,7 +38,7 @@ test('leaser: several waiters on one node append no more entries than a single w
   t.is(await entriesWith(1_000), await entriesWith(1));
 });
 
-test('leaser: all waiters of one node get the lease, one after the other, each with a greater token', async (t) => {
+test('leaser: all waiters on one node get the lease, one after the other, each with a greater token', async (t) => {
   const cluster = await startedCluster();
   const tokens: number[] = [];
   const work = async (index: number): Promise<void> => {
@@ -94,7 +94,7 @@ test('leaser: a call that gives up while its claim is being made leaves no claim
   await cluster.stopAll();
 });
 
-test('leaser: many calls of one turn need only a few entries', async (t) => {
+test('leaser: many calls in one turn of the event loop need only a few entries', async (t) => {
   const cluster = await startedCluster();
   const { leaser } = cluster.node('a');
   const leases = Array.from({ length: 1_000 }, (_, at) => leaser.takeLease(`n${at}`, duration));

@@ -7,7 +7,7 @@ import { entryOf, release, take } from './lease-entries.ts';
 
 const countSteps = stepCounter('/packages/decorations/');
 
-test.serial('leaser: the work for an entry does not grow with the number of leases that the node holds', async (t) => {
+test.serial('leaser: the work per entry does not grow with the number of leases that the node holds', async (t) => {
   const stepsWith = async (leases: number): Promise<number> => {
     const cluster = await startedCluster();
     const { leaser } = cluster.node('a');
@@ -29,7 +29,7 @@ test.serial('leaser: the work for an entry does not grow with the number of leas
 });
 
 test.serial(
-  'leaser: 10,000 leases and 3,000 waiters need no more entries and steps than a single lease of each node',
+  'leaser: 10,000 leases and 3,000 waiters need no more entries or steps than a single lease per node',
   async (t) => {
     const costOf = async (leases: number, waiters: number): Promise<{ entries: number; steps: number }> => {
       const cluster = await startedCluster({ leasing: { durationMs: 10_000 } });
@@ -59,7 +59,7 @@ test.serial(
   },
 );
 
-test.serial('LeaseTable: the work for an entry does not grow with the number of claims in the table', async (t) => {
+test.serial('LeaseTable: the work per entry does not grow with the number of claims in the table', async (t) => {
   const stepsWith = async (claims: number): Promise<number> => {
     const table = new LeaseTable();
     for (let at = 0; at < claims; at += 1)

@@ -38,9 +38,8 @@ class Baseline {
 }
 
 /**
- * Determines whether another clock runs at most `ratioMax` times as fast as the clock of this node. The answer is unknown until
- * two samples are so far apart that the delay of their messages does not matter. After that, the clock counts as good until
- * samples show that it is too fast.
+ * Determines whether another clock runs at most `ratioMax` times as fast as this node's clock. The answer is unknown until two samples are
+ * far enough apart that message delays do not matter. After that, the clock counts as good until samples show that it is too fast.
  */
 export class ClockRateMonitor {
   readonly #ratioMax: number;

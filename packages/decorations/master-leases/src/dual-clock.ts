@@ -13,8 +13,8 @@ export const distantPast: Moment = { own: Number.NEGATIVE_INFINITY, wall: Number
 const keptMax = 64;
 
 /**
- * Combines the node's clock with a wall clock, if there is one. On some systems, the node's clock stops while the machine is
- * suspended. The wall clock continues, but can be set. If the wall clock is set back, it is treated as if it had stopped.
+ * Combines the node's clock with a wall clock, if there is one. On some systems, the node's clock stops while the machine is suspended. The
+ * wall clock keeps running, but can be adjusted. If the wall clock is set back, it is treated as if it had stopped.
  */
 export class DualClock {
   readonly #clock: Clock;
@@ -56,8 +56,8 @@ export class DualClock {
   }
 
   /**
-   * Returns the moment at which the node's clock showed `own`. The wall time of this moment is a lower bound, which follows from
-   * the recorded moments before and after it. The bound is correct if the wall clock was not set, and was not slower than the drift
+   * Returns the moment at which the node's clock showed `own`. The wall time of this moment is a lower bound, which follows from the
+   * recorded moments before and after it. The bound is correct if the wall clock was not adjusted, and ran no slower than the drift
    * permits.
    */
   at(own: number): Moment {

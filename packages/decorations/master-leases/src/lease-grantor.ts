@@ -9,7 +9,7 @@ const renewals = 16;
 export interface BlockingLease {
   /** The node that received the promise; `undefined` if this node may have made the promise before a restart. */
   readonly holder: NodeId | undefined;
-  /** The remaining time on the clocks of this node, in milliseconds. */
+  /** The remaining time on this node's clocks, in milliseconds. */
   readonly forMs: number;
 }
 

@@ -11,16 +11,16 @@ import { ClockRateMonitor } from './clock-rate-monitor.ts';
 import { type DualClock, type Moment, momentAfter } from './dual-clock.ts';
 import { grantOf } from './grant.ts';
 
-/** The time over which the rate of a clock is measured, as a multiple of the lease. */
+/** The time over which the rate of a clock is measured, as a multiple of the lease duration. */
 const spanLeases = 64;
 
 /** The dependencies of a lease holder. */
 export interface LeaseHolderParts {
   readonly self: { readonly id: NodeId; readonly incarnation: IncarnationId };
   readonly time: DualClock;
-  /** The maximum rate of a grantor's clock, as a multiple of the rate of this node's clock. */
+  /** The maximum rate of a grantor's clock relative to this node's clock. */
   readonly ratioMax: number;
-  /** If true, the promise of a grantor counts only once its clock is known to stay within `ratioMax`. */
+  /** If true, a grantor's promise counts only once its clock is known to stay within `ratioMax`. */
   readonly measures: boolean;
 }
 
@@ -39,7 +39,7 @@ interface HeldPromise {
   readonly rateMonitor: ClockRateMonitor;
 }
 
-/** The promises that this node has received as a leader. The clocks of this node determine when the promises end. */
+/** The promises that this node has received as a leader. This node's clocks determine when the promises end. */
 export class LeaseHolder {
   readonly #parts: LeaseHolderParts;
   #number: CoordNum | undefined;
@@ -80,9 +80,8 @@ export class LeaseHolder {
   }
 
   /**
-   * Returns the time for which a majority will vote for no other candidate, in milliseconds; 0 or less if there is no such
-   * majority. It must be a majority of every cluster that governs an open round. If `isLax` is true, only the cluster of the next
-   * round counts.
+   * Returns how much longer a majority will refuse to vote for other candidates, in milliseconds; 0 or less if there is no such majority. A
+   * majority is needed in every cluster that governs an open round. If `isLax` is true, only the cluster of the next round counts.
    */
   forMs({ number }: MandateSeen, { clusters }: OpenRounds, isLax: boolean): number {
     const held = sameNumber(number, this.#number) ? this.#held : none;

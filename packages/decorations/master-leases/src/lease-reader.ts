@@ -14,7 +14,7 @@ export type ReaderHost = Pick<DecorationHost, 'node' | 'clock' | 'mandate' | 'op
 
 /** This node's leadership and lease. */
 interface Standing {
-  /** The time for which a majority will vote for no other candidate, in milliseconds; 0 or less without a lease. */
+  /** The time left until a majority's promise not to vote for other candidates expires, in milliseconds; 0 or less without a lease. */
   readonly forMs: number;
   /** The last round in which earlier leaders may have committed an entry. */
   readonly inherited: RoundNum;
@@ -29,7 +29,7 @@ function isCaughtUp({ applied, inherited }: Standing, committed: RoundNum): bool
   return applied >= committed && applied >= inherited;
 }
 
-/** Reads the state of this node while a majority has promised to vote for no other candidate. */
+/** Reads this node's state while a majority is bound by its promise not to vote for any other candidate. */
 export class LeaseReader {
   readonly #host: ReaderHost;
   readonly #leaseHolder: LeaseHolder;
@@ -39,7 +39,7 @@ export class LeaseReader {
     this.#leaseHolder = leaseHolder;
   }
 
-  /** Returns the time for which no other node can lead, in milliseconds; 0 without a lease. */
+  /** Returns the time left before another node could lead, in milliseconds; 0 without a lease. */
   remainingMs(isLax: boolean): number {
     const standing = this.#standing(isLax);
     return typeof standing === 'string' ? 0 : Math.max(0, standing.forMs);

@@ -11,7 +11,7 @@ export class LeaseRenewal {
     for (const type of ['statusChange', 'activate'] as const) host.onEvent(type, () => this.onAnswer());
   }
 
-  /** Checks the calls that wait, because a voter has answered, or because this node may have stopped leading. */
+  /** Rechecks the waiting calls when a voter answers, or when this node may have stopped leading. */
   onAnswer(): void {
     for (const look of this.#waiting) look();
   }

@@ -4,8 +4,8 @@ import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-ki
 /** The options of `masterLeases`. They must be the same on every node. */
 export interface MasterLeasesOptions<S = unknown> {
   /**
-   * The duration of a lease, in milliseconds, at least 10. Can be a function of the state. During this time, a member that has
-   * accepted a leader's proposal votes for no other candidate. The replacement of a dead leader can take this much longer.
+   * The duration of a lease, in milliseconds (at least 10). Can be a function of the state. During this time, a member that has accepted a
+   * leader's proposal votes for no other candidate. Replacing a dead leader can take this much longer.
    * @defaultValue 1,000
    */
   readonly leaseMs?: OfState<S>;
@@ -21,22 +21,22 @@ export interface MasterLeasesOptions<S = unknown> {
    */
   readonly driftMax?: number;
   /**
-   * If true, the promise of a member counts only once this node knows that the member's clock does not run too fast. To measure
-   * that, the node needs two promises, and the time between them must be about 50 times their message delay. If false, a clock that
-   * exceeds `driftMax` can cause stale reads.
+   * If true, a member's promise counts only once this node knows that the member's clock does not run too fast. To measure that, the node
+   * needs two promises, and the time between them must be about 50 times their message delay. If false, a clock that exceeds `driftMax` can
+   * cause stale reads.
    * @defaultValue true
    */
   readonly measuresDrift?: boolean;
   /**
-   * A clock that continues while the machine is suspended, in milliseconds, such as `Date.now`. For the leader, a lease ends as
-   * soon as it has expired on this clock or on the node's own clock. The members that granted the lease wait until it has expired
-   * on both. A jump of this clock therefore causes no stale read.
+   * A millisecond clock that keeps running while the machine is suspended, such as `Date.now`. For the leader, a lease ends as soon as it
+   * has expired on this clock or on the node's own clock. The members that granted the lease wait until it has expired on both. A jump in
+   * this clock therefore cannot cause a stale read.
    * @defaultValue `wallNow` of the node's clock, which is `Date.now` unless the `clock` option of `createNode` replaces it
    */
   readonly wallClock?: () => number;
   /**
-   * Determines what happens to a read without a lease. `'refuse'` rejects it. `'linearizable'` makes a linearizable
-   * read instead. On a leader, it also sends a heartbeat, which renews the leases.
+   * Determines what happens to a read without a lease. `'refuse'` rejects it. `'linearizable'` performs a linearizable read instead. On a
+   * leader, it also sends a heartbeat, which renews the leases.
    * @defaultValue `'refuse'`
    */
   readonly fallback?: 'refuse' | 'linearizable';

@@ -28,9 +28,9 @@ import {
 
 /** The API of this decoration: `node.masterLeases`. */
 export interface MasterLeases {
-  /** The time for which this node can still read with `'lease'`, in milliseconds; 0 if it cannot. */
+  /** Tells you how much longer this node can serve `'lease'` reads, in milliseconds; 0 if it cannot serve them. */
   readonly strictForMs: number;
-  /** The time for which this node can still read with `'laxLease'`, in milliseconds; 0 if it cannot. */
+  /** Tells you how much longer this node can serve `'laxLease'` reads, in milliseconds; 0 if it cannot serve them. */
   readonly laxForMs: number;
   /**
    * Renews the leases with a heartbeat. Adds nothing to the log, and never bids for leadership. Resolves when a majority has
@@ -42,12 +42,12 @@ export interface MasterLeases {
 }
 
 /**
- * Creates a decoration that lets the leader read its own state without sending a message. The result is never stale. Members that
- * accept a proposal of the leader promise that they will vote for no other candidate for a limited time (Gray, Cheriton, *Leases*,
- * 1989; *Paxos Made Live*, section 5.2).
+ * Creates a decoration that lets the leader read its own state without sending a message. The result is never stale. Members that accept
+ * the leader's proposal promise not to vote for any other candidate for a limited time (Gray, Cheriton, *Leases*, 1989; *Paxos Made Live*,
+ * section 5.2).
  *
- * @returns The decoration. Its API is `node.masterLeases`. It also permits reads with the consistency `'lease'` or `'laxLease'`.
- * Such a read rejects with `LeaseError` (`PAXAKOS_NO_LEASE`) if the node does not hold the leases.
+ * @returns The decoration. Its API is `node.masterLeases`. It also enables reads with `'lease'` or `'laxLease'` consistency. Such a read
+ * rejects with `LeaseError` (`PAXAKOS_NO_LEASE`) if the node does not hold the leases.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  * @example
  * ```ts
@@ -108,7 +108,7 @@ interface VoterParts {
   readonly time: DualClock;
   readonly grantor: LeaseGrantor;
   readonly leaseMsMax: number;
-  /** The time after a restart for which a promise from before the restart may still be valid, in milliseconds. */
+  /** A promise made before a restart may stay valid for this many milliseconds afterwards. */
   readonly formerMs: number;
 }
 
@@ -121,7 +121,7 @@ function leasingVoter(
   const formerUntil = momentAfter(time.now(), formerMs);
   // If this incarnation has never voted, it has granted no lease. The promises of a lost incarnation do not bind this one (rule P10).
   const isNew = promised === undefined;
-  /** Returns the time for which a promise from before the restart may still be valid, in milliseconds (H25). */
+  /** Returns how much longer a promise made before the restart may remain valid, in milliseconds (H25). */
   const former = (): number => (isNew && node.incarnation === incarnation ? 0 : msUntil(formerUntil, time.now()));
   /**
    * While this node leads, it votes for no other candidate until this time. The members may be about to promise it a lease, so

@@ -74,7 +74,7 @@ test('ClockRateMonitor: detects a clock that becomes too fast after a good start
   t.false(monitor.isWithinLimit);
 });
 
-test('ClockRateMonitor: needs two samples to detect that a clock has become too fast after a long time', (t) => {
+test('ClockRateMonitor: needs two samples to detect that a long-running clock has become too fast', (t) => {
   for (const rate of [1.1, 1.3, 2]) {
     const monitor = monitorOf(
       1,
@@ -97,7 +97,7 @@ test('ClockRateMonitor: needs two samples to detect that a clock has become too 
   }
 });
 
-test('ClockRateMonitor: starts again if the other process has restarted or its clock goes back', (t) => {
+test('ClockRateMonitor: starts over if the other process has restarted or its clock goes back', (t) => {
   const monitor = monitorOf(1, 1, [0, 200]);
   t.true(monitor.isWithinLimit);
   monitor.note({ theirs: 7_400, earliest: 399, latest: 401 }, 2);

@@ -14,7 +14,7 @@ function dualClockOf(wallClock: (time: { own: number; wall: number }) => number 
   return { dualClock, time, pass };
 }
 
-test('DualClock: both times are the same without a wall clock', (t) => {
+test('DualClock: the two readings are equal if there is no wall clock', (t) => {
   const dualClock = new DualClock({ now: () => 7, after: () => () => {} }, undefined, 640, 1.25);
   t.deepEqual(dualClock.now(), { own: 7, wall: 7 });
   t.deepEqual(dualClock.at(3), { own: 3, wall: 3 });
@@ -48,7 +48,7 @@ test('DualClock: the wall time follows the node clock while the wall clock throw
   t.is(dualClock.now().wall, 50, 'the time that was missed is added');
 });
 
-test('DualClock: at() returns a lower bound of the wall time, derived from the recorded moments', (t) => {
+test('DualClock: at() returns a lower bound on the wall time, derived from the recorded moments', (t) => {
   const { dualClock, pass } = dualClockOf();
   t.deepEqual(dualClock.at(0), { own: Number.NEGATIVE_INFINITY, wall: Number.NEGATIVE_INFINITY });
   dualClock.keep();

@@ -57,7 +57,7 @@ test('H19: a new leader reads only after it has applied all entries of earlier l
   await cluster.stopAll();
 });
 
-test('H19: a lease read waits for an entry that was acknowledged although an earlier round is open', async (t) => {
+test('H19: a lease read waits for an entry that was acknowledged while an earlier round was still open', async (t) => {
   const cluster = await leasingCluster();
   const a = cluster.node('a');
   const next = a.round + 1;
@@ -93,7 +93,7 @@ test('H23: a cut-off leader never reads stale data, however old its leases are',
 });
 
 for (const request of ['entry', 'heartbeat'])
-  test(`H23: a lease begins when the ${request} that asks for the promise is sent, not when the promise arrives`, async (t) => {
+  test(`H23: a lease starts when the ${request} is sent, not when the resulting promise arrives`, async (t) => {
     const cluster = await leasingCluster({ tuning: { ...eager, attemptMs: 600 } });
     cluster.network.partition(['a', 'b'], ['c']);
     cluster.network.link('b', 'a').set({ delayMs: 500 });
@@ -173,7 +173,7 @@ test('H24: lease reads are refused while a clock that used to be accurate drifts
   await cluster.stopAll();
 });
 
-test('H24: no lease read is stale if clocks begin to drift by more than driftMax after a long time', async (t) => {
+test('H24: no lease read is stale if clocks begin to drift by more than driftMax late in a long run', async (t) => {
   const cluster = await leasingCluster({ tuning: eager });
   for (let times = 0; times < 20; times += 1) await cluster.warmUp('a');
   t.is(await cluster.read('a'), 1);
@@ -201,7 +201,7 @@ test('H24: a leader whose clock stopped while its machine was suspended reads no
   await cluster.stopAll();
 });
 
-test('H24: a leader uses the wallNow method of its clock to notice a suspension, even without the wallClock option', async (t) => {
+test("H24: a leader uses its clock's wallNow method to notice a suspension, even without the wallClock option", async (t) => {
   const cluster = new TestCluster({ tuning: eager });
   const clocks = new Map(cluster.ids.map((id) => [id, cluster.clock.view()]));
   for (const [id, clock] of clocks)
@@ -221,7 +221,7 @@ test('H24: a leader uses the wallNow method of its clock to notice a suspension,
   await cluster.stopAll();
 });
 
-test('H24: setting the wall clock causes no stale read, and at most ends the current leases', async (t) => {
+test('H24: setting the wall clock never causes a stale read, and at worst ends the current leases', async (t) => {
   for (const stepMs of [-3_600_000, 3_600_000]) {
     let setMs = 0;
     const cluster = new TestCluster({ tuning: eager });
@@ -256,7 +256,7 @@ test('H25: restarted members elect no leader until their earlier promises have e
   await cluster.stopAll();
 });
 
-test('H27: a former leader waits for the leases of its successor like any other node', async (t) => {
+test("H27: a former leader waits for its successor's leases to expire, like any other node", async (t) => {
   const cluster = await leasingCluster({ tuning: eager });
   // The promise of `c` to `a` has expired, and `a` has promised nothing. So everything depends on the current promise of `c`.
   cluster.network.partition(['a'], ['b', 'c']);
@@ -272,7 +272,7 @@ test('H27: a former leader waits for the leases of its successor like any other 
   await cluster.stopAll();
 });
 
-test('H27: a member does not bid for leadership while its own promise to a leader lasts', async (t) => {
+test('H27: a member does not bid for leadership while its own promise to a leader is still in force', async (t) => {
   const cluster = await leasingCluster({ tuning: eager });
   cluster.network.partition(['a', 'b'], ['c']);
   await cluster.clock.pass(1_100);
@@ -288,7 +288,7 @@ test('H27: a member does not bid for leadership while its own promise to a leade
   await cluster.stopAll();
 });
 
-test('masterLeases: promises of removed members do not count after a membership change', async (t) => {
+test('masterLeases: promises from removed members do not count after a membership change', async (t) => {
   const cluster = await leasingCluster({ tuning: eager, concurrency: 4 });
   for (const id of ['d', 'e']) await cluster.start(id, { starting: { as: 'join' } });
   await cluster.append('a', setMembers('a', 'd', 'e'));

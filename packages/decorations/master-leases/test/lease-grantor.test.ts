@@ -36,7 +36,7 @@ test('LeaseGrantor: a lease does not block its holder, unless the holder has res
   t.like(grantor.blockingLease(number(7, 'a', 'a2')), { holder: 'a' });
 });
 
-test('H27: leases of several leaders run at the same time, and each blocks the other nodes', (t) => {
+test('H27: leases granted to different leaders can overlap, and each blocks the other nodes', (t) => {
   const { grantor, time } = grantorOf();
   grantor.grant(number(1, 'a'));
   time.now += 600;

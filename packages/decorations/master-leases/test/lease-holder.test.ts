@@ -38,7 +38,7 @@ function leaseHolderOf(measures = false): { readonly leaseHolder: LeaseHolder; r
 
 const abc = clusterOf(1, 'a1', 'b1', 'c1');
 
-test('LeaseHolder: a promise counts from the time of its request, and for less time than the voter promised', (t) => {
+test('LeaseHolder: a promise is timed from its request, and expires earlier than the voter promised', (t) => {
   const { leaseHolder } = leaseHolderOf();
   leaseHolder.onVote(voteOf('b1', 40));
   t.is(leaseHolder.forMs(mandate, openOf(abc), false), 740);
@@ -57,7 +57,7 @@ test('LeaseHolder: a lease lasts as long as the promises of a majority', (t) => 
   t.is(leaseHolder.forMs(mandate, five, false), 730);
 });
 
-test('LeaseHolder: a strict lease needs a majority of each governing cluster, and a lax lease only that of the next cluster', (t) => {
+test('LeaseHolder: a strict lease needs a majority in every governing cluster, a lax lease only in the next one', (t) => {
   const { leaseHolder } = leaseHolderOf();
   const open = openOf(abc, clusterOf(7, 'a1', 'd1', 'e1'));
   leaseHolder.onVote(voteOf('b1', 40));
@@ -68,7 +68,7 @@ test('LeaseHolder: a strict lease needs a majority of each governing cluster, an
   t.is(leaseHolder.forMs(mandate, openOf(), true), 0);
 });
 
-test('LeaseHolder: ignores promises of incarnations that the log does not list, even its own', (t) => {
+test('LeaseHolder: ignores promises from incarnations that the log does not list, even its own', (t) => {
   const { leaseHolder } = leaseHolderOf();
   leaseHolder.onVote(voteOf('b1', 40));
   t.is(leaseHolder.forMs(mandate, openOf(clusterOf(1, 'a1', 'b2', 'c1')), false), 0);
@@ -110,7 +110,7 @@ test('LeaseHolder: ignores votes without a valid promise', (t) => {
   t.is(leaseHolder.forMs(mandate, openOf(abc), false), 0);
 });
 
-test('LeaseHolder: a voter counts only after its second promise if clock rates are measured', (t) => {
+test('LeaseHolder: if clock rates are measured, a voter does not count until its second promise', (t) => {
   const { leaseHolder, time } = leaseHolderOf(true);
   leaseHolder.onVote(voteOf('b1', 99));
   t.is(leaseHolder.forMs(mandate, openOf(abc), false), 0);

@@ -98,7 +98,7 @@ test('H19: LeaseReader waits until all inherited and committed rounds are applie
   }
 });
 
-test('H21: LeaseReader refuses a read if leadership is lost during the read, even if the node wins it again', async (t) => {
+test('H21: LeaseReader refuses a read if leadership is lost during the read, even if the node regains it', async (t) => {
   for (const mandate of [undefined, { number, holdsThrough: 9, inheritedThrough: 6, supportedAt: 0 }]) {
     const { reader, context } = readerOf();
     const slow: ReadFunction = async (fn) => {

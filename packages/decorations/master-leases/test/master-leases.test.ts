@@ -96,7 +96,7 @@ test('masterLeases: a single node can read as soon as it leads', async (t) => {
   await cluster.stopAll();
 });
 
-test('masterLeases: a strict read needs no promises of removed members once the new members govern', async (t) => {
+test('masterLeases: a strict read needs no promises from removed members once the new members govern', async (t) => {
   const cluster = await leasingCluster({ ids: ['a', 'b', 'c'], concurrency: 4 });
   await cluster.start('d', { starting: { as: 'join' } });
   await cluster.start('e', { starting: { as: 'join' } });
@@ -113,7 +113,7 @@ test('masterLeases: a strict read needs no promises of removed members once the 
   await cluster.stopAll();
 });
 
-test('masterLeases: fallback makes a read without a lease linearizable, and renews the leases of a leader', async (t) => {
+test('masterLeases: without a lease, fallback performs a linearizable read, and renews the leases if the node leads', async (t) => {
   const cluster = new TestCluster({ leases: { fallback: 'linearizable' } });
   await cluster.startAll();
   await cluster.clock.pass(5_000);
@@ -129,7 +129,7 @@ test('masterLeases: fallback makes a read without a lease linearizable, and rene
   await cluster.stopAll();
 });
 
-test('masterLeases: a read rejects with the error of its function, and the lease stays valid', async (t) => {
+test('masterLeases: a read rejects with the error that its function throws, and the lease stays valid', async (t) => {
   const cluster = await leasingCluster();
   const cause = new Error('no such key');
   const failing = cluster.node('a').read(

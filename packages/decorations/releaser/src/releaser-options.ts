@@ -26,7 +26,7 @@ export interface ReleaserOptions<S> {
    */
   readonly checkMs?: OfState<S>;
   /**
-   * The delay between the attempts of different nodes to clear a session. The leader tries first, then the others, one by one.
+   * The delay between different nodes' attempts to clear a session. The leader tries first, then the others, one by one.
    * @defaultValue 1,000
    */
   readonly staggerMs?: OfState<S>;

@@ -19,14 +19,14 @@ import { SessionTimer } from './session-timer.ts';
 
 /** The API of this decoration: `node.releaser`. */
 export interface ReleaserApi {
-  /** The number of lease sessions that this node has cleared since it started. Attempts without effect are not included. */
+  /** The number of lease sessions that this node has cleared since it started. Attempts that had no effect are not included. */
   readonly cleared: number;
 }
 
 /**
- * Creates a decoration that clears leases that were not extended in time. Add it to every node. All leases of a node that have the
- * same duration belong to one lease session, and are cleared together with one entry. The leader clears the sessions, and the other
- * nodes clear only those that the leader has missed.
+ * Creates a decoration that clears leases that were not extended in time. Add it to every node. All of a node's leases with the same
+ * duration belong to one lease session, and are cleared together with one entry. The leader clears the sessions, and the other nodes clear
+ * only those that the leader has missed.
  *
  * Each node measures the time with its own clock. It clears a session only if the duration of its leases has passed since the node
  * applied the last renewal. If another renewal is committed before the entry that clears the session, the session stays.
@@ -59,7 +59,7 @@ class Releaser implements ReleaserApi {
   readonly #settings: Readonly<Record<SettingName, () => number>>;
   #plannedMs: number = settingDefaults.checkMs;
   #ids = 0;
-  /** True if an error of the `table` function was reported, and the function has not worked since. */
+  /** True if an error from the `table` function was reported, and the function has not worked since. */
   #isTableWrong = false;
   cleared = 0;
 

@@ -19,7 +19,7 @@ interface WatchedSession {
 export class SessionTimer {
   readonly #driftMax: number;
   #sessions = new Map<string, WatchedSession>();
-  /** The time for which this node has watched the sessions, in milliseconds. */
+  /** The time that this node has spent watching the sessions, in milliseconds. */
   #watchedMs = 0;
   #lookedAt: number | undefined;
 
@@ -27,7 +27,7 @@ export class SessionTimer {
     this.#driftMax = driftMax;
   }
 
-  /** Forgets all sessions, so that their times start again. */
+  /** Forgets all sessions, so that their timers restart. */
   reset(): void {
     this.#sessions.clear();
   }
@@ -43,7 +43,7 @@ export class SessionTimer {
     return tookMs <= 2 * plannedMs + lateMs;
   }
 
-  /** Takes over the current sessions. The time of each session that is new or was renewed since the last call starts again. */
+  /** Tracks the current sessions. Restarts the timer of any session that is new or has been renewed since the last call. */
   watch(sessions: Iterable<LeaseSession>): void {
     const before = this.#sessions;
     this.#sessions = new Map();

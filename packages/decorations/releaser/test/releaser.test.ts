@@ -104,7 +104,7 @@ test('releaser: clears the claim of a dead waiter, so that the next waiter gets 
   await cluster.stopAll();
 });
 
-test('releaser: clears a lease that went to a dead waiter, once the session of the waiter has expired', async (t) => {
+test("releaser: clears a lease that went to a dead waiter, once the waiter's session has expired", async (t) => {
   const cluster = await startedCluster();
   await cluster.lead('a');
   const first = await cluster.taken('a');
@@ -196,7 +196,7 @@ test('H24: a resumed node applies missed renewals before it decides whether a se
   }
 });
 
-test('releaser: a lagging node clears nothing, because it may lack a renewal', async (t) => {
+test('releaser: a lagging node clears nothing, because it may have missed a renewal', async (t) => {
   const cluster = await startedCluster({ releasing: { staggerMs: 1 } });
   await cluster.lead('a');
   await claimOnce(cluster, 'a');

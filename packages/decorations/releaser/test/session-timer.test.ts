@@ -38,7 +38,7 @@ test('SessionTimer: a session is overdue once its duration has passed since its 
   t.deepEqual(overdue([]), [], 'the session is gone');
 });
 
-test('SessionTimer: the measured duration of a session includes the possible drift of the clocks', (t) => {
+test('SessionTimer: allows for clock drift when timing a session', (t) => {
   const { timer, overdue } = watching(0.1);
   timer.step(0, 1_099);
   t.deepEqual(overdue([sessionOf('a')]), []);

@@ -5,7 +5,7 @@ import { startedCluster } from './lease-cluster.ts';
 
 const countSteps = stepCounter('/packages/decorations/');
 
-test('releaser: the work of a check does not grow with the number of claims in the table', async (t) => {
+test('releaser: the cost of a check does not grow with the number of claims in the table', async (t) => {
   const stepsWith = async (claims: number): Promise<number> => {
     const cluster = await startedCluster();
     await cluster.lead('a');

@@ -30,8 +30,8 @@ export class LeadershipRanges {
   }
 
   /**
-   * Records that the owner of a number leads from the round `from` on, and was seen to lead up to `through`. Returns true if that
-   * changes the leader of any round.
+   * Records that the owner of a number leads from round `from` onwards, and was seen to lead up to `through`. Returns true if that changes
+   * the leader of any round.
    */
   note(number: CoordNum, from: RoundNum, through: RoundNum, at: number | undefined): boolean {
     const known = this.#find(number);

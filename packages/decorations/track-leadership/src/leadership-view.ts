@@ -7,7 +7,7 @@ export interface LeaderRange {
   readonly from: RoundNum;
   /** The last round that belongs to the range; `undefined` if the end of the range is not known. */
   readonly to: RoundNum | undefined;
-  /** The time of the last message from this leader, in milliseconds of the node's clock; `undefined` if there was none. */
+  /** The time of the last message from this leader, in milliseconds on the node's clock; `undefined` if there was none. */
   readonly lastDirectiveAt: number | undefined;
 }
 

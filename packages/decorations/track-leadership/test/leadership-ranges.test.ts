@@ -23,7 +23,7 @@ test('LeadershipRanges: a greater coordination number takes over all rounds from
   t.is(brief(ranges), '3: 10-11, 6: 12-');
 });
 
-test('LeadershipRanges: a lower number changes nothing in the rounds of a higher one', (t) => {
+test('LeadershipRanges: a lower number does not affect rounds that belong to a higher one', (t) => {
   const ranges = new LeadershipRanges(8);
   ranges.note(number(5), 20, 20, 2);
   t.false(ranges.note(number(4), 20, 30, 3));
@@ -31,7 +31,7 @@ test('LeadershipRanges: a lower number changes nothing in the rounds of a higher
   t.is(brief(ranges), '5: 20-');
 });
 
-test('LeadershipRanges: a number that was seen before changes its range only if it now begins at an earlier round', (t) => {
+test('LeadershipRanges: seeing a number again changes its range only if the range now starts earlier', (t) => {
   const ranges = new LeadershipRanges(8);
   ranges.note(number(5), 20, 20, 2);
   t.false(ranges.note(number(5), 22, 25, 7));
@@ -92,7 +92,7 @@ test('LeadershipRanges: the rounds of a dropped candidate go to a leader with a 
   t.is(ranges.leaderOf(24, cluster('b')), 'b');
 });
 
-test('LeadershipRanges: each round belongs to the greatest number that began at or before it, in any order of calls', (t) => {
+test('LeadershipRanges: each round belongs to the greatest number that began at or before it, regardless of call order', (t) => {
   const seen = fc.array(fc.record({ counter: fc.integer({ min: 1, max: 9 }), from: fc.integer({ min: 1, max: 40 }) }));
   fc.assert(
     fc.property(seen, (notes) => {

@@ -90,7 +90,7 @@ test('trackLeadership: lastDirectiveAt is the time of the last directive from a 
   await nodes.stopAll();
 });
 
-test('trackLeadership: the lax view follows candidates, and the strict view only senders of proposals and commits', async (t) => {
+test('trackLeadership: the lax view follows candidates, and the strict view follows only senders of proposals and commits', async (t) => {
   const nodes = await cluster().startAll();
   await nodes.append('a', add());
   await nodes.clock.pass(500);
@@ -304,7 +304,7 @@ test('trackLeadership: keeps only the latest rangesMax ranges', async (t) => {
   await nodes.stopAll();
 });
 
-test('trackLeadership: onChange reports each change of the ranges, but not each directive', async (t) => {
+test('trackLeadership: onChange reports each change to the ranges, but not each directive', async (t) => {
   const nodes = await cluster().startAll();
   const heard: string[] = [];
   const { strict } = nodes.node('b').trackLeadership;

@@ -18,8 +18,8 @@ export interface CheckpointInitiatorParts {
 }
 
 /**
- * Makes additional checkpoints if `intervalMs` or a call to `confirms` requires them. To do so, announces a round in the near
- * future, and appends entries until that round is reached.
+ * Creates additional checkpoints if `intervalMs` or a call to `confirms` requires them. To do so, announces a round in the near future, and
+ * appends entries until that round is reached.
  */
 export class CheckpointInitiator {
   readonly #parts: CheckpointInitiatorParts;

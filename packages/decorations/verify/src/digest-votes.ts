@@ -6,7 +6,7 @@ const keptMax = 64;
 /** The maximum number of other nodes whose digests are kept. */
 const nodesMax = 256;
 
-/** Stands for the digest of a node that has no state to report. */
+/** A placeholder digest for a node that has no state to report. */
 const blank: Digest = '';
 
 /**
@@ -32,7 +32,7 @@ export class DigestVotes {
     this.#self = self;
   }
 
-  /** Stores the digest of this node, and the voters whose majority decides whether it is right. */
+  /** Stores this node's digest, and the voters that decide by majority whether the digest is correct. */
   own(round: RoundNum, digest: Digest, voters: readonly NodeId[]): void {
     this.#own.set(round, { digest, voters, isSettled: false });
     dropOldest(this.#own);
@@ -61,14 +61,13 @@ export class DigestVotes {
     dropOldest(digests);
   }
 
-  /** Forgets the digests of this node, because it now has a different state, or none. */
+  /** Forgets this node's digests, because the node now has a different state, or none. */
   forgetOwn(): void {
     this.#own.clear();
   }
 
   /**
-   * Marks the verdict about a checkpoint as carried out. Returns false if that has already happened, or if this node has no
-   * digest for the checkpoint.
+   * Marks a checkpoint's verdict as handled. Returns false if that has already happened, or if this node has no digest for the checkpoint.
    */
   settle(round: RoundNum): boolean {
     const own = this.#own.get(round);
@@ -108,7 +107,7 @@ export class DigestVotes {
     });
   }
 
-  /** Forgets the node without a vote that has been known for the longest time. Returns false if all known nodes vote. */
+  /** Forgets the longest-known non-voting node. Returns false if all known nodes vote. */
   #dropStranger(): boolean {
     const voters = new Set(this.#own.get(Math.max(...this.#own.keys()))?.voters);
     for (const id of this.#others.keys()) if (!voters.has(id)) return this.#others.delete(id);
@@ -122,8 +121,8 @@ export class DigestVotes {
   }
 
   /**
-   * Returns how many voters have each digest. The digest of a node without a vote does not count, but the node can still find out
-   * that its state is wrong.
+   * Returns how many voters have each digest. A non-voting node's digest does not count, but the node can still find out that its state is
+   * wrong.
    */
   #counts(own: Own, round: RoundNum): ReadonlyMap<Digest, number> {
     const counts = new Map<Digest, number>();

@@ -26,7 +26,7 @@ export class Digester {
   #running: Job | undefined;
   /** The digest to compute after the current one. If another digest is requested in the meantime, it replaces this one. */
   #next: Job | undefined;
-  /** The time that this node spent on the last digest of a large state, without pauses, in milliseconds. */
+  /** The time that this node spent on the last digest of a large state, excluding pauses, in milliseconds. */
   workMs = 0;
 
   constructor(host: DecorationHost, own: OwnDigest) {
@@ -41,7 +41,7 @@ export class Digester {
     return this.#running !== undefined;
   }
 
-  /** Ends all work, because the node has a different state now, or stops. */
+  /** Cancels all work, because the node now has a different state or is stopping. */
   end(): void {
     const jobs = [this.#running, this.#next];
     this.#running = undefined;
@@ -131,7 +131,7 @@ export class Digester {
     return undefined;
   }
 
-  /** Returns the time after which it is the turn of this node, so that the nodes do not all work at the same time. */
+  /** Returns the delay until this node's turn, so that the nodes do not all work at the same time. */
   #turnMs(): number {
     const { members, id } = this.#host.node;
     const turn = members.all

@@ -1,9 +1,6 @@
 import { PaxakosError, type RoundNum } from '@paxakos/core/contracts';
 
-/**
- * The state of this node differs from that of a majority. It became wrong in one of the rounds `from` to `to`. Code:
- * `PAXAKOS_DIVERGED`.
- */
+/** This node's state differs from the majority's. The state diverged somewhere in rounds `from` to `to`. Code: `PAXAKOS_DIVERGED`. */
 export class DivergedError extends PaxakosError {
   /** The round after the last checkpoint with equal states; 1 if there has been none since this node got its state. */
   readonly from: RoundNum;

@@ -10,7 +10,7 @@ import type { CheckedVerifyOptions } from './verify-options.ts';
 
 /** The maximum number of times that this node asks the other nodes for their digests of one checkpoint. */
 const asksMax = 5;
-/** The maximum number of checkpoints without a verdict for which this node still asks. */
+/** The maximum number of checkpoints without a verdict that this node keeps asking about. */
 const openMax = 4;
 /** The maximum number of attempts that `confirms` makes. */
 const triesMax = 5;
@@ -28,8 +28,8 @@ export type Check =
    */
   | { readonly type: 'undecided'; readonly round: RoundNum }
   /**
-   * The last digest took `workMs` milliseconds to compute. That is too much, so this node compares its state less often from now on.
-   * Pass a cheaper `digest` to avoid this.
+   * The last digest took `workMs` milliseconds to compute. That is too long, so this node compares its state less often from now on. Pass a
+   * cheaper `digest` to avoid this.
    */
   | { readonly type: 'slowed'; readonly round: RoundNum; readonly workMs: number };
 
@@ -39,7 +39,7 @@ export interface VerifierSettings {
   readonly answerMs: () => number;
 }
 
-/** Compares the state of this node with the states of the other nodes at checkpoints. */
+/** Compares this node's state with the other nodes' states at checkpoints. */
 export class Verifier {
   readonly #host: DecorationHost;
   readonly #options: CheckedVerifyOptions;
@@ -213,9 +213,7 @@ export class Verifier {
     } else if (workMs * 4 < sinceMs * workShareMax) this.#slowdown = Math.max(1, this.#slowdown / 2);
   }
 
-  /**
-   * True if a majority has not confirmed the last change of the state yet. Otherwise, `intervalMs` requires no further checkpoint.
-   */
+  /** True if a majority has not confirmed the last state change yet. Otherwise, `intervalMs` requires no further checkpoint. */
   get isDue(): boolean {
     return this.#changedIn > (this.lastConfirmed ?? 0);
   }
@@ -312,7 +310,7 @@ export class Verifier {
     });
   }
 
-  /** Asks the voters that have not answered for a round. Stops after `asksMax` times. Later answers still count. */
+  /** Asks the voters that have not answered for a round. Stops after `asksMax` attempts. Later answers still count. */
   #ask(round: RoundNum, asks: number): void {
     const digest = this.#digestVotes.ownDigest(round);
     const silent = this.#digestVotes.silent(round);

@@ -12,7 +12,7 @@ export type VerifyMessage =
   /** The leader should make a checkpoint soon. */
   | { readonly type: 'wanted' };
 
-/** The version of the messages. Messages of other versions are refused. */
+/** The message format version. Messages of other versions are refused. */
 const version = 1;
 const types = ['digest', 'blank', 'checkAt', 'wanted'] as const;
 const length = 19;

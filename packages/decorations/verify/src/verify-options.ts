@@ -10,13 +10,13 @@ export interface VerifyOptions<S = never, E extends AnyLogEntry = never> {
    */
   readonly everyRounds?: OfState<S>;
   /**
-   * The maximum time from an entry to the next comparison if there is a leader, in milliseconds: at least 10, or `Infinity` for no
-   * limit. Can be a function of the state. If no entry is applied, the nodes do not compare their states again.
+   * The maximum time from an entry to the next comparison, in milliseconds, provided that there is a leader. Must be at least 10, or
+   * `Infinity` for no limit. Can be a function of the state. If no entry is applied, the nodes do not compare their states again.
    * @defaultValue 60,000
    */
   readonly intervalMs?: OfState<S>;
   /**
-   * The time to wait for the digests of other nodes before asking again, in milliseconds. Can be a function of the state.
+   * The time to wait for other nodes' digests before asking again, in milliseconds. Can be a function of the state.
    * @defaultValue 1,000
    */
   readonly answerMs?: OfState<S>;
@@ -27,9 +27,9 @@ export interface VerifyOptions<S = never, E extends AnyLogEntry = never> {
    */
   readonly digest?: (state: S) => string | Uint8Array;
   /**
-   * Returns the entry to append if `intervalMs` or a call to `confirms` requires a comparison. `digest` is the last digest of this
-   * node, and `round` is its round. Before the first digest, they are `''` and 0. Each entry needs a new id.
-   * @defaultValue a no-op of the protocol
+   * Returns the entry to append if `intervalMs` or a call to `confirms` requires a comparison. `digest` is this node's last digest, and
+   * `round` is its round. Before the first digest, they are `''` and 0. Each entry needs a new id.
+   * @defaultValue a protocol no-op
    */
   readonly entry?: (digest: string, round: RoundNum) => E;
 }

@@ -16,7 +16,7 @@ import {
   type VerifyOptions,
 } from './verify-options.ts';
 
-/** The maximum time after which the node checks again whether a comparison is due, in milliseconds. */
+/** The maximum interval between checks for whether a comparison is due, in milliseconds. */
 const lookMsMax = 1_000;
 
 /** The API of this decoration: `node.verify`. */
@@ -50,9 +50,9 @@ interface Vetting {
 }
 
 /**
- * Creates a decoration that makes nodes compare their states at checkpoints. If the state of a node differs from that of a
- * majority, the node discards its state, and emits an `eject` event with a `DivergedError` (`PAXAKOS_DIVERGED`). This error names
- * the rounds in which the state may have become wrong.
+ * Creates a decoration that makes nodes compare their states at checkpoints. If a node's state differs from the majority's, the node
+ * discards its state, and emits an `eject` event with a `DivergedError` (`PAXAKOS_DIVERGED`). This error names the rounds in which the
+ * state may have diverged.
  *
  * @returns The decoration. Its API is `node.verify`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.

@@ -72,7 +72,7 @@ test('DigestVotes: keeps the digests of at most 64 checkpoints and 256 nodes', (
   t.is(votes.silent(37).length, 1_000 - 255);
 });
 
-test('DigestVotes: digests of other nodes never displace those of a voter', (t) => {
+test("DigestVotes: digests from non-voters never displace a voter's digests", (t) => {
   const votes = votesOf('x', {});
   for (let node = 0; node < 256; node += 1) votes.other(`node ${node}`, 10, 'y');
   votes.other('b', 10, 'x');

@@ -74,7 +74,7 @@ test('H82: verify: compares large states less often if the digests take more tha
   await cluster.stopAll();
 });
 
-test('verify: ejects a large state that differs from that of the majority', async (t) => {
+test("verify: ejects a large state that differs from the majority's", async (t) => {
   const { cluster } = await largeStates(1, { everyRounds: 10, intervalMs: 1e6 });
   await cluster.appendTo('a', 12);
   await cluster.clock.until(isConfirmed(cluster, 10));

@@ -208,7 +208,7 @@ test('verify: if an outdated node is asked about a later round, it answers that 
   await cluster.stopAll();
 });
 
-test('verify: detects a wrong state again after the node has restarted from a snapshot of this state', async (t) => {
+test('verify: detects a corrupted state again after the node restarts from a snapshot of it', async (t) => {
   const disks = new Map(['a', 'b', 'c'].map((id) => [id, new TestDisk()]));
   const cluster = new TestCluster(byRounds);
   await Promise.all([...disks].map(([id, disk]) => cluster.start(id, { disk })));

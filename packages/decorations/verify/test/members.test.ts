@@ -31,7 +31,7 @@ async function equal(cluster: TestCluster, ...ids: readonly string[]): Promise<b
 }
 
 for (const size of windows)
-  test(`verify: a wrong state is never confirmed and never spreads (window of ${size})`, async (t) => {
+  test(`verify: a corrupted state is never confirmed and never spreads (window of ${size})`, async (t) => {
     const cluster = await started(size, ['a', 'b', 'c', 'd', 'e']);
     await confirmed(cluster, 12);
     cluster.state('c').sum += 1_000_000;
@@ -136,7 +136,7 @@ for (const size of windows) {
   });
 }
 
-test('verify: a learner has no vote, but ejects a state that differs from that of the majority', async (t) => {
+test("verify: a learner has no vote, but ejects its state if it differs from the majority's", async (t) => {
   const cluster = await started(3);
   await cluster.clock.run(cluster.node('a').members.add({ id: 'd', votes: false }));
   await cluster.start('d', { below: repairing() });

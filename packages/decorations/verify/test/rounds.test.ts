@@ -49,7 +49,7 @@ test('verify: ejects a corrupted state at the next checkpoint, and names the rou
   await cluster.stopAll();
 });
 
-test('verify: a leader with a wrong state ejects it', async (t) => {
+test('verify: a leader ejects its own state if it is corrupted', async (t) => {
   const cluster = await startedCluster(byRounds);
   await cluster.appendTo('a', 15);
   cluster.state('a').sum += 1;
@@ -81,7 +81,7 @@ test('verify: reports undecided, and ejects nothing, if no state has a majority'
   await cluster.stopAll();
 });
 
-test('verify: asks again for lost digests', async (t) => {
+test('verify: requests lost digests again', async (t) => {
   const cluster = await startedCluster({ ...byRounds, seed: 3 });
   await cluster.appendTo('a', 5);
   cluster.state('c').sum += 1;
@@ -96,7 +96,7 @@ test('verify: asks again for lost digests', async (t) => {
   await cluster.stopAll();
 });
 
-test('verify: the late digest of a lagging node decides an undecided checkpoint', async (t) => {
+test('verify: a late digest from a lagging node settles an undecided checkpoint', async (t) => {
   const cluster = await startedCluster(byRounds);
   await cluster.appendTo('a', 5);
   await cluster.level();
@@ -129,7 +129,7 @@ test('verify: a node that skips checkpoints because of a snapshot continues with
   await cluster.stopAll();
 });
 
-test('verify: digests of removed members do not count', async (t) => {
+test('verify: digests from removed members do not count', async (t) => {
   const cluster = await startedCluster(byRounds);
   await cluster.append('a', setMembers('a', 'b', 'c', 'd', 'e'));
   await cluster.start('d', { starting: { as: 'join' } });

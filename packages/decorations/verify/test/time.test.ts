@@ -7,7 +7,7 @@ import { add, setEvery } from './test-state.ts';
 const never = Number.POSITIVE_INFINITY;
 const byTime = { verify: { everyRounds: never, intervalMs: 5_000 } };
 
-test('verify: detects a corrupted state within intervalMs after the next entry', async (t) => {
+test('verify: detects a corrupted state within intervalMs of the next entry', async (t) => {
   const cluster = await startedCluster(byTime);
   await cluster.append('a', add());
   await cluster.clock.pass(5_500);
@@ -38,7 +38,7 @@ test('H88: verify: appends two no-ops after a change, and nothing more in an idl
   await cluster.stopAll();
 });
 
-test('verify: if there is no leader, a follower makes the checkpoint', async (t) => {
+test('verify: if there is no leader, a follower creates the checkpoint', async (t) => {
   const cluster = await startedCluster(byTime);
   await cluster.append('a', add());
   await cluster.level();
@@ -70,7 +70,7 @@ test('verify: a follower asks the leader for a missing checkpoint before it bids
   await mixed.stopAll();
 });
 
-test('verify: a checkpoint at a multiple of everyRounds postpones the next one that intervalMs requires', async (t) => {
+test('verify: a checkpoint at a multiple of everyRounds postpones the next intervalMs checkpoint', async (t) => {
   const cluster = await startedCluster({ verify: { everyRounds: 1, intervalMs: 5_000 } });
   for (let times = 0; times < 6; times += 1) {
     await cluster.clock.pass(4_000);
@@ -82,7 +82,7 @@ test('verify: a checkpoint at a multiple of everyRounds postpones the next one t
   await cluster.stopAll();
 });
 
-test('verify: appends an entry that the application makes from the last digest, instead of a no-op', async (t) => {
+test('verify: appends an entry that the application builds from the last digest, instead of a no-op', async (t) => {
   const entries: [string, number][] = [];
   const entry = (digest: string, of: number) => {
     entries.push([digest, of]);

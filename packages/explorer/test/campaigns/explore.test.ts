@@ -18,7 +18,7 @@ for (const world of worlds) {
   });
 }
 
-test.serial('H70 world "old promise": the new incarnation votes before a promise of the old one arrives', (t) => {
+test.serial('H70 world "old promise": the new incarnation votes before a promise from the old one arrives', (t) => {
   t.deepEqual(explored.get('old promise')?.unreached, []);
 });
 

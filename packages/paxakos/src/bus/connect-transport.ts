@@ -13,7 +13,7 @@ const packages: Readonly<Record<string, string>> = {
 const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, zmq+tcp://0.0.0.0:7000 or memory:';
 
 /**
- * Creates the transport for the address of a bus. The node opens the transport when it starts.
+ * Creates the transport for a bus address. The node opens the transport when it starts.
  *
  * `nats:` addresses need the package `@paxakos/transport-nats`, and `redis:` addresses need `@paxakos/transport-redis`. The package
  * for `zmq+…:` addresses is installed together with `paxakos`. `memory:NAME` is a network within this process, and each name is a
@@ -21,7 +21,7 @@ const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379,
  * `@paxakos/transport-foo`, which must export `transportFromUrl`. These packages can be installed next to `paxakos` or in the
  * application.
  *
- * @throws `InvalidError` (`PAXAKOS_INVALID`) if the text is not the address of a bus. The message contains no password.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if the string is not a bus address. The message never includes the password.
  * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the package is missing or does not load. The message says what to install.
  * @example
  * ```ts

@@ -11,8 +11,8 @@ export interface LoadedPackage {
 }
 
 /**
- * Loads the first of the packages `names` that is installed, either next to `paxakos` or in the application. `scheme` appears in
- * the error message.
+ * Loads the first package in `names` that is installed, either next to `paxakos` or in the application. `scheme` appears in the error
+ * message.
  *
  * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if no package is installed, or if a package does not load. In the first case,
  * the message says which one to install. In the second case, `cause` is the reason.
@@ -37,8 +37,8 @@ async function importBeside(name: string): Promise<LoadedPackage['exports'] | un
 }
 
 /**
- * Imports a package that is installed in the application. This is needed if `paxakos` itself is installed elsewhere, for example
- * globally. A normal `import` then does not find the package.
+ * Imports a package from the application's dependencies. A normal `import` cannot find the package if `paxakos` itself is installed
+ * elsewhere, for example globally.
  */
 async function importForApplication(name: string): Promise<LoadedPackage['exports'] | undefined> {
   const [, script = '.'] = process.argv;

@@ -2,10 +2,10 @@ import type { CoordinatedState, Elections, Locks, LocksOptions, Maps } from '@pa
 import type { AnyState } from '@paxakos/core';
 import type { OffByDefault } from './features.ts';
 
-/** The setting of `locks`, which `elections` switches on. */
+/** The effective `locks` setting. Enabling `elections` also enables `locks`. */
 type LocksSetting<L, E> = [E] extends [true] ? true : [L] extends [true | LocksOptions] ? true : L | E;
 
-/** The state of a node if `Setting` switches locks on. If the compiler does not know this, either state is possible. */
+/** A node's state type, depending on whether `Setting` enables locks. If the compiler cannot tell, either type is possible. */
 type StateWith<Setting, S> = Setting extends false | undefined
   ? S
   : CoordinatedState<[S] extends [never] ? undefined : S>;
@@ -16,7 +16,7 @@ type StateWith<Setting, S> = Setting extends false | undefined
  */
 export type StateOf<S extends AnyState, L, E, V> = StateWith<[V] extends [never] ? LocksSetting<L, E> : true, S>;
 
-/** The APIs that the options `locks`, `elections` and `maps` add to a node. */
+/** The APIs that the `locks`, `elections` and `maps` options add to a node. */
 export type CoordinationApis<L, E, V> = OffByDefault<{ readonly locks: LocksSetting<L, E> }, 'locks', Locks> &
   OffByDefault<{ readonly elections: E }, 'elections', Elections> &
   ([V] extends [never] ? unknown : { readonly maps: Maps<V> });

@@ -40,13 +40,13 @@ export interface Features<S extends AnyState = AnyState> {
    */
   readonly catchUp?: boolean | CatchUpOptions<S>;
   /**
-   * Compares the states of all nodes. A node discards a state that differs from that of a majority.
+   * Compares the states of all nodes. A node discards its state if it differs from the majority's.
    * @defaultValue on
    */
   readonly verify?: boolean | VerifyOptions<S>;
   /**
    * Lets the leader read its state without sending a message.
-   * @defaultValue off, because the replacement of a dead leader must wait until its leases have expired
+   * @defaultValue off, because a dead leader cannot be replaced until its leases have expired
    */
   readonly masterLeases?: boolean | MasterLeasesOptions<S>;
   /**
@@ -91,8 +91,8 @@ export type FeatureApis<F> = OnByDefault<F, 'trackLeadership', TrackLeadership> 
   WithTracking<F, OnByDefault<F, 'delegation', Delegation>>;
 
 /**
- * The type of the option `features`. The condition is always true. `F` in its other branch lets the compiler infer `F` from the value, but
- * does not hide misspelt options.
+ * The type of the `features` option. The condition is always true. Mentioning `F` in the unused branch lets the compiler infer `F` from the
+ * value without hiding misspelt options.
  */
 export type FeaturesOf<S extends AnyState, F extends object> = F extends object
   ? Features<S> & ([SettingOf<F, 'trackLeadership'>] extends [false] ? { readonly delegation?: false } : unknown)

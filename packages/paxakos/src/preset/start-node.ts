@@ -32,15 +32,15 @@ export interface StartNodeOptions<
   D extends readonly object[] = readonly [],
 > extends Omit<NodeOptions<StateOf<S, L, E, V>>, 'transport' | 'storage' | 'state'> {
   /**
-   * Creates the states of the application. If `locks`, `elections` or `maps` is on, this option can be left out. Every function that
-   * gets the state of the node then finds the application's state in its property `own`.
+   * Creates the application's state. Optional if `locks`, `elections` or `maps` is on. When one of them is on, functions that receive the
+   * node's state find the application's state in its `own` property.
    */
   readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
   /** The bus: an address that `connectTransport` accepts, or a transport. Set either this option or `communicator`. */
   readonly transport?: string | Transport;
   /**
-   * Stores the log and the votes of the node: a directory for `fsStorage`, or a storage. Without this option, a restarted node
-   * cannot vote until the cluster has readmitted it.
+   * Stores the log and the node's votes: a directory for `fsStorage`, or a storage. Without this option, a restarted node cannot vote until
+   * the cluster has readmitted it.
    */
   readonly storage?: string | Storage;
   /**
@@ -54,7 +54,7 @@ export interface StartNodeOptions<
    */
   readonly elections?: E;
   /**
-   * Provides maps that all nodes share, as `node.maps`: for each name, `true` or a schema of the values.
+   * Provides maps that all nodes share, as `node.maps`. Each key is a map name, and each value is `true` or a schema.
    * @defaultValue no maps
    */
   readonly maps?: MapsOptions<V>;
@@ -63,13 +63,13 @@ export interface StartNodeOptions<
    * @defaultValue all decorations are on, except `masterLeases`
    */
   readonly features?: FeaturesOf<StateOf<NoInfer<S>, L, E, V>, F>;
-  /** Further decorations. They are added after all others, in this order. */
+  /** Additional decorations. They are added after all others, in this order. */
   readonly decorations?: D & readonly AddedDecoration<EntryOf<StateOf<NoInfer<S>, L, E, V>>>[];
 }
 
 /**
- * Starts a node with the decorations that most applications need. Loads only the packages of the decorations that are on. If the
- * start fails, no file, socket or timer stays open.
+ * Starts a node with the decorations that most applications need. Loads only the packages of the decorations that are on. If startup fails,
+ * no file, socket or timer is left open.
  *
  * By default, `flags` is `flagsFromEnvironment(process.env)`.
  *

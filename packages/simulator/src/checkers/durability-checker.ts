@@ -16,8 +16,7 @@ class StorageContents {
   /** The rounds whose commits were written since the last snapshot was handed to the storage. */
   readonly committed = new Set<RoundNum>();
   /**
-   * The rounds whose committed entries the last snapshot contains, although its state does not include them yet. Their
-   * acceptances are no longer needed.
+   * The rounds whose committed entries are in the last snapshot but not yet applied to its state. Their acceptances are no longer needed.
    */
   readonly settled = new Set<RoundNum>();
   snapshot: RoundNum = 0;

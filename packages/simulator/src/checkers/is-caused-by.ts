@@ -12,7 +12,7 @@ const causes: Readonly<Record<string, readonly Harm[]>> = {
   PAXAKOS_STORAGE_VERSION: ['flip'],
 };
 
-/** Returns true if one of these disk faults can have caused this error. */
+/** Returns true if one of these disk faults could have caused this error. */
 export function isCausedBy(harms: ReadonlySet<Harm>, error: unknown): boolean {
   return isPaxakosError(error) && (causes[error.code] ?? []).some((harm) => harms.has(harm));
 }

@@ -17,7 +17,7 @@ export interface Call {
   readonly from: number;
   to: number;
   outcome: unknown;
-  /** The place in the order that the search tries first. Operations without a place come last. */
+  /** The operation's position in the ordering that the search tries first. Operations without a position come last. */
   place?: number;
 }
 

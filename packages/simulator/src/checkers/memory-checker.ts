@@ -14,15 +14,15 @@ type QueueName =
   | 'frames that wait for the links';
 
 /**
- * Each queue may hold this number of entries in addition to its limit in bytes. This is more than the window of a simulated
- * cluster, and more than the 128 entries that a node fetches at once.
+ * Each queue may hold this many entries on top of its byte limit. This is more than the window of a simulated cluster, and more than the
+ * 128 entries that a node fetches at once.
  */
 const entriesMax = 256;
 
-/** The maximum number of links of a node that may have full queues at the same time. */
+/** The maximum number of links per node that may have full queues at the same time. */
 const linksMax = 10;
 
-/** Entries by their rounds, and their total size. */
+/** Entries keyed by round, and their total size. */
 class HeldEntries {
   readonly #bytes = new Map<RoundNum, number>();
   total = 0;

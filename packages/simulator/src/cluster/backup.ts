@@ -3,11 +3,11 @@ import { jsonCodec } from '@paxakos/core';
 import type { Codec, RoundNum, Snapshot } from '@paxakos/core/contracts';
 import { openSnapshot, thawState } from '@paxakos/core/formats';
 
-/** A snapshot with which the founders restore a cluster. */
+/** A snapshot from which the founders restore a cluster. */
 export interface Backup {
   readonly bytes: Uint8Array;
   readonly round: RoundNum;
-  /** The state of the snapshot, for the model of the log. */
+  /** The snapshot's state, used by the log model. */
   readonly state: AnyState;
 }
 

@@ -39,8 +39,8 @@ export class Clients {
   }
 
   /**
-   * Returns true if an operation is waiting for the log to advance. Such an operation is for a future round, or runs on a node
-   * that is not a member and learns the result only from later rounds.
+   * Returns true if an operation is waiting for the log to advance. Such an operation either targets a future round or runs on a
+   * non-member, which learns the result only from later rounds.
    */
   waitForLog(members: readonly Host[]): boolean {
     return [...this.#pending].some(({ isAhead, life }) => isAhead || !members.some((host) => host.life === life));

@@ -4,9 +4,7 @@ import { isMajority, type Voters } from '../observe/membership-model.ts';
 import type { Host } from './host.ts';
 import type { SimulatedEnvironment } from './simulated-environment.ts';
 
-/**
- * A link or a disk must transfer at least this number of bytes per ms to count as healthy. In most runs, clients write far less.
- */
+/** A link or a disk must transfer at least this many bytes per ms to count as healthy. In most runs, clients write far less. */
 const healthyBytesPerMs = 100;
 
 /** The parts of the world that this class uses. */
@@ -46,8 +44,8 @@ export class HealthyMajority {
   }
 
   /**
-   * Returns the ids of nodes that have been healthy and connected to each other for at least `forMs`, and that are a majority of
-   * every cluster that governs the next rounds. Returns `undefined` if there are no such nodes.
+   * Returns the ids of nodes that have been healthy and connected to each other for at least `forMs`, and that form a majority of every
+   * cluster that governs the next rounds. Returns `undefined` if there are no such nodes.
    */
   find(forMs: number): readonly NodeId[] | undefined {
     const clusters = this.#clusters();
@@ -90,7 +88,7 @@ function votesOf(hosts: readonly Host[], voters: Voters): number {
   return hosts.filter(({ id, incarnation }) => incarnation !== undefined && voters.get(id) === incarnation).length;
 }
 
-/** Returns true if a node runs with its data and its state, and if its clock, its disk and its voter hook work. */
+/** Returns true if a node is running with its data and state intact, and its clock, disk and voter hook all work. */
 function isHealthy({ disk, isContested, life, node, voter }: Host): boolean {
   if (life === undefined || node === undefined || life.isPaused || life.entryMs > 1 || isContested) return false;
   const { bytesPerMs = Number.POSITIVE_INFINITY, fails, isFull, isHung, slowness } = disk.faults;

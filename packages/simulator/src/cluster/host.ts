@@ -28,7 +28,7 @@ import { StoredCommits } from './stored-commits.ts';
 
 type ProcessStatus = 'down' | 'starting' | 'up' | 'stopping';
 
-/** The time until a failed node is started again, in ms. */
+/** The delay before a failed node is restarted, in ms. */
 const restartAfterMs = 400;
 
 /** The parts of the world that its hosts use. */
@@ -37,7 +37,7 @@ export interface HostWorld extends SimulatedEnvironment {
   readonly duplicates: { cleanUpAfter(ended: Host, code: IdentityErrorCode): void };
 }
 
-/** The machine of one node. Its disk remains, while its processes start and end. */
+/** The machine that a node runs on. Its disk persists as processes come and go. */
 export class Host {
   readonly id: string;
   readonly disk: SimulatedDisk;
@@ -220,8 +220,8 @@ export class Host {
   }
 
   /**
-   * Returns the `members` option for a start. If the node does not found the cluster, the option includes the current members,
-   * because all founders may have left.
+   * Returns the `members` option for a start. If the node is not founding the cluster, the option includes the current members, because all
+   * founders may have left.
    */
   #membersFor({ as }: Starting): readonly { readonly id: string }[] {
     const { log, members } = this.#world;
@@ -387,8 +387,8 @@ export class Host {
   }
 
   /**
-   * Reports that the node could not stop. The storage may have answered too late, because its disk hung or was slow, or because
-   * the clock of the node did not advance like that of the disk.
+   * Reports that the node could not stop. The storage may have answered too late, because its disk hung or was slow, or because the node's
+   * clock was out of step with the disk's.
    */
   #cannotStop(life: Life, error: unknown): void {
     const { bytesPerMs, isHung, slowness } = this.disk.faults;

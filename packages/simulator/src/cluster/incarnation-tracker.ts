@@ -35,8 +35,8 @@ export class IncarnationTracker {
   }
 
   /**
-   * Records that the removal of a node begins. Returns a function that must be called once the removal has succeeded, or if it
-   * does not begin after all. Returns `undefined` if the node must stay for now.
+   * Records that a node's removal is starting. Returns a function that must be called once the removal has succeeded, or if it is never
+   * attempted. Returns `undefined` if the node must stay for now.
    */
   beginRemoval(id: NodeId): (() => void) | undefined {
     const isNeeded = this.#intactAmong(this.#nextVoters, undefined).includes(id);

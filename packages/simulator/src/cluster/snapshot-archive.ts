@@ -15,7 +15,7 @@ export class SnapshotArchive {
     this.#last = chunks;
   };
 
-  /** Returns a backup with which the node recovers, or `undefined` if the node recovers without one. */
+  /** Returns a backup for the node to recover from, or `undefined` if the node recovers without one. */
   pick(): Uint8Array | undefined {
     const chunks = this.#random.pick([this.#first, this.#last, undefined]);
     return chunks && new Uint8Array(Buffer.concat(chunks));

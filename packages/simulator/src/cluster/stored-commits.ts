@@ -2,7 +2,7 @@ import type { RoundNum } from '@paxakos/core/contracts';
 import type { DurableRecord } from '@paxakos/core/protocol';
 import type { Observation } from '../observe/observation.ts';
 
-/** Tracks the last round up to which all commits are stored. The node still knows these commits after a restart. */
+/** Tracks the round up to which all commits are stored. The node still knows these commits after a restart. */
 export class StoredCommits {
   #rounds = new Set<RoundNum>();
   #through: RoundNum = 0;

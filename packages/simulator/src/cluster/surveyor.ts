@@ -11,7 +11,7 @@ const lookEveryMs = 200;
 const promptAfterMs = 1_000;
 
 /**
- * Checks the cluster while faults happen: if a majority is healthy, the log must advance. The log advances only if entries are
+ * Checks the cluster while faults are being injected: if a majority is healthy, the log must advance. The log advances only if entries are
  * appended on a healthy node. If the log has not advanced for a while, the surveyor appends an entry itself.
  */
 export class Surveyor {
@@ -20,7 +20,7 @@ export class Surveyor {
   readonly #random: SeededRandom;
   #round = 0;
   #advancedAt = 0;
-  /** The total time in which the log had to advance, because a majority was healthy, in ms. */
+  /** The total time, in ms, during which a majority was healthy and the log was therefore required to advance. */
   judgedMs = 0;
 
   constructor(world: World) {

@@ -4,7 +4,7 @@ import type { Scheduler } from './scheduler.ts';
 /** One life of a node, from its start until it crashes or stops. Once a life has ended, none of its callbacks run any more. */
 export class Life implements Clock {
   readonly node: string;
-  /** Counts the lives of the node, from 1. */
+  /** The sequence number of this life, starting at 1 for each node. */
   readonly ordinal: number;
   /**
    * The name of the disk that the process uses. It is the name of the node, unless the process is a second one under the same id.
@@ -13,9 +13,9 @@ export class Life implements Clock {
   /** The life id that the node has created; `undefined` until the node opens its communicator. */
   id: LifeId | undefined;
   isAlive = true;
-  /** The time that the state needs to apply one entry, in simulated milliseconds. */
+  /** The time that the state takes to apply one entry, in simulated milliseconds. */
   entryMs = 0;
-  /** The type of entry that the code of this process does not handle, if any. */
+  /** The entry type that this process's code does not handle, if any. */
   unknownType: string | undefined;
   /** True if the process was ever paused or slowed down, or if its clock ever jumped. */
   isDisturbed = false;
@@ -63,12 +63,12 @@ export class Life implements Clock {
     return this.#ending.signal;
   }
 
-  /** Returns the time of the node's own clock, which may run faster or slower than the clocks of other nodes. */
+  /** Returns the time on the node's own clock, which may run faster or slower than the clocks of other nodes. */
   now(): number {
     return this.#base + (Math.max(this.#scheduler.now, this.#busyUntil) - this.#baseAt) * this.#rate;
   }
 
-  /** Keeps the process busy for this time, in simulated milliseconds. All other work of the process waits. */
+  /** Keeps the process busy for the given duration, in simulated milliseconds. All other work in the process waits. */
   compute(forMs: number): void {
     const { now } = this.#scheduler;
     if (this.#busyUntil <= now) this.#scheduler.after(0, () => this.#release());

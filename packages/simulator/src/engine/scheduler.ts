@@ -10,8 +10,8 @@ interface Scheduled {
 const momentEventsMax = 200_000;
 
 /**
- * Virtual time. Runs the scheduled functions one after another, in the order of their times. Functions with the same time run in
- * the order in which they were scheduled. Before each function, all pending promise callbacks run.
+ * Virtual time. Runs the scheduled functions one after another, in chronological order. Functions due at the same time run in the order in
+ * which they were scheduled. Before each function, all pending promise callbacks run.
  */
 export class Scheduler {
   /** Milliseconds since the run began. */

@@ -48,7 +48,7 @@ export class SeededRandom {
     return this.next() < probability;
   }
 
-  /** Returns an element of a list that is not empty. */
+  /** Returns an element of a non-empty list. */
   pick<T>(list: readonly T[]): T {
     return list[this.below(list.length)] as T;
   }

@@ -10,7 +10,7 @@ type Names = Map<string, SimulatedFile>;
 /** The files of a disk at a certain moment. */
 export type DiskCopy = ReadonlyMap<string, SimulatedFile>;
 
-/** The effect of a disk fault on a call. `tornTail`: the storage cleared the rest of a write that a crash had cut off. */
+/** The effect of a disk fault on a call. `tornTail`: the storage cleared the remains of a write that a crash had cut off. */
 export type DiskEffect =
   | 'diskFull'
   | 'diskHung'
@@ -23,7 +23,7 @@ export type DiskEffect =
 
 interface Renaming {
   readonly change: (names: Names) => void;
-  /** The position of the change among all changes to file names, from 1. */
+  /** The position of the change among all changes to file names, starting at 1. */
   readonly ordinal: number;
 }
 
@@ -73,11 +73,9 @@ export class SimulatedDisk {
   #holder: Life | undefined;
   #ids = 0;
   #waiting: (() => void)[] = [];
-  /** The time at which a disk with a limited throughput will have transferred the bytes of all calls. */
+  /** The time at which a throttled disk will have finished all pending transfers. */
   #freeAt = 0;
-  /**
-   * The calls that a disk with a limited throughput has not carried out yet. Each function carries out one of them immediately.
-   */
+  /** The calls that a throttled disk has not carried out yet. Each function carries out one of them immediately. */
   readonly #transferring = new Set<() => void>();
   /** The number of power cuts that lost unsynced data. */
   torn = 0;
@@ -93,8 +91,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Ends all calls of the node. Everything that was written remains, unless there is a power cut. After a power cut, only synced
-   * data is certain to remain.
+   * Ends all of the node's calls. Everything that was written remains, unless there is a power cut. After a power cut, only synced data is
+   * certain to remain.
    */
   crash(isPowerCut: boolean): void {
     this.#holder = undefined;
@@ -275,9 +273,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Makes durable all changes to file names that were made before the sync began. If the sync fails, these changes remain
-   * uncertain, and a later sync can make them durable. The contents of files behave differently: if their sync fails, a later
-   * sync does not write them again.
+   * Persists all file name changes made before the sync began. If the sync fails, these changes remain uncertain, and a later sync can make
+   * them durable. The contents of files behave differently: if their sync fails, a later sync does not write them again.
    */
   #syncNames(renamings: number): void {
     if (this.#fails('sync')) throw codeError('EIO');

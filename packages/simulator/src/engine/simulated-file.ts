@@ -3,11 +3,11 @@ const sectorBytes = 512;
 interface Change {
   readonly at: number;
   readonly bytes: Uint8Array;
-  /** The position among all writes of the file, from 1. */
+  /** The position among all writes to the file, starting at 1. */
   readonly ordinal: number;
 }
 
-/** The contents of one file: those that programs see, and those that would remain after a power cut. */
+/** The contents of one file, both as programs see them and as they would be after a power cut. */
 export class SimulatedFile {
   #seen = new Uint8Array(0);
   #length = 0;
@@ -17,9 +17,7 @@ export class SimulatedFile {
   readonly #flipped = new Set<number>();
   /** The number of writes so far. A sync covers the writes that were made before it began. */
   writes = 0;
-  /**
-   * The start of the last durable write that contains more than zeros. If a bit is flipped there, the write looks truncated.
-   */
+  /** The start of the last durable write that is not all zeros. If a bit is flipped there, the write looks truncated. */
   lastWriteAt = 0;
 
   /** Returns a file with the durable contents of this one. */
@@ -67,7 +65,7 @@ export class SimulatedFile {
     this.#pending.push({ at: position, bytes: bytes.slice(), ordinal: this.writes });
   }
 
-  /** Completes a sync that began after this number of writes. Later writes remain uncertain. */
+  /** Completes a sync that began after this many writes. Later writes remain uncertain. */
   sync(writes: number): void {
     for (const change of this.#take(writes)) {
       this.#keep(change.at, change.bytes);
@@ -75,10 +73,7 @@ export class SimulatedFile {
     }
   }
 
-  /**
-   * Fails a sync that began after this number of writes. To programs, these writes look complete, but each of their sectors may
-   * be lost.
-   */
+  /** Fails a sync that began after this many writes. To programs, these writes look complete, but each of their sectors may be lost. */
   failSync(writes: number, isKept: () => boolean): void {
     this.#settle(this.#take(writes), isKept);
   }

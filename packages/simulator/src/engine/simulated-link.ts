@@ -1,18 +1,18 @@
 /**
- * The result for a frame that cannot be sent immediately. `queued`: it waits for the frames before it. `dropped`: the link
- * discards the frame, because its queue is full.
+ * The fate of a frame that cannot be sent immediately. `queued`: it waits for the frames before it. `dropped`: the link discards the frame,
+ * because its queue is full.
  */
 export type Congestion = 'dropped' | 'queued';
 
 /**
- * The number of bytes that may wait for one direction of a link. This limit is low because simulated links are slow: a link of 1
- * KB/s needs as long for this queue as a link of 1 MB/s for a queue of 16 MiB.
+ * The number of bytes that may be queued in one direction of a link. This limit is low because simulated links are slow: draining this
+ * queue at 1 KB/s takes as long as draining 16 MiB at 1 MB/s.
  */
 export const linkQueueBytesMax = 16_384;
 
 /**
- * One direction of a link whose bandwidth is limited. A frame takes the time that its bytes need, and waits for the frames before
- * it. If too many bytes wait, the link drops the frame, as the queue of a transport does.
+ * One direction of a link with limited bandwidth. Each frame waits for earlier frames, then takes time in proportion to its size. If too
+ * many bytes are queued, the link drops the frame, just as a transport would.
  */
 export class SimulatedLink {
   /** The time at which the link will have sent all frames that it has taken. */
@@ -25,8 +25,8 @@ export class SimulatedLink {
   }
 
   /**
-   * Takes a frame. Returns the time until it has been sent, in ms, or `undefined` if the link drops it. A link that has nothing to
-   * send takes a frame of any size.
+   * Queues a frame. Returns how long it will be until the frame is fully sent, in ms, or `undefined` if the link drops it. An idle link
+   * accepts a frame of any size.
    */
   take(now: number, frameBytes: number, bytesPerMs: number): number | undefined {
     const waiting = this.waitingBytes(now);

@@ -25,7 +25,7 @@ export interface NetworkParts {
   readonly onSend: (life: Life, receivers: readonly NodeInfo[], frame: Uint8Array) => void;
   /** Called with each frame that reaches a node. */
   readonly onArrive: (life: Life, frame: Uint8Array) => void;
-  /** Called if a frame must wait for earlier ones, or is dropped because too many bytes wait. */
+  /** Called if a frame must wait for earlier ones, or is dropped because too many bytes are queued. */
   readonly onCongestion: (life: Life, congestion: Congestion) => void;
 }
 
@@ -39,7 +39,7 @@ interface Receiver {
   readonly deliver: (frame: Uint8Array) => void;
 }
 
-/** The number of earlier frames to keep, so that they can arrive again. */
+/** The number of earlier frames to keep, so that they can be replayed. */
 const keptFrames = 256;
 
 /** A bus that loses, repeats, delays and reorders frames. Each direction of a link can be cut separately. */
@@ -53,7 +53,7 @@ export class SimulatedNetwork {
   readonly #links = new Map<string, SimulatedLink>();
   /** The bandwidth of individual directions, in bytes per ms. */
   readonly #bandwidths = new Map<string, number>();
-  /** The nodes whose frames have another format version. */
+  /** The nodes whose frames have a different format version. */
   readonly #otherFormat = new Set<string>();
   weather: Weather;
   /** The network of another cluster whose nodes have the same ids. Its nodes also receive the frames of this network. */
@@ -105,12 +105,12 @@ export class SimulatedNetwork {
     else this.#cuts.delete(way);
   }
 
-  /** Limits one direction of a link to this number of bytes per ms, until `mendAll` is called. */
+  /** Limits one direction of a link to this many bytes per ms, until `mendAll` is called. */
   limit(from: string, to: string, bytesPerMs: number): void {
     this.#bandwidths.set(`${from}>${to}`, bytesPerMs);
   }
 
-  /** Gives the frames between this node and the others a format version that the receiver does not know, until `mendAll` is called. */
+  /** Marks the frames between this node and the others with an unknown format version, until `mendAll` is called. */
   changeFormat(node: string): void {
     this.#otherFormat.add(node);
   }
@@ -119,7 +119,7 @@ export class SimulatedNetwork {
     return this.#otherFormat.has(from) === this.#otherFormat.has(to);
   }
 
-  /** Ends all cuts, limits of individual links, and differences of formats. */
+  /** Removes all cuts, per-link limits and format mismatches. */
   mendAll(): void {
     this.#cuts.clear();
     this.#bandwidths.clear();
@@ -132,7 +132,7 @@ export class SimulatedNetwork {
     return this.#shareFormat(from, to) && !this.#cuts.has(way) && this.#bandwidthOf(way) >= bytesPerMs;
   }
 
-  /** Returns the number of bytes that a node has sent, and that still wait for its links. */
+  /** Returns how many bytes a node still has queued on its links. */
   waitingBytes(from: string): number {
     let bytes = 0;
     for (const [way, link] of this.#links)
@@ -145,7 +145,7 @@ export class SimulatedNetwork {
     return Math.min(bytesPerMs, this.#bandwidths.get(way) ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Returns the time that a frame needs to pass its link, in ms, or `undefined` if the link drops the frame. */
+  /** Returns how long a frame takes to cross its link, in ms, or `undefined` if the link drops the frame. */
   #transmit(life: Life, way: string, { length }: Uint8Array): number | undefined {
     const bytesPerMs = this.#bandwidthOf(way);
     if (bytesPerMs === Number.POSITIVE_INFINITY) return 0;
@@ -159,7 +159,7 @@ export class SimulatedNetwork {
     return takesMs;
   }
 
-  /** Delivers up to `count` earlier frames again. Returns their number. */
+  /** Redelivers up to `count` earlier frames. Returns how many were redelivered. */
   replay(count: number): number {
     const flights = this.#parts.random.sample(this.#kept, count);
     for (const flight of flights) this.#arriveAfter(flight, 0);

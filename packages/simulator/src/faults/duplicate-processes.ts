@@ -9,8 +9,8 @@ interface Duplicate {
 }
 
 /**
- * The error codes with which a process may end because of each kind of duplicate. If a clone is running, a process may mistake a
- * vote of the other process for one that its own disk has lost. It then reports a rolled-back disk.
+ * For each kind of duplicate, the error codes that a process may end with. If a clone is running, a process may mistake the other process's
+ * vote for one that its own disk has lost. It then reports a rolled-back disk.
  */
 const codesOf: Readonly<Record<DuplicateKind, readonly string[]>> = {
   clone: ['PAXAKOS_CLONED', 'PAXAKOS_ROLLED_BACK'],
@@ -38,7 +38,7 @@ export class DuplicateProcesses {
     this.#world = world;
   }
 
-  /** The additional processes that run now. */
+  /** The additional processes that are currently running. */
   get processes(): readonly Host[] {
     return [...this.#duplicates.values()].map(({ process }) => process);
   }
@@ -141,7 +141,7 @@ export class DuplicateProcesses {
     host.start();
   }
 
-  /** Ends the clones that the library has not detected before the faults end, as an operator would. */
+  /** Kills any clones that the library has not detected by the time the faults end, as an operator would. */
   endClones(): void {
     for (const [id, { kind, process }] of this.#duplicates)
       if (kind === 'clone') this.#endClone(this.#world.host(id), process);

@@ -16,11 +16,11 @@ export type OperatorFault =
 export type LastingFault =
   /** One direction of a link has this bandwidth. */
   | { readonly kind: 'linkLimited'; readonly from: string; readonly to: string; readonly bytesPerMs: number }
-  /** The disk of the node has this throughput. */
+  /** The node's disk has this throughput. */
   | { readonly kind: 'diskLimited'; readonly node: string; readonly bytesPerMs: number }
-  /** The node runs a release of paxakos whose frames have another format version. It cannot communicate with the other releases. */
+  /** The node runs a release of paxakos whose frames have a different format version. It cannot communicate with the other releases. */
   | { readonly kind: 'otherFormat'; readonly node: string }
-  /** The voter hook of the node rejects every proposal. */
+  /** The node's voter hook rejects every proposal. */
   | { readonly kind: 'refuseAll'; readonly node: string }
   /** The voter hooks of these nodes reject one type of entry. */
   | { readonly kind: 'refuseType'; readonly nodes: readonly string[] }
@@ -65,7 +65,7 @@ export type Fault = { readonly at: number } & (
   | { readonly kind: 'eject'; readonly node: string }
   /** Another process starts under the id of a node, with a copy of its disk or with an empty one. */
   | { readonly kind: DuplicateKind; readonly node: string }
-  /** The state of the node takes `entryMs` to apply each entry. */
+  /** The node's state takes `entryMs` to apply each entry. */
   | { readonly kind: 'slowState'; readonly node: string; readonly forMs: number; readonly entryMs: number }
   /** All nodes are restarted one after another with a new `members` option, which may differ from the members in the log. */
   | { readonly kind: 'deploy'; readonly members: readonly string[]; readonly everyMs: number }
@@ -90,7 +90,7 @@ export type Fault = { readonly at: number } & (
   | { readonly kind: 'failSync' | 'failWrite' | 'flip'; readonly node: string }
   /** Earlier frames arrive once more. */
   | { readonly kind: 'replay'; readonly count: number }
-  /** The voter hook of the node votes against this share of the candidates and proposals. */
+  /** The node's voter hook votes against this fraction of the candidates and proposals. */
   | { readonly kind: 'dissent'; readonly node: string; readonly forMs: number; readonly share: number }
 );
 

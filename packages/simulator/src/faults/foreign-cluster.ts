@@ -4,8 +4,8 @@ import type { World } from '../cluster/world.ts';
 const lookMs = 100;
 
 /**
- * Founds another cluster with the same name and the same ids on its own bus. Then connects both buses for a while. Checkers watch
- * both clusters. Returns false if there already is another cluster.
+ * Founds another cluster on a separate bus, with the same name and ids, then connects the two buses for a while. Checkers watch both
+ * clusters. Returns false if another cluster already exists.
  */
 export function connectForeignCluster(world: World, forMs: number): boolean {
   if (world.hasForeignCluster) return false;

@@ -3,7 +3,7 @@ import type { World } from '../cluster/world.ts';
 import type { DiskEffects } from './disk-effects.ts';
 import type { LastingFault } from './fault.ts';
 
-/** The time for which a node is down while its code is replaced, in ms. */
+/** A node's downtime while its code is replaced, in ms. */
 const replacingMs = 50;
 
 /** The parts that lasting faults use. */
@@ -67,7 +67,7 @@ export class LastingFaults {
   }
 }
 
-/** Restarts a node with old or new code. If the node is not running, it has this code from its next start on. */
+/** Restarts a node with old or new code. If the node is not running, it picks up the code at its next start. */
 export function replaceCode(host: Host, isOld: boolean): void {
   host.hasOldCode = isOld;
   if (host.life !== undefined && (host.life.unknownType !== undefined) !== isOld) host.stop(replacingMs);

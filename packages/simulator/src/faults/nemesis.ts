@@ -47,7 +47,7 @@ export class Nemesis {
   readonly #lastingFaults: LastingFaults;
   readonly #overrides = new TemporaryOverrides();
   readonly #fairWeather: Weather;
-  /** True once the time of the faults has ended. After that, no fault begins, and the planned end of a fault has no effect. */
+  /** True once the fault phase has ended. After that, no fault begins, and the planned end of a fault has no effect. */
   #isOver = false;
 
   constructor(world: World, changes: Partial<Changes>) {
@@ -207,9 +207,9 @@ export class Nemesis {
   }
 
   /**
-   * Ejects the state of a node. Returns false if no other node has a state with which the log can continue, because the ejected
-   * state would then be lost forever. If no operator installs snapshots, only members count as other nodes: a node that has
-   * always been the only member knows no other node that it could ask for a snapshot.
+   * Ejects the state of a node. Returns false if no other node has a state from which the log can continue, because the ejected state would
+   * then be lost forever. If no operator installs snapshots, only members count as other nodes: a node that has always been the only member
+   * knows no other node that it could ask for a snapshot.
    */
   #eject(host: Host): boolean {
     const { checked, hosts, log, plan } = this.#world;
@@ -339,8 +339,7 @@ export class Nemesis {
   }
 
   /**
-   * Appends an entry, and calls `onCommitted` if it is committed. Returns false if there is no entry, or if no node runs that can
-   * append it.
+   * Appends an entry, and calls `onCommitted` if it is committed. Returns false if there is no entry, or if no running node can append it.
    */
   #append(entryOf: (id: string) => AnyLogEntry | undefined, onCommitted = (): void => {}): boolean {
     const entry = entryOf(this.#world.nextId());

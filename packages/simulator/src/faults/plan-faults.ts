@@ -25,8 +25,8 @@ const everyone = ({ founders, spares }: PlanBasis): string[] => [...founders, ..
 const newcomers = ({ founders, spares }: PlanBasis): readonly string[] => (spares.length > 0 ? spares : founders);
 
 /**
- * Returns the links to cut at the same time. These are all links of a node or one direction of them, all links except those
- * between neighbours in a chain of nodes, all links between two groups, or a random selection.
+ * Returns a set of links to cut together. The set is one of: a node's links (in one or both directions); all links except those between
+ * neighbours in a chain; all links between two groups; or a random selection.
  */
 function ways(random: SeededRandom, ids: readonly string[]): (readonly [string, string])[] {
   const pairs = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => [from, to] as const));
@@ -140,7 +140,7 @@ const makers: readonly (readonly [number, Maker])[] = [
   ],
 ];
 
-/** Changes to the cluster by an operator. */
+/** Cluster changes made by an operator. */
 const operations: readonly (readonly [number, Maker])[] = [
   [1, (random, plan) => ({ kind: 'add', node: random.pick(everyone(plan)), votes: random.chance(0.6) })],
   [1, (random, plan) => ({ kind: 'remove', node: random.pick(everyone(plan)), force: random.chance(0.2) })],
@@ -159,7 +159,7 @@ const operations: readonly (readonly [number, Maker])[] = [
   [1, (random, plan) => ({ kind: 'reinstall', node: random.pick(everyone(plan)), downMs: durationMs(random) })],
 ];
 
-/** Changes to the cluster by entries of the application. */
+/** Cluster changes made by application entries. */
 const admissions: readonly (readonly [number, Maker])[] = [
   [2, (random, plan) => ({ kind: 'admit', node: random.pick(everyone(plan)) })],
   [1, (random, plan) => ({ kind: 'dismiss', node: random.pick(everyone(plan)) })],
@@ -169,7 +169,7 @@ const resizings: readonly (readonly [number, Maker])[] = [
   [2, (random) => ({ kind: 'window', concurrency: random.pick(windows) })],
 ];
 
-/** Returns the faults of a plan, in the order of their times. */
+/** Returns a plan's faults in chronological order. */
 export function planFaults(plan: PlanBasis, limits: FaultLimits, random: SeededRandom): Fault[] {
   const { horizonMs } = plan;
   const count = { none: 0, calm: 3, rough: 12, storm: 40 }[limits.profile];

@@ -23,9 +23,9 @@ export interface Plan {
   readonly snapshotEveryBytes: number;
   /** The number of pages that make the frozen testbed large; 0 in most plans. */
   readonly pages: number;
-  /** The maximum length of the text with which the testbed makes some entries longer, in bytes. */
+  /** The maximum length of the padding that the testbed adds to some entries, in bytes. */
   readonly fillingBytesMax: number;
-  /** True if the nodes state the version of their code, so that they refuse new types of entry while a member has old code. */
+  /** True if the nodes declare their code version, so that they refuse new types of entry while a member has old code. */
   readonly statesVersions: boolean;
   readonly tuning: Partial<Tuning>;
   /** The speed of each node's clock, relative to simulated time. */
@@ -51,13 +51,13 @@ export interface PlanLimits extends FaultLimits {
 
 const ids: readonly string[] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i'];
 
-/** In a plan of the kind `minority`, the phase with faults is longer by this factor. */
+/** The factor by which a `minority` plan lengthens the fault phase. */
 const minorityFactor = 3;
 
-/** A state of 2 MiB, and long entries. They take time, so only one of 64 consecutive seeds has them. */
+/** A 2 MiB state and long entries. These are slow to simulate, so only one seed in every 64 uses them. */
 const large = { pages: 64, fillingBytesMax: 100_000, snapshotEveryBytes: 1_000_000 } as const;
 
-/** A state of 24 MiB. Only one of 512 consecutive seeds has it. */
+/** A 24 MiB state. Only one seed in every 512 uses it. */
 const huge = { ...large, pages: 768 } as const;
 
 /** Returns the plan of a seed. */
@@ -110,9 +110,8 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
 }
 
 /**
- * The kind of a plan. `ordinary`: every fault ends by itself. `lasting`: there are also faults that do not end by themselves.
- * `minority`: like `lasting`, but faults can stop only the nodes of one minority, so that the other nodes must make progress all
- * the time.
+ * The kind of a plan. `ordinary`: every fault ends by itself. `lasting`: there are also faults that do not end by themselves. `minority`:
+ * like `lasting`, but faults can stop only a fixed minority of the nodes, so the others must make progress throughout.
  */
 type PlanKind = 'ordinary' | 'lasting' | 'minority';
 

@@ -3,10 +3,10 @@ import type { World } from '../cluster/world.ts';
 import { ConvergencePhase } from '../run/convergence-phase.ts';
 import { Nemesis } from './nemesis.ts';
 
-/** The time for which clients use the restored cluster before the convergence phase begins, in ms. */
+/** Clients use the restored cluster for this many ms before the convergence phase begins. */
 const useMs = 1_000;
 
-/** Ends a cluster whose disks are all lost. The founders begin a new cluster with the state of a backup. */
+/** Ends a cluster whose disks are all lost. The founders start a new cluster from a backup. */
 export async function restoreCluster(world: World): Promise<void> {
   const keeper = world.hosts.find(({ node }) => node?.status === 'leading');
   const snapshot = await keeper?.node?.takeSnapshot();

@@ -7,7 +7,7 @@ import { FalseMessages, type PublicFacts } from './false-messages.ts';
 /** The interval between two messages, in milliseconds. */
 const everyMs = 15;
 
-/** The time for which a stranger still listens after its last message, in milliseconds. */
+/** A stranger keeps listening for this many milliseconds after its last message. */
 const listensMs = 500;
 
 /**

@@ -3,8 +3,8 @@ interface Override {
 }
 
 /**
- * Values that apply for a limited time, and can overlap. For each name, the latest value applies. After its end, the latest
- * remaining one applies again.
+ * Values that apply for a limited time, and can overlap. For each name, the latest value applies. When that value expires, the latest
+ * remaining one takes over.
  */
 export class TemporaryOverrides {
   readonly #overrides = new Map<string, Override[]>();

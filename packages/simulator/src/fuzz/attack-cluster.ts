@@ -13,12 +13,12 @@ const everyMs = 0.5;
 const warmUpFramesMax = 100_000;
 
 /**
- * During the warm-up, each 50th frame is accompanied by a request for entries from the storage. Random frames rarely do that, so
- * the compiler would not optimise this code, and one request in a million would take 2 ms.
+ * During the warm-up, every 50th frame is accompanied by a request for entries from the storage. Random frames rarely make such a request,
+ * so this code would otherwise stay unoptimised, and one request in a million would take 2 ms.
  */
 const storedEvery = 50;
 
-/** The time for which the normal rate of appends is measured, in simulated milliseconds. */
+/** The period over which the normal append rate is measured, in simulated milliseconds. */
 const quietMs = 20_000;
 
 /** The effects of all frames from one sender. Sizes are in bytes, rates in appends per simulated second. */

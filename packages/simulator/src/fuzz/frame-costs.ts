@@ -9,15 +9,15 @@ export interface FrameCost {
 export interface Meter {
   /** Returns the time of a monotonic clock, in milliseconds. */
   now(): number;
-  /** Returns the time for which this thread has waited for a processor, in milliseconds. */
+  /** Returns how long this thread has waited for a processor, in milliseconds. */
   waited(): number;
-  /** Returns the time for which the garbage collector paused the process between two times of `now`, in milliseconds. */
+  /** Returns how long the garbage collector paused the process between two readings of `now`, in milliseconds. */
   pausedBetween(from: number, to: number): number;
   /** Returns the size of the heap after a garbage collection, in bytes. */
   heapBytes(): number;
 }
 
-/** The time after which a frame counts as slow, so that it is measured more precisely. */
+/** The threshold above which a frame counts as slow and is measured more precisely. */
 const slowFrameMs = 0.5;
 
 /**
@@ -67,8 +67,8 @@ export class FrameCosts {
 }
 
 /**
- * Returns the frames that took more than 0.5 ms in each of several identical runs, the slowest first. The lowest time of a frame
- * counts, because the machine pauses each run at a different frame.
+ * Returns the frames that took more than 0.5 ms in each of several identical runs, the slowest first. Only each frame's best time counts,
+ * because the machine pauses each run at a different frame.
  */
 export function slowInAll(runs: readonly (readonly FrameCost[])[]): readonly FrameCost[] {
   const [first = [], ...others] = runs;

@@ -12,7 +12,7 @@ const lifeOf = (random: SeededRandom): LifeId =>
  */
 const newRounds = 64;
 
-/** The distance from the last committed round to a round that nodes no longer have in memory, but still have in their storage. */
+/** The number of rounds to go back from the last committed round to reach one that nodes still have in storage, but not in memory. */
 const storedRounds = 250;
 
 /**
@@ -33,7 +33,7 @@ export class FrameSource {
     this.#send = send;
   }
 
-  /** Creates a source. `id` is the id of a member, or an id that does not belong to a member. */
+  /** Creates a source. `id` may or may not belong to a member. */
   static async open(cluster: { name: string; id: ClusterId }, id: NodeId, random: SeededRandom): Promise<FrameSource> {
     let last: Uint8Array = new Uint8Array();
     const life = lifeOf(random);

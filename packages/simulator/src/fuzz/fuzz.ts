@@ -3,7 +3,7 @@ import { slowInAll } from './frame-costs.ts';
 
 const framesDefault = 5_000_000;
 
-/** The minimum rate of appends during the attack, as a share of the normal rate. */
+/** The minimum rate of appends during the attack, as a fraction of the normal rate. */
 const rateShareMin = 0.5;
 
 const frameMsMax = 1;
@@ -17,7 +17,7 @@ const usage = `usage: npm run fuzz -- [frames] [--seed=1]
  * code. The code is 1 if a node fails, if a frame takes too long, if memory grows by more than 64 MiB, or if appends become too
  * slow. It is 2 if an argument is invalid.
  *
- * `repeat` makes identical runs of `attackCluster`, each in its own process.
+ * `repeat` performs identical runs of `attackCluster`, each in its own process.
  */
 export async function fuzz(
   args: readonly string[],

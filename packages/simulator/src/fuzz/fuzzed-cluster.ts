@@ -32,8 +32,8 @@ interface Running {
 }
 
 /**
- * Three of four members on a virtual clock, with writers that append all the time. The fourth member is the attacker, so a
- * majority needs all three.
+ * Three of four members on a virtual clock, with writers that append continuously. The fourth member is the attacker, so a majority needs
+ * all three.
  */
 export class FuzzedCluster {
   readonly name = 'fuzzed';

@@ -10,7 +10,7 @@ export class Coverage {
   readonly counts: Map<string, number> = new Map();
   /** The last round that each life has reported as committed. */
   readonly #committed = new WeakMap<Life, RoundNum>();
-  /** The round of the first entry that the code of each outdated node does not handle. */
+  /** For each outdated node, the round of the first entry that its code does not handle. */
   readonly #outdated = new Map<NodeId, RoundNum>();
   readonly #prepared = new Map<string, number>();
   readonly #proposed = new Map<string, string>();

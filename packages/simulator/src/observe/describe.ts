@@ -1,11 +1,11 @@
 import type { CoordNum, Entry, Member, RoundNum } from '@paxakos/core/contracts';
 
-/** Returns a short text for a coordination number. It consists of the counter, the node, and the first digits of the life. */
+/** Formats a coordination number compactly: the counter, the node, and the first digits of the life. */
 export function describeNumber({ counter, life, node }: CoordNum): string {
   return `${counter}${node}.${life.slice(0, 3)}`;
 }
 
-/** Returns a short text for a range of rounds. */
+/** Formats a range of rounds compactly. */
 export function describeSpan(from: RoundNum, to: RoundNum): string {
   if (from === to) return `${from}`;
   return to === Number.MAX_SAFE_INTEGER ? `${from}-` : `${from}-${to}`;
@@ -17,7 +17,7 @@ export function textOf(entry: Entry | undefined): string {
   return entry.kind === 'application' ? new TextDecoder().decode(entry.id) : entry.kind;
 }
 
-/** Returns a short text for the members and the window of the log. A question mark follows each learner. */
+/** Formats the log's members and window compactly. Learners are marked with a trailing question mark. */
 export function describeCluster(facts: { readonly members: readonly Member[]; readonly concurrency: number }): string {
   const names = facts.members.map(({ address, id, votes }) => {
     return `${id}${address === undefined ? '' : `@${address}`}${votes === false ? '?' : ''}`;

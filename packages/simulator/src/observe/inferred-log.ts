@@ -14,12 +14,12 @@ import { LogModel, type ModelParts } from './log-model.ts';
 import { isMajority } from './membership-model.ts';
 import type { Observation } from './observation.ts';
 
-/** Returns a text for a coordination number. Equal numbers have equal texts. */
+/** Converts a coordination number to a string. Equal numbers produce equal strings. */
 export function nameOf({ counter, life, node }: CoordNum): string {
   return `${counter} ${node} ${life}`;
 }
 
-/** Returns whether both entries are the same, byte for byte. */
+/** Returns whether the two entries are identical, byte for byte. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   return a === b || (a.bytes.length === b.bytes.length && a.bytes.every((byte, at) => byte === b.bytes[at]));
 }
@@ -32,14 +32,14 @@ export interface TrackedProposal {
 }
 
 /**
- * The log that follows from all observations. If observations contradict each other, the first one counts, and the checkers
- * report the others.
+ * The log as inferred from all observations. If observations contradict each other, the first one counts, and the checkers report the
+ * others.
  */
 export class InferredLog {
   readonly #parts: ModelParts;
   model: LogModel | undefined;
   founding: Founding | undefined;
-  /** The nodes that have learned of the founding of the cluster. */
+  /** The nodes that have learned that the cluster was founded. */
   readonly #foundedIn = new Set<NodeId>();
   readonly proposals: Map<RoundNum, Map<string, TrackedProposal>> = new Map();
   /** The proposals that a majority of the round's cluster has accepted. */
@@ -91,7 +91,7 @@ export class InferredLog {
     if (record.type === 'founding') this.#found(life, record.founding);
   }
 
-  /** Returns true if all these nodes have learned of the founding of the cluster. */
+  /** Returns true if all these nodes have learned that the cluster was founded. */
   isFoundedIn(nodes: readonly NodeId[]): boolean {
     return nodes.every((id) => this.#foundedIn.has(id));
   }

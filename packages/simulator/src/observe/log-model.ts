@@ -14,7 +14,7 @@ import { changeOf, payloadOf } from '@paxakos/core/formats';
 import type { Backup } from '../cluster/backup.ts';
 import { MembershipModel, type Voters } from './membership-model.ts';
 
-/** The results of a round that follow from the log. */
+/** The results of a round, as derived from the log. */
 export interface ModelRound {
   readonly outcome: unknown;
   /** The digest of the state after the round. */
@@ -24,7 +24,7 @@ export interface ModelRound {
   readonly concurrency: number;
 }
 
-/** The parts with which the model creates and compares states. */
+/** The parts that the model uses to create and compare states. */
 export interface ModelParts {
   readonly factory: StateFactory<AnyState>;
   readonly codec: Codec | undefined;
@@ -34,8 +34,8 @@ export interface ModelParts {
 }
 
 /**
- * A simple model of the rules P9, P10 and P12. It applies one log to one state, round by round. In this way, it determines
- * the voters of each round in the window, and the state that every node must have after each round.
+ * A simple model of rules P9, P10 and P12. It applies one log to one state, round by round. In this way, it determines the voters of each
+ * round in the window, and the state that every node must have after each round.
  */
 export class LogModel {
   readonly #state: AnyState;

@@ -18,8 +18,8 @@ export function isMajority(count: number, voters: Voters): boolean {
 }
 
 /**
- * A simple model of the rules P9 and P10. It contains the members, the window and the incarnations in the log, and the voters of
- * each round in the window.
+ * A simple model of rules P9 and P10. It contains the members, the window and the incarnations in the log, and the voters of each round in
+ * the window.
  */
 export class MembershipModel {
   #members: readonly Member[];
@@ -127,10 +127,7 @@ export class MembershipModel {
     return voters.filter(({ id }) => this.#incarnationOf(id) !== undefined).length * 2 > voters.length;
   }
 
-  /**
-   * Extends the window. Must be called after the entry of a round was applied, with its changes of the members and of the
-   * concurrency.
-   */
+  /** Extends the window. Must be called after applying a round's entry, including any membership or concurrency changes. */
   extend(round: RoundNum): void {
     const reach = round + this.#concurrency;
     if (reach <= this.reach) return;
@@ -142,8 +139,8 @@ export class MembershipModel {
   }
 
   /**
-   * The voters of the next round that the window will cover. They are the members with a vote whose incarnations are in the log.
-   * If these are not a majority of all members with a vote, the voters of the last round continue.
+   * The voters of the next round that the window will cover. They are the members with a vote whose incarnations are in the log. If these
+   * are not a majority of all members with a vote, the last round's voters stay in place.
    */
   get nextVoters(): Voters {
     const latest = this.#voters.at(-1) as Voters;

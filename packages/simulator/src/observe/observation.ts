@@ -39,7 +39,7 @@ export type OperationResult =
 export type Observation =
   /** A node begins a life. */
   | { readonly type: 'started'; readonly life: Life; readonly as: string }
-  /** A node with an empty storage is given a snapshot of its former incarnation. It may take only the state and the log from it. */
+  /** A node with an empty storage is given a snapshot of its former incarnation. The node may use only the snapshot's state and log. */
   | { readonly type: 'backupGiven'; readonly life: Life; readonly round: RoundNum }
   /** The node is initialised, and its incarnation is known. */
   | { readonly type: 'running'; readonly life: Life; readonly incarnation: string }
@@ -48,7 +48,7 @@ export type Observation =
   | { readonly type: 'forgot'; readonly disk: string }
   /** From now on, nodes may receive messages from strangers, from another cluster, or from nodes whose options differ. */
   | { readonly type: 'intruded' }
-  /** From now on, nodes may receive frames with another format version. */
+  /** From now on, nodes may receive frames with a different format version. */
   | { readonly type: 'formatsDiffer' }
   /** From now on, a process with this id may end with one of these errors. */
   | { readonly type: 'conflicting'; readonly node: NodeId; readonly codes: readonly string[] }
@@ -87,14 +87,14 @@ export type Observation =
   /** A state was created from a snapshot. */
   | { readonly type: 'thawed'; readonly life: Life; readonly digest: string }
   /**
-   * The result of a check while faults happen. `majority`: nodes that have been healthy for some time, and that are a majority;
-   * `undefined` if there are no such nodes. `stillMs`: the time for which the log has not advanced.
+   * The result of a check during the fault phase. `majority`: nodes that have been healthy for some time, and that are a majority;
+   * `undefined` if there are no such nodes. `stillMs`: how long the log has been stalled.
    */
   | { readonly type: 'surveyed'; readonly majority: readonly NodeId[] | undefined; readonly stillMs: number }
   /** The links of a node are slow. `waitingBytes` is the number of bytes that are still waiting to be sent. */
   | { readonly type: 'congested'; readonly life: Life; readonly waitingBytes: number }
   | { readonly type: 'invoked'; readonly operation: Operation }
-  /** An entry has passed through all decorations to the append function below them. A decoration may also have created it. */
+  /** An entry has passed through all decorations to the append function below them. The entry may itself come from a decoration. */
   | { readonly type: 'offered'; readonly life: Life; readonly entry: AnyLogEntry }
   | { readonly type: 'settled'; readonly operation: Operation; readonly settled: OperationResult }
   /** A fault, or a note about the run. */

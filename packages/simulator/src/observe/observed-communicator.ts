@@ -9,7 +9,7 @@ export interface CommunicatorObserver {
   onParts(): void;
 }
 
-/** Returns a communicator over a transport. When the node opens it, the life id of the node is stored in `life.id`. */
+/** Returns a communicator over a transport. When the node opens the communicator, its life id is stored in `life.id`. */
 export function observedCommunicator(
   transport: Transport,
   cluster: string,

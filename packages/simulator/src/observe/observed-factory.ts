@@ -3,9 +3,9 @@ import type { AnyLogEntry, ApplyContext } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { Observation } from './observation.ts';
 
-/** Computes the digests with which the simulation compares states. */
+/** Computes the digests that the simulation uses to compare states. */
 export interface StateProbe {
-  /** Returns a short text that is the same for equal states. */
+  /** Returns a short string that is the same for equal states. */
   digest(state: AnyState): string;
 }
 
@@ -40,7 +40,7 @@ function observed(
   });
 }
 
-/** Wraps a state factory, and reports the actions of all states of one life. */
+/** Wraps a state factory, and reports what its states do during one life. */
 export function observedFactory(
   factory: StateFactory<AnyState>,
   life: Life,

@@ -1,6 +1,6 @@
 import type { FileSystem, OpenFile } from '@paxakos/storage-fs/file-system';
 
-/** Wraps a file system. `onError` gets the code of each error before the caller gets the error. */
+/** Wraps a file system. `onError` receives each error's code before the error reaches the caller. */
 export function watchedFiles(files: FileSystem, onError: (code: string | undefined) => void): FileSystem {
   const told = (error: unknown): never => {
     onError((error as { code?: string } | undefined)?.code);

@@ -27,10 +27,7 @@ export class WireTap {
     });
   }
 
-  /**
-   * Returns the number of messages that are complete after this frame. If the frame contains only a part of a message, the number
-   * is 0.
-   */
+  /** Returns the number of messages that this frame completes. If the frame contains only a part of a message, the number is 0. */
   hear(life: Life, to: readonly NodeInfo[], frame: Uint8Array): number {
     this.#heard = 0;
     this.#current = { life, to };

@@ -15,7 +15,7 @@ export interface NodeContext {
 
 /** The information and functions that are available when an application uses a node. */
 export interface DriveContext extends NodeContext {
-  /** The clock of this life of the node. It may run faster or slower than the clocks of other nodes. */
+  /** The node's clock for this life. It may run faster or slower than the clocks of other nodes. */
   readonly clock: Clock;
   /** Aborted when this life of the node ends, because the node crashes or stops. */
   readonly signal: AbortSignal;
@@ -24,8 +24,8 @@ export interface DriveContext extends NodeContext {
   /** Reports that a property of the application does not hold. The run fails. */
   reportViolation(this: void, problem: string): void;
   /**
-   * Records that the run has reached a branch of the application's own code. The result is part of the coverage, and the
-   * `requires` option of a campaign can require the branch.
+   * Records that the run has reached a branch of the application's own code. The count is included in the coverage, so you can list the
+   * branch in a campaign's `requires` option.
    */
   count(this: void, branch: string, times?: number): void;
 }
@@ -41,16 +41,15 @@ export interface Startable<S extends AnyState, Apis extends object> {
   start(): Promise<PaxakosNode<EntryOf<S>, S> & Apis>;
 }
 
-/** The hooks with which an application builds and uses the nodes of a simulation. */
+/** The hooks that let an application build and use simulated nodes. */
 export interface Application<S extends AnyState, Apis extends object> {
   /** Adds decorations to a node. Called before each start of a node. */
   readonly decorate?: (builder: NodeBuilder<S, object>, context: NodeContext) => Startable<S, Apis>;
   /** Uses a node. Called after each start of a node. If the function throws, the run fails. */
   readonly drive?: (node: PaxakosNode<EntryOf<S>, S> & Apis, context: DriveContext) => void;
   /**
-   * Returns a condition that is not met yet, or `undefined` if all conditions are met. Called after the faults have ended. The
-   * run continues until all conditions are met. If that takes longer than 120 simulated seconds, the run fails with a violation
-   * of `liveness`.
+   * Returns a condition that is not met yet, or `undefined` if all conditions are met. Called after the faults have ended. The run
+   * continues until all conditions are met. If that takes longer than 120 simulated seconds, the run fails with a `liveness` violation.
    */
   readonly unmetCondition?: () => string | undefined;
 }

@@ -1,6 +1,6 @@
 import type { AnyLogEntry } from '@paxakos/core/contracts';
 
-/** Creates entries with which an application changes its own cluster. `id` is the id of the entry. */
+/** Creates entries that let an application change its own cluster. `id` is the id of the entry. */
 export interface Changes {
   admit(id: string, node: string): AnyLogEntry;
   dismiss(id: string, node: string): AnyLogEntry;

@@ -1,6 +1,6 @@
 /**
- * The number of faults in a run. `none`: no faults. `calm`: about 3 faults. Apart from these, the network loses no frames.
- * `rough`: about 12 faults, the default. `storm`: about 40 faults.
+ * The number of faults in a run. `none`: no faults. `calm`: about 3 faults, on a network that otherwise loses no frames. `rough`: about 12
+ * faults, the default. `storm`: about 40 faults.
  */
 export type ProfileName = 'none' | 'calm' | 'rough' | 'storm';
 

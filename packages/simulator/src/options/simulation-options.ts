@@ -26,21 +26,21 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
   readonly state?: (founders: readonly NodeInfo[], concurrency: number) => StateFactory<S, ReturnType<S['freeze']>>;
   /** Creates the next entry to append. The entry must have the given `id`. Required if `state` is set. */
   readonly workload?: (id: string, random: WorkloadRandom) => EntryOf<S>;
-  /** Throws if a state breaks a rule of the application. Called after each entry, on each node. */
+  /** Throws if a state breaks one of the application's rules. Called after each entry, on each node. */
   readonly invariant?: (state: S) => void;
   /**
-   * Returns a short text that is the same for equal states.
+   * Returns a short string that is the same for equal states.
    * @defaultValue the encoded result of `freeze`
    */
   readonly digest?: (state: S) => string;
   /**
    * Creates entries for which the state calls `context.setMembers` or `context.setConcurrency`.
-   * @defaultValue entries of the testbed, or none with a state of your own, so that only operators change the cluster
+   * @defaultValue the testbed's entries; none if you supply your own state, in which case only operators change the cluster
    */
   readonly changes?: Partial<Changes>;
   /**
-   * The models with which the linearizability checker compares the objects in the state.
-   * @defaultValue the models of the testbed, or none with a state of your own
+   * The models that the linearizability checker checks the state's objects against.
+   * @defaultValue the testbed's models; none if you supply your own state
    */
   readonly models?: readonly SequentialModel[];
   /**
@@ -59,9 +59,8 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly unchecked?: readonly string[];
   /**
-   * If true, an operator sends snapshots to the nodes that need them, after the faults have ended. If false, the operator does
-   * this only for nodes that are not members. They could not get a snapshot in any other way, because members ignore the requests
-   * of strangers.
+   * If true, an operator sends snapshots to the nodes that need them, after the faults have ended. If false, the operator does this only
+   * for nodes that are not members. Those nodes cannot get a snapshot in any other way, because members ignore requests from strangers.
    * @defaultValue `true`
    */
   readonly operatorInstallsSnapshots?: boolean;

@@ -1,4 +1,4 @@
-/** The message types that a campaign of the testbed must produce. */
+/** The message types that a testbed campaign must produce. */
 const messages: readonly string[] =
   'prepare promise supplanted converged abstention propose acceptance rejection commit entries fetch progress inquire readQuery readAnswer meet founded rejoin announce announced challenge response overlap occupied'.split(
     ' ',
@@ -10,13 +10,13 @@ const faults: readonly string[] =
     ' ',
   );
 
-/** The codes of failed appends that a campaign of the testbed must produce. */
+/** The append error codes that a testbed campaign must produce. */
 const failures: readonly string[] =
   'CONVERGED LOST RAILROADED NO_QUORUM UNACCEPTABLE PASSIVE DISORIENTED EXILED OVERLOADED ABORTED SHUT_DOWN UNKNOWN_ENTRY OUTDATED UPGRADE'.split(
     ' ',
   );
 
-/** The branches of the protocol and the faults that a campaign of the testbed must reach. */
+/** The protocol branches and faults that a testbed campaign must reach. */
 export const branches: readonly string[] = [
   ...messages.map((type) => `message: ${type}`),
   ...faults.map((kind) => `fault: ${kind}`),

@@ -25,7 +25,7 @@ export interface CampaignOptions<S extends AnyState = AnyState, Apis extends obj
    */
   readonly failuresMax?: number;
   /**
-   * The branches of the protocol and the faults that the campaign must reach in order to pass.
+   * The protocol branches and faults that the campaign must reach in order to pass.
    * @defaultValue all `branches` for the testbed; none if `state` is set
    */
   readonly requires?: readonly string[];
@@ -49,12 +49,9 @@ export interface CampaignResult {
   readonly beyondHealing: number;
   /** The total duration of the faults, in simulated milliseconds. */
   readonly faultsMs: number;
-  /** The part of `faultsMs` in which a majority was healthy for long enough, so that the cluster had to make progress. */
+  /** The part of `faultsMs` during which a majority had been healthy long enough that the cluster was required to make progress. */
   readonly judgedMs: number;
-  /**
-   * The times that the clusters needed to recover after the faults. Runs that failed are left out, and so are those in
-   * `beyondHealing`.
-   */
+  /** The clusters' recovery times after the faults. Failed runs and those counted in `beyondHealing` are left out. */
   readonly healingTimes: HealingTimes;
   /** The number of objects whose histories were too complex to check for linearizability. */
   readonly undecided: number;
@@ -64,7 +61,7 @@ export interface CampaignResult {
   readonly worldMs: number;
 }
 
-/** The share of runs that may lose too much data to continue. One additional run is permitted, because it may be a coincidence. */
+/** The fraction of runs that may lose too much data to continue. One additional run is permitted to allow for bad luck. */
 const beyondHealingShare = 0.001;
 
 /**

@@ -5,9 +5,9 @@ import { replaceCode } from '../faults/lasting-faults.ts';
 import type { Nemesis } from '../faults/nemesis.ts';
 
 /**
- * The time in which a cluster must recover after the faults, in simulated milliseconds. Half of 1,500 tested seeds needed at most
- * 2 s. A node that has lost its disk needs 5 s more. If another process has taken the id of a node, the node needs 30 s more,
- * because the library waits that long.
+ * The time within which a cluster must recover after the faults, in simulated milliseconds. Half of 1,500 tested seeds needed at most 2 s.
+ * A node that has lost its disk needs 5 s more. If another process has taken a node's id, that node needs 30 s more, because the library
+ * waits that long.
  */
 const levelWithinMs = 60_000;
 /**
@@ -28,7 +28,7 @@ export class ConvergencePhase {
   /** The members that have appended an entry since the faults ended. */
   readonly #done = new Set<string>();
   readonly #trying = new Set<string>();
-  /** True once the cluster has recovered. Later appends of an application may cause nodes to fall behind again. */
+  /** True once the cluster has recovered. Later appends by the application may cause nodes to fall behind again. */
   #wasLevel = false;
   /** The time at which all conditions were met for the first time. */
   #levelAt: number | undefined;
@@ -39,8 +39,8 @@ export class ConvergencePhase {
   }
 
   /**
-   * Resolves to the time that the cluster needed to recover, in simulated milliseconds. Resolves to `undefined` if the run
-   * failed, or if too many nodes have lost their data.
+   * Resolves to how long the cluster took to recover, in simulated milliseconds. Resolves to `undefined` if the run failed, or if too many
+   * nodes have lost their data.
    */
   async run(): Promise<number | undefined> {
     const world = this.#world;
@@ -123,8 +123,8 @@ export class ConvergencePhase {
   }
 
   /**
-   * Installs a snapshot on a node that needs one. Former members also get one. Without it, a node that is far behind would never
-   * learn that it was removed. No decoration can do this for them, because the members ignore the requests of strangers.
+   * Installs a snapshot on a node that needs one. Former members also get one. Without a snapshot, a node that is far behind would never
+   * learn that it was removed. No decoration can do this for them, because the members ignore requests from strangers.
    */
   #rescue(host: Host): void {
     const isLost = host.isStranded || host.node?.status === 'disoriented';
@@ -196,8 +196,8 @@ export class ConvergencePhase {
   }
 
   /**
-   * Returns a problem if two processes are still running under one id. The library ends one of them after 30 s. It does not
-   * notice a process that is not a member or that needs a snapshot, because such a process sends no requests.
+   * Returns a problem if two processes are still running under one id. The library ends one of them after 30 s. The library does not notice
+   * a process that is not a member or that needs a snapshot, because such a process sends no requests.
    */
   #duplicated(members: readonly Host[]): string | undefined {
     const { duplicates } = this.#world;

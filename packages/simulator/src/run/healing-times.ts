@@ -1,7 +1,4 @@
-/**
- * The times that runs needed to recover after the faults, in simulated milliseconds. For each different time, only the number of
- * runs is stored.
- */
+/** The runs' recovery times after the faults, in simulated milliseconds. Only a count of runs is stored for each distinct time. */
 export class HealingTimes {
   readonly #counts = new Map<number, number>();
   /** The number of runs. */
@@ -13,8 +10,8 @@ export class HealingTimes {
   }
 
   /**
-   * Returns the time within which this share of the runs has recovered (0.5: the median, 1: the maximum). Returns `undefined` if
-   * there are no runs.
+   * Returns the time within which this fraction of the runs recovered (0.5: the median, 1: the maximum). Returns `undefined` if there are
+   * no runs.
    */
   within(share: number): number | undefined {
     let left = Math.max(1, Math.ceil(this.count * share));

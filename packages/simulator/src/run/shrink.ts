@@ -4,9 +4,8 @@ import type { SimulationOptions } from '../options/simulation-options.ts';
 import { type SimulationResult, simulate } from './simulate.ts';
 
 /**
- * Finds a smaller set of faults with which a run still fails with the same checker. Resolves to the result of the run with these
- * faults. `shrink` first tries to leave out half of the faults, and then smaller and smaller groups (Zeller and Hildebrandt,
- * 2002).
+ * Finds a smaller set of faults that still makes the run fail the same checker. Resolves to the result of the run with these faults.
+ * `shrink` first tries to leave out half of the faults, and then smaller and smaller groups (Zeller and Hildebrandt, 2002).
  *
  * @param runsMax - The maximum number of further runs. The default is 300.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the run passes or an option is invalid.

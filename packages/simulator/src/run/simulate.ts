@@ -36,19 +36,17 @@ export interface SimulationResult {
   readonly events: number;
   readonly worldMs: number;
   /**
-   * The time that the cluster needed to recover after the faults, in simulated milliseconds; `undefined` if the run failed, or
-   * if too many nodes lost their data.
+   * The time that the cluster took to recover after the faults, in simulated milliseconds; `undefined` if the run failed, or if too many
+   * nodes lost their data.
    */
   readonly levelAfterMs: number | undefined;
   /** The duration of the faults, in simulated milliseconds. */
   readonly faultsMs: number;
-  /**
-   * The part of `faultsMs` in which a majority had been healthy for long enough, so that the cluster had to make progress.
-   */
+  /** The part of `faultsMs` during which a majority had been healthy long enough that the cluster was required to make progress. */
   readonly judgedMs: number;
   /** The number of objects whose histories were too complex to check for linearizability. */
   readonly undecided: number;
-  /** The command that replays the run. It has no `--state`: add it if you simulate your own state. */
+  /** The command that replays the run. It omits `--state`, so add that option if you simulate your own state. */
   readonly replay: string;
 }
 

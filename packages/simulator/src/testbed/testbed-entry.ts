@@ -2,7 +2,7 @@ import type { SimulatedRead, WorkloadRandom } from '../options/application.ts';
 import type { Changes } from '../options/changes.ts';
 import type { TestbedEntry, TestbedState } from './testbed-state.ts';
 
-/** Creates entries of the testbed that change the cluster. */
+/** Creates testbed entries that change the cluster. */
 export const testbedChanges: Changes = {
   admit: (id, node): TestbedEntry => ({ id, type: 'admit', node }),
   dismiss: (id, node): TestbedEntry => ({ id, type: 'dismiss', node }),
@@ -16,7 +16,7 @@ export function testbedRead(id: string, random: WorkloadRandom): SimulatedRead<T
   return { entry, read: (state) => state.register(key) };
 }
 
-/** Returns a random entry of the testbed. Some entries contain a text of up to `fillingBytesMax` bytes. */
+/** Returns a random testbed entry. Some entries contain up to `fillingBytesMax` bytes of padding. */
 export function testbedEntry(id: string, random: WorkloadRandom, fillingBytesMax = 1_200): TestbedEntry {
   const key = random.pick(['x', 'y', 'z']);
   const element = random.below(8);

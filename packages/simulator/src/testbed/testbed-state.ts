@@ -22,7 +22,7 @@ export interface FrozenTestbed {
   readonly counter: number;
   readonly registers: readonly (readonly [string, number])[];
   readonly elements: readonly number[];
-  /** Long texts that make the frozen state large. A small state has none. */
+  /** Long strings that make the frozen state large. A small state has none. */
   readonly pages?: readonly string[];
 }
 
@@ -34,7 +34,7 @@ function pageOf(round: number): string {
   return ''.padEnd(pageBytes, `${round} `);
 }
 
-/** Returns the round in which a page was last changed. Throws if the text is not exactly that of such a page. */
+/** Returns the round in which a page was last changed. Throws if the text does not exactly match a valid page. */
 function roundOf(page: string): number {
   const round = Number.parseInt(page, 10);
   if (page !== pageOf(round)) throw new Error('a page of the testbed is damaged');
@@ -51,7 +51,7 @@ export class TestbedState implements State<TestbedEntry, FrozenTestbed> {
   #counter: number;
   readonly #registers: Map<string, number>;
   readonly #elements: Set<number>;
-  /** For each page, the round in which it was last changed. The texts exist only in the frozen state. */
+  /** For each page, the round in which it was last changed. The page contents exist only in the frozen state. */
   readonly #pages: number[] | undefined;
 
   constructor({ members, window, counter, registers, elements, pages }: FrozenTestbed) {
@@ -117,7 +117,7 @@ export class TestbedState implements State<TestbedEntry, FrozenTestbed> {
     return { ...this.#frozenObjects(), ...(pages && { pages }) };
   }
 
-  /** A short text that is the same for equal states. */
+  /** A short string that is the same for equal states. */
   get digest(): string {
     return JSON.stringify({ ...this.#frozenObjects(), pages: this.#pages });
   }

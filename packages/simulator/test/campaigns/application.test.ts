@@ -79,7 +79,7 @@ test('H20 linearizability: the checker detects stale reads', async (t) => {
   t.is(stale.failures[0]?.violation?.checker, 'linearizability');
 });
 
-test('unchecked: leaves out the named checkers, and rejects unknown names', async (t) => {
+test('unchecked: skips the named checkers, and rejects unknown names', async (t) => {
   const options = { seeds: 20, requires: [], consistencies: ['stale'], unchecked: ['linearizability'] } as const;
   t.deepEqual((await campaign(options)).failures, []);
   await t.throwsAsync(simulate({ seed: 1, unchecked: ['lineariseability'] }), {
@@ -110,7 +110,7 @@ test('unmetCondition: the run continues until the function returns undefined, fo
   t.regex(violation?.problem ?? '', /^120000 ms .*: the cat$/);
 });
 
-test('requireUnpromptedLeader: after the faults, nothing is appended until a node leads by itself', async (t) => {
+test('requireUnpromptedLeader: after the faults, nothing is appended until a node becomes the leader on its own', async (t) => {
   const options = { seed: 1, profile: 'none', nodes: 3, horizonMs: 0 } as const;
   t.true((await simulate(options)).passed);
   const { violation } = await simulate({ ...options, requireUnpromptedLeader: true });

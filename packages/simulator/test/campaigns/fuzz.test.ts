@@ -9,7 +9,7 @@ const once = async (frames: number, seed: number): Promise<readonly FuzzRun[]> =
   await attackCluster(frames, seed, meter),
 ];
 
-test('H77 to H81: no type of false frame stops a node, and appends keep more than half of their normal rate', async (t) => {
+test('H77 to H81: no type of forged frame stops a node, and appends keep more than half of their normal rate', async (t) => {
   const lines: string[] = [];
   const code = await fuzz(['30_000'], once, (line) => lines.push(line));
   t.log(lines.join('\n'));

@@ -24,7 +24,7 @@ function survives(fault: Fault, consequence: string): (t: ExecutionContext) => P
 }
 
 test(
-  'H73 a process with a cloned disk ends, and the original node continues',
+  'H73 a process with a cloned disk stops, and the original node continues',
   survives({ at, kind: 'clone', node: 'b' }, 'message: overlap'),
 );
 
@@ -46,7 +46,7 @@ test(
 );
 
 test(
-  'H71 a stranger with the id of a member and another cluster id is reported, and has no effect',
+  "H71 a stranger with a member's id but a different cluster id is reported, and has no effect",
   survives({ at, kind: 'stranger', id: 'b', claims: 'another', forMs: 2_000 }, 'another cluster is reported'),
 );
 
@@ -60,7 +60,7 @@ test(
   survives({ at, kind: 'slowState', node: 'b', forMs: 2_000, entryMs: 5 }, 'message: commit'),
 );
 
-test('H74 a second process with an empty disk ends after 30 s, and the original node continues', async (t) => {
+test('H74 a second process with an empty disk stops after 30 s, and the original node continues', async (t) => {
   const { counts, world } = await founded([{ at, kind: 'second', node: 'b' }], 38_000);
   t.is(world.violation, undefined);
   t.is(counts()['fault: second'], 1);

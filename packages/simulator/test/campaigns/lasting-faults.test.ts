@@ -33,7 +33,7 @@ const lasting: readonly Fault[] = [
 ];
 
 for (const fault of lasting)
-  test(`the fault ${fault.kind} on one node does not stop the progress of the other nodes`, async (t) => {
+  test(`the ${fault.kind} fault on one node does not keep the other nodes from making progress`, async (t) => {
     const { counts, surveyor, world } = await surveyed([fault]);
     t.is(world.violation, undefined);
     t.is(counts()[`fault: ${fault.kind}`], 1);
@@ -124,7 +124,7 @@ test('progress: a run fails if a healthy majority makes no progress while a faul
   t.true(judgedMs > 5_000, `judged for ${judgedMs} ms`);
 });
 
-test('H82 a state of 24 MiB survives a lost disk and a power cut', async (t) => {
+test('H82 a 24 MiB state survives a lost disk and a power cut', async (t) => {
   const faults: readonly Fault[] = [
     { at: 4_000, kind: 'forget', node: 'c', downMs: 100 },
     { at: 8_000, kind: 'crash', node: 'b', downMs: 100, isPowerCut: true, afterChanges: 0 },

@@ -39,7 +39,7 @@ test('nemesis: the end of a network fault does not end a later one', async (t) =
   }
 });
 
-test('nemesis: overlapping faults of a disk last until the last of them ends', async (t) => {
+test('nemesis: overlapping disk faults stay in effect until the last one ends', async (t) => {
   const { world } = worldOf([
     { at: 5_000, kind: 'diskFull', node: 'a', forMs: 50 },
     { at: 5_010, kind: 'diskFull', node: 'a', forMs: 10 },
@@ -87,13 +87,13 @@ const all: readonly Fault[] = [
   { at: 3_000, kind: 'blackout', downMs: 10 },
 ];
 
-test('coverage: counts no faults of a node that never ran', async (t) => {
+test('coverage: ignores faults on a node that never ran', async (t) => {
   const { world, counts } = worldOf(all);
   await world.scheduler.runUntil(5_000);
   t.deepEqual(counts(), {});
 });
 
-test('coverage: counts no faults of a node that is down', async (t) => {
+test('coverage: ignores faults on a node that is down', async (t) => {
   const crash: Fault = { ...onA, at: 2_000, kind: 'blackout', downMs: 60_000 };
   const { counts } = await founded([crash, ...all.filter(({ kind }) => kind !== 'replay')]);
   const faults = Object.keys(counts()).filter((name) => name.startsWith('fault'));
@@ -122,7 +122,7 @@ test('coverage: each fault that happens is counted exactly once', async (t) => {
   }
 });
 
-test('H76 a member that is removed, and comes back with an empty disk, votes again', async (t) => {
+test('H76 a member that is removed and returns with an empty disk votes again', async (t) => {
   for (const nodes of [2, 3]) {
     const { world } = await founded([{ at: 3_000, kind: 'reinstall', node: 'b', downMs: 100 }], 10_000, nodes);
     t.is(world.violation, undefined);
@@ -131,7 +131,7 @@ test('H76 a member that is removed, and comes back with an empty disk, votes aga
   }
 });
 
-test('IncarnationTracker: does not let a node lose data that a cluster of two needs', async (t) => {
+test('IncarnationTracker: does not let a node lose data that a two-node cluster needs', async (t) => {
   const { world } = await founded([], 3_000, 2);
   const host = world.host('b');
   t.false(world.incarnations.mayLose(host));

@@ -49,7 +49,7 @@ test('campaign: a correct state passes while operators change the cluster', asyn
   t.true(result.passed);
 });
 
-test('shrink: if a wrong thaw makes a run fail, reduces the run to at most three faults', async (t) => {
+test('shrink: reduces a run that fails because of a buggy thaw to at most three faults', async (t) => {
   const options = {
     seed: 5,
     nodes: 3,

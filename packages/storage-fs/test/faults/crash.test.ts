@@ -50,7 +50,7 @@ async function opened(disk: SimulatedDisk): Promise<ReturnType<typeof storageOve
   return storage;
 }
 
-test('H2 H3 H44 H48 random work, power cuts and restarts lose no acknowledged data', async (t) => {
+test('H2 H3 H44 H48 random workloads, power cuts and restarts lose no acknowledged data', async (t) => {
   const lives = fc.array(fc.record({ cutAt: fc.nat(120), keep: fc.nat(4), steps: fc.nat(25), closes: fc.boolean() }), {
     minLength: 1,
     maxLength: 6,
@@ -117,7 +117,7 @@ for (const [what, parent] of [
   ['the log directory', '/data'],
   ['the parent of the log directory', '/'],
 ] as const) {
-  test(`H48 ${what} survives a power cut, even if the first sync of its name failed`, async (t) => {
+  test(`H48 ${what} survives a power cut, even if the first sync of its directory entry failed`, async (t) => {
     const disk = new SimulatedDisk();
     const syncDirectory = disk.syncDirectory.bind(disk);
     disk.syncDirectory = async (path) => {
@@ -132,7 +132,7 @@ for (const [what, parent] of [
   });
 }
 
-test('H48 a power cut while a storage opens loses nothing, even if the previous process ended while it synced file names', async (t) => {
+test('H48 a power cut during open loses nothing, even if the previous process died during a directory sync', async (t) => {
   const whole = new SimulatedDisk();
   await new Model(1).work(await opened(whole), 60);
   for (const [at, call] of whole.calls.entries()) {

@@ -150,7 +150,7 @@ for (const [name, options] of Object.entries(ways)) {
   );
 }
 
-test('H49 each of the two locks keeps other processes out, even if the file of the other lock is deleted', async (t) => {
+test("H49 each of the two locks keeps other processes out, even if the other lock's file is deleted", async (t) => {
   for (const isClaimDeleted of [true, false]) {
     const directory = await temporaryDirectory(t);
     const lock = await lockDirectory(directory);

@@ -118,7 +118,7 @@ test.serial('close: leaves no socket open if it is called during a reconnection'
   await until(t, 'no socket is left', () => sockets() <= before);
 });
 
-test.serial('queueBytesMax: limits the bytes that wait for a server that has stopped reading', async (t) => {
+test.serial('queueBytesMax: limits the bytes queued for a server that has stopped reading', async (t) => {
   const server = await serve(t);
   const a = await openNode(t, 'a', { servers: server.url, queueBytesMax: 4 * 1024 * 1024 });
   const b = await openNode(t, 'b', { servers: server.url });

@@ -62,7 +62,7 @@ for (const [name, load] of [
   });
 }
 
-test('a slow consumer that the server disconnects reports the loss and reconnects', async (t) => {
+test('a slow consumer reports the lost connection and reconnects if the server drops it', async (t) => {
   const server = await serve(t, { config: 'max_pending: 2MB\nwrite_deadline: "1s"' });
   const a = await openNode(t, 'a', { servers: server.url });
   const path = fileURLToPath(new URL('../echo-process.js', import.meta.url));

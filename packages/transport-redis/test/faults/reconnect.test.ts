@@ -87,7 +87,7 @@ test('a process that was suspended for 5 s keeps its connections', async (t) => 
   t.deepEqual(troubles, []);
 });
 
-test('a network that stalls for 2 s breaks no connection', async (t) => {
+test('connections survive a 2 s network stall', async (t) => {
   const server = await serve(t);
   const { proxy, url } = await proxyTo(t, server.port);
   const a = await openNode(t, 'a', { url });
@@ -104,7 +104,7 @@ test('a network that stalls for 2 s breaks no connection', async (t) => {
   t.deepEqual(a.troubles, []);
 });
 
-test('a slow network breaks no connection while a large frame is under way', async (t) => {
+test('connections stay open while a large frame crosses a slow network', async (t) => {
   const server = await serve(t);
   const { proxy, url } = await proxyTo(t, server.port);
   proxy.limitRate(2 * 1024 * 1024);
@@ -116,7 +116,7 @@ test('a slow network breaks no connection while a large frame is under way', asy
   t.deepEqual(a.troubles, []);
 });
 
-test('a slow subscriber that the server disconnects reports the loss and reconnects', async (t) => {
+test('a slow subscriber reports the lost connection and reconnects if the server drops it', async (t) => {
   const server = await serve(t, { args: ['--client-output-buffer-limit', 'pubsub 1mb 0 0'] });
   const a = await openNode(t, 'a', { url: server.url, frameBytesMax: 1024 * 1024 });
   const r = { id: 'r' };
@@ -166,7 +166,7 @@ test('frames that are sent while the server is down are all reported as dropped,
   t.false(b.frames.includes('lost') || c.frames.includes('lost'));
 });
 
-test('queueBytesMax: limits the bytes that wait for a suspended server, and frames beyond the limit are reported as dropped', async (t) => {
+test('queueBytesMax: limits the bytes queued for a suspended server, and frames beyond the limit are reported as dropped', async (t) => {
   const server = await serve(t);
   const size = 65_536;
   const a = await openNode(t, 'a', { url: server.url, frameBytesMax: size, queueBytesMax: 16 * size });

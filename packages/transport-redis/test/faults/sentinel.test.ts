@@ -7,7 +7,7 @@ import test from 'ava';
 import { Redis } from 'ioredis';
 import { openNode, reach, until } from '../open-node.ts';
 
-test('client: if the client that the application passes uses sentinels, the nodes follow a failover to the new primary', async (t) => {
+test("client: if the application's client uses sentinels, the nodes follow a failover to the new primary", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'paxakos-sentinel-'));
   t.teardown(() => rm(folder, { recursive: true, force: true }));
   const primary = await redisServer();
