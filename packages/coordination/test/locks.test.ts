@@ -85,7 +85,7 @@ test('locks: mutating the result of holdersOf() does not affect the state', asyn
   const { locks } = cluster.node('a');
   await clock.run(locks.take('report', { value: { url: 'x' } }));
   const [holder] = await clock.run(locks.holdersOf('report'));
-  (holder?.value as { url: string }).url = 'y';
+  Object.assign(holder?.value as object, { url: 'y' });
   t.deepEqual((await clock.run(locks.holdersOf('report')))[0]?.value, { url: 'x' });
   await cluster.stopAll();
 });

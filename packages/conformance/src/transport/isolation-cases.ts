@@ -172,7 +172,7 @@ async function restartBeside(harness: TransportHarness): Promise<void> {
   await harness.meet(a2, b2);
 }
 
-/** Cases for names. Only the exact names of a cluster and its nodes determine who receives a frame. */
+/** Test cases for isolation between nodes and between clusters. A frame is delivered only if the cluster name and node id match exactly. */
 export const isolationCases: TransportCaseTable = [
   ['a node id may be any string of up to 255 bytes', oddIds],
   ['a frame is delivered with the id of its sender, even after a restart', provenSenders, ['provesSenders']],

@@ -12,13 +12,13 @@ import type { NodeId, NodeInfo, Transport } from '@paxakos/core/contracts';
  * - `reportsConnections`: `onTrouble` reports when the connection to a peer is lost, and when it is restored.
  * - `resources`: the fixture has `resources()`.
  * - `memory`: the fixture has `memoryBytes()`.
- * - `reportsBusLoss`: the bus has servers that the fixture's `bus` stops and starts. `onTrouble` reports the loss of the bus
- *   (`disconnected`, without a peer), every frame that is dropped during that time, and the return of the bus (`reconnected`).
+ * - `reportsBusLoss`: the fixture can stop and start the bus's servers through `fixture.bus`. `onTrouble` reports when the bus goes down
+ *   (`disconnected`, with no peer) and when it comes back (`reconnected`), as well as every frame dropped in between.
  * - `pausesBus`: the fixture's `bus` has `pause` and `resume`, and `onTrouble` reports frames that a paused bus does not accept.
  * - `remote`: the fixture has `remote()`.
  *
  * A transport over a broker declares `reportsBusLoss`, but not `reportsConnections`, because a broker does not report which nodes
- * are connected. It declares `reportsDrops` only if the broker reports that nobody receives a frame, as Redis does.
+ * are connected. It declares `reportsDrops` only if the broker, like Redis, tells the sender when a frame reaches no subscribers.
  */
 export type TransportCapability =
   | 'ordered'

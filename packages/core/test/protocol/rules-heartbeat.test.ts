@@ -118,7 +118,7 @@ test('heartbeat: a leader that is the only voter always has the support of a maj
 
 test('leader: an unsuccessful bid does not change which node counts as the leader', (t) => {
   const world = World.led('a', { founders: 'abc' });
-  const leaders = () => [...'abc'].map((id) => world.node(id).replica.view.leader);
+  const leaders = () => ['a', 'b', 'c'].map((id) => world.node(id).replica.view.leader);
   t.deepEqual(leaders(), ['a', 'a', 'a']);
   // Node c cannot hear the answers, so its bid fails. The others have seen its greater number.
   world.loses = (_, to) => to === 'c';

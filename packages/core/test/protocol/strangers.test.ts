@@ -306,7 +306,7 @@ for (const [kind, suffix] of [
     const world = new World({ founders: 'abc' });
     world.start('ab');
     world.runFor(1_000);
-    const members = [...'abcz'].map((id) => ({ id }));
+    const members = ['a', 'b', 'c', 'z'].map((id) => ({ id }));
     const founding: Founding = {
       members,
       concurrency: 2,

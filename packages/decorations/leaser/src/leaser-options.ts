@@ -98,7 +98,7 @@ export function checkedNames(name: unknown, options: TakeLeaseOptions): readonly
     throw new InvalidError(
       'takeLease.value',
       value,
-      'pass plain data of at most 1,024 characters as JSON, and 32 levels',
+      'pass plain data that is nested at most 32 levels deep and serialises to at most 1,024 characters of JSON',
     );
   if (onPlace !== undefined && typeof onPlace !== 'function')
     throw new InvalidError('takeLease.onPlace', onPlace, 'pass a function');

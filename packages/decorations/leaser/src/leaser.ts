@@ -245,6 +245,8 @@ class Leaser implements LeaserApi {
   }
 
   #each(call: (session: SessionKeeper) => void): void {
-    for (const session of [...this.#sessions.values()]) call(session);
+    // `call` may add or remove sessions.
+    const sessions = [...this.#sessions.values()];
+    for (const session of sessions) call(session);
   }
 }

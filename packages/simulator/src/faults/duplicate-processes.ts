@@ -102,8 +102,8 @@ export class DuplicateProcesses {
   }
 
   /**
-   * Cleans up after a process has ended because another process has the same id, or because its disk lacks votes. After that, at
-   * most one disk for each id remains in use.
+   * Cleans up after a process that stopped with an `IdentityError`: either its disk was rolled back and lost votes, or another process has
+   * the same id. Afterwards, at most one disk per id remains in use.
    */
   cleanUpAfter(ended: Host, code: IdentityErrorCode): void {
     const world = this.#world;
