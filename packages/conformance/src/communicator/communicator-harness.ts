@@ -63,7 +63,10 @@ export class CommunicatorHarness implements AsyncDisposable {
   readonly #frameBytesMax: number;
   readonly #closers: { close(): Promise<void> }[] = [];
   readonly #greeted = new Set<string>();
-  /** Everything that `sendUntilReceived` has sent in this case. It is kept because a resent message may arrive late. */
+  /**
+   * Every message that `sendUntilReceived` has sent during this test case, so that a late duplicate is not mistaken for a message that was
+   * never sent.
+   */
   readonly #sent = new Set<string>();
   #greetings = 0;
 

@@ -171,6 +171,6 @@ export class Reassembly {
 function join(pieces: ReadonlyMap<number, Uint8Array>, { messageBytes, checksum }: Chunk): Uint8Array {
   const message = new Uint8Array(messageBytes);
   for (const [offset, bytes] of pieces) message.set(bytes, offset);
-  if (crc32(message) !== checksum) throw new MalformedError('the checksum of a message is wrong');
+  if (crc32(message) !== checksum) throw new MalformedError('checksum mismatch in a reassembled message');
   return message;
 }

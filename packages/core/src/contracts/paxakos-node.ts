@@ -102,7 +102,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * Calls `listener` for each event of the given type. If the listener throws, the node emits a `hookError` event.
    *
    * @returns A function that removes the listener.
-   * @throws `InvalidError` (`PAXAKOS_INVALID`) if no event has this type.
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if `type` is not a known event type.
    */
   on<Type extends PaxakosEvent<E>['type']>(
     type: Type,

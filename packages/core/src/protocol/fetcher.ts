@@ -65,9 +65,9 @@ export class Fetcher {
   }
 
   /**
-   * Notes that a peer seems to know a committed entry that this node lacks, so that this node asks the peer for the entry. If the
-   * round is beyond the window, the peer's message does not prove that the round is committed. The claim then counts only until the
-   * peer reports its progress (H78).
+   * Records that a peer seems to have a committed entry that is missing locally, so this node will ask for it. If the round is beyond the
+   * window, the peer's message does not prove that it is committed, and serves only as a hint until the peer next reports its progress
+   * (H78).
    */
   noteMissing(sender: NodeInfo, round: RoundNum): void {
     if (round <= this.#shared.window.reach) this.#wanted = Math.max(this.#wanted, round);

@@ -34,7 +34,7 @@ export function encodeVerifyMessage(message: VerifyMessage): Uint8Array {
 /** Decodes a message. Throws a `RangeError` if the bytes are not a valid message of this version. */
 export function decodeVerifyMessage(bytes: Uint8Array): VerifyMessage {
   if (bytes.length !== length || bytes[0] !== version)
-    throw new RangeError('these bytes are not a message of this version');
+    throw new RangeError('the message has the wrong length or an unsupported format version');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const type = types[bytes[1] as number];
   if (type === 'wanted') return { type };
