@@ -7,7 +7,7 @@ export interface RejectedFrames {
   readonly forged: number;
   /** Frames that were received before, or that are older than the last 8,192 frames from their sender. */
   readonly replayed: number;
-  /** Frames that were encrypted with a key that this node does not know, or that are for a different cluster or node. */
+  /** Frames encrypted with an unknown key, or addressed to a different cluster or node. */
   readonly foreign: number;
   /** Frames from a process that has not proven that it is running. A few are normal while nodes start. */
   readonly unverified: number;

@@ -15,8 +15,8 @@ const sessionFramesMax = 2 ** 40;
  * `key` or `keys`, every node that has the key can send under any name.
  *
  * The wrapper opens and closes the inner transport. Each frame becomes up to 108 bytes longer. Before two nodes exchange frames, they prove
- * in a handshake that they are running. Frames for a peer are queued until it answers the handshake: up to 256 KiB, or one larger frame. A
- * frame that has waited for more than 1 s is dropped.
+ * in a handshake that they are running. Frames for a peer are queued until it answers the handshake. The queue holds up to 256 KiB, or a
+ * single larger frame. A frame that has waited for more than 1 s is dropped.
  *
  * @param transport - The transport to wrap. Use only the wrapper from then on.
  * @param options - Either a key pair for each node, or a key for the whole cluster. All nodes must use the same kind of keys.

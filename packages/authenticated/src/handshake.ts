@@ -43,6 +43,6 @@ export function decodeHandshake(bytes: Uint8Array): Handshake | undefined {
   const from = { id: text() };
   const to = text();
   const address = (has & flags.address) === 0 ? {} : { address: text() };
-  // If a part is missing, `at` is greater than the length.
+  // If a part is missing, `at` points past the end of `bytes`.
   return at === bytes.byteLength ? { from: { ...from, ...address }, to, ...challenge, ...response } : undefined;
 }

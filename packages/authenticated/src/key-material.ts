@@ -28,7 +28,7 @@ export function readKey(option: string, material: unknown, maker: 'newKey' | 'ne
   throw new InvalidError(option, undefined, remedy, keyProblemOf(material));
 }
 
-/** Returns a description of the problem with a key. It does not contain the key, because a secret must not appear in a log. */
+/** Describes what is wrong with a key. The description never includes the key, because secrets must not appear in logs. */
 export function keyProblemOf(material: unknown): string {
   if (typeof material === 'string')
     return [43, 44, 64].includes(material.length) ? 'contains invalid characters' : `has ${material.length} characters`;

@@ -24,7 +24,7 @@ export function privateKeyOf(bytes: Uint8Array): KeyObject {
   return createPrivateKey({ key: Buffer.concat([privateHead, bytes]), format: 'der', type: 'pkcs8' });
 }
 
-/** Returns the 32 bytes of the public key that belongs to a private or public key. */
+/** Returns the raw 32-byte public key, given either half of a key pair. */
 export function rawPublicKey(key: KeyObject): Buffer {
   const publicKey = key.type === 'private' ? createPublicKey(key) : key;
   return publicKey.export({ format: 'der', type: 'spki' }).subarray(publicHead.length);

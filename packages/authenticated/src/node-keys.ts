@@ -15,8 +15,8 @@ interface Agreed {
 }
 
 /**
- * The keys that a node shares with its peers, one for each peer. Only the node and the peer can compute this key, so no third node
- * can pose as either of them. A frame for several nodes is sealed once for each of them.
+ * The keys that a node shares with its peers, one for each peer. Only the two nodes that share a key can compute it, so no third node can
+ * pose as either of them. A frame for several nodes is sealed once per receiver.
  *
  * `publicKeys` is read on each use, so keys can be added, removed and replaced at any time.
  */

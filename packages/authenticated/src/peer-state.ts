@@ -62,8 +62,8 @@ export class PeerState {
   }
 
   /**
-   * Returns true if this is the expected response. Only the first response to a challenge is accepted, because a second one may be a late
-   * response from before the peer restarted.
+   * Returns true if `response` answers the current challenge. Only the first response to a challenge is accepted, because a second one may
+   * be a late response from before the peer restarted.
    */
   isExpectedResponse(response: Uint8Array | undefined, now: number): boolean {
     if (response === undefined || this.#challenge === undefined) return false;

@@ -13,7 +13,7 @@ export class ReplayWindow {
   constructor(floor: number) {
     this.#newest = floor;
     this.#seen.fill(0xffffffff);
-    // In the word that contains the floor, the numbers above the floor are not seen yet.
+    // In the word that contains the floor, the numbers above the floor have not been seen yet.
     const kept = (floor % wordBits) + 1;
     this.#seen[wordOf(floor)] = kept === wordBits ? 0xffffffff : 2 ** kept - 1;
   }

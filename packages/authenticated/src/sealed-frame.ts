@@ -3,8 +3,8 @@
 //
 //   kind 1 · key id 4 · session 16 · counter 6 · [number of receivers 1 · tag of each receiver 8] · ciphertext · tag of the frame 16
 //
-// Only frames of data have the fields in brackets. The tag of the frame also authenticates everything before the ciphertext. The
-// nonce is the counter, and each session has its own key.
+// Only data frames have the fields in brackets. The frame's tag also authenticates everything before the ciphertext. The nonce is the
+// counter, and each session has its own key.
 import { createCipheriv, createDecipheriv, createHash, type KeyObject } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';
 import { sessionBytes } from './shared-key.ts';

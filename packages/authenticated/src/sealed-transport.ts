@@ -1,7 +1,6 @@
-// This transport protects a node from an attacker that can read, drop, delay, reorder, repeat, alter and invent frames on the
-// bus, but does not have the key of the node whose name it uses. A frame is delivered only if a holder of the key sealed it for
-// this node, in the cluster with this name, and in a process that was running a moment before. No frame is delivered twice. This
-// is how it works:
+// This transport protects a node from an attacker who can read, drop, delay, reorder, replay, alter and forge frames on the bus, but who
+// lacks the key of the node being impersonated. A frame is delivered only if a key holder sealed it for this node and this cluster name, in
+// a process that was running a moment earlier. No frame is delivered twice. This is how it works:
 //
 // - Each session seals frames with its own key, which is derived from a shared key, the cluster name and a random id. One counter
 //   provides the nonces of handshakes and data. The session ends before a counter would repeat. The tag authenticates the key id,
@@ -215,7 +214,7 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#inner.send([to], session.seal(handshake));
   }
 
-  /** Receives a frame. `proven` is the sender, if the inner transport checks a key for each node. */
+  /** Receives a frame. `proven` is the sender's id, if the inner transport authenticates each node with its own key. */
   #receive(bytes: Uint8Array, proven: NodeId | undefined): void {
     if (this.#deliver === undefined) return;
     const frame = SealedFrame.read(bytes);
@@ -224,7 +223,7 @@ export class SealedTransport implements AuthenticatedTransport {
     if (shared === undefined) return this.#reject('foreign');
     const session = this.#peers.session(frame.sessionName);
     if (session === undefined) {
-      // Anyone can invent a session. This check costs much less time than deriving the key of a session.
+      // Anyone can make up a session id. Checking the id is much cheaper than deriving the session key.
       if (!shared.isGenuine(frame.session)) return this.#reject('forged');
       if (!frame.isHandshake) return this.#reject(frame.isFor(this.#tag) ? 'unverified' : 'foreign');
     }
@@ -242,7 +241,7 @@ export class SealedTransport implements AuthenticatedTransport {
     const now = this.#parts.now();
     if (session.window === undefined) {
       this.#reject('unverified');
-      // The response of the peer was probably lost, so this node asks for a response again.
+      // The peer's response was probably lost, so this node asks again.
       if (now - session.peer.handshakeSentAt >= handshakeRetryMs)
         this.#sendHandshake(session.peer, now, { hasChallenge: true });
       return;

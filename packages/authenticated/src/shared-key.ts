@@ -13,7 +13,7 @@ const derivedMax = 256;
 
 const block = Buffer.alloc(sessionBytes);
 
-/** A secret that nodes share, and the keys that they derive from it. With a different `scope`, all derived keys are different. */
+/** A secret that nodes share, and the keys that they derive from it. Each `scope` yields a different set of keys. */
 export class SharedKey {
   /** A 32-bit number that identifies the key in each frame. */
   readonly id: number;

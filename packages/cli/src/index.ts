@@ -1,5 +1,4 @@
-// Only the tests of the whole product import this package. Users run it as a program, so semantic versioning does not cover these
-// exports.
+// Only the end-to-end tests import this package. Users run it as a program, so semantic versioning does not cover these exports.
 export { runCli } from './cli/run-cli.ts';
 export type { Acknowledgement } from './demo/acknowledged-operations.ts';
 export { NodeClient } from './demo/node-client.ts';

@@ -4,7 +4,7 @@ import type { SystemEntries } from '@paxakos/core/protocol';
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** Creates an entry whose id and whole contents are `text`. */
+/** Creates an entry that uses `text` as both its id and its contents. */
 function entryOfKind(kind: Entry['kind'], text: string): Entry {
   const bytes = encoder.encode(text);
   return { kind, id: bytes, bytes };

@@ -2,7 +2,7 @@ import type { ExploredWorld } from './explored-world.ts';
 import { type Exploration, Explorer } from './explorer.ts';
 import { worlds as allWorlds } from './worlds.ts';
 
-/** If a run explores at least this many states, or all states, it must reach all of its world's goals. */
+/** A run must reach all of its world's goals if it is exhaustive or explores at least this many states. */
 const statesOfWholeRun = 5_000_000;
 
 const usage = `usage: npm run explore -- [states] [world ...] [--first]
@@ -48,8 +48,8 @@ function printFigures(found: Exploration, seconds: number, print: (line: string)
 }
 
 /**
- * Prints the broken rule, or else the reached and the unreached goals. Returns true if the run is successful. A run that ends early need
- * not reach all goals.
+ * Prints the broken rule, if any. Otherwise, prints which goals were reached and which were not. Returns true if the run is successful. A
+ * run that ends early need not reach all goals.
  */
 function isGood(
   { violation, reached, unreached, states, isWhole }: Exploration,

@@ -11,7 +11,7 @@ export class ExploredVoter implements VoterHooks {
   readonly #rejects: string;
   readonly #relents: boolean;
   /**
-   * The proposals that this hook has rejected once, and accepts if they arrive again. Always empty if the world does not list this
+   * The proposals that this hook has rejected once, but will accept if they arrive again. Always empty if the world does not list this
    * process in `relenting`.
    */
   readonly rejected: Set<string> = new Set();

@@ -14,12 +14,12 @@ export interface SetupStep {
   readonly reaches?: string;
 }
 
-/** A small cluster whose possible runs are all explored. The id of each node is a single letter. */
+/** A cluster small enough to explore every possible run. Each node id is a single letter. */
 export interface ExploredWorld {
   readonly name: string;
   readonly founders: string;
   readonly concurrency: number;
-  /** The nodes that are not founders. They start without any data, in a step of `before`. */
+  /** The nodes that are not founders. They start without any data, in one of the `before` steps. */
   readonly newcomers?: string;
   /**
    * The steps that happen after the founders have met, and before the exploration begins. No message is lost during these steps.
@@ -41,7 +41,7 @@ export interface ExploredWorld {
   readonly appends: Readonly<Record<NodeId, readonly string[]>>;
   /** The entries that the voter hook of each node rejects, separated by spaces. Default: none. */
   readonly rejects?: Readonly<Record<NodeId, string>>;
-  /** The nodes that reject a proposal only the first time it arrives, and accept it later. Default: none. */
+  /** The nodes that reject a proposal the first time it arrives, but accept it if it arrives again. Default: none. */
   readonly relenting?: string;
   /** The maximum number of crashes in a run. After a crash, a node still has all its durable data. Default: 0. */
   readonly crashes?: number;

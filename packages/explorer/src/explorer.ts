@@ -17,10 +17,10 @@ import { WorldSetup } from './world-setup.ts';
 /** The result of an exploration. */
 export interface Exploration {
   readonly world: string;
-  /** The number of distinct states, and the number of events between them. */
+  /** The number of distinct states, and the number of transitions between them. */
   readonly states: number;
   readonly transitions: number;
-  /** The length of the shortest path to the state that is farthest away, in events. */
+  /** The search depth: the fewest events needed to reach the most distant state. */
   readonly depth: number;
   /** True if all states of the world were explored. */
   readonly isWhole: boolean;
@@ -38,7 +38,7 @@ export interface ExplorationLimits {
   readonly states?: number;
 }
 
-/** The result of an event on a node in one state. Indexes identify the states and the facts. */
+/** The result of applying an event to a node in a given state. States and facts are identified by index. */
 interface Outcome {
   readonly state: number;
   readonly facts: readonly number[];
@@ -53,9 +53,9 @@ const plainEvents = ['write', 'append', 'start', 'crash', 'lose', 'snapshot', 'w
 const aboutLives = new Set<Message['type']>(['announce', 'announced', 'challenge', 'response', 'overlap']);
 
 /**
- * Explores all states of a world, breadth-first. A message can arrive at any time after it was sent, any number of times, or
- * never. A state therefore consists of the states of all nodes and all messages that were sent so far. A node that is down is
- * equivalent to one that receives nothing. States are distinguished by 64-bit hashes.
+ * Explores all states of a world, breadth-first. A message can arrive at any time after it was sent, any number of times, or never. A world
+ * state therefore consists of each node's local state, plus every message sent so far. A node that is down is equivalent to one that
+ * receives nothing. States are distinguished by 64-bit hashes.
  */
 export class Explorer {
   readonly #world: ExploredWorld;
@@ -66,12 +66,12 @@ export class Explorer {
   readonly #outcomes: Map<number, Outcome>[][];
   readonly #seen = new HashIndex();
   /**
-   * All states in one list. Each state has one index for each node, the index of its set of facts, and the remaining budgets for crashes
-   * and other limited events.
+   * All world states in one flat list. Each consists of one local-state index per node, the index of its fact set, and the remaining
+   * budgets for crashes and other limited events.
    */
   readonly #states = new GrowingInts();
   readonly #parents = new GrowingInts();
-  /** The event that led to each state: its node, and the delivered fact or another kind of event. */
+  /** The event that led to each state: the node where it happened, and either the fact that was delivered or the kind of event. */
   readonly #events = new GrowingInts();
   #transitions = 0;
   readonly #hasObsoleteMessages: boolean;
@@ -128,7 +128,7 @@ export class Explorer {
     };
   }
 
-  /** Checks whether a new fact reaches a goal of the world. Facts from before the exploration do not count. */
+  /** Checks whether a new fact satisfies one of the world's goals. Facts from before the exploration do not count. */
   #checkGoals(added: Fact, facts: readonly number[]): void {
     const states = this.#parents.length;
     if (states > 0) this.#goals.check(added, facts, states);
@@ -190,12 +190,12 @@ export class Explorer {
   }
 
   /**
-   * Remembers, for each node and each of its states, whether a message can still matter. There are two bits for each message and
-   * combination of faults that can still happen. 0: unknown, 1: the message can matter, 2: it cannot.
+   * Caches whether a message can still matter, for each node and local state. Each pairing of a message with a set of still-possible faults
+   * takes two bits: 0 if not computed yet, 1 if the message can matter, 2 if it cannot.
    */
   readonly #obsolete: Uint8Array[][];
 
-  /** Returns the receivers to which a message can still matter, one bit each. */
+  /** Returns a bitmask of the receivers that a message can still affect. */
   #live(fact: number, receivers: number, states: readonly LocalState[], left: number): number {
     if (!this.#hasObsoleteMessages) return receivers;
     let live = 0;
@@ -268,7 +268,7 @@ export class Explorer {
 
   readonly #masks: number[] = [];
 
-  /** Returns the receivers of a message, one bit each. Other facts have no receivers. */
+  /** Returns a message's receivers as a bitmask. Facts other than messages have no receivers. */
   #receivers(fact: number): number {
     const known = this.#masks[fact];
     if (known !== undefined) return known;
@@ -297,8 +297,8 @@ export class Explorer {
   }
 
   /**
-   * Applies an event to a process, and returns the resulting facts. If the world has copies, messages about lives arrive
-   * immediately, and are not among these facts.
+   * Applies an event to a process, and returns the resulting facts. In a world with copied disks, the `aboutLives` messages are delivered
+   * immediately and left out of the result.
    */
   #happen(locals: number[], node: number, code: number, set: number): readonly number[] {
     const { state, facts, broken } = this.#outcome(node, locals[node] as number, code, set);

@@ -4,14 +4,14 @@ import { textOf } from './entry-of.ts';
 import type { Fact } from './fact.ts';
 import { nameOf } from './name-of.ts';
 
-/** A fact, and its claims about rounds. */
+/** A fact, together with what it asserts about individual rounds. */
 export interface RegisteredFact {
   readonly index: number;
   readonly fact: Fact;
   readonly text: string;
   /** The entry that the fact assigns to each combination of a round and a coordination number. Rule P4 permits only one. */
   readonly assignments: readonly { readonly round: RoundNum; readonly number: string; readonly text: string }[];
-  /** The entries that the fact claims are committed. */
+  /** The entries that are committed according to this fact. */
   readonly committed: readonly { readonly round: RoundNum; readonly text: string }[];
   /** The facts that contradict this one, with the reason. */
   readonly conflicts: Map<number, string>;
@@ -36,11 +36,11 @@ function committedOf(fact: Fact): RegisteredFact['committed'] {
   return message.entries.map(({ round, entry }) => ({ round, text: textOf(entry) }));
 }
 
-/** Assigns an index to each fact, and knows which facts contradict each other. */
+/** Assigns an index to each fact, and tracks which facts contradict each other. */
 export class FactRegistry {
   readonly #facts: RegisteredFact[] = [];
   readonly #indexes = new Map<string, number>();
-  /** The facts about each subject, such as a committed round, grouped by their claims. */
+  /** The facts about each subject, such as a committed round, grouped by what they assert about it. */
   readonly #claims = new Map<string, Map<string, number[]>>();
 
   get size(): number {

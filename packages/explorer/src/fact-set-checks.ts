@@ -39,7 +39,7 @@ export class FactSetChecks {
     this.#registry = registry;
   }
 
-  /** Returns the rule that `added` breaks together with `facts`, or `undefined` if it breaks none. */
+  /** Returns the rule that is broken by adding `added` to `facts`, or `undefined` if no rule is broken. */
   violation(added: RegisteredFact, facts: readonly number[], holds: (fact: number) => boolean): string | undefined {
     for (const [other, reason] of added.conflicts) if (holds(other)) return reason;
     const { fact, committed } = added;
@@ -79,7 +79,7 @@ export class FactSetChecks {
     return { log, voters: votersOf(this.#world, log) };
   }
 
-  /** Returns the entries that majorities have accepted in a round, each under one number. */
+  /** Returns every entry that a majority has accepted in a round under a single coordination number. */
   #chosenIn({ voters }: DerivedLog, facts: readonly number[], round: RoundNum): string[] {
     const governing = voters[round] ?? new Map<NodeId, IncarnationId>();
     const counts = new Map<string, { text: string; votes: number }>();

@@ -5,8 +5,8 @@ import { HashIndex } from './hash-index.ts';
 import { mixed } from './hash-of.ts';
 
 /**
- * All sets of facts that were reached. A set has the same index, regardless of the order in which its facts were added. Each set
- * is stored as an earlier set plus one added fact.
+ * All fact sets reached so far. A set's index does not depend on the order in which its facts were added. Each set is stored as an earlier
+ * set plus one added fact.
  */
 export class FactSets {
   readonly #registry: FactRegistry;
@@ -55,7 +55,7 @@ export class FactSets {
     return this.#holds[fact] === 1;
   }
 
-  /** Returns the set that also contains these facts. Throws if the facts contradict each other. */
+  /** Returns the index of the union of `set` and `facts`. Throws if the facts contradict each other. */
   with(set: number, facts: readonly number[]): number {
     let at = set;
     let isNew = false;

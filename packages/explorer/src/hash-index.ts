@@ -1,4 +1,4 @@
-/** A map from 64-bit keys to integers that is suitable for millions of keys. Its flat arrays need 12 bytes for each slot. */
+/** Maps 64-bit keys to integers, and scales to millions of keys. Its flat arrays need 12 bytes for each slot. */
 export class HashIndex {
   #first: Uint32Array;
   #second: Uint32Array;

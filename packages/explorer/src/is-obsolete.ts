@@ -23,13 +23,13 @@ export interface PossibleFaults {
 
 /**
  * Returns true if a message can never again affect a node that has progressed this far, whatever else happens. States that differ only in
- * such messages are equivalent. `faults` says whether the node may still crash or lose its data, because it then falls behind. `tells` is
- * true if nodes send each other missed entries.
+ * such messages are equivalent. `faults` says whether the node may still crash or lose its data, either of which would set it back. `tells`
+ * is true if nodes send each other missed entries.
  *
- * A promise or an acceptance counts only for the bid that it answers, and each bid has its own number. If nodes send each other
- * missed entries, such a vote can also show the receiver that an entry is missing. A `prepare` or `propose` message with a number
- * below the promised one is refused. No node votes on committed rounds. All this is true only in worlds in which refusals are
- * always lost, so the function is called only there.
+ * A promise or an acceptance counts only for the bid that it answers, and each bid has its own number. If nodes send each other missed
+ * entries, such a vote can also show the receiver that an entry is missing. A `prepare` or `propose` message with a number below the
+ * promised one is refused. No node votes on committed rounds. This reasoning holds only if refusals are always lost, so the function is not
+ * called for other worlds.
  */
 export function isObsolete(message: Message, progress: Progress, faults: PossibleFaults, tells: boolean): boolean {
   switch (message.type) {
@@ -57,8 +57,8 @@ export function isObsolete(message: Message, progress: Progress, faults: Possibl
 }
 
 /**
- * Returns true if messages can become obsolete in a world. For that, the world must lose all refusals, so that an obsolete message gets no
- * answer. The world must also have no copied disks, because a late vote could reveal a copy.
+ * Returns true if messages can become obsolete in a world. This requires the world to drop all refusals, so that an obsolete message gets
+ * no answer. The world must also have no copied disks, because a late vote could reveal a copy.
  */
 export function hasObsoleteMessages({ copies, lost }: ExploredWorld): boolean {
   return copies === undefined && lost.includes('supplanted') && lost.includes('converged');

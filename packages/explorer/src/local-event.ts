@@ -20,7 +20,7 @@ export interface Disk {
   readonly records: readonly DurableRecord[];
 }
 
-/** Everything that a life knows when it begins. */
+/** The information that a node starts a life with. */
 export interface LifeStart {
   readonly disk: Disk | undefined;
   readonly origin: Origin;
@@ -38,7 +38,7 @@ export interface LifeStart {
   readonly isExplored: boolean;
 }
 
-/** Returns everything that the first life of a node knows when it begins. */
+/** Returns the information that a node starts its first life with. */
 export function firstLifeStart(origin: Origin, clusterId: ClusterId | undefined): LifeStart {
   return {
     disk: undefined,
@@ -52,7 +52,7 @@ export function firstLifeStart(origin: Origin, clusterId: ClusterId | undefined)
   };
 }
 
-/** The progress of a node. It decides which messages still matter to the node. */
+/** A node's progress, which determines the messages that can still affect it. */
 export interface Progress {
   readonly promised: CoordNum | undefined;
   /** The greatest coordination number that the node has durably promised. */

@@ -92,8 +92,8 @@ export class LocalNode {
   }
 
   /**
-   * True if the node receives nothing, because its process is not running or too many writes are pending. Without this limit,
-   * repeated messages would add writes forever.
+   * True if the node receives nothing, because its process is not running or too many writes are pending. Without a limit on pending
+   * writes, duplicate messages would add writes forever.
    */
   get isBusy(): boolean {
     return this.#isOver || this.#lifeStart.isDormant || this.#writes.length >= writesMax;
@@ -111,7 +111,7 @@ export class LocalNode {
     return this.#wakeAt !== nowhere && mayWake(this.#world, this.#process);
   }
 
-  /** The progress of the node, which decides which messages still matter to it. */
+  /** The node's progress, which determines the messages that can still affect it. */
   get progress(): Progress {
     const { acceptor, learner } = this.#replica.view;
     return {
@@ -150,7 +150,7 @@ export class LocalNode {
     return [this.#votes.promised, this.#snapshot, others];
   }
 
-  /** Returns everything that the next life of the node knows when it begins. */
+  /** Returns the information that the node starts its next life with. */
   nextLife(losesMemory: boolean): LifeStart {
     const { origin, life, clusterId } = this.#lifeStart;
     const next = { life: life + 1, appended: this.#appended, isDormant: false, isExplored: this.#isExplored };
@@ -160,7 +160,7 @@ export class LocalNode {
     return { ...next, disk, origin, clusterId, voted: this.#votes.voted };
   }
 
-  /** Returns the end of this life as a fact. The argument is the beginning of the next life. */
+  /** Returns a fact that records the end of this life. The argument describes how the next life starts. */
   endedAs({ disk }: LifeStart): Fact {
     const { promised } = this.#votes;
     const keeps = disk === undefined ? 'nothing' : disk.snapshot === undefined ? 'log' : 'snapshot';
@@ -201,8 +201,8 @@ export class LocalNode {
   }
 
   /**
-   * Handles a message from another cluster, which must not change anything (P13). The node may answer only a sender that does not
-   * belong to a cluster yet.
+   * Handles a message from another cluster, which must not change anything (P13). The node must not answer unless the sender has yet to
+   * join a cluster.
    */
   #ignore(sender: Sender, message: Message): void {
     const before = this.fingerprint;

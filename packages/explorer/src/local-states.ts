@@ -5,7 +5,7 @@ import { hashOf } from './hash-of.ts';
 import type { LifeStart, LocalEvent, Progress } from './local-event.ts';
 import { LocalNode } from './local-node.ts';
 
-/** A state of one process, and the event of the same life that led to it. */
+/** A state of one process, and the event that led to this state within the current life. */
 export interface LocalState {
   readonly index: number;
   readonly lifeStart: LifeStart;
@@ -19,7 +19,7 @@ export interface LocalState {
   readonly progress: Progress;
 }
 
-/** The result of an event on a node. */
+/** The result of applying an event to a node. */
 export interface Step {
   readonly state: LocalState;
   /** The facts in the order in which they happened. */
@@ -27,8 +27,8 @@ export interface Step {
 }
 
 /**
- * All states of one process that were reached. The same events always lead to the same replica, so each state is stored as a
- * sequence of events.
+ * All the states that one process has reached. The same events always lead to the same replica, so each state is stored as a sequence of
+ * events.
  */
 export class LocalStates {
   readonly #world: ExploredWorld;
@@ -55,7 +55,7 @@ export class LocalStates {
     return { facts: node.takeFacts(), state: this.#note(node, lifeStart, undefined) };
   }
 
-  /** Returns everything that a second process knows when it starts with a copy of this node's disk. It can start at any time. */
+  /** Returns the information that a clone starts with, given a copy of this node's disk. The clone can start at any time. */
   copyOf(state: LocalState): LifeStart {
     return { ...this.#rebuild(state).nextLife(false), life: 1, isDormant: true };
   }

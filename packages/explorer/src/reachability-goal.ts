@@ -75,7 +75,7 @@ export function proposes(node: NodeId, text: string): ReachabilityGoal {
   return { name: `${node} proposes ${text}`, isReached };
 }
 
-/** The node sends a proposal again. It sends the first copy to all nodes, but a repeated one only to a single node. */
+/** The node resends a proposal. The original goes to all nodes, whereas a resend goes to just one. */
 export function repeats(node: NodeId): ReachabilityGoal {
   const isReached = (added: Fact): boolean =>
     added.type === 'sent' && added.to.length === 1 && saidBy(added, node, 'propose') !== undefined;
@@ -110,7 +110,7 @@ export function promises(incarnation: IncarnationId): ReachabilityGoal {
   return { name: `${incarnation} promises`, isReached };
 }
 
-/** Returns whether the fact is an acceptance by this incarnation in a round in which its votes count. */
+/** Returns whether the fact is an acceptance by the given incarnation, in a round where that incarnation is a voter. */
 function isVoteOf(
   incarnation: IncarnationId,
   added: Fact,
@@ -127,10 +127,7 @@ export function accepts(incarnation: IncarnationId): ReachabilityGoal {
   return { name: `${incarnation} accepts`, isReached: (added, context) => isVoteOf(incarnation, added, context) };
 }
 
-/**
- * Some entry after `text` is committed when exactly `count` nodes have accepted it. The leader therefore did not wait for the
- * others.
- */
+/** Some entry after `text` is committed with exactly `count` acceptances, which shows that the leader did not wait for the other nodes. */
 export function commitsWith(count: number, text: string): ReachabilityGoal {
   const isReached = (added: Fact, { facts }: TraceContext): boolean => {
     if (added.type !== 'known') return false;
@@ -143,7 +140,7 @@ export function commitsWith(count: number, text: string): ReachabilityGoal {
 }
 
 /**
- * The node proposes in rounds in which `incarnation` votes, under a number that the same voter's previous incarnation promised (P5, H76).
+ * The node proposes in rounds where `incarnation` votes, using a number promised by `former`, that voter's previous incarnation (P5, H76).
  */
 export function leadsOver(node: NodeId, incarnation: IncarnationId, former: IncarnationId): ReachabilityGoal {
   const isReached = (added: Fact, { facts, votersIn }: TraceContext): boolean => {
@@ -164,8 +161,8 @@ export function leadsOver(node: NodeId, incarnation: IncarnationId, former: Inca
 }
 
 /**
- * The new incarnation of a node accepts a lower number than the former one promised. That promise does not bind the new
- * incarnation, and must not count in rounds where the new one votes (H70).
+ * A node's new incarnation accepts a proposal numbered lower than its former incarnation's promise. That promise does not bind the new
+ * incarnation, and must not count in rounds where the new incarnation votes (H70).
  */
 export function acceptsBelow(incarnation: IncarnationId, former: IncarnationId): ReachabilityGoal {
   const isReached = (added: Fact, context: TraceContext): boolean =>

@@ -31,7 +31,7 @@ export class ReachedGoals {
     return this.#unreached.map(({ name }) => name);
   }
 
-  /** Checks whether a new fact reaches further goals. `facts` are the earlier ones, and `states` counts the states so far. */
+  /** Checks whether a new fact satisfies any remaining goals. `facts` are the earlier facts, and `states` is the state count so far. */
   check(added: Fact, facts: readonly number[], states: number): void {
     if (this.#unreached.length === 0) return;
     const context = this.#contextOf(facts);

@@ -2,8 +2,8 @@ import { fingerprint, type Replacer } from '@paxakos/core/protocol';
 import type { ExploredWorld } from './explored-world.ts';
 
 /**
- * The fields and classes of a replica that cannot affect which states are reachable. They follow from other parts, or affect only reports
- * and retransmission timing.
+ * The fields and classes of a replica that cannot affect which states are reachable. They are derived from other fields, or affect only
+ * reports and retransmission timing.
  */
 const ignored = [
   'acceptedInMs',
@@ -36,10 +36,7 @@ function challengedIn(tracked: ReadonlyMap<string, { readonly challenge: unknown
   return [...tracked].filter(([, { challenge }]) => challenge !== undefined);
 }
 
-/**
- * Returns the proposals that promises have reported for each round, in an order that does not depend on the order of the
- * promises.
- */
+/** Returns the proposals reported in promises for each round, sorted so that the promises' arrival order makes no difference. */
 function inAnyOrder(reports: ReadonlyMap<unknown, ReadonlyMap<unknown, unknown>>): string[] {
   const textOf = (ofRound: ReadonlyMap<unknown, unknown>): string => {
     return fingerprint([...ofRound].map((each) => fingerprint(each)).sort());
@@ -48,9 +45,9 @@ function inAnyOrder(reports: ReadonlyMap<unknown, ReadonlyMap<unknown, unknown>>
 }
 
 /**
- * Returns a replacer for `fingerprint` that hides the differences that do not matter in a world. `durable` is the last durable
- * ticket of the replica. The replacer must not refer to the replica, because compiled code remembers the last replacer and would
- * keep the replica in memory.
+ * Returns a replacer for `fingerprint` that hides differences irrelevant to the given world. `durable` is the last durable ticket of the
+ * replica. The replacer must not refer to the replica, because compiled code remembers the last replacer and would keep the replica in
+ * memory.
  */
 export function relevantParts({ copies, lost }: ExploredWorld, durable: number): Replacer {
   const isWatched = copies !== undefined;
@@ -59,8 +56,7 @@ export function relevantParts({ copies, lost }: ExploredWorld, durable: number):
     if (skipped.has(name)) return undefined;
     if (typeof part === 'number') return tickets.has(name) ? Math.max(0, part - durable) : part;
     if (Array.isArray(part) && unordered.has(name)) return part.map((each) => fingerprint(each)).sort();
-    // Mandates and promises both have a field `accepted`. In a mandate, this field is a map. It affects only the times at which
-    // messages are sent again.
+    // Mandates and promises both have an `accepted` field. A mandate's is a map, and affects only retransmission timing.
     if (name === 'accepted' && part instanceof Map) return undefined;
     if (name === '#reports') return inAnyOrder(part as Map<unknown, Map<unknown, unknown>>);
     return name === '#tracked' && !isWatched ? challengedIn(part as Map<string, { challenge: unknown }>) : part;

@@ -37,7 +37,7 @@ export function settingsOf(
     clusterId,
     origin,
     initial: { members: foundersOf(world), concurrency: world.concurrency },
-    // Challenges of different processes must differ.
+    // Each process must generate different challenges.
     random: () => process.charCodeAt(0) / 2 ** 48,
     voter,
     entries: systemEntries,

@@ -13,9 +13,8 @@ export function must(condition: boolean, rule: string): asserts condition {
 }
 
 /**
- * Compares the votes of one incarnation with its durable data. A vote must be durable before it is sent (P1). Its coordination
- * number must not be lower than that of the previous vote (P2). No crash and no snapshot may cause the node to forget a vote
- * (P3).
+ * Compares the votes of one incarnation with its durable data. A vote must be durable before it is sent (P1). Its coordination number must
+ * not be lower than that of the previous vote (P2). Neither a crash nor a snapshot may cause the node to forget a vote (P3).
  */
 export class VoteChecks {
   readonly #id: NodeId;
@@ -67,7 +66,7 @@ export class VoteChecks {
     this.#mustHold('its storage', acceptor.promised, learner.committed, (round) => acceptor.acceptedIn(round));
   }
 
-  /** Throws if any durable vote was forgotten. Rounds up to `settled` do not count. */
+  /** Throws if any durable vote was forgotten. Rounds up to `settled` are not checked. */
   #mustHold(
     who: string,
     promised: CoordNum | undefined,

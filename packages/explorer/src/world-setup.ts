@@ -22,7 +22,7 @@ export class WorldSetup {
   readonly #onFact: OnFact;
   readonly #locals: LocalState[] = [];
   #pending: Delivery[] = [];
-  /** The nodes that messages reach in the current step. */
+  /** The nodes that receive messages in the current step. */
   #reached: string;
   /** The cluster that newcomers are told to join. */
   #cluster: ClusterId | undefined;

@@ -23,8 +23,8 @@ import {
 } from './reachability-goal.ts';
 
 /**
- * The types of messages that merely tell a node that other nodes know more. `repairTypes` also contains the messages that request
- * and return missed entries.
+ * The types of messages that merely tell a node that it is behind its peers. `repairTypes` also contains the messages that request and
+ * return missed entries.
  */
 const hintTypes: readonly Message['type'][] = ['supplanted', 'converged', 'progress', 'inquire', 'meet'];
 const repairTypes: readonly Message['type'][] = [...hintTypes, 'fetch', 'entries', 'founded'];
@@ -69,7 +69,7 @@ export const worlds: readonly ExploredWorld[] = [
     lost: repairTypes,
     goals: [promisesAgain('c'), proposes('b', 'x')],
   },
-  // With a `supplanted` message, voters refuse a bid whose number is too low. In all other worlds, this answer is always lost.
+  // Voters answer `supplanted` if a bid's number is too low. In all other worlds, this answer is always lost.
   {
     name: 'refusals',
     founders: 'abc',
@@ -260,7 +260,7 @@ export const worlds: readonly ExploredWorld[] = [
     lost: without(repairTypes, 'fetch', 'entries', 'founded'),
     goals: [commitsAfter('rejoin c c1 1', '+c2'), accepts('c1'), losesMemory('c'), accepts('c2')],
   },
-  // Process `C` starts with a copy of the disk of `c`, under the same id. Only one of the two processes may vote (P15).
+  // Process `C` starts with a copy of `c`'s disk, under the same id. Only one of the two processes may vote (P15).
   {
     name: 'copied disk',
     founders: 'abc',
@@ -273,8 +273,8 @@ export const worlds: readonly ExploredWorld[] = [
     lost: repairTypes,
     goals: [yields('C1'), promisesAgain('c'), proposes('b', 'x')],
   },
-  // Process `A` starts with a copy of the disk of `a`. No other node has seen a vote from `a`, because a candidate or leader does
-  // not send its own votes. If neither process has voted yet, either one may end.
+  // Process `A` starts with a copy of `a`'s disk. No other node has seen a vote from `a`, because a candidate or leader does not send its
+  // own votes. If neither process has voted yet, either one may end.
   {
     name: 'copied leader',
     founders: 'abc',

@@ -20,11 +20,11 @@ const claimName = /^claim-(\d+)$/;
 const draftName = /^claim-.*\.tmp$/;
 
 /**
- * Claims a directory with a file `claim-N`. The claim with the highest N identifies the process that holds the directory, and is
- * never deleted. `link` creates the file with its complete text, and fails if the file exists, so only one process can make each
- * claim. This process then deletes the lower claims. A slow process that has made a lower claim sees the higher one, and deletes
- * its own. There is therefore at most one holder, even if many processes try at the same time. `release` empties the file, which
- * also works if the disk is full.
+ * Claims a directory by creating a file named `claim-N`. The claim with the highest N identifies the process that holds the directory, and
+ * is never deleted. `link` creates the file with its complete text, and fails if the file exists, so only one process can make each claim.
+ * The winner then deletes the lower claims. A slow process that has made a lower claim sees the higher one, and deletes its own. There is
+ * therefore at most one holder, even if many processes try at the same time. `release` empties the file, which also works if the disk is
+ * full.
  */
 export async function claimDirectory(
   directory: string,
@@ -61,7 +61,7 @@ async function isClaimed(directory: string, number: number, text: string): Promi
   try {
     await link(draft, path);
   } catch (error) {
-    // Another process has made this claim first, or has deleted the draft of this process.
+    // Another process has made this claim first, or has deleted this process's temporary file.
     if (codeOf(error) === 'EEXIST' || codeOf(error) === 'ENOENT') return false;
     throw error;
   } finally {

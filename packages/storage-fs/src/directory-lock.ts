@@ -35,8 +35,8 @@ export async function lockDirectory(
     if (flockResult === 'busy') throw lockedBy(directory, describeProcess(await currentHolder(directory), self));
     const claim = await claimDirectory(directory, self, async (holder) => {
       const liveness = await livenessOf(holder, self);
-      // If it is unknown whether the holder runs, the kernel lock can decide: if the holder had this lock, and this process has it
-      // now, the holder is gone.
+      // If the holder's liveness is unknown, the kernel lock can settle it: a holder that had the lock must be gone if this process has it
+      // now.
       return liveness === 'gone' || (liveness === 'unknown' && flockResult === 'taken' && holder.hasFlock);
     });
     if ('holder' in claim) throw lockedBy(directory, describeProcess(claim.holder, self), claim.path);

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 
-// docs/format.md of this package describes every field.
+// Every field is described in this package's docs/format.md.
 
 /** The format version of every file that this release writes. This release reads no other version. */
 export const formatVersion = 1;
@@ -10,7 +10,7 @@ export const formatVersion = 1;
  */
 export const segmentHeaderBytes = 512;
 export const frameHeaderBytes = 64;
-/** The size of one entry in the table of a frame, in bytes. The entry contains the length and the rounds of one record. */
+/** The size of one entry in a frame's record table, in bytes. The entry contains the length and the rounds of one record. */
 export const tableEntryBytes = 20;
 export const snapshotHeaderBytes = 96;
 /** The size of a full block of a snapshot, in bytes. */
@@ -60,7 +60,7 @@ export interface SnapshotHeader {
   readonly round: number;
   /** The sequence number of the first record that the snapshot does not cover. */
   readonly position: number;
-  /** The numbers of the first segment that is kept, of its first frame, and of its first record. */
+  /** The number of the first retained segment, and the numbers of its first frame and first record. */
   readonly firstSegment: number;
   readonly firstFrame: number;
   readonly firstSequence: number;
@@ -110,7 +110,7 @@ export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
   return bytes;
 }
 
-/** Returns undefined if the checksum is wrong. The caller must check the version first. */
+/** Returns undefined if the checksum does not match. The caller must check the version first. */
 export function decodeSegmentHeader(bytes: Uint8Array): SegmentHeader | undefined {
   const view = viewOf(bytes);
   if (view.getUint32(12, true) !== crc32(bytes.subarray(16, segmentHeaderBytes))) return undefined;
@@ -177,7 +177,7 @@ export function encodeSnapshotHeader(header: SnapshotHeader): Uint8Array {
   return target;
 }
 
-/** Returns undefined if the checksum is wrong. The caller must check the version first. */
+/** Returns undefined if the checksum does not match. The caller must check the version first. */
 export function decodeSnapshotHeader(header: Uint8Array): SnapshotHeader | undefined {
   const view = viewOf(header);
   if (view.getUint32(12, true) !== crc32(header.subarray(16, snapshotHeaderBytes))) return undefined;

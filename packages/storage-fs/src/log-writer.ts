@@ -97,7 +97,7 @@ export class LogWriter {
     await this.append([]).catch(() => {});
     await this.#settled;
     if (this.#failure === undefined && !this.#isClean) {
-      // All records are already durable. The mark only makes it possible to detect damage to the last ones.
+      // All records are already durable. The `close` frame only makes damage to the last records detectable.
       await this.#write([], frameKinds.close, frameHeaderBytes).catch(() => {});
     }
     await this.#preallocator.close();
@@ -150,8 +150,8 @@ export class LogWriter {
   }
 
   /**
-   * Continues the log in the next segment. That segment must exist before this one is sealed, and the seal must be durable before the log
-   * continues.
+   * Continues the log in the next segment. The new segment must exist before the current one is sealed, and the seal must be durable before
+   * the log continues.
    */
   async #startNextSegment(): Promise<void> {
     const { number } = this.#active;

@@ -8,7 +8,7 @@ import { codeOf } from './storage-errors.ts';
  */
 const foreign: ReadonlySet<string | undefined> = new Set(['EACCES', 'EPERM', 'EINVAL']);
 
-/** Creates a directory and its missing parents. Makes the name of each one durable in its parent. */
+/** Creates a directory and its missing parents. Makes each new directory entry durable. */
 export async function makeDirectories(files: FileSystem, path: string): Promise<void> {
   const parent = dirname(path);
   let isMade: boolean;

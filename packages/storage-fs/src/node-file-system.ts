@@ -75,7 +75,7 @@ class NodeFile implements OpenFile {
 }
 
 async function syncDirectory(path: string): Promise<void> {
-  // On Windows, a directory cannot be synced. The file system records changes of names in a journal.
+  // On Windows, a directory cannot be synced. The file system journals directory changes instead.
   if (process.platform === 'win32') return;
   const descriptor = await promised<number>((end) => open(path, 'r', end));
   try {

@@ -22,8 +22,8 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
 }
 
 /**
- * Reads the log in a directory, or creates a new log. Rejects with a `StorageError` if a record that the snapshot does not cover is
- * damaged, unless a crash could have caused the damage. If only covered records are damaged, the log begins after them.
+ * Reads the log in a directory, or creates a new log. Rejects with a `StorageError` if a record not covered by the snapshot has damage that
+ * a crash cannot explain. If only covered records are damaged, the log begins after them.
  */
 export async function recoverLog(files: FileSystem, directory: string, capacityBytes: number): Promise<RecoveredLog> {
   const names = await files.list(directory);

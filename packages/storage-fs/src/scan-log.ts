@@ -21,7 +21,7 @@ export const beginning: LogPosition = { frame: 1, sequence: 1, highestRound: 0 }
 
 /** The log that a directory contains. */
 export interface ScannedLog {
-  /** The segments in order. The log may begin later than it once did, but it lacks only records that the snapshot covers. */
+  /** The segments in order. Records may be missing from the start of the log, but only if the snapshot covers them. */
   readonly segments: readonly Segment[];
   /** An empty segment that was created in advance. */
   readonly spare: SegmentHeader | undefined;
@@ -35,7 +35,7 @@ export interface ScannedLog {
 
 /**
  * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if such a
- * record is damaged, unless a crash could have caused the damage. If only covered records are damaged, the log begins after them.
+ * record has damage that a crash cannot explain. If only covered records are damaged, the log begins after them.
  */
 export async function scanLog(
   files: FileSystem,
@@ -117,7 +117,7 @@ class LogScanner implements ScannedLog {
   #add(segment: Segment, { last, lostThrough, tornEnd }: ScannedSegment): void {
     const before = this.segments.at(-1);
     if (segment.firstFrame !== this.#end.frame) {
-      // Only records that the snapshot covers are lost. The segments before them are not retained either.
+      // The snapshot covers all the lost records. The segments that precede them are dropped too.
       this.segments = [];
       this.#damage = undefined;
     } else if (this.#damage !== undefined) {
@@ -161,10 +161,10 @@ async function readHeader(
   const version = viewOf(bytes).getUint32(8, true);
   if (version !== formatVersion) throw storageErrors.unknownVersion(path, version, formatVersion);
   const header = decodeSegmentHeader(bytes);
-  if (header === undefined) throw storageErrors.corrupt(path, 16, 'the checksum of the header is wrong');
+  if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
   if (header.number !== number)
     throw storageErrors.corrupt(path, 16, `this is segment ${header.number}, but its file name does not match`);
-  // A segment has its full length from the beginning, so a crash cannot make it shorter.
+  // A segment is preallocated to its full length, so a crash cannot make it shorter.
   if (length < header.capacityBytes)
     throw storageErrors.corrupt(path, length, `the file is truncated: it should have ${header.capacityBytes} bytes`);
   return header;

@@ -39,7 +39,7 @@ const chunkBytes = 1_048_576;
 
 /**
  * Reads the frames of a segment and adds them to its index. Each frame is written only after the previous one was synced, so a
- * crash can only damage the last frame. If the header of a later frame exists, no crash can have caused the damage.
+ * crash can only damage the last frame. If a damaged frame is followed by another frame's header, no crash can have caused the damage.
  *
  * A snapshot covers all records before `position`. If only such records are lost, the segment begins at the later frame.
  * Otherwise, rejects with a `StorageError`.

@@ -34,7 +34,7 @@ export class SegmentPreallocator {
     this.#spare = spare;
   }
 
-  /** Starts creating a segment, unless the previous one has not been taken yet. If the creation fails, `take` rejects. */
+  /** Starts creating a segment, unless one is already waiting to be taken. If the creation fails, `take` rejects. */
   prepare(number: number): void {
     if (this.#making !== undefined) return;
     this.#making = this.#make(number);

@@ -121,7 +121,7 @@ export async function readSnapshotHeader(
     const version = viewOf(bytes).getUint32(8, true);
     if (version !== formatVersion) throw storageErrors.unknownVersion(path, version, formatVersion);
     const header = decodeSnapshotHeader(bytes);
-    if (header === undefined) throw storageErrors.corrupt(path, 16, 'the checksum of the header is wrong');
+    if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
     if (header.number !== number)
       throw storageErrors.corrupt(path, 32, `this is snapshot ${header.number}, but its file name does not match`);
     const expected = snapshotHeaderBytes + header.bytesLength + 4 * Math.ceil(header.bytesLength / snapshotDataBytes);
@@ -153,7 +153,7 @@ export async function* readBlocks(
       const block = bytes.subarray(at, at + snapshotBlockBytes);
       const data = block.subarray(4);
       if (data.length === 0 || viewOf(block).getUint32(0, true) !== snapshotBlockChecksum(data, index, seed))
-        throw storageErrors.corrupt(path, offset + at, 'the checksum of the snapshot is wrong');
+        throw storageErrors.corrupt(path, offset + at, 'the snapshot checksum does not match');
       const start = index * snapshotDataBytes;
       yield data.subarray(Math.max(0, from - start), to - start);
     }

@@ -37,7 +37,7 @@ interface OpenLog {
 
 const recordBytesMax = 2 ** 31 - 1;
 
-/** A log that consists of segments, and its snapshots, in one directory of a file system. */
+/** A segmented log and its snapshots, stored in one directory. */
 export class StableStorage implements Storage {
   readonly #files: FileSystem;
   readonly #directory: string;

@@ -22,7 +22,7 @@ const maxPingOutDefault = 3;
 const retryMs = 100;
 
 /**
- * Connects to a server. Retries for up to `timeMsMax` milliseconds, unless no further attempt can succeed. If it fails, rejects with a
+ * Connects to a server. Retries for up to `timeMsMax` milliseconds, but stops early on a permanent error. If it fails, rejects with a
  * `TransportError` that contains the reason.
  */
 export async function connectToServer(

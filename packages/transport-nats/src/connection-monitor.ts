@@ -21,8 +21,8 @@ export class ConnectionMonitor {
   readonly #bus: BusConnection;
   readonly #trouble: TroubleReporter;
   /**
-   * This transport's subject prefix. If the server refuses a subject without this prefix, the transport ignores the refusal. Such a refusal
-   * concerns only the application, which may share the connection.
+   * This transport's subject prefix. Refusals of other subjects are ignored, because they concern only the application, which may share the
+   * connection.
    */
   readonly #subjects: string;
   readonly #onStale: () => void;
@@ -36,7 +36,7 @@ export class ConnectionMonitor {
   /** Describes the last transport operation that the server refused. */
   refusal: string | undefined;
 
-  /** `onStale` is called when the client gives up the connection, for example because the server no longer answers pings. */
+  /** `onStale` is called when the client abandons the connection, for example because the server no longer answers pings. */
   constructor(bus: BusConnection, trouble: TroubleReporter, base: string, onStale: () => void) {
     this.#bus = bus;
     this.#trouble = trouble;

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 const channel = 'net.client.socket';
 
 /**
- * Runs `work`, and destroys any sockets it opened if it fails or is aborted. The NATS client forgets a socket if no server has ever
+ * Runs `work`. If it fails or is aborted, destroys any sockets that it opened. The NATS client forgets a socket if no server has ever
  * answered on it, and such a socket would keep the process alive. If `signal` is aborted, the returned promise rejects immediately, even if
  * the client is still waiting. If the client does connect later, that connection is closed.
  *
@@ -27,7 +27,7 @@ export async function withSocketCleanup<Connection extends { close(): Promise<vo
   const take = (message: unknown): void => {
     if (owner.getStore() !== true) return;
     const { socket } = message as { readonly socket: Socket };
-    // Node.js sends this message before the socket starts to connect. The socket is therefore destroyed a moment later.
+    // Node.js announces the socket before it starts connecting, so destroying it has to wait a moment.
     if (end.signal.aborted) setImmediate(() => socket.destroy());
     else end.signal.addEventListener('abort', () => socket.destroy());
   };

@@ -7,7 +7,7 @@ import { ServerSelector } from './server-selector.ts';
 /** The settings for connections to Redis. */
 export interface ConnectionTarget {
   readonly options: RedisOptions;
-  /** Finds the server that has the channels. Undefined unless the target is a Redis Cluster. */
+  /** Finds the server that serves the channels. Undefined unless the target is a Redis Cluster. */
   readonly selector: ServerSelector | undefined;
   /** The address of the first server, for error messages. */
   readonly server: string;

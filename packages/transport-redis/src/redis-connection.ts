@@ -97,7 +97,7 @@ export class RedisConnection {
     this.followRedirect(error);
   }
 
-  /** If the error names another server that has the channels, reconnects to that server. */
+  /** If the error says that another server now serves the channels, reconnects to that server. */
   followRedirect(error: unknown): void {
     if (this.#selector?.followRedirect(error) !== true || this.redis.status !== 'ready') return;
     this.#down('the slot of the channels is on another server');

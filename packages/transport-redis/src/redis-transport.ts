@@ -213,7 +213,7 @@ function subscriberTo(
       await checkServer(redis, server, selector !== undefined);
       await subscribe(redis);
     },
-    // Subscribes again to probe the connection. If the server accepts the subscription, it still has the channels.
+    // Subscribes again to probe the connection. If the server accepts the subscription, it still serves the channels.
     probe: subscribe,
   });
 }

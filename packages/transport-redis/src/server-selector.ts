@@ -21,9 +21,9 @@ export class ServerSelector {
     this.#natMap = natMap;
   }
 
-  /** If the error names the server that has the channels, selects that server and returns true. Otherwise, returns false. */
+  /** If the error names the server that serves the channels, selects that server and returns true. Otherwise, returns false. */
   followRedirect(error: unknown): boolean {
-    // If the error names no host, the port belongs to the host of the server that answered.
+    // If the error names no host, the new port is on the same host as the server that answered.
     const match = error instanceof Error ? /^MOVED \d+ (.*):(\d+)$/.exec(error.message) : null;
     if (match === null) return false;
     const [, host = '', port = ''] = match;

@@ -1,6 +1,6 @@
 // A ZeroMQ message has one or two parts. If it has one part, this part is a frame. If it has two, the first contains the lengths
 // of several frames (32 bits each, little-endian), and the second contains the frames themselves. This format is several times
-// faster than one part for each small frame. With CURVE, a proof of the sender comes before these parts.
+// faster than one part for each small frame. With CURVE, a proof of the sender's identity comes before these parts.
 
 /** The maximum total size of the frames batched into one message, in bytes. A single frame can be larger. */
 export const batchBytesMax: number = 256 * 1024;

@@ -34,7 +34,7 @@ export class ListeningSocket {
   #refusedAt = 0;
 
   /**
-   * Starts to listen immediately. With `senders`, each message must begin with a proof of its sender. If the socket cannot
+   * Starts listening immediately. With `senders`, each message must begin with a proof of its sender's identity. If the socket cannot
    * listen, throws a `TransportError` that names the endpoint and the cause.
    */
   constructor(endpoint: string, options: SocketOptions<Pull>, trouble: TroubleReporter, senders?: SenderCheck) {
@@ -43,7 +43,7 @@ export class ListeningSocket {
     const socket = new Pull({ ...options, receiveHighWaterMark });
     try {
       socket.bindSync(endpoint);
-      // The events must be read after `bindSync`. Otherwise, if `bindSync` fails, its error would not contain the cause.
+      // Events must be read only after `bindSync`. Otherwise, a `bindSync` error would not include the cause.
       this.#ended = readEvents(socket.events, (event) => this.#onEvent(event));
     } catch (error) {
       socket.close();
@@ -72,8 +72,8 @@ export class ListeningSocket {
   }
 
   /**
-   * Resolves to the next message and those that already wait behind it. They are delivered together, so that a node that has fallen
-   * behind answers them with one frame and one write.
+   * Resolves to the next message and any already queued behind it. They are delivered together, so that a node that has fallen behind
+   * answers them with one frame and one write.
    */
   async #receiveWaiting(): Promise<Buffer[][]> {
     const messages = [await this.#socket.receive()];
@@ -136,8 +136,8 @@ function cannotListen(endpoint: string, cause: unknown): TransportError {
 }
 
 /**
- * Rejects with a `TransportError` if a running process listens at an IPC endpoint, because ZeroMQ would take over the path of
- * that process. A path that a killed process left behind can be used again.
+ * Rejects with a `TransportError` if a running process listens at an IPC endpoint, because ZeroMQ would take over that process's socket
+ * path. A path left behind by a killed process can be reused.
  */
 export async function checkIpcFree(endpoint: string): Promise<void> {
   const path = /^ipc:\/\/([^*].*)$/.exec(endpoint)?.[1];

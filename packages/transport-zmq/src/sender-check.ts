@@ -1,6 +1,6 @@
 // zeromq.js does not report which key a connection has used, because it does not pass on the `User-Id` that libzmq adds to a
-// message. With CURVE, each message therefore begins with a proof of its sender. Only the sender and the receiver can compute this
-// proof. Each of them uses its own secret key and the other node's public key. CURVE encrypts the proof, so only the holder of the
+// message. With CURVE, each message therefore begins with a proof of its sender's identity. Only the sender and the receiver can compute
+// this proof. Each of them uses its own secret key and the other node's public key. CURVE encrypts the proof, so only the holder of the
 // receiver's secret key can read it.
 import { createPrivateKey, createPublicKey, diffieHellman, hkdfSync, timingSafeEqual } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';
@@ -13,7 +13,7 @@ const proofBytes = 32;
 const secretHead = Buffer.from('302e020100300506032b656e04220420', 'hex');
 const publicHead = Buffer.from('302a300506032b656e032100', 'hex');
 
-/** Returns the proof for two keys in Z85. Throws if the public key is malformed, or is one of the few that yield no shared secret. */
+/** Returns the proof for two Z85-encoded keys. Throws if the public key is malformed, or is one of the few that yield no shared secret. */
 function proofOf(secretKey: string, publicKey: string): Buffer {
   const secret = diffieHellman({
     privateKey: createPrivateKey({

@@ -124,7 +124,8 @@ function checkCurve(curve: CurveOptions): void {
 const peerOption = (id: NodeId): string => `curve.peers[${JSON.stringify(id)}]`;
 
 /**
- * Throws an `InvalidError` if `peers` lists a different key for this node. The other nodes would drop all frames from this node.
+ * Throws an `InvalidError` if `peers` lists a different key for this node. With that mismatch, the other nodes would drop all frames from
+ * this node.
  */
 export function checkOwnKey({ publicKey, peers }: CurveOptions, self: NodeId): void {
   if (!Object.hasOwn(peers, self) || peers[self] === publicKey) return;

@@ -10,7 +10,7 @@ export interface Outcome {
   /** The value immediately after the operation. */
   readonly value: number;
   readonly refused?: CalculatorRefusal;
-  /** Set if the same operation was committed before. The other fields are then those of the first outcome. */
+  /** Set if the same operation was committed before. The other fields then repeat the original outcome. */
   readonly repeated?: true;
 }
 

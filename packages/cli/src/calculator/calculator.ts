@@ -8,7 +8,7 @@ import {
 } from './calculator-operation.ts';
 import { History, type HistoryColumns } from './history.ts';
 
-/** The default number of operations that a calculator remembers. If an older operation is sent again, it is applied again. */
+/** The default number of recent operations that a calculator remembers. A forgotten operation is applied again if it is resent. */
 const rememberedMax: number = 2 ** 19;
 
 /** The frozen state of a calculator. */

@@ -11,9 +11,8 @@ export interface Acknowledgement {
 const flushMs = 20;
 
 /**
- * The operations that were acknowledged in this run and in earlier ones, by id. A journal contains a line `["id",round,value]` for each of
- * them, so that a later run can check that none is lost. If the demonstration was killed while writing the last line, that line is
- * incomplete, and the next run ignores it.
+ * The operations acknowledged in this run and earlier ones, by id. Each is recorded in a journal as an `["id",round,value]` line, so that a
+ * later run can check that none was lost. If the demonstration is killed mid-write, the next run ignores the incomplete last line.
  */
 export class AcknowledgedOperations {
   readonly #path: string;
@@ -23,7 +22,7 @@ export class AcknowledgedOperations {
   #timer: NodeJS.Timeout | undefined;
   #written: Promise<void> = Promise.resolve();
   #failure: unknown;
-  /** The number of lines in the journal whose operations were removed. */
+  /** The number of journal lines that refer to removed operations. */
   #stale = 0;
 
   private constructor(path: string, file: FileHandle, entries: Map<string, Acknowledgement>) {
@@ -66,7 +65,7 @@ export class AcknowledgedOperations {
   }
 
   /**
-   * Removes all operations from rounds before this one, and returns how many were removed. Rewrites the journal if it has too many stale
+   * Removes all operations from rounds before `round`, and returns how many were removed. Rewrites the journal if it has too many stale
    * lines.
    */
   async forgetBefore(round: number): Promise<number> {

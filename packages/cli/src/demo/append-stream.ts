@@ -13,7 +13,7 @@ export interface AnsweredOperation {
 
 /** Receives the answers of a stream. */
 export interface AppendStreamListener {
-  /** Called with the next answers. They arrive in the order in which the operations were sent. */
+  /** Called with each batch of answers. Answers arrive in the order in which the operations were sent. */
   onAnswers(answers: readonly AnsweredOperation[]): void;
   /** Called when the stream has ended. Operations without an answer may have taken effect. */
   onEnd(unanswered: readonly NumberedOperation[], reason: string): void;

@@ -9,7 +9,7 @@ import { DemoError, UsageError } from './demo-error.ts';
  */
 export const busVariable = 'PAXAKOS_BUS';
 
-/** The address of the bus, and the name of the option or variable that contains it. */
+/** The bus address, and the name of the option or environment variable it came from. */
 export class BusSetting {
   readonly #address: string | undefined;
   readonly #name: string;
@@ -54,7 +54,10 @@ export class BusSetting {
     }
   }
 
-  /** Returns the error for a bus that cannot be opened. If the user has chosen the bus, the message names the option or variable. */
+  /**
+   * Returns the error for a bus that cannot be opened. If the user set the address, the message names the option or environment variable
+   * they used.
+   */
   error(reason: string): DemoError {
     return new DemoError(this.#address === undefined ? reason : this.#unusable(reason));
   }

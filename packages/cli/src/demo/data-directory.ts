@@ -60,7 +60,7 @@ export class DataDirectory {
     if (!existsSync(path)) {
       writeFileSync(made, `paxakos-demo-${randomBytes(8).toString('hex')}\n`);
       try {
-        // Unlike a direct write, a link creates the file with its whole content, and never replaces the file of another process.
+        // Unlike a direct write, linking creates the complete file atomically, and never overwrites a file that another process created.
         linkSync(made, path);
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;

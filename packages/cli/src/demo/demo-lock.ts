@@ -7,7 +7,7 @@ import { DemoError } from './demo-error.ts';
 
 const waitMsMax = 3_000;
 
-/** Locks a data directory by listening on a socket in it. The lock ends with the process, even if the process is killed. */
+/** Locks a data directory by listening on a socket in it. The lock is released when the process exits or is killed. */
 export class DemoLock {
   readonly #server: Server;
 

@@ -51,11 +51,11 @@ export interface DemoResult {
   readonly appendsPerSecond: number;
   readonly equal: boolean;
   readonly kills: number;
-  /** Lines of the input that were refused: invalid operations, and those that reuse the id of a different operation. */
+  /** The number of input lines refused because they were invalid or reused another operation's id. */
   readonly invalid: number;
   /** Operations that were acknowledged in earlier runs. They are checked as well. */
   readonly acknowledgedBefore: number;
-  /** Acknowledged operations that are so old that the states no longer remember them. They cannot be checked. */
+  /** Acknowledged operations that cannot be checked, because they are too old for the states to remember. */
   readonly forgotten: number;
   readonly value: number;
 }
@@ -169,7 +169,7 @@ export class Demo {
     return source;
   }
 
-  /** Checks that all operations that were acknowledged in earlier runs still exist, no matter how these runs ended. */
+  /** Checks that every operation acknowledged in an earlier run still exists, no matter how that run ended. */
   async #checkBefore(acknowledgedBefore: number): Promise<void> {
     const report = await this.#verify();
     const { lost, forgotten, rememberedFrom } = report;
@@ -233,7 +233,7 @@ export class Demo {
   }
 
   #enter(phase: string): void {
-    // After `stop`, unfinished work continues for a moment. It must not replace the phase `stopping`.
+    // Work in progress continues briefly after `stop`, and must not overwrite the `stopping` phase.
     if (this.#isStopping) return;
     this.#phase = phase;
     this.#draw();

@@ -36,12 +36,12 @@ const killAfterUnknown = 200;
 const probeMs = 10;
 /** The minimum time before a killed process is restarted, in ms. */
 const downMsMin = 500;
-/** The maximum time to wait for a leader that can be killed, in ms, if the load finishes before any kill. */
+/** If the load finishes before any kill, the benchmark waits up to this many ms for a leader that it can kill. */
 const spareMsMax = 60_000;
 
 /**
- * Appends operations, and kills the leader partway through, but only while all nodes are running and none is far behind. It restarts the
- * killed process while the other nodes continue. If there are several kills, it appends until the last one is over.
+ * Appends operations and kills the leader partway through. A kill happens only when all nodes are running and none is far behind. The
+ * killed process is restarted while the other nodes carry on. With several kills, appends continue until the last failover is complete.
  */
 export class FailoverBenchmark {
   readonly #parts: FailoverBenchmarkParts;
@@ -89,7 +89,7 @@ export class FailoverBenchmark {
     await this.#load.run();
     const seconds = (performance.now() - startedAt) / 1_000;
     if (this.#failovers.length === 0) await this.#killLate();
-    // The load may have ended before there was a new leader. This waits until an append succeeds again.
+    // The load may have finished before a new leader took over. If so, wait until an append succeeds again.
     if (this.#failovers.at(-1)?.endedMs === undefined) await this.probe();
     await Promise.all(this.#failovers.flatMap(({ restarted }) => restarted ?? []));
     const times = this.#failovers.map(({ endedMs = 0 }) => Math.round(endedMs * 10) / 10).sort((a, b) => a - b);
@@ -102,7 +102,7 @@ export class FailoverBenchmark {
     };
   }
 
-  /** Waits until a node leads, by appending `add 0`. The result does not include this operation. */
+  /** Appends `add 0` as a way of waiting for a leader. This operation does not count towards the benchmark result. */
   async probe(): Promise<void> {
     this.#probes += 1;
     const operation: NumberedOperation = { id: `${this.#parts.runId}-probe-${this.#probes}`, type: 'add', value: 0 };
@@ -155,9 +155,9 @@ export class FailoverBenchmark {
   }
 
   /**
-   * Measures the time until an append succeeds again, by appending new operations on the remaining nodes until one of them is
-   * acknowledged. Operations from before the kill prove nothing, because the killed leader may have proposed them. Each new
-   * operation has its own connection, so that it does not wait behind older ones. The result does not include the new operations.
+   * Measures the time until an append succeeds again, by appending new operations on the remaining nodes until one of them is acknowledged.
+   * Operations from before the kill prove nothing, because the killed leader may have proposed them. Each new operation has its own
+   * connection, so that it does not wait behind older ones. The new operations do not count towards the benchmark result.
    */
   async #measure(failover: Failover): Promise<void> {
     const { group, runId, say } = this.#parts;

@@ -11,7 +11,7 @@ import type { ProcessGroup } from './process-group.ts';
 const openMax = 256;
 /** If a node does not answer for this many ms, its operations are sent to other nodes. */
 const stallMs = 3_000;
-/** The time in ms after which the load fails if no node answers. */
+/** The load fails if no node answers for this many ms. */
 const giveUpMs = 60_000;
 const pauseMs = 20;
 
@@ -38,7 +38,7 @@ export class LoadGenerator {
   readonly #streams = new Map<NodeProcess, AppendStream>();
   #again: NumberedOperation[] = [];
   #buffer: NumberedOperation[] = [];
-  /** The last node that the load has stopped using. */
+  /** The node that the load most recently switched away from. */
   #left: NodeProcess | undefined;
   #isPulling = false;
   #isExhausted = false;
@@ -67,7 +67,7 @@ export class LoadGenerator {
     }
   }
 
-  /** Opens a stream to each ready node that has none. If the operations must stay `inOrder`, opens a single stream in total. */
+  /** Opens a stream to each ready node that lacks one. If the operations must stay `inOrder`, only one node gets a stream. */
   #connect(): void {
     if (this.#group.isClosed || this.#isOver) return;
     if (!this.#inOrder) for (const node of this.#group.nodes) this.#open(node);
@@ -118,7 +118,7 @@ export class LoadGenerator {
     this.#connectLater();
   }
 
-  /** Returns the stream with the fewest open operations, or `undefined` if too many operations are open in total. */
+  /** Returns the stream with the fewest unanswered operations, or `undefined` if too many are unanswered across all streams. */
   #stream(): AppendStream | undefined {
     let open = 0;
     let least: AppendStream | undefined;
@@ -165,7 +165,7 @@ export class LoadGenerator {
     // A node may be ready again.
     this.#connect();
     if (this.#isIdle && this.#again.length === 0) {
-      // Nothing waits for an answer. For example, standard input may be idle.
+      // No operation is awaiting an answer, perhaps because standard input is idle.
       this.#answeredAt = now;
     } else if (now - this.#answeredAt > giveUpMs) {
       this.#done.reject(new DemoError(`no node has acknowledged anything for a minute: ${this.#group.describe()}`));

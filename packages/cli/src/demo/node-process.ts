@@ -44,7 +44,7 @@ export class NodeProcess {
   #client: NodeClient | undefined;
   #isExpected = false;
   #isRetired = false;
-  /** `true` once the node has been ready. From then on, `start` waits for the bus if it is down. */
+  /** `true` if the node has been ready at least once. From then on, `start` waits out a bus outage instead of failing. */
   #hasServed = false;
   #errors = '';
   /** The last status of the node; `undefined` if it is not running. */
@@ -83,7 +83,7 @@ export class NodeProcess {
       const refusal = await this.#fork();
       if (refusal === undefined) return;
       const isOfBus = refusal.code === 'PAXAKOS_TRANSPORT';
-      // If an earlier demonstration was killed, its nodes hold the storage and the sockets for another moment.
+      // If an earlier demonstration was killed, its nodes briefly keep holding the storage and the sockets.
       const isHeld = refusal.code === 'PAXAKOS_STORAGE_LOCKED' || (isOfBus && this.#bus.isListenedAt);
       if (isOfBus && this.#hasServed) this.#listener.onEvent(this.id, `${refusal.reason}; retrying`);
       else if (!isHeld || performance.now() > until) throw this.#refused(refusal);

@@ -74,8 +74,8 @@ function generated(id: string): CalculatorOperation {
 }
 
 /**
- * Reads operations from a file, or from standard input if `path` is `-`. Reads only as fast as the operations are appended. An
- * operation without an id gets one that contains its line number. Invalid lines are passed to `onInvalid`.
+ * Reads operations from a file, or from standard input if `path` is `-`. Reads only as fast as the operations are appended. If an operation
+ * has no id, one is generated from its line number. Invalid lines are passed to `onInvalid`.
  */
 export async function readOperations(
   path: string,

@@ -71,8 +71,9 @@ export class ProcessGroup {
   }
 
   /**
-   * Waits until all nodes vote, have applied every entry that they know of, and have applied the same number of operations. Resolves to
-   * this number. It does not compare rounds, because a feature may append an entry between two answers.
+   * Waits until all nodes are voting, have applied every entry they know to be committed, and report the same number of applied operations.
+   * Resolves to that number. Rounds are not compared across nodes, because a feature may append an entry between one node's answer and the
+   * next.
    */
   async level(): Promise<number> {
     const until = performance.now() + levelMsMax;

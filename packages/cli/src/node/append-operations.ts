@@ -30,8 +30,8 @@ export function appendLine(node: DemoNode, line: Line, makeId: () => string): An
 }
 
 /**
- * Appends the operation of each line, and answers each with one line of JSON, in the same order. At most `openMax`
- * operations may wait for their commit, or for the client to read their answers.
+ * Appends the operation on each line, and writes one line of JSON per answer, in the same order. At most `openMax` operations are
+ * outstanding at once. An operation is outstanding until it is committed and the client has read its answer.
  */
 export async function appendOperations(
   node: DemoNode,

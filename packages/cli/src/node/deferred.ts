@@ -5,7 +5,7 @@ export interface Deferred<T> {
   readonly reject: (error: unknown) => void;
 }
 
-/** Replaces `Promise.withResolvers`, which requires Node.js 22. */
+/** A stand-in for `Promise.withResolvers`, which requires Node.js 22. */
 export function deferred<T>(): Deferred<T> {
   let settle: Omit<Deferred<T>, 'promise'> | undefined;
   const promise = new Promise<T>((resolve, reject) => {

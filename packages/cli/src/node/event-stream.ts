@@ -22,7 +22,7 @@ const eventTypes: readonly EventType[] = [
   'trouble',
   'failure',
 ];
-/** These events are sent only if the client asks for them, because they are frequent, and `apply` events are usually sufficient. */
+/** These events are frequent and `apply` events are usually enough, so a client receives them only on request. */
 const onRequestOnly: ReadonlySet<EventType> = new Set(['commit', 'directive']);
 
 /** The maximum number of bytes queued for a slow client. */

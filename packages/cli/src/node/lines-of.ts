@@ -6,7 +6,7 @@ export type Line = string | undefined;
 
 const lineFeed = 0x0a;
 
-/** Splits bytes into lines. Yields the lines that each chunk completes. Buffers at most one line. */
+/** Splits bytes into lines. After each chunk, yields the newly completed lines. Buffers at most one line. */
 export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<readonly Line[]> {
   const splitter = new LineSplitter();
   for await (const chunk of chunks) {
@@ -17,7 +17,7 @@ export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerato
   if (last.length > 0) yield last;
 }
 
-/** Splits bytes into lines. `push` returns the lines that a chunk completes. */
+/** Splits bytes into lines. `push` takes a chunk and returns the newly completed lines. */
 export class LineSplitter {
   #rest: Uint8Array[] = [];
   #restBytes = 0;

@@ -42,7 +42,7 @@ export class NodeServer {
       ['/events', get((_request, response, query) => streamEvents(this.#node, response, query.get('types')))],
       ['/', get((_request, response) => void response.end(help))],
     ]);
-    // A single request may send a whole load, which takes longer than the default timeout.
+    // A single request may stream the entire load, and so outlast the default timeout.
     this.#server = createServer({ requestTimeout: 0 }, (request, response) => this.#serve(request, response));
   }
 
@@ -131,7 +131,7 @@ export class NodeServer {
   }
 }
 
-/** Returns `false` for requests from web pages. They have an `Origin` header, or a `Host` header that is not this machine. */
+/** Returns `false` if a request comes from a web page: it has an `Origin` header, or its `Host` header does not name this machine. */
 function isLocal({ headers: { host, origin } }: IncomingMessage): boolean {
   return origin === undefined && /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host ?? '');
 }

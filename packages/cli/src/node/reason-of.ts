@@ -1,4 +1,4 @@
-/** Returns the message of an error, or any other value as JSON. */
+/** Returns an error's message. Any other value is formatted as JSON. */
 export function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : JSON.stringify(error);
 }

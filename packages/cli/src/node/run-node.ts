@@ -53,7 +53,7 @@ export async function runNode(id: string, { directory, bus, isFast }: RunNodeOpt
     node.on('statusChange', ({ from, to }) => report({ type: 'event', text: `${from} → ${to}` }));
     node.on('trouble', ({ trouble: { type, peer, reason = 'no reason given' } }) => {
       if (type === 'slow' || type === 'recovered') return report({ type: 'event', text: reason });
-      // Only problems of the whole bus are reported. If a single node goes down, the demonstration sees that its process has ended.
+      // Only bus-wide problems are reported. If a single node goes down, the demonstration already sees that node's process exit.
       if (peer !== undefined || (type !== 'disconnected' && type !== 'reconnected')) return;
       report({ type: 'event', text: type === 'reconnected' ? 'the bus is back' : `the bus is gone: ${reason}` });
     });

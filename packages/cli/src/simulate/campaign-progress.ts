@@ -7,7 +7,7 @@ import type { Tally } from './tally.ts';
 const redrawMsMin = 200;
 const lineEveryMs = 10_000;
 
-/** The output for progress: a terminal, or anything else that takes text. */
+/** The stream to write progress to: a terminal, or anything else that accepts text. */
 export type ProgressStream = Pick<WriteStream, 'write'> & Partial<Pick<WriteStream, 'columns' | 'isTTY'>>;
 
 /**
@@ -25,7 +25,7 @@ export class CampaignProgress {
     this.#drawnAt = now();
   }
 
-  /** Prints an event as a permanent line. */
+  /** Prints an event on its own line, which progress updates do not overwrite. */
   event(text: string): void {
     this.clear();
     this.#out.write(`${text}\n`);

@@ -49,7 +49,7 @@ function factsOf(result: SimulationResult): string[] {
   ];
 }
 
-/** Returns the position of each fault in the list of all faults that the seed plans. */
+/** Returns each fault's position in the seed's full fault plan. */
 function placesIn({ faults, replay }: SimulationResult): readonly (number | string)[] {
   return /--keep ([\d,]+)/.exec(replay)?.[1]?.split(',') ?? faults.map((_, index) => index);
 }

@@ -79,7 +79,7 @@ class Campaign {
     };
   }
 
-  /** Runs one seed after another until there are no more. The result of a run does not depend on its thread. */
+  /** Runs one seed after another until there are no more. The result of a run does not depend on which thread runs it. */
   async #runSeeds(): Promise<void> {
     const { from, seeds } = this.#task;
     const worker = this.#open();

@@ -13,7 +13,7 @@ const signals = ['SIGINT', 'SIGTERM'] as const;
 export async function runSimulate(given: SimulateArguments): Promise<number> {
   const asked = simulateTask(given);
   if (asked.kind === 'replay') return await runReplay(asked);
-  // The module is also loaded here, and not only in each worker, so that an invalid module is reported only once.
+  // Each worker loads the module too, but loading it here first means that an invalid module is reported only once.
   const { requires } = await simulationOptionsOf(asked.settings);
   const task: CampaignTask = requires === undefined ? asked : { ...asked, requires };
   const interruption = new AbortController();
@@ -52,7 +52,7 @@ function failureTexts({ settings, shrinks }: CampaignTask, { findings, tally }: 
     if (repeats === undefined) texts.push('  the run was not repeated, because no time was left');
     if (repeats === false)
       texts.push(
-        '  the run does NOT fail in the same way if it is repeated: code of the simulated state depends on more than its arguments,\n' +
+        '  the run does NOT fail in the same way if it is repeated: the code under simulation depends on more than its arguments,\n' +
           '  for example on a clock, on Math.random, or on data that it keeps from run to run',
       );
     if (shrunk !== undefined) texts.push(`with the fewest faults that were found:\n${failureText(shrunk, settings)}`);

@@ -25,8 +25,8 @@ export class SeedWorker {
   }
 
   /**
-   * Looks for a smaller set of faults with which a failed seed still fails, and resolves to the run with these faults. Rejects in
-   * the same cases as `run`.
+   * Searches for a smaller set of faults that still makes the seed fail, and resolves to the result of that smaller run. Rejects for the
+   * same reasons as `run`.
    */
   shrink(seed: number): Promise<SimulationResult> {
     return this.#ask({ seed, shrinks: true });

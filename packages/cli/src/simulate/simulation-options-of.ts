@@ -2,7 +2,10 @@ import type { SimulationOptions } from '@paxakos/simulator';
 import { loadState, type StateOptions } from './load-state.ts';
 import type { RunSettings } from './run-settings.ts';
 
-/** Resolves to the options of all runs of a command, without the seed. Rejects with a `UsageError` if the state is invalid. */
+/**
+ * Resolves to the options shared by all of a command's runs, which exclude the seed. Rejects with a `UsageError` if the `--state` module is
+ * invalid.
+ */
 export async function simulationOptionsOf({
   profile,
   nodes,

@@ -4,7 +4,7 @@ import { formatDuration } from './duration.ts';
 import type { CampaignTask } from './simulate-task.ts';
 import type { Tally } from './tally.ts';
 
-/** A campaign with at least this many seeds must reach all branches of the protocol and all faults. */
+/** A campaign with at least this many seeds must cover every protocol branch and every kind of fault. */
 const seedsForCoverage = 250;
 
 /** The results of a campaign that has finished or was interrupted. */

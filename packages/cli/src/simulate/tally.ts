@@ -4,8 +4,8 @@ import { HealingTimes, type SimulationResult } from '@paxakos/simulator';
 const failuresMax = 10;
 
 /**
- * Adds up the results in the order of their seeds, regardless of the order in which they arrive. The totals therefore do not
- * depend on the number of threads. Results after the failure that ends the campaign are ignored.
+ * Adds up the results in the order of their seeds, regardless of the order in which they arrive. The totals therefore do not depend on the
+ * number of threads. Once a failure ends the campaign, the results of later seeds are ignored.
  */
 export class Tally {
   readonly coverage: Map<string, number> = new Map();
@@ -41,7 +41,7 @@ export class Tally {
     }
   }
 
-  /** Ends the tally. Also counts results that were held back by an earlier seed that never finished. */
+  /** Finalises the tally, adding any results still queued behind a seed that never finished. */
   close(): void {
     for (const result of [...this.#early.values()].sort((a, b) => a.seed - b.seed)) this.#count(result);
     this.#early.clear();

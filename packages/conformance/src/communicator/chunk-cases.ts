@@ -120,8 +120,7 @@ async function incomplete(harness: CommunicatorHarness): Promise<void> {
     }
     return memoryInUse(harness.fixture);
   };
-  // An allocator keeps the memory that it has taken from the system. The first messages make it take this memory before the
-  // measurement.
+  // Allocators hold on to the memory they take from the system, so the first messages are a warm-up and are not measured.
   const before = await usedAfter(8);
   const grown = (await usedAfter(24)) - before;
   expect(!b.received.some(({ type }) => type === 'propose'), 'a message that lost a chunk is not delivered');
@@ -159,7 +158,7 @@ async function overtaken(harness: CommunicatorHarness): Promise<void> {
   expect(longest.byteLength < 64 * 1024, 'a large block is sent in small frames, so that other messages can pass');
 }
 
-/** Cases for messages that are longer than a frame, or have large blocks. */
+/** Test cases for messages that exceed one frame or contain large blocks. */
 export const chunkCases: CommunicatorCaseTable = [
   ['a message that loses a chunk does not affect other messages', lostChunk],
   ['messages are delivered only if they are complete', onlyWhole],

@@ -56,7 +56,7 @@ export type CommunicatorCaseTable = readonly (readonly [
   requires?: readonly TransportCapability[],
 ])[];
 
-/** The nodes of one case. */
+/** The nodes used by one test case. */
 export class CommunicatorHarness implements AsyncDisposable {
   readonly fixture: TransportFixture;
   readonly #create: (transport: Transport, options: OverTransportOptions) => Communicator;
@@ -140,8 +140,8 @@ export class CommunicatorHarness implements AsyncDisposable {
   }
 
   /**
-   * Sends messages until each receiver has received all of them. Resends only the missing messages. Fails if a message arrives that was not
-   * sent.
+   * Sends messages until each receiver has received all of them. Resends only the missing messages. Fails on receiving a message that was
+   * never sent.
    */
   async sendUntilReceived(
     from: RecordingCommunicator,

@@ -85,10 +85,7 @@ function messagesAboutLives(random: SeededRandom): readonly Message[] {
   ];
 }
 
-/**
- * Returns an encoded entry with an empty type. The bytes are the version of the entry format (1), the kind, the lengths of the id
- * and of the type, the id, and the payload.
- */
+/** Returns an encoded entry whose type is the empty string. Layout: format version (1), kind, id length, type length, id, payload. */
 function entryOf(id: string, payload: Uint8Array): Entry {
   const idBytes = new TextEncoder().encode(id);
   const payloadAt = 4 + idBytes.length;

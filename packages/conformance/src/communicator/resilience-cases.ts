@@ -91,7 +91,7 @@ async function restarts(harness: CommunicatorHarness): Promise<void> {
     await harness.meet(a, former, c);
     await harness.sendUntilReceived(a, [former, c], messagesOf(life));
     await harness.sendUntilReceived(former, [a], messagesOf(life));
-    expect(b.received.length === held || life > 1, 'the former process of a node receives nothing more');
+    expect(b.received.length === held || life > 1, "a node's previous process receives nothing more");
   }
 }
 

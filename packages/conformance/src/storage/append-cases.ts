@@ -10,7 +10,7 @@ async function oneTurn(harness: StorageHarness): Promise<void> {
   await Promise.all(appends);
   expect(
     order.every((seed, index) => seed === index + 1),
-    'appends resolve in their order',
+    'appends resolve in call order',
   );
   expectSeeds(await gather(storage.read({ from: 1, to: 5_000 })), count(1, 5_000), 'the appends of one turn');
 }

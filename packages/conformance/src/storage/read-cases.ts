@@ -2,9 +2,7 @@ import type { RoundRange } from '@paxakos/core/contracts';
 import { expect } from '../transport/expect.ts';
 import { count, expectSeeds, gather, recordOf, type StorageCaseTable, type StorageHarness } from './storage-harness.ts';
 
-/**
- * Returns ranges like those that a node appends: runs, earlier rounds that are proposed again, single rounds, and wide ranges.
- */
+/** Returns a realistic mix of round ranges to append: runs, re-proposed earlier rounds, single rounds and wide ranges. */
 function ranges(length: number): RoundRange[] {
   let word = 7;
   const next = (below: number): number => {

@@ -154,7 +154,7 @@ async function failedSnapshot(harness: StorageHarness): Promise<void> {
     },
   });
   const error = await broken.catch((thrown: unknown) => thrown);
-  expect(error === reason, 'saveSnapshot rejects with the error of the snapshot');
+  expect(error === reason, 'saveSnapshot rejects with the error that the snapshot threw');
   await storage.append([recordOf(3)]);
   await storage.close();
   const again = await harness.open();

@@ -12,14 +12,14 @@ import type { Storage } from '@paxakos/core/contracts';
  */
 export type StorageCapability = 'durable' | 'exclusive' | 'crash' | 'damage' | 'resources';
 
-/** A location for the storages of one case. Disposing of the fixture deletes the location and its contents. */
+/** The location where one test case's storages keep their data. Disposing of the fixture deletes the location and its contents. */
 export interface StorageFixture extends AsyncDisposable {
   /**
-   * Creates a storage that is not open yet. All storages of a fixture use the same location, so another call simulates a restart
-   * of the node.
+   * Creates a storage that is not open yet. All storages of a fixture use the same location, so calling this method again simulates a node
+   * restart.
    */
   storage(): Storage | Promise<Storage>;
-  /** Kills all storages at the location immediately, as a power cut would. After that, they have no further effect. */
+  /** Kills all storages at the location immediately, as a power cut would. Nothing they do afterwards has any effect. */
   crash?(): void | Promise<void>;
   /** Changes a byte of the oldest record at the location. Only called while all storages are closed. */
   damage?(): void | Promise<void>;

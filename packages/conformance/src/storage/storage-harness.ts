@@ -23,7 +23,7 @@ export type StorageCaseTable = readonly (readonly [
   requires?: readonly StorageCapability[],
 ])[];
 
-/** The storages of one case. Disposing of the harness closes all of them. */
+/** The storages used by one test case. Disposing of the harness closes all of them. */
 export class StorageHarness implements AsyncDisposable {
   readonly fixture: StorageFixture;
   readonly #storages: Storage[] = [];
@@ -95,7 +95,7 @@ export async function gather(records: AsyncIterable<Uint8Array>): Promise<Uint8A
   return all;
 }
 
-/** Fails unless the records belong to these seeds, in this order. */
+/** Fails unless the records match those generated from `seeds`, in the same order. */
 export function expectSeeds(records: readonly Uint8Array[], seeds: readonly number[], what: string, length = 40): void {
   expect(records.length === seeds.length, `${what}: ${seeds.length} records, not ${records.length}`);
   for (const [index, record] of records.entries()) {

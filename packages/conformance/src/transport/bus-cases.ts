@@ -3,10 +3,10 @@ import { keptBytesMax, measureMemoryGrowth } from './measure-memory-growth.ts';
 import type { BusControl } from './transport-fixture.ts';
 import { drops, type RecordingNode, type TransportCaseTable, type TransportHarness } from './transport-harness.ts';
 
-/** The number of frames that may wait for a bus that is down. */
+/** The maximum number of frames that a transport may queue while the bus is down. */
 const waitingMax = 1_000;
 const mebibyte = 1024 * 1024;
-/** The maximum number of bytes that may wait in queues and sockets while the bus is paused, and arrive after it resumes. */
+/** The maximum number of bytes that may arrive late because they sat in queues and sockets while the bus was paused. */
 const lateBytesMax = 192 * mebibyte;
 
 function busOf(harness: TransportHarness): BusControl {
@@ -20,7 +20,7 @@ const isLost = ({ troubles }: RecordingNode) =>
 const isBack = ({ troubles }: RecordingNode) =>
   troubles.some(({ type, peer }) => type === 'reconnected' && peer === undefined);
 
-/** Stops the bus. Resolves when every member has reported the loss. */
+/** Stops the bus. Resolves when every member has reported the outage. */
 async function lose(harness: TransportHarness, ...members: RecordingNode[]): Promise<void> {
   for (const { troubles } of members) troubles.length = 0;
   await busOf(harness).stop();
@@ -28,7 +28,7 @@ async function lose(harness: TransportHarness, ...members: RecordingNode[]): Pro
   await until(() => members.every(isLost), what);
 }
 
-/** Starts the bus. Resolves when every member has reported that the bus is back and has received a frame from all other members. */
+/** Starts the bus. Resolves once every member has both reported the reconnection and received a frame from every other member. */
 async function regain(harness: TransportHarness, ...members: RecordingNode[]): Promise<void> {
   expect(!members.some(isBack), 'a bus that is still down is not reported as reconnected');
   await busOf(harness).start();
@@ -62,7 +62,7 @@ async function everyLossCounts(harness: TransportHarness): Promise<void> {
   expect(late <= waitingMax, `at most ${waitingMax} frames sent while the bus was down arrive later; ${late} arrived`);
   const lost = () => `each of ${sent} frames arrives or is reported; ${late} arrived, ${drops(a)} were reported`;
   await until(() => drops(a) + late >= sent, lost);
-  // Handshakes and other frames that a wrapper adds may also be lost.
+  // The margin allows for extra frames that a wrapper sends, such as handshakes, which may be dropped too.
   expect(drops(a) <= sent + 100, `no drop is reported twice; ${drops(a)} drops of ${sent} frames were reported`);
 }
 

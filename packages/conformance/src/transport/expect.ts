@@ -14,8 +14,8 @@ export function pause(timeMs: number): Promise<void> {
 }
 
 /**
- * The timeout for each expected event, in ms. A wait adds up its own pauses instead of reading a clock, so time lost while a busy machine
- * starves this process does not count.
+ * The timeout for each expected event, in ms. Elapsed time is the sum of the pauses between polls, not a clock reading, so it excludes
+ * any time during which a busy machine starves this process.
  */
 export const eventTimeout = { ms: 60_000 };
 
@@ -61,8 +61,8 @@ export async function within<T>(timeMs: number, what: string, work: Promise<T>):
 }
 
 /**
- * Returns bytes that depend on the seed. If `length` is at least 4, the first 4 bytes contain the seed, so the bytes are different
- * for any two seeds.
+ * Returns bytes that depend on the seed. If `length` is at least 4, the first 4 bytes contain the seed, so different seeds always produce
+ * different bytes.
  */
 export function bytesOf(length: number, seed: number): Uint8Array {
   const words = new Uint32Array(Math.ceil(length / 4));

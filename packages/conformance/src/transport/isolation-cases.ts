@@ -88,7 +88,7 @@ const nameOf = ({ info }: RecordingNode) =>
 async function oddIds(harness: TransportHarness): Promise<void> {
   const from = await harness.open('sender');
   const members: RecordingNode[] = [];
-  // The nodes are opened one after another, so that each of them has the full time limit of its transport.
+  // Opening the nodes one at a time lets each one use its transport's full timeout.
   for (const id of oddNames) members.push(await harness.open(id));
   await eachItsOwn(
     harness,

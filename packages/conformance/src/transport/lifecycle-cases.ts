@@ -16,7 +16,7 @@ async function peerRestarts(harness: TransportHarness): Promise<void> {
     const heldBefore = former.frames.length;
     const again = await harness.open('b');
     await harness.meet(a, again);
-    expect(former.frames.length === heldBefore, 'the former process of a node receives nothing more');
+    expect(former.frames.length === heldBefore, "a node's previous process receives nothing more");
     former = again;
   }
 }

@@ -15,7 +15,7 @@ export function limited(transport: Transport, frameBytesMax: number): Transport 
     try {
       listener?.({ type: 'dropped', peer: id, count: 1, reason: 'the frame is longer than the limit' });
     } catch {
-      // A listener that throws must not stop sending.
+      // Sending must continue even if the listener throws.
     }
   };
   return {

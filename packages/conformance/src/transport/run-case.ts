@@ -3,7 +3,7 @@ import { within } from './expect.ts';
 /** The time limit of a whole case, in ms. It is much longer than `eventTimeout.ms`, the limit for each expected event. */
 const caseMsMax = 600_000;
 
-/** Runs a case, and disposes of its harness. If both fail, rejects with the case's error. */
+/** Runs a test case, then disposes of its harness. If both steps fail, rejects with the test case's error. */
 export async function runCase<Harness extends AsyncDisposable>(
   title: string,
   harness: Harness,

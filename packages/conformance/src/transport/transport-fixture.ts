@@ -54,7 +54,7 @@ export interface BusControl {
   resume?(): void;
 }
 
-/** An open node in a separate process. It sends each frame of at most 1,000 bytes back to one other node. */
+/** An open node in a separate process. It echoes every frame of up to 1,000 bytes to one designated node. */
 export interface RemoteNode {
   readonly info: NodeInfo;
   /** Suspends the process, as SIGSTOP does. */
@@ -65,7 +65,7 @@ export interface RemoteNode {
   kill(): Promise<void>;
 }
 
-/** A bus for one case. Disposing of the fixture stops everything that it started. */
+/** A bus for one test case. Disposing of the fixture stops everything that it started. */
 export interface TransportFixture extends AsyncDisposable {
   /**
    * Creates a transport for a node. The transport is not open yet. Ids and cluster names can be any text of up to 255 bytes.

@@ -8,7 +8,7 @@ export interface RecordingNode {
   readonly transport: Transport;
   /** Copies of all frames in arrival order, excluding the greetings that `meet` sends. */
   readonly frames: Uint8Array[];
-  /** The sender of each frame in `frames`, if the transport has proven it. */
+  /** The sender of each frame in `frames`, if the transport authenticates senders. */
   readonly senders: (NodeId | undefined)[];
   readonly troubles: TransportTrouble[];
   /** Called for each frame before it is recorded. */
@@ -28,7 +28,7 @@ export type TransportCaseTable = readonly (readonly [
   requires?: readonly TransportCapability[],
 ])[];
 
-/** The nodes of one case. */
+/** The nodes used by one test case. */
 export class TransportHarness implements AsyncDisposable {
   readonly fixture: TransportFixture;
   readonly #opened: Transport[] = [];
@@ -94,8 +94,8 @@ export class TransportHarness implements AsyncDisposable {
   }
 
   /**
-   * Waits until all earlier frames from one member to the others have arrived or are lost. To find out, sends a greeting, and
-   * waits until it has arrived.
+   * Waits until every frame already sent from `from` to `to` has either arrived or been lost. It does so by sending a greeting after those
+   * frames and waiting for the greeting to arrive.
    */
   async flush(from: RecordingNode, ...to: RecordingNode[]): Promise<void> {
     for (const each of to) if (each !== from) await this.reach(from, each);
@@ -152,7 +152,7 @@ export async function sendUntilReceived(
     () => to.every(holds),
     what,
     () => {
-      // Large frames take time, so they are not sent again at each check.
+      // Large frames are slow to transfer, so they are not resent on every poll.
       if (Date.now() < next) return;
       next = Date.now() + 50 + frame.byteLength / 10_000;
       from.transport.send(infos, frame);
@@ -165,7 +165,7 @@ export function drops({ troubles }: RecordingNode): number {
   return troubles.reduce((sum, { type, count = 0 }) => (type === 'dropped' ? sum + count : sum), 0);
 }
 
-/** Returns the number of frames to a peer that were reported as dropped. */
+/** Returns how many frames addressed to `peer` were reported as dropped. */
 export function reportedDrops(member: RecordingNode, peer: NodeId): number {
   const drops = member.troubles.filter((trouble) => trouble.type === 'dropped' && (trouble.peer ?? peer) === peer);
   return drops.reduce((sum, { count = 0 }) => sum + count, 0);

@@ -2,8 +2,8 @@ import type { Transport } from '@paxakos/core/contracts';
 import type { TransportFixture } from './transport-fixture.ts';
 
 /**
- * Wraps all transports of a fixture, to test a transport that wraps another one. The new fixture has no `remote`, because that
- * would start a process whose transport is not wrapped.
+ * Wraps every transport that a fixture creates, so that you can test a transport wrapper. The returned fixture has no `remote`, because the
+ * transport in the remote process would not be wrapped.
  */
 export function wrapped(fixture: TransportFixture, wrap: (transport: Transport) => Transport): TransportFixture {
   return {

@@ -21,7 +21,7 @@ export type Term = Pick<Lock, 'token' | 'signal' | 'check'>;
 export interface ElectionOptions {
   /** A value that `leaderOf` returns on every node, such as an address: plain data of at most 1,024 characters as JSON. */
   readonly value?: unknown;
-  /** Ends the candidacy, or the term. */
+  /** Withdraws this node from the election, or ends its term if it has been elected. */
   readonly signal?: AbortSignal;
 }
 
@@ -39,8 +39,8 @@ export interface Elections {
   /** Resolves to the elected node, or to `undefined` if no node is elected. Rejects with the errors of `node.read`. */
   leaderOf(name: string): Promise<LockHolder | undefined>;
   /**
-   * Yields the elected node, or `undefined` if no node is elected, and then the new one after each change. If several changes come at
-   * once, yields only the last one. Ends when `signal` is aborted or the node stops.
+   * Yields the elected node, or `undefined` if no node is elected, and yields again after each change. If several changes happen at once,
+   * yields only the latest result. Ends when `signal` is aborted or the node stops.
    */
   watch(name: string, options?: { readonly signal?: AbortSignal }): AsyncIterableIterator<LockHolder | undefined>;
 }

@@ -132,7 +132,7 @@ class NodeLocks implements Locks {
       lock.check();
       return result;
     } catch (error) {
-      // If `fn` passes the signal on, it usually ends with an AbortError. The error of the lock says more.
+      // If `fn` passes the signal on, it usually ends with an AbortError. The lock's own error is more informative.
       if ((error as Error | undefined)?.name === 'AbortError') lock.check();
       throw error;
     } finally {

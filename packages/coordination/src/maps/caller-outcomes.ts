@@ -26,7 +26,7 @@ export class CallerOutcomes {
     for (const [id, settled, outcomes] of frozen) this.#callers.set(id, { settled, outcomes: new Map(outcomes) });
   }
 
-  /** Returns the outcome of a transaction. Calls `run` only for its first copy. */
+  /** Returns the outcome of a transaction. Calls `run` only the first time the transaction appears. */
   once(id: string, number: number, settled: number, run: () => MapOutcome): MapOutcome {
     const caller = this.#activate(id);
     const known = caller.outcomes.get(number);

@@ -10,14 +10,14 @@ const checkMs = 200;
 /** The interval while more expired keys remain. The pause lets watches read the changes before the history overflows. */
 const busyCheckMs = 20;
 /**
- * The leader deletes expired keys. If it deletes none for this long, the first of the other members takes over. Each subsequent member
- * waits this much longer. This is also the delay between attempts.
+ * The leader normally deletes expired keys. If it has deleted none for this long, the first of the other members takes over, and each
+ * further member waits one more such interval. This is also the retry delay.
  */
 const staggerMs = 2_000;
 
 /**
- * Deletes keys whose time to live has elapsed. Each node counts from when it first saw the key's version. If the key changes before the
- * entry that deletes it is committed, the key stays.
+ * Deletes keys whose time to live has elapsed. Each node measures that time from when it first saw the key's current version. A key that
+ * changes before its deletion is committed is kept.
  */
 export class KeyExpirer {
   readonly #host: DecorationHost;

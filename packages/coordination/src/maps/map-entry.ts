@@ -37,8 +37,8 @@ export type MapOutcome =
  * Applies all operations if every condition is met, and none otherwise. An entry can contain up to 1,024 operations totalling 2 MiB, each
  * on a different key.
  *
- * The log can contain copies of an entry, because a caller repeats it if it does not know the result. Only the first copy counts. The
- * others have the same outcome.
+ * The log can contain copies of an entry, because a caller that does not know the result appends the entry again. Only the first copy takes
+ * effect, and later copies return the same outcome.
  */
 export type TransactEntry = LogEntry<
   'map/transact',
@@ -56,8 +56,8 @@ export type TransactEntry = LogEntry<
 >;
 
 /**
- * Deletes up to 1,024 keys, except those that no longer have these versions. The outcome is the number of deleted keys. Nodes append
- * this entry when keys have expired.
+ * Deletes up to 1,024 keys, skipping any whose version no longer matches the one listed. The outcome is the number of deleted keys. Nodes
+ * append this entry when keys have expired.
  */
 export type ExpireEntry = LogEntry<'map/expire', { readonly keys: readonly MapCondition[] }, number>;
 

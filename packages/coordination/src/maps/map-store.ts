@@ -32,7 +32,7 @@ export class MapStore {
     this.#pauses = new WorkPauses(host.clock);
     this.#turns = new TransactionTurns(host.clock);
     whenAborted(host.signal, () => this.#pauses.end());
-    // A random id for each start of the node, because the numbers begin again.
+    // A new random id each time the node starts, because transaction numbering restarts too.
     const life = [host.random(), host.random()].map((part) => Math.floor(part * 2 ** 32).toString(36)).join('');
     this.#caller = `${host.node.id}/${life}`;
   }
@@ -90,7 +90,7 @@ export class MapStore {
         return (await commit.applied()) as MapOutcome;
       } catch (error) {
         if (isPaxakosError(error) && 'effect' in error && error.effect === 'unknown') doubt ??= error;
-        // Even if this attempt certainly had no effect, an earlier one may have had one.
+        // Even if this attempt certainly had no effect, an earlier one may have taken effect.
         if (doubt === undefined || signal.aborted || clock.now() >= until) throw doubt ?? error;
       }
     }

@@ -5,7 +5,7 @@ import type { MapTable } from './map-table.ts';
 
 /** A map inside a transaction. */
 export interface TransactionMap<Value = unknown> {
-  /** Returns the value of a key, including the changes of this transaction. */
+  /** Returns the value of a key, taking this transaction's own changes into account. */
   get(key: string): Value | undefined;
   set(key: string, value: Value): void;
   delete(key: string): void;

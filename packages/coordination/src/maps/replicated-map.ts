@@ -39,7 +39,7 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
     if (ttlMs !== undefined) checkedMs('set.ttlMs', ttlMs);
     const conditions = this.#conditions('set', key, options);
     const encoded = this.#format.set(key, value);
-    // Waits only for an asynchronous schema, so that a later `delete` does not overtake this call.
+    // Awaits the validation only if the schema is asynchronous, so that a later `delete` does not overtake this call.
     const operation = {
       ...(encoded instanceof Promise ? await encoded : encoded),
       ...(ttlMs !== undefined && { ttlMs }),
@@ -83,7 +83,7 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
       seen = Math.max(from ?? 0, table.version);
       const changes = from === undefined ? [...table.items(name)] : table.changesAfter(from);
       if (changes !== undefined) return changes.filter(isWatched).map((change) => this.#format.decoded(change));
-      // If a single key still has a known version, it has not changed, although other keys have changed too often.
+      // The history has overflowed, but a single-key watch has missed nothing if it has already seen that key's current version.
       const current = typeof keys === 'string' ? table.get(name, keys) : undefined;
       if (from !== undefined && current !== undefined && current.version <= from) return [];
       throw new MapCompactedError(name, from ?? 0);

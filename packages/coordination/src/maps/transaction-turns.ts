@@ -2,7 +2,7 @@ import { AppendError, type Clock } from '@paxakos/core/contracts';
 
 /**
  * The maximum number of open transactions. The cluster must remember every outcome that a node may still ask for. Outcomes can arrive out
- * of order, so that can be almost twice this number.
+ * of order, so it may have to remember almost twice this many.
  */
 const openMax = 1_024;
 /** The limits on waiting transactions: how many may wait, and for how many milliseconds. */

@@ -3,7 +3,7 @@ export type SchemaResult<Value> =
   | { readonly value: Value; readonly issues?: undefined }
   | { readonly issues: readonly { readonly message: string }[] };
 
-/** A validator of Zod, Valibot, ArkType, or any other library that implements [Standard Schema](https://standardschema.dev). */
+/** A validator from Zod, Valibot, ArkType, or any other library that implements [Standard Schema](https://standardschema.dev). */
 export interface ValueSchema<Value = unknown> {
   readonly '~standard': {
     readonly version: 1;

@@ -60,7 +60,7 @@ export interface WatchOptions {
 export interface VersionedMap<Value = unknown> {
   /** Resolves to the value and the version of a key, or to `undefined` if the map does not contain the key. */
   get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined>;
-  /** Resolves to all keys with their values. The key that changed last comes last. */
+  /** Resolves to all keys with their values. The most recently changed key comes last. */
   entries(options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
   /**
    * Sets the value of a key, and resolves to the new version. The change takes effect exactly once, even if the leader fails
@@ -71,8 +71,8 @@ export interface VersionedMap<Value = unknown> {
    */
   set(key: string, value: Value, options?: SetOptions): Promise<{ readonly version: number }>;
   /**
-   * Deletes a key. Has no effect if the map does not contain it. With the `if` option, deletes the key only if it has this version.
-   * `undefined` is the version of a key that does not exist.
+   * Deletes a key. Has no effect if the map does not contain it. With the `if` option, deletes the key only if it has the given version. A
+   * key that does not exist has the version `undefined`.
    *
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has a different version.
    */

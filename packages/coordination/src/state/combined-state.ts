@@ -9,7 +9,7 @@ export interface OwnState {
   readonly entryTypes?: readonly string[];
 }
 
-/** The frozen form of a state, unless only the application's own state has been used. */
+/** The frozen form of a combined state. If only the application's own state is in use, that state is frozen without this wrapper. */
 export interface FrozenCombination {
   /** The version of this format. The key also distinguishes the value from a frozen state of the application. */
   readonly 'paxakos/coordination': 1;
@@ -56,7 +56,7 @@ export class CombinedState {
 
   /**
    * Returns the state's content, omitting unused parts. If only the application's own state is in use, returns just that state's content.
-   * While an application rolls out a new part, nodes with and without that part therefore have equal states.
+   * This keeps the states equal during a rollout, when only some nodes have a new part.
    */
   freeze(): unknown {
     const leases = this.leases.freeze();

@@ -19,8 +19,8 @@ export interface CoordinatedState<S = undefined> {
 }
 
 /**
- * Creates the `state` option of a node with `locks`, `elections` or `maps`. If the application has a state of its own, pass the
- * factory of that state. It is then available as `own`.
+ * Creates the `state` option of a node with `locks`, `elections` or `maps`. If the application has a state of its own, pass its factory.
+ * That state is then available as `own`.
  *
  * The node does not start (`PAXAKOS_INVALID`) if the application's own state handles lock or map entries itself.
  *
@@ -54,7 +54,7 @@ function isCombination(frozen: unknown): frozen is FrozenCombination {
   throw new InvalidError('state', format, remedy, `has the unknown format ${String(format)}`);
 }
 
-/** Returns a state that `coordinated` created. Throws an `InvalidError` if another function created it. */
+/** Returns `state` if `coordinated` created it. Otherwise, throws an `InvalidError`. */
 export function combinedState(state: unknown): CombinedState {
   if (state instanceof CombinedState) return state;
   throw new InvalidError('state', state, 'pass coordinated(), or coordinated(state), as the state option of the node');

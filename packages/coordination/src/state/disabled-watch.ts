@@ -1,6 +1,6 @@
 import { DecorationError } from '@paxakos/core/contracts';
 
-/** Returns a call that rejects, because the decoration is off. */
+/** Returns a function that always rejects, for use while the decoration is off. */
 export function disabledCall(decoration: string): () => Promise<never> {
   const remedy = `set flags: { ${decoration}: true }`;
   return async () => {
@@ -8,7 +8,7 @@ export function disabledCall(decoration: string): () => Promise<never> {
   };
 }
 
-/** Returns a watch that throws on its first iteration, because the decoration is off. */
+/** Returns a watch that throws on its first iteration, for use while the decoration is off. */
 export function disabledWatch(decoration: string): () => AsyncGenerator<never> {
   return async function* () {
     yield await disabledCall(decoration)();

@@ -55,7 +55,7 @@ export function followState<Item>(
   return {
     next: () => changes.next(),
     return: () => {
-      // A generator returns only after its current step. This step may be waiting for a change, so it must end first.
+      // A generator handles `return` only after the pending `next` call, which may be waiting for a change. So end that wait first.
       isReturned = true;
       wake();
       return changes.return();

@@ -6,7 +6,7 @@ import type { MissingBlock } from './block-reader.ts';
 import { BlockStore } from './block-store.ts';
 import type { PartRequest } from './incoming-block.ts';
 
-/** The maximum total size of the blocks that stay in memory after they were sent or received, in bytes. */
+/** The maximum total size, in bytes, of the blocks kept in memory after being sent or received. */
 const storedBytesMax: number = 32 * 1_024 * 1_024;
 
 /** The maximum number of requests in one frame. */
@@ -93,7 +93,7 @@ export class BlockExchange {
     }
   }
 
-  /** Takes a part that has arrived. Copies its bytes. */
+  /** Handles an incoming part, copying its bytes. */
   take(peer: NodeId, part: ByteReader): void {
     if (this.#fetcher.take(peer, part.longId(), part.varint(), part.raw(part.remaining))) this.#report(peer);
   }

@@ -83,8 +83,8 @@ export class BlockFetcher {
   }
 
   /**
-   * Handles a part of a block, or a piece of a part. Returns false if this node does not need the bytes, or now requests the block
-   * from another peer.
+   * Handles a part of a block, or a piece of a part. Returns false if this node does not need the bytes, or has switched to another peer
+   * for the block.
    */
   take(peer: NodeId, key: BlockKey, offset: number, bytes: Uint8Array): boolean {
     const block = this.#blocks.get(key);
@@ -133,7 +133,7 @@ export class BlockFetcher {
     if (requests.length > 0) this.#parts.request(peer, requests);
   }
 
-  /** Returns the block with the fewest unanswered requests, among those from `peer` that have parts to request. */
+  /** Among the blocks from `peer` that still have parts to request, returns the one with the fewest unanswered requests. */
   #nextOf(peer: NodeId): IncomingBlock | undefined {
     let next: IncomingBlock | undefined;
     for (const block of this.#blocks.values()) {
@@ -148,11 +148,11 @@ export class BlockFetcher {
     return this.#parts.clock.after(checkMs, () => this.#check());
   }
 
-  /** Repeats lost requests, and abandons the blocks that no peer sends any more. */
+  /** Repeats lost requests, and abandons blocks that have stopped arriving. */
   #check(): void {
     const now = this.#parts.clock.now();
-    // If this check is late, this process was suspended or busy, and may not have read all answers yet (H64). So the check treats no
-    // request as lost.
+    // A late check means that the process was suspended or busy, and may not have read all answers yet (H64). A late check therefore does
+    // not treat any request as lost.
     this.#wasLate = !this.#wasLate && now >= this.#checkAt + checkMs;
     if (!this.#wasLate) this.#repeatLost(now);
     this.#cancelCheck = this.#blocks.size > 0 ? this.#checkLater() : undefined;

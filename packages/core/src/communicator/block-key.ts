@@ -34,7 +34,7 @@ export class BlockHash {
     mix(this.#lanes, new DataView(rest.buffer));
   }
 
-  /** Returns the key of all bytes. */
+  /** Returns the key of all the bytes added. */
   key(): BlockKey {
     const lanes = this.#lanes.map((lane) => lane ^ this.#length);
     // Mixes the lanes, so that each of them affects every digit of the result.

@@ -10,9 +10,7 @@ export interface MissingBlock {
   readonly length: number;
 }
 
-/**
- * All messages share this error. It is thrown for every message with a new block, and a new stack trace each time would be slow.
- */
+/** A single, reused error instance. It is thrown for every message with a new block, and a new stack trace each time would be slow. */
 const incomplete = new MalformedError('a block of the message has not arrived yet');
 
 /** Reads messages, and takes their large blocks from a store. */

@@ -1,7 +1,7 @@
 import type { CoordNum, Proposal } from '../contracts/index.ts';
 import { MalformedError } from '../plugin-kit/byte-reader.ts';
 
-/** Returns true if a run has at least one round, and none beyond the last possible one. */
+/** Returns true if a run is not empty and does not extend past the last possible round. */
 function isRun(from: number, count: number): boolean {
   return count > 0 && from > 0 && count - 1 <= Number.MAX_SAFE_INTEGER - from;
 }

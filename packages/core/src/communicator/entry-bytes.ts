@@ -8,7 +8,7 @@ const entryVersion = 1;
 export const entryIdBytesMax = 255;
 export const entryTypeBytesMax = 255;
 
-/** The offset of the id. The version, kind, id length and type length precede it, one byte each. */
+/** The offset of the id. It follows four one-byte fields: version, kind, id length and type length. */
 const idAt = 4;
 
 const kinds: readonly EntryKind[] = ['application', 'noop', 'rejoin', 'members'];

@@ -14,7 +14,7 @@ export interface FrameSettings {
   /** The maximum size of a frame, in bytes. It can change at any time. */
   readonly frameBytesMax: number;
   readonly messageBytesMax: number;
-  /** Returns the sequence number for the next message that is longer than a frame. */
+  /** Returns the sequence number for the next message to be split into chunks. */
   nextSequence(): number;
 }
 

@@ -13,8 +13,8 @@ export const clusterBytesMax = 255;
 export const checksumBytes = 4;
 
 /**
- * The maximum number of messages in one frame. A limit in bytes is not enough, because a decoded message can take much more memory
- * than its bytes.
+ * The maximum number of messages in one frame. A byte limit is not enough, because a decoded message can take much more memory than its
+ * encoded form.
  */
 export const messagesMax = 16_384;
 
@@ -31,7 +31,7 @@ const kinds: readonly FrameKind[] = ['messages', 'chunk', 'requests', 'part'];
 /** The header of each kind of frame. All headers have the same length. */
 export type FrameHeads = { readonly [Kind in FrameKind]: Uint8Array };
 
-/** The cluster id in frames of a node that does not belong to a cluster yet. */
+/** The placeholder cluster id that a node puts in its frames until it belongs to a cluster. */
 const noCluster: ClusterId = '0'.repeat(32);
 
 /** The fields that a node includes in every frame. */
@@ -102,7 +102,7 @@ function checksumOf(kind: FrameKind | undefined, frame: Uint8Array, bodyStart: n
   return crc32(frame, 0, kind === 'part' ? Math.min(end, bodyStart + partFieldsBytesMax) : end);
 }
 
-/** The sender and the kind of a frame that is intact, and has the right version and cluster name. */
+/** The sender and kind of a valid frame. A frame is valid if it is intact and has the expected version and cluster name. */
 export interface OpenedFrame {
   readonly sender: Sender;
   readonly kind: FrameKind;
@@ -125,7 +125,7 @@ export function openFrame(reader: ByteReader, frame: Uint8Array, name: string): 
   if (kind === undefined) throw new MalformedError('the kind of the frame is unknown');
   const bodyStart = reader.at;
   reader.open(frame, end);
-  if (reader.u32() !== checksumOf(kind, frame, bodyStart)) throw new MalformedError('the checksum is wrong');
+  if (reader.u32() !== checksumOf(kind, frame, bodyStart)) throw new MalformedError('the checksum does not match');
   reader.open(frame, bodyStart, end);
   return { sender, kind };
 }

@@ -95,7 +95,7 @@ export class IncomingBlock {
     return Math.min((part + 1) * this.#partBytes, this.length);
   }
 
-  /** Notes that a request must be repeated. */
+  /** Marks a request as lost, so that it is repeated. */
   lose({ part }: PartRequest): void {
     if (this.requests.delete(part)) this.#lost.push(part);
   }
@@ -113,7 +113,7 @@ export class IncomingBlock {
     this.#arrivedOf[part] = arrived + bytes.length;
     this.arrived += bytes.length;
     this.isStalled = false;
-    // If this part was counted as lost, its answer was only late, so the part need not be requested again.
+    // If this part was presumed lost, it turned out to be merely late, and need not be requested again.
     if (offset + bytes.length === end) this.#lost = this.#lost.filter((lost) => lost !== part);
     this.#hashWhole();
     return true;

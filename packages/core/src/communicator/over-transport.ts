@@ -46,14 +46,14 @@ export interface OverTransportOptions {
    */
   readonly messageBytesMax?: number;
   /**
-   * The maximum total size of incomplete messages that are longer than a frame, in bytes. Incomplete messages with blocks of at
-   * least 128 KiB have a separate limit of the same size. The value must be at least three times `messageBytesMax`.
+   * The maximum total size, in bytes, of the messages being reassembled from several frames. Incomplete messages with blocks of at least
+   * 128 KiB have a separate limit of the same size. The value must be at least three times `messageBytesMax`.
    * @defaultValue four times `messageBytesMax`
    */
   readonly reassemblyBytesMax?: number;
   /**
-   * Schedules the function that sends all messages that were collected since its last run.
-   * @defaultValue `queueMicrotask`, which runs the function right after the current synchronous code
+   * Schedules a flush, which sends all messages collected since the previous flush.
+   * @defaultValue `queueMicrotask`, which flushes right after the current synchronous code
    */
   readonly defer?: (flush: () => void) => void;
 }
@@ -63,9 +63,9 @@ export interface OverTransportOptions {
  * Short messages that are sent to the same receivers in one synchronous step share a frame. A message that is longer than a frame is
  * split into chunks.
  *
- * A block of at least 128 KiB, such as a large entry, is not sent with its message. The receiver requests it in small parts, as
- * fast as the link carries them, unless it has the block already. Other messages are hardly delayed, and may overtake the message
- * to which the block belongs.
+ * A block of at least 128 KiB, such as a large entry, is not sent with its message. Unless the receiver already has the block, it requests
+ * the block in small parts, as fast as the link can carry them. Other messages are hardly delayed, and may overtake the message to which
+ * the block belongs.
  *
  * The bytes from a peer are copied once and checked completely. If they are invalid, they are dropped and reported as `refused`
  * trouble. They never make the communicator throw. Messages to the same set of receivers are sent in order, but those with large
@@ -307,8 +307,8 @@ class TransportCommunicator implements Communicator {
    * Decodes and delivers a message. If the message is malformed, only the message is refused, not its frame, because a newer peer
    * may send types that this version does not know.
    *
-   * A decoded message can take a hundred times as much memory as its bytes. The next message is therefore only decoded once the
-   * node has handled this one (H67).
+   * A decoded message can take a hundred times as much memory as its encoded form. The next message is therefore only decoded once the node
+   * has handled this one (H67).
    */
   #deliverFrom(sender: Sender, bytes: Uint8Array, from = 0, to: number = bytes.length): void {
     let message: Message;
@@ -341,7 +341,7 @@ class TransportCommunicator implements Communicator {
       try {
         listener(trouble);
       } catch {
-        // An error of one listener must not affect the transport or the other listeners.
+        // A listener that throws must not affect the transport or the other listeners.
       }
     }
   }

@@ -14,14 +14,14 @@ const patienceMsMax = 5_000;
 /** A request for one part of a block. */
 export interface SentRequest {
   readonly at: number;
-  /** True if the part was requested more than once. It is then unknown which request an answer belongs to. */
+  /** True if the part was requested more than once. An answer then cannot be matched to a particular request. */
   readonly isRepeated: boolean;
 }
 
 /**
  * Limits how many parts are requested from one peer at the same time. The limit depends on how long an answer takes. If an answer takes
- * `delayMsMax` longer than the fastest one, the parts queue up on the link, and delay all other messages. FAST TCP (Wei, Jin, Low, Hegde,
- * 2006) controls its window in the same way.
+ * `delayMsMax` longer than the fastest one, parts are queuing up on the link and delaying all other messages. FAST TCP (Wei, Jin, Low,
+ * Hegde, 2006) controls its window in the same way.
  */
 export class PartFlow<Request extends SentRequest> {
   /** The unanswered requests, the oldest first. */
@@ -68,7 +68,7 @@ export class PartFlow<Request extends SentRequest> {
   /** Removes and returns the requests that were not answered in time. */
   takeOverdue(now: number): readonly Request[] {
     const overdue = this.#takeSentUntil(now - this.#patienceMs);
-    // If every request is overdue, nothing arrives any more. The peer may be gone, or the link may have become slower.
+    // If every request is overdue, nothing is getting through. The peer may be gone, or the link may have become slower.
     if (overdue.length > 0 && this.#requests.size === 0) {
       this.#window = Math.max(this.#window / 2, 1);
       this.#patienceMs = Math.min(this.#patienceMs * 2, patienceMsMax);

@@ -21,7 +21,7 @@ export interface ReassemblyLimits {
   readonly reassemblyBytesMax: number;
 }
 
-/** The maximum number of messages that are incomplete, or remembered as complete: in total, and from one sender. */
+/** The maximum number of tracked messages (incomplete, or remembered as complete): in total, and per sender. */
 const partialsMax = 256;
 const partialsOfSenderMax = 32;
 
@@ -34,10 +34,7 @@ const chunkOverheadBytes = 160;
 interface PartialMessage {
   readonly key: string;
   readonly sender: string;
-  /**
-   * The chunks by offset. `undefined` once the message is complete, so that a late copy of a chunk does not begin the message
-   * again.
-   */
+  /** The chunks by offset. `undefined` once the message is complete, so that a late copy of a chunk does not restart reassembly. */
   pieces: Map<number, Uint8Array> | undefined;
   receivedBytes: number;
   heldBytes: number;
@@ -52,9 +49,9 @@ interface SenderUsage {
  * Assembles long messages from chunks that may arrive in any order, more than once, or never. It allocates memory only for bytes
  * that have arrived, whatever length a chunk announces.
  *
- * If there are too many messages, it drops the smallest message among the half that have waited longest for a chunk. Tiny chunks therefore
- * cannot displace a message that is nearly complete (H81), and messages that lost a chunk do not block new ones. If there are too many
- * bytes, it drops the message that has waited longest.
+ * If there are too many messages, it looks at the half that have waited longest for a chunk, and drops the smallest of them. Tiny chunks
+ * therefore cannot displace a message that is nearly complete (H81), and messages that lost a chunk do not block new ones. If there are too
+ * many bytes, it drops the message that has waited longest.
  */
 export class Reassembly {
   readonly #limits: ReassemblyLimits;
@@ -99,7 +96,7 @@ export class Reassembly {
   }
 
   #partialOf(sender: string, { sequence, messageBytes, checksum }: Chunk): PartialMessage {
-    // The key contains the length of the sender's id, so that no sender can imitate the key of another one.
+    // The key contains the length of the sender's id, so that no sender can forge another sender's key.
     const key = `${sender.length}:${sender}:${sequence}:${messageBytes}:${checksum}`;
     const known = this.#partials.get(key);
     if (known !== undefined) {
@@ -134,7 +131,7 @@ export class Reassembly {
     while (this.#heldBytes > reassemblyBytesMax) this.#giveUp(this.#oldest(undefined));
   }
 
-  /** Returns the message with the fewest bytes among the half that has waited longest. */
+  /** Looks at the half of the messages that have waited longest, and returns the one with the fewest bytes. */
   #smallest(sender: string | undefined): PartialMessage | undefined {
     const partials = [...this.#partials.values()].filter(
       (partial) => sender === undefined || partial.sender === sender,

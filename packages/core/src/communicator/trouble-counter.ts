@@ -10,9 +10,9 @@ interface Tally {
 }
 
 /**
- * Counts problems, and limits how often it reports them. For each reason, it reports the 1st, 2nd, 4th, 8th occurrence and so on,
- * and later every 1,024th. Each report contains the number of occurrences since the previous report. A flood of bad frames
- * therefore causes no flood of reports.
+ * Counts problems, and limits how often it reports them. For each reason, it reports the 1st, 2nd, 4th, 8th occurrence and so on, and later
+ * every 1,024th. Each report contains the number of occurrences since the previous report. A flood of bad frames therefore does not cause a
+ * flood of reports.
  */
 export class TroubleCounter {
   readonly #report: (trouble: CommunicatorTrouble) => void;

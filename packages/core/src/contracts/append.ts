@@ -8,9 +8,9 @@ export type AppendLeadership =
   /** Never bids for leadership. If the node does not lead, the append fails with `LostError`. */
   | 'require'
   /**
-   * Never bids for leadership. If the node does not lead, it asks the members whether the first round that the entry may take is committed.
-   * If any member knows of the commit, the append fails with `ConvergedError`. If a majority answers and none of them does, it fails with
-   * `LostError`. If no majority answers in time, the append fails with `NoQuorumError`.
+   * Never bids for leadership. If the node does not lead, it asks the members whether the entry's first eligible round is already
+   * committed. If any member knows of the commit, the append fails with `ConvergedError`. If a majority answers and none of them knows of
+   * it, the append fails with `LostError`. If no majority answers in time, the append fails with `NoQuorumError`.
    */
   | 'check';
 

@@ -1,6 +1,6 @@
 /** The only source of time for a node. A simulation replaces it with a virtual clock. */
 export interface Clock {
-  /** Returns the milliseconds since a fixed moment. The result never decreases. */
+  /** Returns the milliseconds elapsed since a fixed point in time. The result never decreases. */
   now(): number;
   /** Calls `callback` once, after at least `delayMs` milliseconds. Returns a function that cancels the call. */
   after(delayMs: number, callback: () => void): () => void;

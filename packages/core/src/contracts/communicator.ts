@@ -37,7 +37,10 @@ export interface Communicator {
   ): Promise<void>;
   /** Sets the cluster id that all later frames contain. Until the first call, frames contain no cluster id. */
   setCluster(cluster: ClusterId): void;
-  /** Sends a message. Never throws and never waits. Messages that are sent to the same receivers in one synchronous step are sent together, in order. */
+  /**
+   * Sends a message. Never throws and never waits. Messages that are sent to the same receivers in one synchronous step are sent together,
+   * in order.
+   */
   send(receivers: readonly NodeInfo[], message: Message): void;
   onTrouble(listener: (trouble: CommunicatorTrouble) => void): void;
   /**

@@ -53,8 +53,8 @@ export function required<Api>(): Need<Api, false> {
 }
 
 /**
- * Declares that a decoration can use another one, but does not need it. If the other decoration is on and was added first, `uses`
- * contains its API, otherwise `undefined`.
+ * Declares that a decoration can use another one, but does not need it. If the other decoration is switched on and was added first, `uses`
+ * contains its API. Otherwise, the value in `uses` is `undefined`.
  */
 export function optional<Api>(): Need<Api, true> {
   return { optional: true };
@@ -62,8 +62,7 @@ export function optional<Api>(): Need<Api, true> {
 
 /**
  * Declares that another decoration, if it is installed at all, must be added after this one. Otherwise, the node does not start
- * (`PAXAKOS_DECORATION_ORDER`). The appends of this decoration therefore bypass the later decoration, whose own appends pass
- * through this one.
+ * (`PAXAKOS_DECORATION_ORDER`). With this order, the later decoration's appends pass through this decoration, but not the other way round.
  */
 export function later(): Later {
   return { optional: true, later: true };
@@ -99,9 +98,9 @@ export interface VoteSeen {
   /** The data that the voter's hook returned with the vote, decoded; `undefined` if the hook returned no data. */
   readonly data: unknown;
   /**
-   * The earliest time at which this node may have sent the request that the vote answers, in milliseconds on the node's clock. For a vote
-   * on an entry that is not committed yet, this is the time of the proposal. For the answer to a heartbeat, it is the time of the
-   * heartbeat. For any other vote, it is the start of the bid for leadership.
+   * The earliest time at which this node may have requested this vote, in milliseconds on the node's clock. For a vote on an entry that is
+   * not committed yet, this is the time of the proposal. For the answer to a heartbeat, it is the time of the heartbeat. For any other
+   * vote, it is the start of the bid for leadership.
    */
   readonly requestedAt: number;
 }
@@ -113,7 +112,7 @@ export interface GoverningCluster {
   readonly incarnations: ReadonlyMap<NodeId, IncarnationId>;
 }
 
-/** The rounds in which a leader may propose and which this node has not applied yet (rule P9). */
+/** The open rounds: a leader may propose in them, and this node has not applied them yet (rule P9). */
 export interface OpenRounds {
   /** The first round that is not applied. */
   readonly from: RoundNum;
@@ -133,8 +132,8 @@ export interface MandateSeen {
   /** The last round of this mandate in which an earlier leader may have placed an entry. */
   readonly inheritedThrough: RoundNum;
   /**
-   * A majority of the voters, including this node, has answered a heartbeat since this time, in milliseconds on the node's clock. If no
-   * majority has answered yet, it is minus infinity. If this node alone is a majority, it is the current time.
+   * A timestamp, in milliseconds on the node's clock. Since then, a majority of the voters, including this node, has answered a heartbeat.
+   * If no majority has answered yet, the value is minus infinity. If this node alone is a majority, it is the current time.
    */
   readonly supportedAt: number;
 }
@@ -160,7 +159,7 @@ export interface DueTimer {
    * time moves later, no call is needed, because the timer checks it again when it fires.
    */
   arm(): void;
-  /** Calls `arm` once the node has applied the entries that it is applying now. */
+  /** Calls `arm` once the node has finished applying the current batch of entries. */
   armSoon(): void;
 }
 
@@ -202,14 +201,14 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** Returns this node's current mandate, or `undefined` if it has none. `node.status` may change a little later. */
   mandate(this: void): MandateSeen | undefined;
   /**
-   * If this node leads, sends a heartbeat to these nodes, or to all members. A heartbeat adds nothing to the log. The receivers emit a
-   * `directive` event, and the voters among them vote on it as if it were a no-op. Their answers reach `onVote`, and update the mandate's
-   * `supportedAt`. If a voter has promised a greater coordination number, this node stops leading.
+   * If this node leads, sends a heartbeat to `receivers` (by default, to all members). A heartbeat adds nothing to the log. The receivers
+   * emit a `directive` event, and the voters among them vote on it as if it were a no-op. Their answers reach `onVote`, and update the
+   * mandate's `supportedAt`. If a voter has promised a greater coordination number, this node stops leading.
    */
   sendHeartbeat(this: void, receivers?: readonly NodeInfo[]): void;
   /**
-   * Returns the named channel that connects to the same decoration on other nodes. Different decorations can use the same names, because
-   * each of them has its own channels.
+   * Returns the channel with the given name. It connects to the same decoration on other nodes. Different decorations can use the same
+   * names, because each of them has its own channels.
    */
   channel(this: void, name: string): Channel;
   /**
@@ -242,8 +241,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    */
   openSnapshot(this: void, atLeast: RoundNum): Promise<StoredSnapshot>;
   /**
-   * Resolves to the round of the entry with this id once the entry is committed. Entries that were committed before this call do
-   * not count.
+   * Waits until the entry with the given id is committed, and resolves to its round. Entries that were committed before this call do not
+   * count.
    *
    * @throws `AbortedError` (`PAXAKOS_ABORTED`) if the signal is aborted, and `StoppedError` (`PAXAKOS_STOPPED`) if the node
    * stops.
@@ -252,10 +251,9 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** Appends a no-op, a system entry that only fills its round. */
   appendNoop(this: void, options?: AppendOptions): Promise<Commit<void>>;
   /**
-   * Returns a function that reads an option. If the option is a function, each read calls it with the state, and passes the
-   * result to `check`. If the function or `check` throws, or if the node has no state, the read returns the last valid value, or
-   * `initial` if there was none. If several reads fail in a row, the node reports only the first failure, as a `hookError` event
-   * that contains `name`.
+   * Returns a getter for an option. If the option is a function, the getter calls it with the state each time, and passes the result to
+   * `check`. If the option or `check` throws, or if the node has no state, the getter returns the last valid value, or `initial` if there
+   * was none. If several calls fail in a row, the node reports only the first failure, as a `hookError` event that contains `name`.
    */
   setting<Value>(
     this: void,

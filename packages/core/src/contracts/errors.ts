@@ -65,8 +65,8 @@ const identityErrors = {
 } as const;
 
 /**
- * Another process has this node's id (`PAXAKOS_OCCUPIED`) or a copy of its storage (`PAXAKOS_CLONED`), or the storage was
- * restored from an older copy (`PAXAKOS_ROLLED_BACK`). The node has stopped permanently, so that it breaks no promise.
+ * Another process has this node's id (`PAXAKOS_OCCUPIED`) or a copy of its storage (`PAXAKOS_CLONED`), or the storage was restored from an
+ * older copy (`PAXAKOS_ROLLED_BACK`). The node has stopped permanently, so that it cannot break a promise.
  */
 export class IdentityError extends PaxakosError {
   declare readonly code: IdentityErrorCode;
@@ -259,7 +259,7 @@ export interface Refusal {
 export interface NoQuorumReasons {
   readonly abstentions: readonly Refusal[];
   readonly rejections: readonly Refusal[];
-  /** Members whose votes do not count in the round, for example because the log does not know their incarnation. */
+  /** Members whose votes do not count in the round, for example because the log has no record of their incarnation. */
   readonly discards: readonly Refusal[];
   readonly communicationErrors: readonly Refusal[];
 }
@@ -319,7 +319,7 @@ export class PassiveError extends AppendError {
   }
 }
 
-/** The node has no state, or got it from a snapshot that already contains the entry. Code: `PAXAKOS_DISORIENTED`. */
+/** The node has no state, or its state came from a snapshot that already contains the entry. Code: `PAXAKOS_DISORIENTED`. */
 export class DisorientedError extends AppendError {
   /** `isContained`: true if a snapshot contains the entry. This only changes the message. */
   constructor(effect: AppendEffect, isContained = false) {

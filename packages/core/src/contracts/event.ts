@@ -33,8 +33,8 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
       readonly change: Change | undefined;
     }
   /**
-   * The gaps changed. A gap is a range of rounds that this node does not know to be committed, below a round that is committed.
-   * The list contains the first 1,024 gaps, and is empty once all gaps are closed.
+   * The gaps changed. A gap is a range of rounds not yet known to be committed, followed by a committed round. The list contains the first
+   * 1,024 gaps, and is empty once all gaps are closed.
    */
   | { readonly type: 'gaps'; readonly gaps: readonly RoundRange[] }
   /**

@@ -2,8 +2,7 @@ import type { Member } from './node-info.ts';
 import type { IncarnationId, NodeId, RoundNum } from './numbers.ts';
 
 /**
- * The payload of a `rejoin` entry. From the first round that the window does not cover yet, `node` votes under `incarnation`
- * (rule P10).
+ * The payload of a `rejoin` entry. `node` votes under `incarnation`, starting with the first round beyond the current window (rule P10).
  *
  * `since` is the round that last changed the node's membership or incarnation. If a later round has changed either of them, the
  * entry has no effect (rule P11).
@@ -16,7 +15,7 @@ export interface Rejoin {
 
 /**
  * The payload of a `members` entry: a single change to the members or the window. `since` has the same meaning as in `Rejoin`. `force`
- * permits the change even if the log knows the incarnations of less than a majority of the resulting voters.
+ * permits the change even if fewer than a majority of the resulting voters have an incarnation in the log.
  */
 export type MemberChange =
   | { readonly type: 'add'; readonly member: Member }
@@ -33,8 +32,8 @@ export type MemberChange =
   | { readonly type: 'setConcurrency'; readonly concurrency: number };
 
 /**
- * The reason why a change has no effect. `'notMember'`: the node is not a member. `'outdated'`: a round after `since` has changed
- * the node's membership or incarnation. `'alreadyMember'`: the new node is already a member. `'noMajority'`: the log knows the
- * incarnations of too few of the remaining voters. `'lastVoter'`: no voter would remain.
+ * The reason why a change has no effect. `'notMember'`: the node is not a member. `'outdated'`: a round after `since` has changed the
+ * node's membership or incarnation. `'alreadyMember'`: the new node is already a member. `'noMajority'`: too few of the remaining voters
+ * have an incarnation in the log. `'lastVoter'`: no voter would remain.
  */
 export type ChangeRefusal = 'notMember' | 'outdated' | 'alreadyMember' | 'noMajority' | 'lastVoter';

@@ -11,7 +11,7 @@ export interface MemberChangeOptions {
 export interface ForcibleChangeOptions extends MemberChangeOptions {
   /**
    * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current
-   * voters continue to decide. Do not switch off a removed voter before then.
+   * voters remain in charge. Do not switch off a removed voter before then.
    * @defaultValue `false`
    */
   readonly force?: boolean;

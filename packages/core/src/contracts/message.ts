@@ -152,7 +152,7 @@ export interface CommitMessage {
   readonly vote?: LeaderVote;
 }
 
-/** The incarnation of a leader, and the greatest round in which its storage contains an acceptance under its number. */
+/** The leader's incarnation, and the greatest round in which it has durably accepted an entry under its own coordination number. */
 export interface LeaderVote {
   readonly incarnation: IncarnationId;
   readonly accepted: RoundNum;
@@ -160,7 +160,7 @@ export interface LeaderVote {
 
 /**
  * A heartbeat: the sender leads under `number`. The receiver votes on it as if it were a proposal, but there is no entry to store. `beat`
- * is the number of this heartbeat within the mandate.
+ * is the heartbeat's sequence number within the mandate.
  */
 export interface LeadMessage {
   readonly type: 'lead';
@@ -194,7 +194,7 @@ export interface FetchMessage {
   readonly to: RoundNum;
 }
 
-/** The latest vote that a node has seen from an incarnation: the number of the vote, and the life that cast it. */
+/** The latest vote that a node has seen from an incarnation: the vote's coordination number, and the life that cast the vote. */
 export interface SeenVote {
   readonly incarnation: IncarnationId;
   readonly life: LifeId;
@@ -252,8 +252,8 @@ export interface InquireMessage {
 }
 
 /**
- * A founder states the founding that it proposes, with the incarnations of the founders that it has met. `bound` is true if the
- * founder has bound itself to this founding. It then takes part in no other founding, unless it loses its storage.
+ * A founder states the founding that it proposes, with the incarnations of the founders that it has met. `bound` is true if the founder has
+ * bound itself to this founding. A bound founder takes part in no other founding, unless it loses its storage.
  */
 export interface MeetMessage {
   readonly type: 'meet';
@@ -262,10 +262,7 @@ export interface MeetMessage {
   readonly bound: boolean;
 }
 
-/**
- * The log's record of one node: its incarnation, if the log knows one, and the round that last changed its membership or
- * incarnation.
- */
+/** The log's record of one node: its incarnation, if any, and the round that last changed its membership or incarnation. */
 export interface MemberFact {
   readonly since: RoundNum;
   readonly incarnation: IncarnationId | undefined;
@@ -283,7 +280,7 @@ export interface FoundedMessage {
 }
 
 /**
- * Asks a member to append a `rejoin` entry, because the log does not know the sender's incarnation. `since` has the same meaning as in
+ * Asks a member to append a `rejoin` entry, because the log has no record of the sender's incarnation. `since` has the same meaning as in
  * `Rejoin`, so that a late request from a former life has no effect. `since` is `undefined` until a member has reported it. `attempt` is
  * the request number, starting at 1.
  */
@@ -301,8 +298,8 @@ export interface AnnounceMessage {
 }
 
 /**
- * Answers an announcement. The sender knows that `life` has started, and knows of no other life of the same incarnation that still
- * answers.
+ * Answers an announcement. The sender knows that `life` has started, and is not aware of any other life of the same incarnation still
+ * answering.
  */
 export interface AnnouncedMessage {
   readonly type: 'announced';
@@ -342,7 +339,7 @@ export interface OccupiedMessage {
   readonly incarnation: IncarnationId;
 }
 
-/** Bytes from a decoration to the same decoration on another node. */
+/** Bytes sent by a decoration to the same decoration on another node. */
 export interface ChannelMessage {
   readonly type: 'channel';
   readonly channel: string;

@@ -28,9 +28,9 @@ export type LifeId = string;
 export type ClusterId = string;
 
 /**
- * Decides who may propose. Also known as a ballot or a proposal number. Numbers are ordered by `counter`, then by `node`, then by
- * `life`. Each number contains the life of its proposer. No other process ever uses the number, not even one with a copy of the
- * proposer's storage (rule P4; Paxos Made Live, section 4.1).
+ * Decides who may propose. Also known as a ballot or a proposal number. Numbers are ordered by `counter`, then by `node`, then by `life`.
+ * Each number contains its proposer's life id, so no other process ever uses the number, not even one with a copy of the proposer's storage
+ * (rule P4; Paxos Made Live, section 4.1).
  */
 export interface CoordNum {
   readonly counter: number;

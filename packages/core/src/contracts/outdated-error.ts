@@ -5,7 +5,7 @@ import type { RoundNum } from './numbers.ts';
  * This node's code does not handle entries of this type. Code: `PAXAKOS_UNKNOWN_ENTRY`; effect: none.
  *
  * `append` rejects with this error before it proposes anything. If your state does not use `applyWith`, have `apply` throw this error for
- * an unknown type before changing anything. The node then keeps its state and is `outdated`.
+ * an unknown type before changing anything. The node then keeps its state and becomes `outdated`.
  */
 export class UnknownEntryError extends AppendError {
   readonly entryType: string;

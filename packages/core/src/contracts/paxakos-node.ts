@@ -109,7 +109,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
     listener: (event: EventOfType<PaxakosEvent<E>, Type>) => void,
   ): () => void;
   /**
-   * Takes a snapshot of the current state. The snapshot also contains the committed entries that the state lacks.
+   * Takes a snapshot of the current state. The snapshot also contains any committed entries not yet applied to the state.
    *
    * @example
    * ```ts
@@ -151,10 +151,10 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    */
   forceActive(): Promise<void>;
   /**
-   * Stops the node: gives up leadership, settles every append, and closes the storage and the bus. Resolves to a final snapshot.
-   * Resolves to `undefined` if the node has failed or has not joined a cluster, or if it has no state or the state cannot be
-   * frozen. The result is also `undefined` if the node is outdated, and only its storage contains the entries that its state
-   * lacks. Further calls return the same promise.
+   * Stops the node: gives up leadership, settles every append, and closes the storage and the bus. Resolves to a final snapshot. Resolves
+   * to `undefined` if the node has failed or has not joined a cluster, or if it has no state or the state cannot be frozen. The result is
+   * also `undefined` if the node is outdated and its unapplied entries are on disk but not in memory. Further calls return the same
+   * promise.
    *
    * @throws Any error from the storage or the bus. Everything is still closed.
    */

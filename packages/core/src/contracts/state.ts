@@ -11,8 +11,8 @@ export interface ApplyContext<Change = unknown> {
   /**
    * Replaces the members of the cluster. The change takes effect at the end of the window (rule P9).
    *
-   * This function is only for applications whose own entries decide the members. All other applications use `node.members`. If the
-   * list is invalid, the members do not change, and the node emits a `hookError` event.
+   * This function is only for applications that manage membership through their own entries. All other applications use `node.members`. If
+   * the list is invalid, the members do not change, and the node emits a `hookError` event.
    */
   setMembers(this: void, members: readonly Member[]): void;
   /**
@@ -31,18 +31,18 @@ export interface ApplyContext<Change = unknown> {
  */
 export interface State<E extends AnyLogEntry, Frozen = unknown, Change = unknown> {
   /**
-   * Applies one entry and returns its outcome. If it throws an `UnknownEntryError`, it must not have changed anything: the node
-   * keeps its state and is outdated. If it throws any other error, the node ejects its state and is disoriented.
+   * Applies one entry and returns its outcome. If it throws an `UnknownEntryError`, it must not have changed anything: the node keeps its
+   * state and becomes outdated. If it throws any other error, the node ejects its state and becomes disoriented.
    */
   apply(entry: E, context: ApplyContext<Change>): OutcomeOf<E>;
   /**
-   * The types of the entries that `apply` handles. The node refuses to append any other type. If the log has an entry of another
-   * type, the node does not apply it, and is outdated.
+   * The types of the entries that `apply` handles. The node refuses to append any other type. If the log has an entry of another type, the
+   * node does not apply it, and becomes outdated.
    * @defaultValue the types of the handlers if `apply` comes from `applyWith`, otherwise all types
    */
   readonly entryTypes?: readonly E['type'][];
   /**
-   * Returns the whole state as a value that the node's codec encodes. The value must not change afterwards, because the node encodes a
+   * Returns the whole state as a value for the node's codec to encode. The value must not change afterwards, because the node encodes a
    * large value in parts while it continues to apply entries.
    *
    * The node does nothing else while `freeze` runs. If the state is large, keep its collections in `StateMap`s, which freeze in

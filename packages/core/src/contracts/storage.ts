@@ -44,9 +44,9 @@ export interface Storage {
   /**
    * Locks the storage and returns its content.
    *
-   * @throws `StorageError` if the storage is already open, in this process or another one (`PAXAKOS_STORAGE_LOCKED`), or if any part of its content except
-   * the end of the log is damaged (`PAXAKOS_STORAGE_CORRUPT`). Damage to records that the snapshot has replaced causes no error.
-   * It only raises `retainedFrom`.
+   * @throws `StorageError` if the storage is already open, in this process or another one (`PAXAKOS_STORAGE_LOCKED`), or if any part of its
+   * content except the end of the log is damaged (`PAXAKOS_STORAGE_CORRUPT`). Damage to records that the snapshot has replaced causes no
+   * error. It only raises `retainedFrom`.
    */
   open(): Promise<StoredLog>;
   /**
@@ -55,13 +55,12 @@ export interface Storage {
    */
   append(records: readonly LogRecord[]): Promise<void>;
   /**
-   * Reads the snapshot, and resolves when it is durable. Appends continue in the meantime. The snapshot replaces every record
-   * that was appended before this call. The storage may drop these records, except those of the last rounds up to
-   * `snapshot.round`. Each storage decides how many rounds it retains. A storage that is not durable may drop the records without
-   * reading the snapshot.
+   * Consumes and stores the snapshot, and resolves once it is durable. Appends continue in the meantime. The snapshot replaces every record
+   * that was appended before this call. The storage may drop these records, except those for the most recent rounds up to `snapshot.round`.
+   * Each storage decides how many rounds it retains. A storage that is not durable may drop the records without reading the snapshot.
    *
-   * If reading the snapshot throws, rejects with that error, and keeps the previous snapshot and all records. This is not a fault of the
-   * storage.
+   * If reading the snapshot throws, rejects with that error, and keeps the previous snapshot and all records. This does not count as a
+   * storage failure.
    */
   saveSnapshot(snapshot: Snapshot): Promise<void>;
   /** Opens the snapshot that was saved last. Resolves to `undefined` if the storage has none. */

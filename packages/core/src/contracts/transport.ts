@@ -27,8 +27,8 @@ export interface Transport {
    * Starts receiving frames from the other nodes in the cluster. Resolves when frames from peers can arrive. `deliver` never throws. Before
    * it returns, it copies the parts of the frame that it needs later.
    *
-   * If the transport checks a key for each node, it passes the id of the key's owner as `sender`. The receiver then drops the frame if the
-   * frame header contains a different sender.
+   * If the transport authenticates nodes with per-node keys, it passes the id of the key's owner as `sender`. The receiver then drops the
+   * frame if the frame header contains a different sender.
    *
    * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened.
    */

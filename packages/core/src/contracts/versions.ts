@@ -7,8 +7,8 @@ export interface Versions {
   /** The lowest version among `members`; `undefined` if the version of one of them is not known. */
   readonly lowest: number | undefined;
   /**
-   * The version of each member that has ever started. The version is `undefined` if this node has received no message from the member since
-   * its own startup.
+   * The version of each member that has ever started. The version is `undefined` if the member has not been heard from since this node
+   * started.
    */
   readonly members: ReadonlyMap<NodeId, number | undefined>;
 }

@@ -36,9 +36,9 @@ export type ProposalVote =
  *
  * If a hook throws, the vote is `abstain` or `nay`, and the node emits a `hookError` event.
  *
- * If a majority of the voters rejects an entry, a no-op replaces the entry, and its append fails with `NoQuorumError`. A minority
- * can stop an entry only if other voters do not answer. In both cases, the log continues. A majority that abstains from every
- * election stops the log.
+ * If a majority of the voters rejects an entry, a no-op replaces the entry, and its append fails with `NoQuorumError`. A minority can block
+ * an entry only if other voters do not answer. In both cases, the log continues. A majority that abstains from every election stops the
+ * log.
  */
 export interface Voter<E extends AnyLogEntry> {
   /**

@@ -32,8 +32,8 @@ interface Delivery {
 }
 
 /**
- * After this many deliveries in microtasks, one delivery is scheduled with the clock. Otherwise, nodes that never stop sending
- * would keep all timers from firing.
+ * After this many deliveries in microtasks, one delivery is scheduled on a timer. Otherwise, nodes that never stop sending would keep all
+ * timers from firing.
  */
 const microtasksMax = 1_024;
 
@@ -52,7 +52,7 @@ export class MemoryHub {
     this.parts = parts;
   }
 
-  /** Passes the frames for a node of a cluster to `deliver`, which replaces an earlier function for this node. */
+  /** Registers `deliver` to receive a node's frames, replacing any function registered earlier for the same node and cluster. */
   open(cluster: string, id: NodeId, deliver: Deliver): void {
     this.#receiverOf(cluster, id).deliver = deliver;
   }

@@ -26,7 +26,7 @@ export class MemoryTransport implements Transport {
       throw new TransportError(`this is the transport of "${this.#id}", not of "${self.id}": create one for each node`);
     if (this.#isClosed || this.#deliver !== undefined)
       throw new TransportError('this transport was opened before: create a new one');
-    // A new function, so that the hub can distinguish two transports that have the same callback.
+    // Wraps the callback, so that the hub can distinguish two transports that have the same callback.
     this.#deliver = (frame) => deliver(frame);
     this.#cluster = cluster;
     this.#hub.open(cluster, this.#id, this.#deliver);
@@ -63,7 +63,7 @@ export class MemoryTransport implements Transport {
       try {
         this.#listener?.({ type: 'dropped', peer, count, reason });
       } catch {
-        // An error of the listener must not affect the network.
+        // A listener that throws must not affect the network.
       }
     }
   }

@@ -4,7 +4,7 @@ import { InvalidError, StorageError } from '../contracts/index.ts';
 /** The options of `volatileStorage`. */
 export interface VolatileStorageOptions {
   /**
-   * The number of rounds, counted back from the last snapshot, whose records are retained for peers that fall behind.
+   * The number of rounds to retain for peers that fall behind, counting back from the last snapshot.
    * @defaultValue 65,536
    */
   readonly retain?: number;

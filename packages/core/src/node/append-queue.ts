@@ -56,7 +56,7 @@ export class AppendQueue {
   readonly #parts: AppendQueueParts;
   readonly #calls = new Map<number, AppendCall>();
   #key = 0;
-  /** The requests of this turn, by their keys. */
+  /** The requests made in the current event loop turn, by key. */
   #batch = new Map<number, AppendRequest>();
   #refusal: (() => AppendError) | undefined;
 
@@ -140,7 +140,7 @@ export class AppendQueue {
     call.pause?.cancel();
     call.pause = undefined;
     call.lastError = error;
-    // It can no longer be determined whether the entry is committed, so another attempt might place it twice.
+    // There is no longer any way to tell whether the entry was committed, so another attempt might place it twice.
     const isLost = error.effect === 'unknown' && error.code === 'PAXAKOS_CONVERGED';
     const delayMs = isLost ? undefined : this.#delay(call, error);
     if (delayMs === undefined) return this.#giveUp(call, error);

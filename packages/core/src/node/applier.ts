@@ -97,7 +97,7 @@ export class Applier {
     this.#slots.clear();
   }
 
-  /** Settles the slot with the outcome of its round once the round is applied, or with an error if that can no longer happen. */
+  /** Settles the slot with the outcome once the slot's round is applied, or with an error if that round can no longer be applied. */
   expect(slot: OutcomeSlot): void {
     const outdated = this.outdatedError('unknown');
     if (this.state === undefined || slot.round <= this.#round)
@@ -106,7 +106,7 @@ export class Applier {
     else this.#slots.set(slot.round, slot);
   }
 
-  /** Rejects the awaited outcomes of rounds up to this one, because a snapshot replaces them. */
+  /** Rejects the pending outcomes of all rounds up to `round`, because a snapshot skips those rounds. */
   skipThrough(round: RoundNum, error: unknown): void {
     for (const slot of this.#slots.values()) {
       if (slot.round > round) continue;
@@ -174,8 +174,8 @@ export class Applier {
   };
 
   /**
-   * Sets a value. Every node reports and ignores an invalid value in the same way. If this function threw instead, every node would lose
-   * its state.
+   * Sets the members or the window size. An invalid value is reported and ignored, on every node alike. If this function threw instead,
+   * every node would lose its state.
    */
   #set(name: string, check: (name: string) => Partial<StateReport>): void {
     try {

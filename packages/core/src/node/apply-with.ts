@@ -11,8 +11,8 @@ export interface ApplyFunction<E extends AnyLogEntry, Change = unknown> {
  * Creates the `apply` function of a state from one handler for each entry type. The compiler checks that no handler is missing, and that
  * each handler returns the outcome of its type.
  *
- * The node refuses to append an entry that has no handler. If the log has such an entry, for example because a newer version of
- * the application appended it, the node keeps its state and is `outdated`.
+ * The node refuses to append an entry that has no handler. If the log has such an entry, for example because a newer version of the
+ * application appended it, the node keeps its state and becomes `outdated`.
  *
  * @returns The function. It throws an `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the entry has no handler.
  * @example

@@ -25,7 +25,7 @@ export function toBase64(bytes: Uint8Array): string {
   return decodeUtf8(text);
 }
 
-/** Decodes base64. Throws an `InvalidError` for any text that `toBase64` cannot return. */
+/** Decodes base64. Throws an `InvalidError` for any text that `toBase64` could not have produced. */
 export function fromBase64(text: string): Uint8Array {
   const padded = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   if (text.length % 4 !== 0) throw malformed(text);

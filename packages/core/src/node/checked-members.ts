@@ -10,7 +10,7 @@ import type { Member } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { checkedInteger } from '../plugin-kit/index.ts';
 
-/** The maximum number of members in a list. It ensures that a list in a snapshot has space for these members and for former ones. */
+/** The maximum number of members. The limit leaves room for a snapshot to list former members alongside the current ones. */
 const membersMax = itemsMax / 2;
 
 /** Returns true if `value` is a non-empty string of at most `bytesMax` bytes in UTF-8. */

@@ -41,7 +41,7 @@ interface Waiter {
   settle(error?: unknown): void;
 }
 
-/** Changes the members and the window of the cluster through entries of the log. */
+/** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
   readonly #parts: ClusterMembersParts;
   /** The results of `members` entries that were applied while a call was in progress. */
@@ -85,7 +85,7 @@ export class ClusterMembers implements Members {
   async promote(node: NodeId, options: ForcibleChangeOptions = {}): Promise<void> {
     const { signal } = checkedOptions('members.promote', options);
     if (!this.#named(node, options).force) await this.#waitUntilCaughtUp(node, signal);
-    // While the call waited, the incarnation of the learner in the log may have changed, so `since` is read again.
+    // The log may have recorded a new incarnation for the learner during the wait, so `since` is read again.
     await this.#change({ type: 'promote', ...this.#named(node, options) }, options);
   }
 
@@ -125,16 +125,16 @@ export class ClusterMembers implements Members {
   }
 
   /**
-   * Waits until a node has caught up to within one window, or is no longer a member. The node must answer under the incarnation
-   * that is in the log. A learner that has lost its disk cannot vote yet. If such a learner became a voter now, the cluster might
-   * need its vote to append the `rejoin` entry for it.
+   * Waits until a node has caught up to within one window, or is no longer a member. The node must answer under the incarnation that is in
+   * the log. A learner that has lost its disk cannot vote yet. If such a learner became a voter now, its vote might be needed to commit its
+   * own `rejoin` entry.
    */
   async #waitUntilCaughtUp(node: NodeId, signal: AbortSignal | undefined): Promise<void> {
     const { clock, view } = this.#parts;
     const startedAt = clock.now();
     const isMember = (id: NodeId): boolean => this.all.some((member) => member.id === id);
     const hasCaughtUp = (): boolean => {
-      // If the learner is no longer a member, the append of the change reports that.
+      // If the learner is no longer a member, the error surfaces when the change is appended.
       if (node === view.self.id || !isMember(node) || !isMember(view.self.id)) return true;
       const { committed = 0, proven } = view.peers.get(node) ?? {};
       const isProven = proven !== undefined && proven.incarnation === view.window.incarnationOf(node);

@@ -36,7 +36,7 @@ type Fits<Name extends string, N extends Needs, A, E, Apis> = Name extends keyof
         : { readonly problem: `install these decorations after this one: ${Early<N, Apis> & string}` }
       : { readonly problem: `install these decorations first: ${Missing<N, Apis> & string}` };
 
-/** An API under its name. If the compiler does not know the name, as in an array of decorations, the API is left out. */
+/** Maps a decoration's name to its API. If the name is not known at compile time, as in an array of decorations, the API is left out. */
 type Named<Name extends string, Api> = { readonly [K in Name as string extends K ? never : K]: Api };
 
 /** A node that has not been started. `with` adds decorations, and `start` starts the node. */

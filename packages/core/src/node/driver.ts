@@ -54,14 +54,14 @@ export class Driver {
   #records: LogRecord[] = [];
   #afterWrite: Effect[] = [];
   #ticket = 0;
-  /** The number of bytes that were passed to the storage, or infinity if some are damaged. A snapshot resets the number to 0. */
+  /** The number of bytes passed to the storage since the last snapshot, or infinity if some stored records are damaged. */
   bytesWritten = 0;
   /** Resolves when the last write to the storage has succeeded or failed. */
   written: Promise<void> = Promise.resolve();
   #serving = 0;
   /**
-   * The first round whose entry this node still reads from its storage for a peer. If a read fails, this number rises above the
-   * rounds of that read.
+   * The first round that this node still serves to peers from its storage. After a failed read, it advances past the rounds that could not
+   * be read.
    */
   readableFrom: RoundNum = 1;
 
@@ -190,7 +190,7 @@ export class Driver {
     this.#records = [];
     this.#afterWrite = [];
     this.#ticket = 0;
-    // The function is async, so that a synchronous error of the storage also becomes a rejection.
+    // The function is async, so that an error that the storage throws synchronously also becomes a rejection.
     const append = async (): Promise<void> => this.#parts.storage.append(records);
     this.written = append().then(
       () => this.#durable(ticket, afterWrite),
@@ -214,14 +214,14 @@ export class Driver {
 
   #reportDamage({ from, to }: RoundRange, error: unknown): void {
     const what = `the entries of rounds ${from} to ${to} cannot be read from the storage`;
-    // The storage might not open again with the damaged records, so a snapshot must replace them soon.
+    // The damaged records might prevent the storage from reopening, so a snapshot must replace them soon.
     this.bytesWritten = Number.POSITIVE_INFINITY;
     this.#parts.onDamage(`${what}, so peers must get them from other nodes: ${String(error)}`);
   }
 
   #serve({ to, rounds, committed }: Extract<Effect, { type: 'serve' }>): void {
     const { clock, communicator, messageEntryBytesMax, storage } = this.#parts;
-    // If a peer repeats its requests, this node must not read the storage for all of them at once.
+    // Limits concurrent storage reads, because a peer may repeat its requests.
     if (this.#serving >= 4) return;
     this.#serving += 1;
     const answer = (entries: readonly Proposal[], retained: RoundNum): void => {

@@ -57,7 +57,7 @@ export class HostDueTimer implements DueTimer {
     this.#arm();
   }
 
-  /** Ends the timer if a function throws. Otherwise it would be due immediately, again and again. */
+  /** Ends the timer if a callback throws. Otherwise the timer would stay due and fire in an endless loop. */
   #guard(call: () => void): void {
     if (this.#signal.aborted || this.#isBroken) return;
     try {

@@ -4,8 +4,8 @@ import { fromBase64, toBase64 } from './base64.ts';
 import { StateMap } from './state-map.ts';
 
 /**
- * The keys that mark bytes and maps: an object with only this key stands for a `Uint8Array` or a `StateMap`. If an application value
- * already has such a key, the key is encoded with an additional `$`.
+ * The keys that mark bytes and maps: an object with one of these as its only key stands for a `Uint8Array` or a `StateMap`. If an
+ * application value already has such a key, the key is encoded with an additional `$`.
  */
 const bytesKey = '$bytes';
 const mapKey = '$map';
@@ -31,8 +31,8 @@ export function decodeJson(bytes: Uint8Array, depth = 0): unknown {
 }
 
 /**
- * Returns false only if a JSON text contains no special key, so that `JSON.parse` is sufficient. A key can be hidden by escapes
- * such as `\u0024`.
+ * Returns true if a JSON text may contain a special key, possibly hidden by an escape such as `\u0024`. Otherwise, `JSON.parse` is
+ * sufficient.
  */
 function mayHoldSpecialKeys(text: string): boolean {
   return text.includes(bytesKey) || text.includes(mapKey) || text.includes('__proto__') || text.includes('\\u00');

@@ -21,7 +21,7 @@ export interface EntryCodec {
 
 /**
  * Creates an entry codec. The id and the type go into the header, where every node can read them. The application's codec encodes
- * everything but the id. It also gets the type, because it may need the type to decode the other fields.
+ * everything but the id. That includes the type, which the codec may need in order to decode the other fields.
  */
 export function entryCodec(codec: Codec): EntryCodec {
   return {

@@ -7,7 +7,7 @@ export class EntryEncoder {
   readonly #codec: EntryCodec;
   readonly #checkType: (type: unknown) => void;
   readonly #entryBytesMax: number;
-  /** The errors that the codec threw. In these cases, nothing was proposed. */
+  /** The errors that the codec has thrown. An append that fails with one of them has proposed nothing. */
   readonly errors: WeakSet<object> = new WeakSet();
 
   /** `checkType` throws if this node's code does not handle an entry type. */

@@ -48,7 +48,7 @@ export class EventHub<E extends AnyLogEntry> {
       listeners = new Set();
       this.#listeners.set(type, listeners);
     }
-    // Each call needs a new function, so that a listener that was added twice can be removed once.
+    // Wraps the listener, so that if it is added twice, each registration can be removed separately.
     const own: Listener = (event) => listener(event);
     listeners.add(own);
     return () => {
@@ -81,7 +81,7 @@ export class EventHub<E extends AnyLogEntry> {
       callHook(
         () => listener(event),
         (error) => {
-          // A `hookError` listener that throws must not call itself endlessly.
+          // Avoids infinite recursion if a `hookError` listener itself throws.
           if (event.type !== 'hookError') this.emit({ type: 'hookError', hook: `on('${event.type}')`, error });
         },
       );

@@ -70,7 +70,7 @@ export async function thawState(
   };
   try {
     const frozen = await (codec.decodeParts?.(all()) ?? decodeWhole(codec, all()));
-    // Only after the last part is it certain that the snapshot is undamaged.
+    // The snapshot is not known to be intact until its last part has been read.
     if (!isComplete) throw new Error('decodeParts() has not read all parts');
     return factory.thaw(frozen);
   } catch (cause) {

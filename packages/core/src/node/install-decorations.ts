@@ -7,7 +7,7 @@ import { readState } from './read-state.ts';
 /** A decoration with any needs, API and entries. */
 export type AnyDecoration = Decoration<string, object, Needs>;
 
-/** The result of the installation: the append and read functions above all layers, and the API of each decoration by name. */
+/** The result of the installation: the outermost append and read functions, and the API of each decoration by name. */
 export interface InstalledDecorations {
   readonly append: AppendFunction;
   readonly read: ReadFunction;
@@ -25,9 +25,7 @@ function isLater(need: Need<unknown> | undefined): boolean {
   return need !== undefined && 'later' in need;
 }
 
-/**
- * Throws `DecorationError` if a decoration is added twice, lacks one that it needs, or comes after one that must be added later.
- */
+/** Throws `DecorationError` if a decoration is added twice, is missing a dependency, or is added in the wrong order. */
 export function checkDecorations(decorations: readonly AnyDecoration[]): void {
   const seen = new Set<string>();
   for (const decoration of decorations) {

@@ -19,7 +19,7 @@ type Container = 'array' | 'object' | 'map';
  */
 type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key', unknown];
 
-/** The number of levels that a step adds above an item of a map. */
+/** The number of nesting levels that a step wraps around a map item. */
 const stepDepth = 3;
 
 /** Encodes a value in parts of about 32 KiB. A part is longer only if it contains a single longer string or `Uint8Array`. */
@@ -79,7 +79,7 @@ function weigh(value: unknown, from = 0): number {
   if (typeof value === 'string') return from + value.length + 3;
   if (typeof value !== 'object' || value === null) return from + 8;
   if (isBytes(value)) return from + value.length * 1.34 + 16;
-  // Even an empty collection has a weight, which also limits the depth of the recursion.
+  // Even an empty collection has a weight. This also bounds the recursion depth.
   let weight = from + 64;
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length && weight < partWeight; index++) weight = weigh(value[index], weight);

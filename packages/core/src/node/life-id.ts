@@ -2,7 +2,7 @@ import type { LifeId, Random } from '../contracts/index.ts';
 import { hashId } from '../protocol/index.ts';
 import { randomId } from './random-id.ts';
 
-/** The number of trailing digits in a life id that are derived from its other digits and the storage's secret. */
+/** The length of a life id's suffix, in digits. The suffix is derived from the rest of the id and the storage's secret. */
 const markDigits = 8;
 
 /** Creates the id of a new life. The storage's secret lets the node recognise the id later, even if the storage has forgotten that life. */

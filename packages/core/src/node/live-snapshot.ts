@@ -29,7 +29,7 @@ export class LiveSnapshot implements Snapshot {
   }
 }
 
-/** Reads a whole snapshot into memory, for nodes whose storage keeps none. */
+/** Reads a whole snapshot into memory, for nodes whose storage does not keep snapshots. */
 export async function snapshotInMemory(snapshot: Snapshot): Promise<StoredSnapshot> {
   const chunks: Uint8Array[] = [];
   /** The offset of the end of each chunk. */

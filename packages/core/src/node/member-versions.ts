@@ -9,7 +9,7 @@ export class MemberVersions implements Versions {
   readonly #options: Pick<CheckedOptions<AnyState>, 'clock' | 'version'>;
   readonly #view: ReplicaView;
   readonly #feed: (input: Input) => void;
-  /** The version that the entries of a type need. */
+  /** The version that each entry type requires. */
   readonly #needed: ReadonlyMap<string, number | undefined>;
   readonly #heard = new Map<NodeId, number>();
   #askedAt = Number.NEGATIVE_INFINITY;
@@ -50,19 +50,19 @@ export class MemberVersions implements Versions {
   }
 
   /**
-   * The greatest version that an entry in the state needs. Entries that need this version or a lower one are no longer refused. A member
-   * with older code is outdated anyway, and a member that is down must not block entry types that were already allowed.
+   * The highest version required by any entry applied to the state. Entries that need this version or a lower one are no longer refused. A
+   * member with older code is outdated anyway, and a member that is down must not block entry types that were already allowed.
    */
   get used(): number {
     return this.#used;
   }
 
-  /** Notes that a snapshot contains entries that need this version. */
+  /** Records that a restored snapshot contains entries requiring `version`. */
   restored(version = 1): void {
     this.#used = Math.max(this.#used, version);
   }
 
-  /** Notes that an entry of this type has been applied. */
+  /** Records that an entry of this type has been applied. */
   applied(type: string): void {
     const version = this.#needed.get(type);
     if (version !== undefined && version > this.#used) this.#used = version;

@@ -255,7 +255,7 @@ export class NodeCore {
     this.snapshots.storeIfDue();
   }
 
-  /** Replaces the state of a backup with the initial state, because the cluster did not begin with the backup. */
+  /** Replaces the state loaded from a backup with the initial state, because the cluster was not founded from that backup. */
   #beginAnew(): void {
     this.applier.install(this.options.state.create(), 0);
     this.emit({ type: 'install', round: 0 });

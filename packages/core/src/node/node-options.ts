@@ -32,15 +32,15 @@ export type Starting =
   | {
       readonly as: 'founder';
       /**
-       * The backup from which a new cluster continues after all disks were lost. Every founder needs the same backup. The first
-       * new round follows the last round of the backup. Entries that were committed after the backup are lost.
+       * A backup to found the new cluster from, if all disks have been lost. Every founder needs the same backup. The first new round
+       * follows the last round of the backup. Entries that were committed after the backup are lost.
        * @defaultValue none; the cluster begins with the initial state
        */
       readonly snapshot?: SnapshotSource;
     }
   /**
-   * The node continues from the final snapshot of a clean shutdown, and keeps the promises in it. DANGER: use the snapshot only
-   * once. If the node starts from it again after taking part, it forgets later promises, and committed entries can be lost.
+   * The node continues from the final snapshot of a clean shutdown, and keeps the promises in it. DANGER: use the snapshot only once.
+   * Starting from it a second time discards any promises that the node has made since, and committed entries can be lost.
    */
   | { readonly as: 'resume'; readonly snapshot: SnapshotSource }
   /**
@@ -56,13 +56,13 @@ export interface NodeOptions<S extends AnyState> {
   /** The id of this node: 1 to 85 characters. */
   readonly id: NodeId;
   /**
-   * The founders of a new cluster. Every founder needs the same list. If the cluster already exists, the node only uses the list to
-   * find it. The log then defines the members, and `node.members` changes them.
+   * The founders of a new cluster. Every founder needs the same list. If the cluster already exists, the node only uses the list to find
+   * the cluster. The log then defines the members, and `node.members` changes them.
    */
   readonly members: readonly Member[];
   /**
-   * The number of rounds that may be open at once in a new cluster: an integer from 1 to 65,536. Every founder needs the same
-   * number. For an existing cluster, the option has no effect, and `node.setConcurrency` changes the number.
+   * The number of rounds that may be open at once in a new cluster: an integer from 1 to 65,536. Every founder needs the same number. For
+   * an existing cluster, the option has no effect: use `node.setConcurrency` instead.
    * @defaultValue 1,024
    */
   readonly concurrency?: number;
@@ -125,9 +125,9 @@ export interface NodeOptions<S extends AnyState> {
   /** Switches decorations on or off, by name. By default, every decoration that is not experimental is on. */
   readonly flags?: Readonly<Record<string, boolean>>;
   /**
-   * The node stores a snapshot each time its log has grown by this many bytes, on average. The number varies by up to half, so that the
-   * nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits until the
-   * log has grown by a quarter of that snapshot's size.
+   * The node stores a snapshot each time its log has grown by this many bytes, on average. The threshold varies randomly by up to 50%, so
+   * that the nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits
+   * until the log has grown by a quarter of that snapshot's size.
    * @defaultValue 64 MiB
    */
   readonly snapshotEveryBytes?: number;
@@ -167,7 +167,7 @@ export function checkedOptions<S extends AnyState>(options: NodeOptions<S>): Che
   checkNames('options', options, Object.keys(rules));
   for (const [name, value] of Object.entries(options)) checkOption(name, value);
   const { id, state, transport, communicator, cluster = 'paxakos' } = options;
-  // The loop does not check required options that are absent.
+  // The loop only sees options that were passed, so it cannot detect a missing required option.
   checkOption('id', id);
   checkOption('state', state);
   const members = checkedMembers('members', options.members);

@@ -74,7 +74,7 @@ function* groupsOf(proposals: readonly Proposal[]): Generator<readonly Proposal[
   if (from < proposals.length) yield proposals.slice(from);
 }
 
-/** A snapshot that is being read. Its image, which is everything except the state, is complete. The state follows. */
+/** A snapshot that is being read. Its image, which is everything except the state, has been read already. The state has not. */
 export interface OpenedSnapshot {
   readonly image: SnapshotImage;
   /** The parts of the encoded state. They can be read once. After the last one, the whole snapshot has been checked. */
@@ -195,7 +195,7 @@ function readImage(reader: ByteReader): SnapshotImage {
   };
 }
 
-/** Writes the rounds of the committed entries that are also accepted proposals, and then the other committed entries. */
+/** Writes the committed entries. An entry that is also an accepted proposal is written as just its round. The others follow in full. */
 function writeCommitted(
   writer: ByteWriter,
   committed: readonly Proposal[],

@@ -16,11 +16,11 @@ export class ReadQueue {
   readonly #errorOf: (failure: AttemptFailure) => AppendError;
   readonly #groups = new Map<number, ReadGroup>();
   #lastKey = 0;
-  /** The group of this turn; `undefined` if no read has begun in it. */
+  /** The group for the current event loop turn; `undefined` until a read begins in that turn. */
   #current: ReadGroup | undefined;
   #refusal: AppendError | undefined;
 
-  /** `start` tells the protocol that the reads with this key begin. The protocol answers with `settled`. */
+  /** `start` tells the protocol that a group of reads, identified by `key`, has begun. The protocol answers with `settled`. */
   constructor(start: (key: number) => void, errorOf: (failure: AttemptFailure) => AppendError) {
     this.#start = start;
     this.#errorOf = errorOf;

@@ -3,7 +3,7 @@ import { DisorientedError, InvalidError, StoppedError } from '../contracts/index
 import { checkNames } from '../plugin-kit/index.ts';
 import type { NodeCore } from './node-core.ts';
 
-/** Returns the read function below all decorations. */
+/** Returns the node's base read function, which decorations wrap. */
 export function readState(core: NodeCore): ReadFunction {
   return async <Result>(fn: (state: unknown, round: RoundNum) => Result, options: ReadOptions): Promise<Result> => {
     checkNames('read', options ?? {}, ['consistency', 'signal']);

@@ -38,7 +38,7 @@ export class SafeVoter<E extends AnyLogEntry> implements VoterHooks {
       contemplateProposal(proposal) {
         if (inner.contemplateProposal === undefined) return { vote: 'yea' };
         const vote = checkedVote('contemplateProposal', inner.contemplateProposal(proposal), 'nay');
-        // If the vote has no effect, the node accepts the proposal, so the decoration gets a yea.
+        // If a nay has no effect, the node accepts the proposal anyway, so the decoration sees a yea.
         return vote.vote === 'yea' || proposal.mayReject ? vote : { vote: 'yea' };
       },
       observeCommit: (round, number) => inner.observeCommit?.(round, number),
@@ -88,13 +88,13 @@ export class SafeVoter<E extends AnyLogEntry> implements VoterHooks {
   }
 
   #encode(data: unknown): Uint8Array {
-    // Copied, because the application may reuse the bytes of its codec.
+    // Copied, because the application's codec may reuse its buffer.
     return data === undefined ? nothing : new Uint8Array(this.#parts.codec.encode(data));
   }
 }
 
 function checkedVote<Vote>(hook: string, vote: Vote, against: 'abstain' | 'nay'): Vote {
-  // A hook may be asynchronous by mistake. In that case, its rejection must not end the process.
+  // A hook may be asynchronous by mistake. In that case, an unhandled rejection must not crash the process.
   if (isThenable(vote)) vote.then(undefined, () => {});
   const { vote: said } = (vote ?? {}) as { readonly vote?: unknown };
   if (said !== 'yea' && said !== against)

@@ -143,5 +143,5 @@ export class SectionReader {
 }
 
 function damaged(): SnapshotError {
-  return new SnapshotError('the snapshot is damaged: its checksum is wrong');
+  return new SnapshotError('the snapshot is damaged: its checksum does not match');
 }

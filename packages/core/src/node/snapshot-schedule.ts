@@ -19,21 +19,21 @@ export class SnapshotSchedule {
     return this.#dueBytes;
   }
 
-  /** Notes that a snapshot of this size was stored. */
+  /** Records that a snapshot of this size was stored. */
   stored(bytesLength: number): void {
     this.failures = 0;
     // A large state is stored less often, so that, on average, the snapshots take at most four times as many bytes as the log.
     this.#dueBytes = this.#varied(Math.max(this.#everyBytes, bytesLength / 4));
   }
 
-  /** Notes that no snapshot could be taken. Each failure doubles the number of bytes before the next attempt. */
+  /** Records that no snapshot could be taken. Each failure doubles the number of bytes before the next attempt. */
   failed(): void {
     this.failures += 1;
     this.#dueBytes *= 2;
   }
 
   /**
-   * Varies a number of bytes by up to half. All nodes write about the same number of bytes, and would otherwise all store their
+   * Applies up to 50% of random jitter to a byte count. All nodes write about the same number of bytes, and would otherwise all store their
    * snapshots at the same time.
    */
   #varied(bytes: number): number {

@@ -79,7 +79,7 @@ export class Snapshots {
     if (taken === undefined) return undefined;
     if (!driver.halted) driver.perform(taken.effects);
     const { accepted, committed } = taken.image;
-    // If the lists are too long for a snapshot, the state must first apply some of these entries.
+    // If there are too many accepted or committed entries for a snapshot, the state must apply some of them first.
     if (Math.max(accepted.length, committed.length) > itemsMax) return undefined;
     return new LiveSnapshot({ ...taken.image, version: applier.versions.used }, frozen, this.#pauses);
   }
@@ -152,7 +152,7 @@ export class Snapshots {
       return;
     this.#isStoring = true;
     this.store()
-      // Nothing is lost, because the storage keeps the log. The next attempt follows after more bytes.
+      // Nothing is lost, because the storage keeps the log. The node tries again once the log has grown further.
       .catch((error: unknown) => this.#reportFailure(error))
       .finally(() => {
         this.#isStoring = false;
@@ -188,7 +188,7 @@ export class Snapshots {
     this.#saving = undefined;
   }
 
-  /** Notes that the state was ejected. Snapshots of this state must no longer be stored or sent to other nodes. */
+  /** Records that the state was ejected. Snapshots of this state must no longer be stored or sent to other nodes. */
   ejected(): void {
     this.abandon();
     this.#isStoredWrong = true;

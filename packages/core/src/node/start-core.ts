@@ -87,8 +87,7 @@ async function newCore(options: CheckedOptions<AnyState>, communicator: Communic
     : { incarnation: randomId(random), secret: randomId(random), isNew: true };
   const isBackup = starting.as === 'founder';
   const core = createCore(options, communicator, { ...identity, [isBackup ? 'backup' : 'restored']: snapshot });
-  // A resumed node does not store its identity here, because it stores the snapshot, which contains the identity. An incarnation
-  // must never be stored without its promises.
+  // A resumed node stores its identity as part of the snapshot instead. An incarnation must never be stored without its promises.
   if (!isResumed) await storage.append([encodeRecord(recordOf(options, identity))]);
   if (snapshot !== undefined && !isBackup) await core.snapshots.store();
   return core;
@@ -109,7 +108,7 @@ interface Beginning extends Identity {
   readonly backup?: RestoredState | undefined;
 }
 
-/** A snapshot whose state has been created. */
+/** A snapshot whose state has been thawed. */
 interface RestoredState {
   readonly image: SnapshotImage;
   readonly state: AnyState;
@@ -192,7 +191,7 @@ function checkGiven({ cluster, clusterId, id, starting }: CheckedOptions<AnyStat
   if (image.cluster !== cluster)
     throw new SnapshotError(`the snapshot belongs to the cluster "${image.cluster}", and this node to "${cluster}"`);
   const other = clusterIdOf(image.cluster, image.founding);
-  // Founders use the snapshot for a new cluster.
+  // Founders are exempt from this check, because they use the snapshot to found a new cluster.
   if (starting.as !== 'founder' && clusterId !== undefined && clusterId !== other)
     throw new SnapshotError(`the snapshot belongs to the cluster ${other}, but the clusterId option is ${clusterId}`);
   if (starting.as === 'resume' && image.node !== id) {

@@ -31,7 +31,7 @@ interface Page<V> {
  * ```
  */
 export class StateMap<V> implements Iterable<readonly [string, V]> {
-  /** There is one page per 64 entries, so the pages depend only on the entries, and not on the order of the changes. */
+  /** There is one page per 64 entries, so the page layout depends only on the entries, and not on the order of the changes. */
   readonly #pages: Page<V>[];
   #size = 0;
   #owner: object = {};
@@ -108,7 +108,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     return entriesOf(this.freeze().#pages);
   }
 
-  /** Returns the index of the page for a key. Adding or removing the last page only moves entries of one other page. */
+  /** Returns the index of the page for a key. Adding or removing the last page affects only one other page. */
   #pageOf(key: string): number {
     const hash = hashOf(key);
     const mask = maskOf(this.#pages.length);

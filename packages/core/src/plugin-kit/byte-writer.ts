@@ -14,8 +14,8 @@ export const addressBytesMax = 1_024;
 export const concurrencyMax = 65_536;
 
 /**
- * The maximum number of items in one list. A limit in bytes is not enough, because a decoded item can take much more memory than
- * its bytes. A run of rounds always fits into a list, because the largest window has 65,536 rounds.
+ * The maximum number of items in one list. A byte limit is not enough, because a decoded item can take much more memory than its encoded
+ * form. A run of rounds always fits into a list, because the largest window has 65,536 rounds.
  */
 export const itemsMax = 131_072;
 

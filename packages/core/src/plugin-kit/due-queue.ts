@@ -10,13 +10,13 @@ interface Entry<Item> {
  * A priority queue that returns the item with the earliest time first. Calls take logarithmic time on average.
  *
  * An item is unwanted if `isWanted` returns false for it. `take` skips unwanted items. Such an item stays in memory until it is due, or
- * until the queue has doubled in size since it last removed all unwanted items.
+ * until the next purge, which happens whenever the queue has doubled in size.
  */
 export class DueQueue<Item> {
   readonly #isWanted: (item: Item) => boolean;
   /** A binary heap: the entry at index n is not later than those at 2n + 1 and 2n + 2. */
   #entries: Entry<Item>[] = [];
-  /** The number of items at which the unwanted ones are removed. */
+  /** The queue size that triggers the next purge of unwanted items. */
   #sizeMax = sizeMaxLeast;
 
   constructor(isWanted: (item: Item) => boolean) {

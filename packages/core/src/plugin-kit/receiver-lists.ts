@@ -17,7 +17,7 @@ export const messageToNobody: Uint8Array = Uint8Array.of(version, 0);
 export class ReceiverLists {
   readonly #lists = new Map<string, Uint8Array | undefined>();
 
-  /** Returns the list of these nodes, or `undefined` if it would be too long. */
+  /** Returns the encoded receiver list for `ids`, or `undefined` if it would be too long. */
   of(ids: readonly NodeId[]): Uint8Array | undefined {
     const key = JSON.stringify(ids);
     if (this.#lists.has(key)) return this.#lists.get(key);
@@ -50,7 +50,7 @@ function encodeList(ids: readonly NodeId[]): Uint8Array | undefined {
  */
 export type DecodedMulticast = Uint8Array | 'others' | 'malformed';
 
-/** Reads a message to several nodes. `self` is the id of the reading node in UTF-8. The frame is not copied. */
+/** Reads a message addressed to several nodes. `self` is the id of the reading node in UTF-8. The frame is not copied. */
 export function readMulticast(message: Uint8Array, self: Uint8Array): DecodedMulticast {
   if (message.length < 2 || message[0] !== version) return 'malformed';
   let isMeant = false;

@@ -34,8 +34,8 @@ export class TroubleReporter {
   }
 
   /**
-   * Counts dropped frames. The first ones are reported immediately, and later ones together. If there are more than 256
-   * combinations of peer and reason within 100 ms, further frames are reported with a common reason.
+   * Counts dropped frames. The first ones are reported immediately, and later ones together. If there are more than 256 combinations of
+   * peer and reason within 100 ms, further frames are reported under a single catch-all reason.
    */
   dropped(peer: NodeId | undefined, count: number, reason: string): void {
     const name = `${reason}\0${peer ?? ''}`;

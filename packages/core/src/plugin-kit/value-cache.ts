@@ -74,7 +74,7 @@ export class ValueCache {
     return node;
   }
 
-  /** Returns a sender with these values. Does not compare the version, because each life has only one. */
+  /** Returns a sender with these values. Does not compare the version, because it never changes within a life. */
   sender(id: NodeId, life: LifeId, cluster: ClusterId | undefined, version: number): Sender {
     const place = (id.length + life.charCodeAt(31) + life.charCodeAt(30)) % places;
     const kept = this.#senders[place];

@@ -15,7 +15,7 @@ const listeners = new WeakMap<AbortSignal, SharedListener>();
 export function whenAborted(signal: AbortSignal | undefined, call: () => void): () => void {
   if (signal === undefined || signal.aborted) return () => {};
   const shared = listeners.get(signal) ?? listenTo(signal);
-  // Each use needs a new function, so that a function that was passed twice can be removed once.
+  // Wraps the callback, so that if it is passed twice, each registration can be removed separately.
   const own = (): void => call();
   shared.calls.add(own);
   return () => {

@@ -50,7 +50,7 @@ export class WorkSlices {
     this.#startedAt = pauses.clock.now();
   }
 
-  /** Notes that `bytes` were processed. Resolves when the work may continue. */
+  /** Records that `bytes` were processed. Resolves when the work may continue. */
   async next(bytes: number): Promise<void> {
     const { clock } = this.#pauses;
     this.#bytes += bytes;

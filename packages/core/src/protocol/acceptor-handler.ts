@@ -33,8 +33,8 @@ export class AcceptorHandler {
   /** Fetches entries if a message shows that this node lacks them. */
   readonly #fetcher: Fetcher;
   /**
-   * The last number for which the voter hook approved a promise. Accepting a proposal does not change this field, because the hook
-   * is then not asked about the candidate.
+   * The last number for which the voter hook approved a promise. Accepting a proposal does not change this field, because an acceptance
+   * does not ask the hook about the candidate.
    */
   #granted: CoordNum | undefined;
   /** Called after this node has promised a number or accepted a proposal under it. */
@@ -58,8 +58,8 @@ export class AcceptorHandler {
     const { acceptor, leader, learner, effects, settings, incarnation, writes } = this.#shared;
     acceptor.observe(number);
     this.#directive('prepare', number, from, from);
-    // A candidate knows that every round before the first round of its bid is committed. If the first round is beyond the window
-    // of this node, this node is behind. It cannot vote, and fetches the missing entries (H91).
+    // A candidate knows that every round before the first round of its bid is committed. If the bid starts beyond the local window, this
+    // node is behind. It cannot vote, so it fetches the missing entries (H91).
     if (from > this.#shared.window.reach) this.#fetcher.noteMissing(sender, from - 1);
     const bound = this.#shared.votesFrom(from);
     if (bound === undefined) return;
@@ -142,7 +142,7 @@ export class AcceptorHandler {
     const isNeeded = round === learner.committed + 1 || acceptor.acceptedIn(round) !== undefined;
     const isFull = acceptor.bytes > openBytesMax * 2 && !isNeeded;
     if (isFull || round > learner.committed + acceptAheadMax) {
-      // A leader respects these limits. If a leader seems to exceed them, it knows of committed rounds that this node has missed.
+      // Leaders respect these limits, so a leader that seems to exceed them must know of commits that this node has missed.
       this.#fetcher.noteGap(sender);
       return false;
     }
@@ -236,8 +236,8 @@ export class AcceptorHandler {
    * Handles an `entries` message, which contains committed entries in full. If the disk does not keep up, drops the entries, and
    * fetches them again later (H87).
    *
-   * A message that contradicts a learned entry is dropped (H80). An entry beyond the window proves only that this node is behind,
-   * unless it directly follows the last round that this node knows (H78).
+   * A message that contradicts a learned entry is dropped (H80). An entry beyond the window proves only that this node is behind, unless it
+   * directly follows the last round known to be committed (H78).
    */
   entries(sender: NodeInfo, proposals: readonly Proposal[]): void {
     const { acceptor, learner, effects, window, writes } = this.#shared;
@@ -260,7 +260,7 @@ export class AcceptorHandler {
         break;
       }
       if (!learner.learn(round, number, entry)) continue;
-      // An entry that this node does not need must not raise the counter of this node (H77).
+      // An unneeded entry must not raise this node's counter (H77).
       acceptor.observe(number);
       this.#shared.noteLeader(number);
       news.push(proposal);

@@ -4,7 +4,7 @@ import type { AcceptRecord, DurableRecord, PromiseRecord } from './durable-recor
 import { invariant } from './invariant.ts';
 import { sameBytes } from './same-bytes.ts';
 
-/** A part of the accepted proposals. It is complete up to the round `through`. */
+/** A slice of the accepted proposals, with none missing up to round `through`. */
 export interface AcceptedSlice {
   readonly accepted: readonly Proposal[];
   readonly through: RoundNum;

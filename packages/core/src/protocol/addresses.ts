@@ -4,8 +4,8 @@ import type { LifeId, NodeId, NodeInfo, Sender } from '../contracts/index.ts';
 const unansweredMax = 3;
 
 /**
- * The duration of the first attempt to use the address from the options, in milliseconds. Each later attempt lasts this much longer than
- * the previous one, so that two nodes cannot miss each other forever.
+ * The time for which the address from the options is tried at first, in milliseconds. Each later attempt lasts this much longer than the
+ * previous one, so that two nodes cannot miss each other forever.
  */
 const tryMs = 1_000;
 
@@ -70,7 +70,7 @@ export class Addresses {
       contact.until = Math.max(contact.until, now + keepMs);
   }
 
-  /** Notes a message from a node. If the node has a new life, the address in the log is tried first. */
+  /** Records a message from a peer. If the peer has restarted, its address in the log is tried first again. */
   noteMessage({ id, life }: Sender): void {
     const contact = this.#contacts.get(id);
     if (contact === undefined || contact.life === life) return;

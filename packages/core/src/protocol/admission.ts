@@ -75,7 +75,7 @@ export class Admission {
     if (outdated !== undefined) return this.lost(effect);
     if (founding === undefined) return settings.origin === 'founder' ? undefined : { code: 'passive', effect };
     if (participation.type !== 'passive') return undefined;
-    // If this node is behind, later entries may still make it a member.
+    // If this node is behind, entries that it has not seen yet may make it a member.
     const isExiled = this.#shared.isMember === false && !this.#fetcher.behind;
     return { code: isExiled ? 'exiled' : 'passive', effect };
   }
@@ -112,7 +112,7 @@ export class Admission {
   }
 
   /**
-   * Returns true if the cluster is committing the entries of this leader, but has not reached this entry yet, because disks or links are
+   * Returns true if the cluster is committing this leader's entries, and simply has not reached this append yet because disks or links are
    * slow. If the leader's disk hangs, the leader soon steps down (H47).
    */
   #waitsItsTurn({ placed, rounds }: PendingAppend, mandate: Mandate): boolean {

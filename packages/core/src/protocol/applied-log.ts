@@ -88,8 +88,8 @@ export class AppliedLog {
       this.#shared;
     const round = window.applied;
     const committed = learner.after(round);
-    // If accepted proposals beyond this state have been dropped, the state must catch up before it can replace the log (P3). An
-    // outdated state does not catch up, so all committed entries that it lacks must be in memory.
+    // If accepted proposals for rounds after the state's round have been dropped, the state must catch up before a snapshot can replace the
+    // log (P3). An outdated state does not catch up, so all committed entries that it lacks must be in memory.
     const isInMemory = committed[learner.committed - round - 1]?.round === learner.committed;
     const isLossy = outdated === undefined ? round < this.#settled : !isInMemory;
     // While a snapshot is being installed, the state may belong to another round.
@@ -237,8 +237,8 @@ export class AppliedLog {
     if (incarnation === undefined || incarnation === this.#shared.incarnation) return;
     this.#shared.incarnation = incarnation;
     this.#shared.isConfirmed = true;
-    // This number is far above every number that was promised and lost. The node therefore breaks no promise, and no peer accuses
-    // it of having forgotten a vote (H9). The incarnation comes last, so that a torn write never stores it alone.
+    // This number is far above every number that was promised and lost. The node therefore breaks no promise, and no peer accuses it of
+    // having forgotten a vote (H9). The identity record is written last, so that a torn write never stores it without the promise.
     const number = { counter: (acceptor.greatest?.counter ?? 0) + 1_000_000, node: self.id, life: settings.life };
     const promise = acceptor.promise(number);
     const identity = {
@@ -253,8 +253,8 @@ export class AppliedLog {
   }
 
   /**
-   * Drops the accepted proposals of settled rounds. These are committed and, if the node applies entries, applied. If an outdated
-   * node kept them, they would fill its memory, and it could no longer vote.
+   * Drops the accepted proposals of settled rounds. A round is settled once it is applied or, on a node that is not applying entries, once
+   * it is committed. Otherwise, the proposals would fill an outdated node's memory until it could no longer vote.
    */
   forgetAccepted(): void {
     const { acceptor, learner, outdated, window } = this.#shared;

@@ -9,8 +9,8 @@ export function clusterIdOf(name: string, founding: Founding): ClusterId {
 }
 
 /**
- * Returns true if two founders propose the same cluster. Ignores the incarnations, because each founder may have met different ones
- * so far.
+ * Returns true if two founders propose the same cluster. Ignores the incarnations, because the two may not have met the same incarnations
+ * yet.
  */
 export function isSameProposal(a: Founding, b: Founding): boolean {
   return JSON.stringify(factsOf({ ...a, incarnations: [] })) === JSON.stringify(factsOf({ ...b, incarnations: [] }));

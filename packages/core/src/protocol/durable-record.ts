@@ -20,13 +20,13 @@ export interface IdentityRecord {
   readonly node: NodeId;
   readonly incarnation: IncarnationId;
   /**
-   * Marks the life ids that this storage has created. The node can therefore recognise its own ids after the storage has
-   * forgotten them (H9). Never sent.
+   * Used to mark the life ids created with this storage, so that the node can recognise its own ids even if the storage has forgotten them
+   * (H9). Never sent.
    */
   readonly secret: string;
 }
 
-/** This founder has bound itself to this founding, and never founds another cluster (rule P10). */
+/** This node has bound itself to `founding`, and will never found another cluster (rule P10). */
 export interface BindRecord {
   readonly type: 'bind';
   readonly founding: Founding;

@@ -46,10 +46,7 @@ export class EffectBuffer {
     return ticket;
   }
 
-  /**
-   * If true, `persistLater` drops records. Until the log of a cluster lists this node, none of that cluster's data
-   * may be stored.
-   */
+  /** If true, `persistLater` drops records. A node must not store any of a cluster's data until that cluster's log lists it. */
   isProvisional = false;
 
   /**

@@ -44,7 +44,7 @@ export type AttemptFailure =
   | { readonly code: 'unacceptable'; readonly effect: 'none'; readonly data: Uint8Array }
   | { readonly code: 'passive' | 'disoriented' | 'exiled' | 'aborted' | 'shutDown'; readonly effect: AppendEffect }
   | ({ readonly code: 'outdated'; readonly effect: AppendEffect } & UnknownEntry)
-  /** Too many bytes are waiting for a round. `isDiskBusy` is true if the reason is the slow disk of this node. */
+  /** Too many bytes are waiting for a round. `isDiskBusy` is true if this node's slow disk is the cause. */
   | { readonly code: 'overloaded'; readonly effect: 'none'; readonly isDiskBusy: boolean };
 
 /**

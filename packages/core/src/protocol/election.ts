@@ -20,7 +20,7 @@ export class Election {
   /** Called when the mandate covers more rounds than before. */
   readonly #onProgress: (mandate: Mandate) => void;
   mandate: Mandate | undefined;
-  /** The last mandate under which voters rejected entries. It is kept until the result of its open rounds is known. */
+  /** The last mandate under which voters rejected entries. It is kept until its open rounds are decided. */
   former: Mandate | undefined;
   #losses = 0;
   #lostAt = 0;
@@ -75,9 +75,8 @@ export class Election {
   }
 
   /**
-   * Returns true if this node's own voter hook agrees to the bid. The hook is asked as late as possible, because the node may
-   * accept proposals of another leader until it has stored its own promise. If the hook abstains, it is asked again after
-   * `retransmitMs`.
+   * Returns true if this node's own voter hook agrees to the bid. The hook is asked as late as possible, because the node may still accept
+   * another leader's proposals until it has stored its own promise. If the hook abstains, it is asked again after `retransmitMs`.
    */
   #ownVoterAgrees(mandate: Mandate): boolean {
     const { settings, self, now, effects } = this.#shared;
@@ -125,9 +124,9 @@ export class Election {
   }
 
   /**
-   * Delays the next bid, because this node has voted for another candidate. The candidate gets at least half of the back-off to
-   * commit an entry. Otherwise, two busy nodes with slow messages would depose each other forever (H18). A delay that is already
-   * in progress is not extended. Otherwise, a node might never lead while several others take turns.
+   * Delays the next bid, because this node has voted for another candidate. The candidate gets at least half of the back-off to commit an
+   * entry. Otherwise, two busy nodes with slow messages would depose each other forever (H18). A running delay is not extended, because
+   * then a node might never lead while several others take turns.
    */
   yieldTo(number: CoordNum): void {
     if (sameCoordNum(number, this.#yieldedTo)) return;
@@ -147,7 +146,7 @@ export class Election {
   }
 
   /**
-   * Shortens the back-off a little, because an entry was committed under the mandate. It is not reset, because two nodes may
+   * Shortens the back-off a little, because an entry was committed under the mandate. The back-off is not reset, because two nodes may
    * still be competing.
    */
   committed(): void {
@@ -238,8 +237,8 @@ export class Election {
   }
 
   /**
-   * Adds this node's own promise, but only when it completes a majority. A bid that fails earlier therefore does not make the
-   * node refuse a healthy leader (H56).
+   * Adds this node's own promise, but only when it completes a majority. A bid that never gets that far therefore does not make the node
+   * refuse a healthy leader (H56).
    */
   #askSelf(mandate: Mandate, epoch: Epoch, round: RoundNum): void {
     const { acceptor, effects } = this.#shared;
@@ -311,7 +310,7 @@ export class Election {
     return epoch.members.length - against < majorityOf(epoch.members.length);
   }
 
-  /** Determines how far the mandate covers all uncommitted rounds. */
+  /** Computes the mandate's horizon: the round up to which it covers every uncommitted round. */
   #extend(mandate: Mandate): void {
     const { window, learner } = this.#shared;
     let horizon = learner.committed;

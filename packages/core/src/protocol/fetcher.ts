@@ -21,7 +21,10 @@ export class Fetcher {
   #attempts = 0;
   #skipped = new Set<NodeId>();
   #stranded: RoundNum | undefined;
-  /** The last round whose entry no known peer had, and the time at which this node then asked all members for their progress. */
+  /**
+   * The most recent round that no known peer could supply, and the time at which this node asked all members for their progress as a
+   * result.
+   */
   #sought: { readonly round: RoundNum; readonly at: number } | undefined;
   /** The greatest round in the window that a peer reported as committed while this node lacked its entry. */
   #wanted: RoundNum = 0;
@@ -30,7 +33,7 @@ export class Fetcher {
   #gapAskedAt = 0;
   /** The last sender that belongs to this cluster but, as far as this node knows, is not a member. */
   #stranger: NodeInfo | undefined;
-  /** The last stranger that was reported because this node is the only voter. */
+  /** The stranger most recently reported as ignored. This node ignores strangers while it is the only voter. */
   #reported: NodeId | undefined;
   /** The time at which this node last asked all members for an answer, to find out which ones are reachable. */
   #probedAt = Number.NEGATIVE_INFINITY;
@@ -55,8 +58,8 @@ export class Fetcher {
   }
 
   /**
-   * Returns whether to believe this peer's claims. The claims of a stranger count only while no majority answers (rule P14). A node
-   * that does not take part yet may know only former members, so it also believes the nodes in its `members` option.
+   * Returns whether to trust what a peer says about the log. A stranger is trusted only while no majority answers (rule P14). A node that
+   * does not take part yet may know only former members, so it also trusts the nodes in its `members` option.
    */
   #mayServe({ info: { id } }: Peer): boolean {
     const { participation, settings } = this.#shared;
@@ -66,8 +69,8 @@ export class Fetcher {
 
   /**
    * Records that a peer seems to have a committed entry that is missing locally, so this node will ask for it. If the round is beyond the
-   * window, the peer's message does not prove that it is committed, and serves only as a hint until the peer next reports its progress
-   * (H78).
+   * window, the peer's message does not prove that the round is committed. The message is then only a hint until the peer next reports its
+   * progress (H78).
    */
   noteMissing(sender: NodeInfo, round: RoundNum): void {
     if (round <= this.#shared.window.reach) this.#wanted = Math.max(this.#wanted, round);
@@ -150,8 +153,8 @@ export class Fetcher {
   }
 
   /**
-   * Asks all members for their progress, because this node may not know yet that one of them has the round. Returns true once they
-   * have had time to answer.
+   * Asks all members for their progress, in case one of them has the round without this node knowing. Returns true once they have had time
+   * to answer.
    */
   #hasSought(round: RoundNum): boolean {
     const { audience, effects, now, settings } = this.#shared;
@@ -165,8 +168,8 @@ export class Fetcher {
   }
 
   /**
-   * Remembers a stranger of this cluster that sent a message. This node may be so far behind that all members it knows are gone.
-   * If none of them answers, it asks the stranger (rule P14).
+   * Remembers a sender that belongs to this cluster but is not a known member. This node may be so far behind that all members it knows are
+   * gone. If none of them answers, it asks the stranger (rule P14).
    */
   noteStranger(node: NodeInfo): void {
     this.#stranger = node;
@@ -182,9 +185,9 @@ export class Fetcher {
   }
 
   /**
-   * True if no majority of the last known voters answered when this node last asked all members. Answers from a minority do not
-   * count, because these nodes may be behind, too. Silence alone proves nothing, because the cluster may be idle. False if this
-   * node is the only voter, because it cannot lack any entry.
+   * True if no majority of the last known voters answered when this node last asked all members. Answers from a minority do not count,
+   * because the nodes that answered may be behind, too. Silence alone proves nothing, because the cluster may be idle. False if this node
+   * is the only voter, because it cannot lack any entry.
    */
   get isAlone(): boolean {
     if (this.decidesAlone) return false;
@@ -194,8 +197,8 @@ export class Fetcher {
   }
 
   /**
-   * Returns whether this node has received messages from a majority of the last known voters since this time. If this node votes,
-   * it counts, too.
+   * Returns whether a majority of the last known voters has been heard from since the given time. This node counts towards the majority if
+   * it is a voter.
    */
   #hearsMajority(since: number): boolean {
     const { incarnation, peers, self, window } = this.#shared;
@@ -229,7 +232,7 @@ export class Fetcher {
     if (this.decidesAlone) {
       this.#stranger = undefined;
       if (node.id !== this.#reported) this.#reportUnknownMember(node.id);
-      // This node does not learn entries from the answer, but the answer may prove that the storage of this node was rolled back.
+      // This node does not learn entries from the answer, but may discover that its own storage was rolled back.
       return { ...this.#shared.peers.blank(node, this.#shared.now), committed: round };
     }
     if (!this.isAlone) {
@@ -254,8 +257,8 @@ export class Fetcher {
   }
 
   /**
-   * Handles received entries. If they answer the current request, the next request may follow. A repeated answer therefore does
-   * not start another request (P11).
+   * Handles received entries. Only an answer to the current request allows the next one to be sent, so a duplicate answer does not trigger
+   * another request (P11).
    */
   answered(sender: NodeInfo, { committed, entries }: EntriesMessage): void {
     const peer = this.#shared.peers.noteMessage(sender, this.#shared.now);
@@ -294,7 +297,7 @@ export class Fetcher {
     const partial = !reply && !this.#shared.isStorageWhole() && ({ partial: true } as const);
     const { committed } = learner;
     const progress = { type: 'progress', committed, retained: this.#retained, reply, ...partial } as const;
-    // Reminds a single receiver of its last vote, because its storage may have been rolled back to a state that lacks the vote.
+    // If there is only one receiver, reminds it of its last vote, in case its storage has been rolled back to before that vote.
     const [only] = to;
     const seen = to.length === 1 && only !== undefined ? peers.get(only.id)?.seen : undefined;
     const message = seen === undefined ? progress : { ...progress, seen };

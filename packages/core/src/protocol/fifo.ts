@@ -1,4 +1,4 @@
-/** The number of removed items after which the others move to the front. */
+/** The array is compacted after this many items have been removed. */
 const removedMax = 1_024;
 
 /** A queue with constant-time operations. An array would move all other items whenever the first one is removed. */

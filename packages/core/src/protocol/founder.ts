@@ -11,18 +11,16 @@ interface Rival {
   readonly turns: number;
 }
 
-/**
- * The number of alternations that proves that two processes are running. A few late frames of a former life alternate less often.
- */
+/** After this many alternations, two processes must be running. A few late frames from a former life would not cause that many. */
 const turnsMin = 4;
 
 /**
- * Founds a cluster once, after all its founders have met (rule P10).
+ * Founds a cluster at most once, after all its founders have met (rule P10).
  *
- * Once all other founders propose the same founding as this one, this founder binds itself to the founding. The bond is durable,
- * and ends only if the founder loses its storage. If a founder learns of another founder's bond first, it adopts that bond, even if
- * the bond contains a former incarnation of this founder. The cluster is founded once all founders are bound to the same founding.
- * Two foundings are possible only if every founder loses its storage in between.
+ * Once all other founders propose the same founding as this node, this node binds itself to that founding. The bond is durable, and ends
+ * only if the node loses its storage. If this node first learns of another founder's bond, it adopts that bond, even if the bond contains a
+ * former incarnation of this node. The cluster is founded once all founders are bound to the same founding. Two foundings are possible only
+ * if every founder loses its storage in between.
  */
 export class Founder {
   readonly #shared: SharedState;
@@ -149,8 +147,7 @@ export class Founder {
     if (settings.origin !== 'founder' || !this.#members.some((member) => member.id === sender.id)) return;
     if (!isSameProposal(message.founding, this.#stated)) return this.#reportDifference(sender.id, message.founding);
     const isNews = message.bound ? this.#noteBond(sender.id, message.founding) : this.#noteMeeting(sender, message);
-    // If two processes run under one id, each of their messages seems to be new, and immediate answers would cause ever more
-    // messages.
+    // If two processes run under one id, each of their messages seems to be new, and immediate answers would cause a message storm.
     if (isNews && !this.#hasRival) this.sendFounding(true);
     else this.#conclude();
   }
@@ -247,7 +244,7 @@ export class Founder {
     const { effects, now, settings } = this.#shared;
     const founding = this.#adopted ?? this.#agreed;
     if (this.#bond !== undefined || founding === undefined || this.#isForbidden(founding)) return;
-    // Waits, because the cluster whose id is in the `clusterId` option may answer later.
+    // Waits, because the cluster named by the `clusterId` option may still answer.
     if (settings.clusterId !== undefined && settings.clusterId !== this.#clusterIdOf(founding)) return;
     const due = this.#metAt + settings.tuning.foundingDelayMs;
     if (now < due) effects.wakeAt(due);

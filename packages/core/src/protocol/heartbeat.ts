@@ -51,8 +51,8 @@ export class Heartbeat {
 }
 
 /**
- * Returns the time since which a majority of the next round's voters has answered a heartbeat under this mandate. Returns minus infinity if
- * no majority has answered yet, and infinity if this node alone is a majority.
+ * Returns the last time this mandate had the support of a majority of the next round's voters, judging by their heartbeat answers. Returns
+ * minus infinity if no majority has answered yet, and infinity if this node alone is a majority.
  */
 export function supportedAt({ supporters }: Mandate, { incarnation, learner, self, window }: ReplicaView): number {
   const epoch = window.epochOf(learner.committed + 1);

@@ -11,7 +11,7 @@ interface Inquiry {
   /** The inquiry asks about the first of these rounds. */
   readonly rounds: RoundRange;
   readonly deadline: number;
-  /** The number of answers that had arrived when the inquiry began. */
+  /** The number of answers received before the inquiry began. */
   readonly startedAt: number;
 }
 

@@ -2,8 +2,8 @@ import type { Mandate } from './mandate.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * Returns the time at which a bid without a majority ends. The bid gets more time while parts of a long message, such as a promise,
- * arrive.
+ * Returns the time at which a bid expires if it has not won a majority. The bid gets more time while parts of a long message, such as a
+ * promise, arrive.
  */
 export function bidEnd({ settings, transferredAt }: SharedState, { startedAt }: Mandate): number {
   return Math.max(startedAt, transferredAt) + settings.tuning.attemptMs;
@@ -17,8 +17,8 @@ export function isUnanswered(shared: SharedState, mandate: Mandate, isWaiting: b
   const { now, settings, transferredAt, window } = shared;
   if (!mandate.established) return now >= bidEnd(shared, mandate);
   const patienceMs = settings.tuning.attemptMs * 2;
-  // After a membership change, the promises of the new voters may never arrive. The leader then has no open round whose age would
-  // reveal that.
+  // After a membership change, the promises of the new voters may never arrive. The leader then has no open round whose age would reveal
+  // the stall.
   const isHalted = isWaiting && mandate.next > mandate.horizon && mandate.horizon < window.reach;
   mandate.haltedSince = isHalted ? (mandate.haltedSince ?? now) : undefined;
   const [oldest] = mandate.open.values();

@@ -24,8 +24,7 @@ interface CandidateCluster {
  * Finds the cluster for a node that does not know where it belongs: a new node, or a member that has lost its disk (see Identity in
  * docs/protocol.md).
  *
- * The node believes only the members in its `members` option. A founder joins immediately if the founding contains its current
- * incarnation.
+ * The node trusts only the members in its `members` option. A founder joins immediately if the founding contains its current incarnation.
  */
 export class Joining {
   readonly #shared: SharedState;
@@ -46,7 +45,7 @@ export class Joining {
     return this.#lateFor !== undefined;
   }
 
-  /** Returns true if this node must not found the cluster with this founding, because another cluster has answered this node. */
+  /** Returns true if this node must not go ahead with `founding`, because another cluster has already answered it. */
   forbids(founding: Founding | undefined): boolean {
     const { cluster } = this.#shared.settings;
     return this.isLate && (founding === undefined || clusterIdOf(cluster, founding) !== this.#lateFor);
@@ -113,7 +112,7 @@ export class Joining {
     else this.#onFounded(candidate.founding);
   }
 
-  /** Reports that the cluster that this node is waiting for is not answering. An operator may have removed it. */
+  /** Reports that the expected cluster is not answering. An operator may have removed the cluster. */
   #reportSilence(): void {
     const { effects, now, settings } = this.#shared;
     const cluster = settings.clusterId ?? this.#lateFor;

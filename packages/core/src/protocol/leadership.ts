@@ -73,8 +73,8 @@ export class Leadership {
   }
 
   /**
-   * Returns the maximum total size of the open entries, in bytes. The leader's disk must keep up with them (H87), although the other voters
-   * can commit without it.
+   * Returns the maximum total size of the open entries, in bytes. The leader's disk must keep up with these entries (H87), even though the
+   * other voters can commit without it.
    */
   #openBytesMax(mandate: Mandate): number {
     const { settings, writes } = this.#shared;
@@ -93,7 +93,7 @@ export class Leadership {
     return mandate.next;
   }
 
-  /** Proposes the entries that promises have reported, in round order. No-ops only fill real gaps (H14). */
+  /** Proposes the entries that promises have reported, in round order. No-ops are used only for real gaps (H14). */
   #placeReported(mandate: Mandate, opened: OpenRound[]): void {
     const { learner, settings, self } = this.#shared;
     mandate.fillThrough ??= Math.max(learner.greatest, this.#queue.placedThrough);
@@ -300,8 +300,8 @@ export class Leadership {
 }
 
 /**
- * Splits the rounds, which must be in order, into one run for each message. In each message, either all application entries are
- * repeated, or none of them. Voters cannot reject system entries, so these fit into any message.
+ * Splits the rounds, which must be in order, into one run for each message. In each message, the application entries are either all
+ * repeated or all new. Voters cannot reject system entries, so these fit into any message.
  */
 function runsOf(opened: readonly OpenRound[], bytesMax: number): OpenRound[][] {
   const parts: OpenRound[][] = [];

@@ -86,7 +86,7 @@ export class Learner {
     return known !== undefined && !sameBytes(known.entry.bytes, entry.bytes);
   }
 
-  /** Records a committed entry. Returns whether the round was not known to be committed before. */
+  /** Records a committed entry. Returns true unless the round was already known to be committed. */
   learn(round: RoundNum, number: CoordNum, entry: Entry): boolean {
     const known = this.recall(round);
     if (known !== undefined) {
@@ -152,8 +152,8 @@ export class Learner {
   }
 
   /**
-   * Passes on the entries that can be applied, and returns them. An outdated node applies nothing. It keeps the entries on disk,
-   * and in memory only for peers.
+   * Passes on the entries that can be applied, and returns them. An outdated node applies nothing. It keeps the entries on disk, and holds
+   * them in memory only to serve peers.
    */
   flush(effects: EffectBuffer, applied: RoundNum, isOutdated = false): readonly Proposal[] {
     const proposals: Proposal[] = [];

@@ -52,14 +52,14 @@ export interface Liveness {
  */
 export class Lives {
   readonly #shared: SharedState;
-  /** Called when two lives of an incarnation have voted, so that its votes no longer count. */
+  /** Called when two lives of an incarnation have both voted. The incarnation's votes then no longer count. */
   readonly #onFinished: (node: NodeId, incarnation: IncarnationId) => void;
   readonly #tracked = new Map<IncarnationId, Tracked>();
   readonly #answered = new Map<number, NodeId>();
-  /** The members that know this life. */
+  /** The members that have acknowledged this life's announcement. */
   readonly #knownBy = new Set<NodeId>();
   #nonce = 0;
-  /** The time since which a majority of the members has known this life. */
+  /** The time at which the announcement had been acknowledged by a majority of the members. */
   #knownSince: number | undefined;
   #announcedAt = Number.NEGATIVE_INFINITY;
 
@@ -76,7 +76,7 @@ export class Lives {
     const known = voters.filter(({ id }) => id === this.#shared.self.id || this.#knownBy.has(id)).length;
     const isKnown = voters.length > 0 && known >= majorityOf(voters.length);
     if (isKnown) this.#knownSince ??= now;
-    // Waits a little longer, because another life may answer later than this one.
+    // Waits a little longer, because another life of this incarnation may be slower to answer the challenge.
     const due = voters.length === 1 ? now : (this.#knownSince ?? now) + settings.tuning.retransmitMs;
     if (isKnown && now >= due) {
       this.#shared.isConfirmed = true;
@@ -192,7 +192,7 @@ export class Lives {
     const incarnation = this.#shared.window.incarnationOf(node);
     if (incarnation === undefined || node === this.#shared.self.id) return;
     const tracked = this.#track(node, incarnation);
-    // A new challenge would make another node wait longer if that node wants to replace this incarnation.
+    // Reuses the existing challenge, because a new one would delay any node that is waiting to replace this incarnation.
     if (tracked.challenge === undefined) this.#challenge(tracked);
     else this.#send(tracked, tracked.challenge);
   }

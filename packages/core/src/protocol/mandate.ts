@@ -74,7 +74,7 @@ export class Mandate {
   readonly open: Map<RoundNum, OpenRound> = new Map();
   /** For each node, the greatest round in which it has accepted an entry, and the time of its last acceptance. */
   readonly accepted: Map<NodeId, { readonly through: RoundNum; readonly at: number }> = new Map();
-  /** The delay between proposal and acceptance for the latest acceptance in an open round, in milliseconds. */
+  /** The time from proposal to acceptance, in milliseconds, as last measured in an open round. */
   acceptedInMs = 0;
   openBytes = 0;
   /** The total size of the open entries that were not offered before, in bytes. Their proposals may still be in flight. */
@@ -105,7 +105,7 @@ export class Mandate {
   committedAt: number = Number.NEGATIVE_INFINITY;
   /** The time of the last vote from another node. */
   heardAt: number;
-  /** The number of the last heartbeat, and the times of recent heartbeats, keyed by number. */
+  /** The sequence number of the last heartbeat, and the times of recent heartbeats by sequence number. */
   beat = 0;
   readonly beats: Map<number, number> = new Map();
   /** The last answer of each voter to a heartbeat. */
@@ -116,7 +116,7 @@ export class Mandate {
    * True if this bid replaces a mandate of this node, because voters have rejected an entry. The node still counts as the leader.
    */
   isRenewal = false;
-  /** The voters that have rejected entries of an earlier mandate, each with the last round in which it did so. */
+  /** Maps each voter that rejected entries under an earlier mandate to the last round in which it did so. */
   awaited: ReadonlyMap<NodeId, RoundNum> = new Map();
   readonly #reports = new Map<RoundNum, Map<IncarnationId, Proposal>>();
   /** The rounds before the mandate, and those for which a promise has reported a proposal. */
@@ -162,7 +162,7 @@ export class Mandate {
       if (this.taken.has(round)) continue;
       const reports = this.#reports.get(round) ?? new Map<IncarnationId, Proposal>();
       this.#reports.set(round, reports);
-      // A number stands for one entry (rule P4), so one copy in memory is enough.
+      // A coordination number is used for only one entry per round (rule P4), so one copy in memory is enough.
       const known = [...reports.values()].find((other) => sameCoordNum(other.number, number));
       reports.set(voter, known ?? proposal);
     }
@@ -175,7 +175,7 @@ export class Mandate {
     return reports;
   }
 
-  /** The voters that have rejected entries in open rounds, each with the last of these rounds. */
+  /** Maps each voter that has rejected entries in open rounds to the last round in which it did so. */
   get rejecters(): ReadonlyMap<NodeId, RoundNum> {
     const rejecters = new Map<NodeId, RoundNum>();
     for (const { rejections, round } of this.open.values())
@@ -191,7 +191,7 @@ export class Mandate {
     this.sent(open);
   }
 
-  /** Notes that the proposal of an open round was sent at `sentAt`, and must be sent again after `resendMs`. */
+  /** Records that the proposal of an open round was sent at `sentAt`, and must be sent again after `resendMs`. */
   sent({ resendMs, round, sentAt }: OpenRound): void {
     const queue = this.#transmissions.get(resendMs) ?? new Fifo();
     this.#transmissions.set(resendMs, queue);
@@ -227,21 +227,21 @@ export class Mandate {
   }
 
   /**
-   * True if further proposals would wait on the links for a long time. They should wait in the queue instead, so that other
-   * messages, such as commits, are not delayed.
+   * True if further proposals would back up on the links. They should wait in the proposal queue instead, so that other messages, such as
+   * commits, are not delayed.
    */
   get isCongested(): boolean {
     return this.#sentBytes >= this.#sentBytesMax;
   }
 
-  /** Notes that proposals are committed. The faster the commit, the more proposals may be in flight. Must be called before `learned`. */
+  /** Records that proposals are committed. The faster the commit, the more proposals may be in flight. Must be called before `learned`. */
   noteCommit({ openedAt }: OpenRound, now: number): void {
     const tookMs = Math.max(now - openedAt, 1);
     this.#fastestMs = Math.min(this.#fastestMs, tookMs);
     this.#sentBytesMax = Math.max((this.#sentBytes * (this.#fastestMs + delayMsMax)) / tookMs, sentBytesMin);
   }
 
-  /** Notes that another node has accepted proposals up to the round `to`. */
+  /** Records that another node has accepted proposals up to the round `to`. */
   noteAcceptance(node: NodeId, to: RoundNum, now: number): void {
     this.accepted.set(node, { through: Math.max(to, this.accepted.get(node)?.through ?? 0), at: now });
     const open = this.open.get(to);

@@ -4,12 +4,12 @@ import type { Fetcher } from './fetcher.ts';
 import { greatestCounterIn } from './greatest-counter-in.ts';
 import type { SharedState } from './shared-state.ts';
 
-/** The maximum difference between a counter in a message and the greatest known one. A bid raises the counter by only 1. */
+/** The most by which a counter in a message may exceed the greatest known counter. A bid raises the counter by only 1. */
 const counterStepMax = 2 ** 32;
 
 /**
- * The difference is also limited to the remaining range divided by this number, so that even a flood of messages cannot exhaust the
- * counters (H77).
+ * A jump in the counter is also limited to the remaining counter range divided by this number, so that even a flood of messages cannot
+ * exhaust the counters (H77).
  */
 const counterStepShare = 2 ** 20;
 
@@ -22,7 +22,7 @@ const whileUnfounded: ReadonlySet<Message['type']> = new Set(['meet', 'founded',
  */
 const fromUnfounded: ReadonlySet<Message['type']> = new Set(['meet', 'rejoin']);
 
-/** The messages that a node accepts from a stranger of its own cluster. Their only effect is that the node answers them. */
+/** The messages that a node accepts from a stranger in its own cluster. Their only effect is that the node answers them. */
 const fromStrangers: ReadonlySet<Message['type']> = new Set(['fetch', 'inquire', 'rejoin']);
 
 /** The maximum number of strangers to remember as recipients of decoration messages. */
@@ -79,7 +79,7 @@ export class MessageFilter {
    * node is behind.
    */
   #isAnswerOrHint(sender: Sender, message: Message): boolean {
-    // If this node is the only voter, only a stranger may know that the storage of this node was rolled back (H9).
+    // If this node is the only voter, it may take a stranger to reveal that the local storage was rolled back (H9).
     if (this.#fetcher.decidesAlone && message.type === 'progress' && message.seen !== undefined)
       this.#shared.checkVote(sender.id, message.seen);
     if (this.#fetcher.hasAsked(sender.id)) {
@@ -88,7 +88,7 @@ export class MessageFilter {
     }
     const node = this.#shared.nodeOf(sender.id);
     this.#fetcher.noteStranger(node);
-    // The answer shows a former member that it is behind.
+    // A former member can tell from the answer that it is behind.
     const wants = message.type === 'progress' ? message.reply : directives.has(message.type);
     if (wants) this.#fetcher.sendProgress([node], false);
     return false;
@@ -102,7 +102,7 @@ export class MessageFilter {
   #checkOwnVotes({ id }: Sender, entries: readonly Proposal[]): void {
     const { incarnation, learner, self, window } = this.#shared;
     for (const { entry, number, round } of entries) {
-      // Earlier rounds may have been committed by other voters, without a vote of this node.
+      // Earlier rounds may have been committed by other voters, without this node's vote.
       const isKnown = learner.knows(round) && !learner.contradicts(round, entry);
       if (number.node === self.id && round <= window.reach && !isKnown)
         this.#shared.checkVote(id, { incarnation, life: number.life, number, accepted: round });

@@ -73,7 +73,7 @@ export class MessageRouter {
         this.#heard(sender, message.committed);
         return this.#handlers.inquiries.answered(sender, message.committed);
       case 'founded':
-        // A sender without a cluster does not know the log.
+        // A sender that has not joined a cluster knows nothing about the log.
         if (from.cluster === undefined) return;
         if (!this.#handlers.joining.founded(from, message) && from.cluster !== this.#shared.clusterId) return;
         this.#handlers.rejoining.noteFact(from.cluster, message.receiver);
@@ -162,8 +162,8 @@ export class MessageRouter {
   }
 
   /**
-   * Remembers the leader's vote for its own proposals. If no other node knew this vote, the leader could lose the vote without
-   * anyone noticing (H9).
+   * Remembers the leader's vote for its own proposals. If no other node remembered the vote, the leader could lose it without anyone
+   * noticing (H9).
    */
   #seenOfLeader(sender: NodeInfo, { number, vote }: CommitMessage): void {
     if (vote === undefined) return;

@@ -4,8 +4,8 @@ import type { Mandate } from './mandate.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * Returns the failure of an attempt without a majority, and names the members that did not agree. If the entry was proposed, uses the votes
- * in its round. Otherwise, uses the votes in the election. `heard` contains other members that have answered.
+ * Returns the failure for an attempt that did not win a majority. The failure names the members that did not agree. If the entry was
+ * proposed, uses the votes in its round. Otherwise, uses the votes in the election. `heard` contains other members that have answered.
  */
 export function noQuorum(
   shared: SharedState,

@@ -21,13 +21,13 @@ interface Offer {
  * Sends large entries to the members before the entries get a round. An entry gets its round once a majority has received it, so
  * the log does not wait for its bytes.
  *
- * Offers do not affect correctness. If a member no longer has the entry when it is proposed, it gets the bytes again.
+ * Offers do not affect correctness. If a member has dropped an entry by the time the entry is proposed, the bytes are sent again.
  */
 export class Offers {
   readonly #shared: SharedState;
   /** Called for each append whose entry a majority has received. */
   readonly #onHeld: (request: AppendRequest) => void;
-  /** Returns true if there is space for this append in the queue of appends that are waiting for a round. */
+  /** Returns true if the proposal queue has room for the append. */
   readonly #fits: (request: AppendRequest) => boolean;
   /** The offers, indexed by append key, in append order. */
   readonly #offers = new Map<number, Offer>();
@@ -71,7 +71,7 @@ export class Offers {
     this.#offers.set(request.key, offer);
   }
 
-  /** Notes that a node has received the entry with this id. */
+  /** Records that a node has received the entry with this id. */
   received(sender: NodeInfo, id: Uint8Array): void {
     for (const { holders, request } of this.#offers.values())
       if (sameBytes(request.entry.id, id)) holders.add(sender.id);
@@ -87,14 +87,14 @@ export class Offers {
     for (const offer of this.#offers.values()) this.#fail(offer, { code: 'shutDown', effect: 'none' });
   }
 
-  /** Sends the offers that are due, and ends those that a majority has received, or that have timed out. */
+  /** Sends the offers that are due. Ends an offer once a majority has received it or it has timed out. */
   run(): void {
     if (this.#offers.size === 0) return;
     const { effects, now, settings, writes } = this.#shared;
     const { attemptMs, entryBytesMax } = settings.tuning;
     let bytes = 0;
     for (const offer of this.#offers.values()) {
-      // A larger entry gets more time, because the time limit starts again with each part of any entry that arrives.
+      // A larger entry gets more time, because the timeout restarts whenever a part of any entry arrives.
       const deadline = Math.max(offer.startedAt, this.#shared.transferredAt, this.#heldUpAt) + attemptMs;
       bytes += offer.request.entry.bytes.length;
       // Sending several entries at the same time would only delay the first one.

@@ -7,29 +7,29 @@ const peersMax = 256;
 /** The facts that this node knows about another node. */
 export interface Peer {
   info: NodeInfo;
-  /** The time of the last message from the node; `undefined` if there was none since this node started. */
+  /** The time of the last message from the peer; `undefined` if there was none since this node started. */
   heardAt: number | undefined;
-  /** The last time that part of a long message to or from the node arrived. */
+  /** The last time that part of a long message to or from the peer arrived. */
   transferredAt: number;
-  /** The node claims to know that every round up to this one is committed. */
+  /** The peer claims to know that every round up to this one is committed. */
   committed: RoundNum;
-  /** As far as this node knows, the storage of the other node has every entry up to this round. */
+  /** As far as this node knows, the peer's storage has every entry up to this round. */
   stored: RoundNum;
-  /** The first round whose entry the node claims to have. */
+  /** The first round whose entry the peer claims to have. */
   retained: RoundNum;
-  /** The time at which the node last made progress or, if it made none, was first heard of. */
+  /** The time at which the peer last made progress. Initially, the time at which this node first heard of the peer. */
   progressedAt: number;
-  /** The time since which the node has been behind this leader; `undefined` if it is not behind. */
+  /** The time at which the peer fell behind this leader; `undefined` if it is not behind. */
   behindSince: number | undefined;
-  /** The time at which this leader last reported its own progress to the node. */
+  /** The time at which this leader last reported its own progress to the peer. */
   reportedAt: number;
   /** The delay before the next report, in milliseconds. */
   reportMs: number;
   /** The latest vote that this node has received from the current incarnation of the peer. */
   seen: SeenVote | undefined;
   /**
-   * The life and the incarnation with which the node last answered a challenge, and the time of the answer. `undefined` if
-   * another life has sent a message since then, because the node may have lost its disk in between.
+   * The life and the incarnation with which the peer last answered a challenge, and the time of the answer. `undefined` if another life has
+   * sent a message since then, because the peer may have lost its disk in between.
    */
   proven: { readonly life: LifeId; readonly incarnation: IncarnationId; readonly at: number } | undefined;
 }
@@ -39,7 +39,7 @@ export class Peers {
   readonly #peers = new Map<NodeId, Peer>();
   readonly #isMember: (id: NodeId) => boolean;
 
-  /** `isMember` returns true if this node knows a member with this id. The table forgets only strangers. */
+  /** `isMember` returns true if an id belongs to a known member. The table forgets only strangers. */
   constructor(isMember: (id: NodeId) => boolean) {
     this.#isMember = isMember;
   }

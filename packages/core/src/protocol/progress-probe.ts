@@ -3,8 +3,8 @@ import { majorityOf } from './majority-of.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * Asks the other nodes for their progress, from startup until a majority has answered. If the node is passive or not a member, it continues
- * to ask.
+ * Asks the other nodes for their progress, from startup until a majority has answered. Keeps asking for as long as this node is passive or
+ * not a member.
  */
 export class ProgressProbe {
   readonly #shared: SharedState;

@@ -41,7 +41,7 @@ export class PromiseCoverage {
     return this.#ranges.some((range) => range.node === node && range.incarnation === incarnation);
   }
 
-  /** Returns true if a majority of exactly this epoch has promised the number for the round (rule P5). */
+  /** Returns true if a majority of this specific epoch's voters has promised the number for the round (rule P5). */
   holds(epoch: Epoch, round: RoundNum): boolean {
     return this.votes(epoch, round) >= majorityOf(epoch.members.length);
   }

@@ -97,8 +97,9 @@ export class ProposalQueue {
   }
 
   /**
-   * Returns true if the queue has space for this append. A full queue still accepts one append of any size if no other one can be placed in
-   * the next round. Otherwise, appends that wait for later rounds could fill the queue, and the log would never reach these rounds.
+   * Returns true if the queue has space for this append. A full queue still accepts one append of any size if none of the queued appends
+   * can be placed in the next round. Otherwise, appends that wait for later rounds could fill the queue, and the log would never reach
+   * these rounds.
    */
   fits(request: AppendRequest): boolean {
     if (this.#queuedBytes + bytesOf(request) <= this.#shared.settings.tuning.queuedBytesMax) return true;
@@ -127,7 +128,7 @@ export class ProposalQueue {
     this.#queuedBytes += bytesOf(item);
   }
 
-  /** The greatest round in which an append was placed and whose committed entry is not known yet; 0 if there is no such round. */
+  /** The greatest round in which a placed append is still awaiting its outcome; 0 if there is no such round. */
   get placedThrough(): RoundNum {
     let through = 0;
     for (const round of this.#placed.keys()) if (round > through) through = round;
@@ -171,7 +172,7 @@ export class ProposalQueue {
   ): readonly [PendingAppend, RoundNum] | undefined {
     const lastFree = round <= through ? taken.lastMissing(through) : 0;
     for (;;) {
-      // An append can be placed if a free round follows the beginning of its range. If its range has passed, it must fail.
+      // An append can be placed if a free round follows the beginning of its range. If the log has moved past its range, it must fail.
       const item = this.#queue.first(lastFree, Math.max(through, round - 1));
       if (item === undefined) return undefined;
       this.#removeQueued(item);
@@ -215,7 +216,7 @@ export class ProposalQueue {
     } else if (isOf(item, number, entry)) {
       this.#shared.effects.settle(item.key, { type: 'committed', round });
     } else {
-      // Another entry is committed in the round, so this one never will be.
+      // A different entry was committed in the round, so this append's entry never will be.
       const { rejection } = item;
       this.#settleFailed(
         item.key,
@@ -315,9 +316,8 @@ function bytesOf({ entry }: Pick<PendingAppend, 'entry'>): number {
 }
 
 /**
- * Returns true if the committed entry belongs to this append. All no-ops have the same bytes, so the number of a no-op must
- * match, too. Decorations rely on that: the round of a no-op must follow every round that any node had applied before the append
- * began.
+ * Returns true if the committed entry belongs to this append. All no-ops have the same bytes, so for a no-op the coordination number must
+ * match, too. Decorations rely on that: the round of a no-op must follow every round that any node had applied before the append began.
  */
 function isOf({ entry, under }: PendingAppend, number: CoordNum | undefined, committed: Entry): boolean {
   return sameBytes(entry.bytes, committed.bytes) && (entry.kind !== 'noop' || sameCoordNum(under, number));

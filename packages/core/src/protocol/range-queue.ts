@@ -48,7 +48,7 @@ export class RangeQueue<Item extends { readonly rounds: RoundRange | undefined }
     this.#set(position, item.rounds?.from ?? 1, item.rounds?.to ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Makes room for at least twice as many items as there are, so that rebuilds are rare. */
+  /** Makes room for at least twice the current number of items, so that rebuilds are rare. */
   #rebuild(): void {
     const items = [...this.#positions.keys()];
     let size = positionsMin;

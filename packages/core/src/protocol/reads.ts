@@ -51,8 +51,8 @@ interface Query {
 /**
  * Determines when this node's state is recent enough for linearizable reads (Charapko et al., Linearizable Quorum Reads in Paxos, 2019).
  *
- * It asks the voters for the last round that they know. A majority has accepted each committed entry, so every majority of answers
- * contains a voter that knows the entry. A read needs no entry in the log, no write and no leader.
+ * It asks each voter for the last round in which that voter has accepted an entry or seen a commit. A majority has accepted each committed
+ * entry, so any majority of answers includes one that covers the entry's round. A read needs no entry in the log, no write and no leader.
  */
 export class Reads {
   readonly #shared: SharedState;
@@ -89,7 +89,7 @@ export class Reads {
     return Math.max(this.#shared.acceptor.last, this.#shared.learner.greatest);
   }
 
-  /** Answers another node. A life that may not vote yet does not answer, because its storage may be an old copy (rule P15). */
+  /** Answers another node. A life does not answer until it is allowed to vote, because its storage may be an old copy (rule P15). */
   asked(sender: NodeInfo, { mustBid, query, through }: ReadQueryMessage): void {
     const { effects, incarnation, isConfirmed, learner } = this.#shared;
     if (through > learner.committed) this.#onNeeded(through, mustBid === true);
@@ -97,9 +97,9 @@ export class Reads {
     if (isConfirmed) effects.send([sender], { type: 'readAnswer', query, incarnation, last: this.#last, isLeader });
   }
 
-  /** Counts an answer towards its own query and all earlier ones, because the answer is also newer than their reads. */
+  /** Counts an answer towards its own query and all earlier ones, because the answer was sent after their reads began, too. */
   answered({ id: node }: NodeInfo, { incarnation, isLeader, last, query: id }: ReadAnswerMessage): void {
-    // A greater id belongs to a query of a former life of this node.
+    // A greater id can only belong to a query from one of this node's former lives.
     if (this.#lastId === undefined || id > this.#lastId) return;
     for (const query of this.#queries) {
       if (query.id > id) break;
@@ -129,7 +129,7 @@ export class Reads {
     const effect = 'none';
     if (learner.disoriented) return { code: 'disoriented', effect };
     if (outdated !== undefined) return { code: 'outdated', effect, ...outdated };
-    // If this node is behind, later entries may still make it a member.
+    // If this node is behind, entries that it has not seen yet may make it a member.
     return isMember === false && !this.#fetcher.behind ? { code: 'exiled', effect } : undefined;
   }
 
@@ -202,14 +202,14 @@ export class Reads {
     return needed;
   }
 
-  /** Asks again, because answers are missing, or because no node commits the rounds that the reads need. */
+  /** Asks again, because answers are missing, or because no node is committing the rounds that the reads need. */
   #repeat(query: Query, needed: RoundNum | undefined): void {
     const { audience, effects, learner, now, settings } = this.#shared;
     const askedAt = query.sentAt;
     query.sentAt = now;
     query.resendMs = Math.min(query.resendMs * 2, settings.tuning.retransmitMsMax);
     query.resendAt = now + query.resendMs;
-    // The state of this node only has to apply the rounds.
+    // The rounds are already committed, and only remain to be applied locally.
     if (needed !== undefined && needed <= learner.committed) return;
     // This node may be so far behind that it waits for votes that no longer count, or it may not be a member any more.
     this.#fetcher.sendProgress(audience, true);
@@ -227,9 +227,9 @@ export class Reads {
   }
 
   /**
-   * Returns the node that must bid for leadership, because no leader has answered since `askedAt`. The bid begins after a random
-   * delay, so that not all readers cause a bid at the same time. If this node may not bid itself, or has done so without success, it
-   * chooses a voter.
+   * Returns the node that must bid for leadership, because no leader has answered since `askedAt`. The bid begins after a random delay, so
+   * that not all readers cause a bid at the same time. If this node is not allowed to bid, or has already bid without success, it picks a
+   * voter to bid instead.
    */
   #bidderFor(query: Query, askedAt: number): NodeInfo | undefined {
     const { now, self, settings, window } = this.#shared;

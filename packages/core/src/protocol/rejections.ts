@@ -34,7 +34,7 @@ export class Rejections {
     this.#election = election;
   }
 
-  /** Counts a rejection, even if it arrives late and concerns the mandate before the current bid. */
+  /** Counts a rejection, even if it arrives late and concerns the previous mandate. */
   rejected(node: NodeId, { data, number, round }: RejectionMessage): void {
     const { former, mandate } = this.#election;
     const asked = [mandate, former].find((each) => sameCoordNum(each?.number, number));

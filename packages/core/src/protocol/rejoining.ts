@@ -13,13 +13,13 @@ import type { Lives } from './lives.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * After this many unsuccessful requests, a node that does not lead appends the entry itself, and bids for leadership to do so. The number
- * is greater if the entry replaces an incarnation, because the leader must first challenge that incarnation.
+ * After this many unsuccessful requests, a node that does not lead appends its `rejoin` entry itself, and bids for leadership to do so. The
+ * number is greater if the entry replaces an incarnation, because the leader must first challenge that incarnation.
  */
 const requestsMin = 3;
 const requestsMinToReplace = 10;
 
-/** The newcomer gives up if the incarnation that it would replace still answers this long after the first request, in milliseconds. */
+/** A newcomer gives up if the incarnation to be replaced is still answering this many milliseconds after the first request. */
 const occupiedMs = 30_000;
 
 /** Two requests from one node belong to the same series if they are at most this many milliseconds apart. */
@@ -30,13 +30,13 @@ interface Request {
   readonly incarnation: IncarnationId;
   readonly firstAt: number;
   heardAt: number;
-  /** The incarnation that the entry would replace, if it did not answer the last challenge. */
+  /** The incarnation to be replaced. Set only if that incarnation did not answer the last challenge. */
   silent: IncarnationId | undefined;
-  /** The time until which the entry that was appended for this request may still take effect. */
+  /** Until this time, the `rejoin` entry appended for the request may still take effect. */
   grantedUntil: number;
 }
 
-/** Adds a new incarnation of this node, or of another one, to the log (rule P10). */
+/** Records a new incarnation in the log, for this node or for a peer (rule P10). */
 export class Rejoining {
   readonly #shared: SharedState;
   readonly #lives: Lives;
@@ -110,7 +110,7 @@ export class Rejoining {
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
     const request = this.#requestOf(sender.id, incarnation);
     if (effects.now < request.grantedUntil) return;
-    // Every voter checks whether the replaced incarnation still answers, so that each of them knows the result when it is its turn.
+    // Every voter checks whether the old incarnation still answers, so that it already has the result when its turn to append comes.
     const replaced = receiver.incarnation;
     const isFree = replaced === undefined || this.#isSilent(sender, replaced, request);
     const turn = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
@@ -119,7 +119,7 @@ export class Rejoining {
     this.#append({ node: sender.id, incarnation, since });
   }
 
-  /** Returns whether it is this node's turn to append the entry. Without a leader, the voters take turns. */
+  /** Returns whether it is this node's turn to append the `rejoin` entry. Without a leader, the voters take turns. */
   #isTurn(asker: NodeId, turn: number): boolean {
     const { self, window } = this.#shared;
     const voters = (window.latest?.members ?? [])
@@ -167,7 +167,7 @@ export class Rejoining {
   }
 
   /**
-   * Handles a member's report that the incarnation that this node wants to replace is still running.
+   * Handles a member's report that the incarnation to be replaced is still running.
    *
    * @throws `IdentityConflict` (`occupied`) if at least 30 s have passed since this node's first request.
    */

@@ -3,9 +3,9 @@ import { sameCoordNum } from './coord-num.ts';
 import type { SharedState } from './shared-state.ts';
 
 /**
- * Bids for leadership at a random time after a restart, unless another node leads by then. The bid completes the rounds in which
- * this node has accepted an entry that it does not know to be committed. Without the bid, entries that were acknowledged before the
- * restart would be missing from the state until the next append (H8, H42).
+ * Bids for leadership at a random time after a restart, unless another node leads by then. The bid completes any round in which this node
+ * has accepted an entry but has not seen a commit. Without the bid, entries that were acknowledged before the restart would be missing from
+ * the state until the next append (H8, H42).
  */
 export class RestartRecovery {
   readonly #shared: SharedState;

@@ -1,7 +1,7 @@
 import type { RoundNum, RoundRange } from '../contracts/index.ts';
 
 /**
- * A set of rounds that contains all rounds up to a first gap. It stores ranges, so the cost of a call depends on the number of
+ * A set of rounds that is contiguous from round 0 up to its first gap. It stores ranges, so the cost of a call depends on the number of
  * gaps, and not on the number of rounds.
  */
 export class RoundSet {

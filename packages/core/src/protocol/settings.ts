@@ -71,8 +71,8 @@ export interface Tuning {
    */
   readonly backoffMsMax: number;
   /**
-   * The time after which a write counts as late, in milliseconds. If a write is late, the node reports that its storage is slow. If the
-   * storage completes no write for this long, plus 1 ms for each KB of the oldest write, the node gives up leadership (H47).
+   * The time after which a write counts as late, in milliseconds. If a write is late, the node reports that its storage is slow. The node
+   * gives up leadership if no write completes within this time plus 1 ms per KB of the oldest pending write (H47).
    * @defaultValue 5,000
    */
   readonly persistMsMax: number;
@@ -97,8 +97,8 @@ export interface Tuning {
    */
   readonly queuedBytesMax: number;
   /**
-   * The maximum total size of the entries that are proposed but not committed yet, in bytes. It also limits how many bytes wait for
-   * the disk of a node: a leader stops proposing at this size, and a voter stops accepting at twice this size (H87).
+   * The maximum total size of the entries that are proposed but not committed yet, in bytes. It also limits how many bytes may be waiting
+   * to be written to a node's disk: a leader stops proposing at this size, and a voter stops accepting at twice this size (H87).
    * @defaultValue 32 MiB
    */
   readonly openBytesMax: number;
@@ -157,7 +157,7 @@ export interface ReplicaSettings {
   readonly life: LifeId;
   /** A secret in this node's storage. The end of each life id is computed from it, so that the node can recognise its own ids. */
   readonly secret: string;
-  /** Returns true if this node created a life id with this storage, even if the storage has forgotten that life (H9). */
+  /** Returns true if this node created the given life id with this storage, even if the storage has forgotten that life (H9). */
   readonly createdLife: (life: LifeId) => boolean;
   /** The only cluster that this node may join; `undefined` if it may join any cluster. */
   readonly clusterId: ClusterId | undefined;

@@ -63,7 +63,7 @@ export class SharedState {
   transferredAt: number = Number.NEGATIVE_INFINITY;
   /** The storage has every entry up to this round, according to the last `checkStored`. */
   stored: RoundNum = 0;
-  /** The write after which the storage has every entry up to `committed`. */
+  /** Once this write is durable, the storage has every entry up to `committed`. */
   #storing: { readonly ticket: number; readonly committed: RoundNum } | undefined;
   /** The new members in entries that are committed but not applied yet (rule P14). */
   readonly named: Set<NodeId> = new Set();
@@ -131,8 +131,8 @@ export class SharedState {
   }
 
   /**
-   * Checks a vote of this incarnation that a peer has reported. If this storage has forgotten the vote, the storage was rolled
-   * back, and the node must not vote (H9). A peer can invent a vote, but not the id of a life that this storage has had.
+   * Checks a vote that a peer claims to have seen from this incarnation. If this storage has forgotten the vote, the storage was rolled
+   * back, and the node must not vote (H9). A peer can invent a vote, but cannot forge a life id created with this storage.
    *
    * @throws `IdentityConflict` (`rolledBack`) if this storage has forgotten the vote.
    */
@@ -158,19 +158,19 @@ export class SharedState {
     return this.#ledUnder?.node;
   }
 
-  /** Notes that a node has led under this number: it has placed an entry, sent a heartbeat, or received enough promises. */
+  /** Records that a node has led under this number: it has placed an entry, sent a heartbeat, or received enough promises. */
   noteLeader(number: CoordNum): void {
     this.#ledUnder = greaterCoordNum(this.#ledUnder, number);
   }
 
-  /** Notes that a part of a long message from or to this node has arrived. */
+  /** Records that part of a long message to or from the peer `node` has arrived. */
   noteTransfer(node: NodeId): void {
     this.transferredAt = this.now;
     const peer = this.peers.get(node);
     if (peer !== undefined) peer.transferredAt = this.now;
   }
 
-  /** Updates `stored` once everything that this node knows now is durable. */
+  /** Updates `stored` as soon as everything learned so far is durable. */
   checkStored(): void {
     if (this.isStorageWhole())
       this.#storing ??= { ticket: this.effects.persist([]), committed: this.learner.committed };
@@ -232,7 +232,7 @@ export class SharedState {
     if (!same) this.audience = next;
   }
 
-  /** Sends a message that must be answered. If a member does not answer, another address is tried. */
+  /** Sends a message that expects an answer. If a member does not answer, another address is tried. */
   ask(nodes: readonly NodeInfo[], message: Message): void {
     this.addresses.noteRequest(nodes, this.now);
     this.effects.send(nodes, message);

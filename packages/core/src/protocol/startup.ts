@@ -8,7 +8,7 @@ import { ProgressProbe } from './progress-probe.ts';
 import type { Rejoining } from './rejoining.ts';
 import type { SharedState } from './shared-state.ts';
 
-/** Runs the parts of the protocol that a node needs only until it takes part in its cluster. After that, they cost nothing. */
+/** Runs the protocol's startup roles. Once the node takes part in its cluster, these roles are no longer needed and cost nothing. */
 export class Startup {
   readonly #shared: SharedState;
   readonly #founder: Founder;
@@ -16,7 +16,7 @@ export class Startup {
   readonly #rejoining: Rejoining;
   readonly #progressProbe: ProgressProbe;
   readonly #optionsCheck: OptionsCheck;
-  /** The other nodes at the time when all these roles had finished; `undefined` before that. */
+  /** This node's peers at the time the startup roles finished; `undefined` until then. */
   #doneFor: readonly NodeInfo[] | undefined;
 
   constructor(shared: SharedState, fetcher: Fetcher, founder: Founder, joining: Joining, rejoining: Rejoining) {
@@ -36,7 +36,7 @@ export class Startup {
     }
   }
 
-  /** Must be called on each step. The roles run again if this node no longer takes part, or if the other nodes have changed. */
+  /** Must be called on each step. The roles run again if this node no longer takes part, or if its set of peers has changed. */
   run(): void {
     const { audience, isMember, participation } = this.#shared;
     const isOutside = participation.type === 'passive' || isMember === false;

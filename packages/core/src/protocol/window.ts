@@ -177,7 +177,7 @@ export class Window {
     }
   }
 
-  /** Returns whether the log knows the incarnations of a majority of the voters among `members`. */
+  /** Returns whether a majority of the voters among `members` have an incarnation in the log. */
   #hasMajority(members: readonly Member[]): boolean {
     const voters = members.filter(isVoter);
     return voters.filter(({ id }) => this.incarnationOf(id) !== undefined).length >= majorityOf(voters.length);
@@ -217,9 +217,8 @@ export class Window {
   }
 
   /**
-   * Returns the epoch that begins at `from`. It consists of the voters whose incarnations the log knows, so that a voter that has
-   * never started does not lower availability (H32). If these are not a majority of all voters in the log, the current epoch
-   * continues.
+   * Returns the epoch that begins at `from`. It consists of the voters with an incarnation in the log, so that a voter that has never
+   * started does not lower availability (H32). If those voters are not a majority of all voters in the log, the current epoch continues.
    */
   #epochFrom(from: RoundNum): Epoch {
     const { latest } = this;

@@ -33,7 +33,7 @@ export class WriteQueue {
   readonly #writes = new Fifo<Write>();
   /** The time at which the storage last confirmed a write, or at which the first waiting one began. */
   #progressAt = 0;
-  /** The time since which the storage has been slow; `undefined` if it is not. */
+  /** The time at which the storage became slow; `undefined` if it is not slow. */
   #slowSince: number | undefined;
   /** The last time at which a write was late. */
   #lateAt = 0;
@@ -53,7 +53,7 @@ export class WriteQueue {
     return this.#ticket;
   }
 
-  /** Notes that all writes up to this ticket are durable. */
+  /** Records that all writes up to this ticket are durable. */
   confirm(ticket: number, now: number): void {
     this.durable = Math.max(this.durable, ticket);
     this.#progressAt = now;
@@ -68,7 +68,7 @@ export class WriteQueue {
     return Math.min(deferredBytesMax, this.#tuning.openBytesMax);
   }
 
-  /** True from a report that the storage is slow until the report that it has recovered. */
+  /** True once the storage has been reported as slow, and until it is reported as recovered. */
   get isSlow(): boolean {
     return this.#slowSince !== undefined;
   }
@@ -83,8 +83,8 @@ export class WriteQueue {
   }
 
   /**
-   * True if so many bytes are waiting for the disk that this node must ignore messages that cause further writes, as if they were
-   * lost. A voter that the leader needs never reaches this limit, because the leader limits the size of the open entries.
+   * True if so many bytes are waiting for the disk that this node must ignore messages that cause further writes, as if they were lost. A
+   * voter never reaches this limit while the leader depends on its vote, because the leader caps the size of the open entries.
    */
   get isFull(): boolean {
     return this.bytes >= this.#tuning.openBytesMax * 2;

@@ -113,7 +113,7 @@ class GapFiller implements Autofill {
     const first = this.#gaps[0]?.from;
     this.#gaps = gaps;
     if (gaps.length === 0 || this.#isFilling) return;
-    // After failed attempts, the wait is longer than one delay. If the first gap changes, this longer wait ends.
+    // Failed attempts lengthen the wait beyond one delay. A change in the first gap cuts that longer wait short.
     if (first !== undefined && (this.#delays <= 1 || gaps[0]?.from === first)) return;
     // Waits for the end of the burst, so that all gaps of the burst are filled together.
     this.#before = undefined;
@@ -150,7 +150,7 @@ class GapFiller implements Autofill {
     void this.#fill(rounds, status === 'leading').then((filled) => {
       this.#isFilling = false;
       if (this.#gaps.length === 0) return;
-      // If some rounds were filled, the rest of the gaps from the last check is old enough to be filled immediately.
+      // If some rounds were filled, the gaps remaining from the last check are old enough to be filled immediately.
       if (filled > 0) this.#onDue();
       else this.#look(this.#delays * 2);
     });
@@ -164,7 +164,7 @@ class GapFiller implements Autofill {
     const { leadership } = this.#options;
     const { appendNoop } = this.#host;
     // A node that does not lead tries only one round. One answer or one election is enough, because a new leader fills all gaps
-    // that it knows.
+    // that it knows about.
     const tried = isLeading ? rounds : rounds.slice(0, 1);
     const before = this.#filled;
     const onFilled = (): void => {

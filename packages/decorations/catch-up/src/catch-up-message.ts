@@ -2,7 +2,7 @@ import type { NodeInfo, RoundNum } from '@paxakos/core/contracts';
 
 /** The message format version. Messages of other versions are refused. */
 export const messageVersion = 1;
-/** The types of messages. A message contains the index of its type in this list. */
+/** The types of messages. A message's type is encoded as its index in this list. */
 export const messageTypes = ['find', 'have', 'none', 'open', 'pending', 'opened', 'want', 'chunk', 'gone'] as const;
 
 /** The maximum number of members, and of chunk indexes, in one message. */
@@ -25,11 +25,11 @@ export type CatchUpMessage =
    * The sender can serve a snapshot, and has applied all rounds up to `round`. `held` is the snapshot that it has ready, if any.
    */
   | { readonly type: 'have'; readonly nonce: number; readonly round: RoundNum; readonly held: SnapshotName | undefined }
-  /** The sender cannot serve a snapshot. `members` are the members that it knows. */
+  /** The sender cannot serve a snapshot. `members` lists the members that it knows about. */
   | { readonly type: 'none'; readonly nonce: number; readonly members: readonly NodeInfo[] }
   /**
-   * Asks for a snapshot of round `atLeast` or later. If `resume` is set, the sender already has some chunks of that snapshot, and
-   * prefers it.
+   * Asks for a snapshot of round `atLeast` or later. If `resume` is set, the sender already has some chunks of that snapshot, and would
+   * prefer to finish it.
    */
   | {
       readonly type: 'open';

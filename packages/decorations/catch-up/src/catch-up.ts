@@ -76,8 +76,8 @@ function install(host: Host, options: CheckedCatchUpOptions): CatchUp {
   const { signal, uses } = host;
   const exchange = new SnapshotExchange(host, options);
   const { verify } = uses;
-  // The state must be confirmed in a later round than that of the snapshot. Otherwise, the state may have been damaged between its
-  // last comparison and the snapshot.
+  // The state must be confirmed in a round after the snapshot's, because it could have been damaged between its last comparison and the
+  // snapshot.
   if (verify !== undefined) exchange.vet(({ round }) => verify.confirms(round + 1));
   return {
     get isCatchingUp() {

@@ -92,7 +92,7 @@ export class SnapshotExchange {
     this.#snapshotNeed.check();
     this.#knownPeers.addMembers();
     void this.#startIfNeeded();
-    // Computes all time options while there is a state. If the node loses its state, these last values stay in use.
+    // Evaluates all duration options while there is a state, so that their latest values remain available if the state is lost.
     for (const time of Object.values(this.#times)) time();
     return this.#times.checkMs();
   }

@@ -93,7 +93,7 @@ export class SnapshotFetcher {
   }
 
   /**
-   * Returns the offers, the best one first. Peers that have the incomplete snapshot come first, followed by those with the latest
+   * Returns the offers, the best one first. Peers that hold the partly fetched snapshot come first, followed by those with the latest
    * rounds.
    */
   async #offers(): Promise<readonly Offer[]> {
@@ -119,8 +119,7 @@ export class SnapshotFetcher {
       if (message.type === 'none') for (const member of message.members) knownPeers.add(member);
       if (message.type !== 'have' || message.round < atLeast) continue;
       offers.push({ peer: sender, round: message.round, held: message.held });
-      // Peers that can be reached answer soon. After the first offer, this node therefore waits only a fifth of the time for
-      // further offers.
+      // Reachable peers answer quickly, so after the first offer this node waits only `waitMs / 5` for more.
       until = Math.min(until, host.clock.now() + waitMs / 5);
     }
     return this.#ranked(offers);
@@ -234,7 +233,7 @@ export class SnapshotFetcher {
         if (silences === silencesMax) return false;
         asked.clear();
       }
-      // If no chunk is in flight, this node does not wait for the peer, but is still reading the chunks that have arrived.
+      // If no chunk is in flight, this node is not waiting for the peer: it is still reading the chunks that have arrived.
       until = host.clock.now() + answerMs();
     }
     await transfer.ended;
@@ -245,7 +244,7 @@ export class SnapshotFetcher {
     const { host } = this.#parts;
     this.#transfer = undefined;
     if (!('error' in result)) return true;
-    // The snapshot may have become too old while it was fetched. The peer is not to blame for that.
+    // The snapshot may have become too old while it was being fetched. The peer is not to blame for that.
     if (host.signal.aborted || !this.#isOfUse(incoming.name) || !isPaxakosError(result.error, 'PAXAKOS_SNAPSHOT'))
       return false;
     this.#blamed.add(peer.id);

@@ -12,7 +12,7 @@ import { snapshotName } from './snapshot-name.ts';
 
 /** The maximum number of snapshots to keep open. */
 const heldMax = 2;
-/** The maximum number of peers that may wait for a snapshot, and of peers that may wait for chunks. */
+/** The maximum number of peers that may wait for a snapshot. The same limit applies to peers waiting for chunks. */
 const peersMax = 32;
 /** The number of chunks to send before other work can run. */
 const chunksPerTurn = 4;
@@ -94,7 +94,7 @@ export class SnapshotProvider {
     if (!this.#canServe(atLeast)) return this.#refuse(peer, nonce);
     const held = this.#suitable(atLeast, resume);
     if (held !== undefined) return this.#offer(peer, nonce, held);
-    // The node takes a snapshot even if it refuses this peer, because the waiting peers may all be gone by now.
+    // Even if this peer is refused, a snapshot is still prepared below, because all the waiting peers may be gone by now.
     if (this.#waiting.size >= peersMax && !this.#waiting.has(peer.id)) this.#refuse(peer, nonce);
     else {
       this.#waiting.set(peer.id, { peer, nonce, atLeast });
@@ -167,7 +167,7 @@ export class SnapshotProvider {
       else this.#offer(peer, nonce, held);
   }
 
-  /** Opens a snapshot. Returns `undefined` if the state is behind the log, a check refuses it, or `goesOn` returns false. */
+  /** Opens a snapshot. Returns `undefined` if the state is behind the log, a check refuses the snapshot, or `goesOn` returns false. */
   async #opened(atLeast: RoundNum, goesOn: () => boolean): Promise<HeldSnapshot | undefined> {
     const { host } = this.#parts;
     const openedAt = host.clock.now();

@@ -22,9 +22,7 @@ export class AppendRouter {
   readonly #host: DecorationHost;
   readonly #leadership: TrackLeadership;
   readonly #choose: ((context: DelegateeContext) => NodeId | undefined) | undefined;
-  /**
-   * The greatest coordination number under which a node has bid for leadership, and the time at which this node learned of it.
-   */
+  /** The greatest coordination number seen in a bid for leadership, and the time at which it was seen. */
   #greatest: { readonly number: CoordNum | undefined; readonly at: number } = { number: undefined, at: 0 };
 
   constructor(
@@ -58,7 +56,7 @@ export class AppendRouter {
 
   /**
    * The node that bid with the greatest coordination number. If another node has acted as the leader since that bid, the bid has
-   * probably failed, and the other node is returned instead.
+   * probably failed, so that acting leader is returned instead.
    */
   get #likely(): NodeId | undefined {
     const { lax, strict } = this.#leadership;

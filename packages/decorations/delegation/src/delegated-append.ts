@@ -118,8 +118,8 @@ export class DelegatedAppend {
   /** Tries once to append the entry on this node. */
   async #appendLocally(): Promise<Commit<unknown> | { readonly error: AppendError }> {
     const retry = (context: RetryContext): number | undefined => {
-      // If the effect of an attempt is unknown, only this node may try again. All other failures go back to `run`, which may
-      // choose another node.
+      // If an attempt's effect is unknown, it may only be retried locally. All other failures go back to `run`, which may choose another
+      // node.
       if (context.error.effect === 'none') return undefined;
       return this.#ask(context.error, context.attempts);
     };
@@ -171,8 +171,8 @@ export class DelegatedAppend {
     if (unable.has(error.code)) return { destination: undefined };
     if (error.code !== 'PAXAKOS_LOST') return { error };
     const named = (error as LostError).leader;
-    // The error names the node that last bid for leadership. This bid may have failed. If the named node is the delegatee or this
-    // node, it certainly does not lead.
+    // The error names the last bidder, whose bid may have failed. If that bidder is the delegatee or the local node, it is certainly not
+    // the leader.
     const leader = named === destination.peer || named === this.#host.node.id ? this.#router.leader : named;
     this.#redirects += 1;
     if (leader === undefined || leader === this.#host.node.id || leader === destination.peer)

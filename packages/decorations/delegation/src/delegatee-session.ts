@@ -44,10 +44,7 @@ const messageBytesMax = 1024 * 1024;
  * the first one. The peer can therefore continue a transfer that is still in progress.
  */
 const loneBytesMin = 64 * 1024;
-/**
- * The maximum number of times that a small request is sent again. The maximum for larger requests grows in proportion to their
- * size.
- */
+/** The maximum number of times that a small request is resent. For larger requests, the limit grows in proportion to their size. */
 const resendsMax = 8;
 /** The polling interval for a large request doubles each time the request is resent, up to this many times. */
 const doublingsMax = 4;
@@ -60,9 +57,9 @@ const idleMs = 10_000;
 /**
  * This node's requests to one delegatee. The delegatee opens the session, and opens a new one after a restart.
  *
- * The session asks about each request until it is answered. It sends a request again only if the delegatee reports that the
- * request never arrived. If the delegatee has not answered for too long, the session holds back new requests, because a request
- * that was never sent certainly has no effect.
+ * The session polls for each request's result until it gets an answer. It sends a request again only if the delegatee reports that the
+ * request never arrived. If the delegatee has not answered for too long, the session holds back new requests, because a request that was
+ * never sent certainly has no effect.
  */
 export class DelegateeSession {
   readonly #parts: DelegateeSessionParts;
@@ -185,8 +182,7 @@ export class DelegateeSession {
         if (request.resends > resendsMax * (1 + request.item.payload.length / loneBytesMin))
           this.#cancel(request, this.#noAnswer('it has not received the request'));
         else {
-          // Delays the next question about the request. If the question overtook the request, the peer would report the request
-          // as missing again.
+          // Delays the next poll. If the poll overtook the resent request, the peer would report the request as missing again.
           request.sentAt = this.#parts.clock.now();
           this.#send([{ type: 'append', id: request.id, ...request.item }], request.floor);
         }

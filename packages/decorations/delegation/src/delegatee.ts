@@ -104,7 +104,7 @@ export class Delegatee {
     session.peer = peer;
     const now = this.#host.clock.now();
     session.table.release(floor, now);
-    // A message without appends is a question. It is answered immediately, so that the peer knows that this node is running.
+    // A message without appends is a poll. It is answered immediately, so that the peer knows that this node is running.
     if (!items.some(({ type }) => type === 'append')) this.#answerSoon(session);
     for (const item of items) this.#request(session, item, now);
   }
@@ -147,8 +147,8 @@ export class Delegatee {
     let answer: Answer;
     try {
       const retry = ({ error }: { readonly error: AppendError }): number | undefined =>
-        // If the effect of an attempt is unknown, the entry may still be committed, so another attempt must not begin. The pause
-        // is therefore longer than the time for which this node waits for the commit.
+        // If the effect of an attempt is unknown, the entry may still be committed, so another attempt must not begin. The retry delay is
+        // therefore long enough to outlast this node's wait for the commit.
         doubt.about(error) ? pauseMs : undefined;
       const options = { ...this.#optionsOf(item), retry, signal: controller.signal };
       const { round } = await node.append(entryOf(item, codec), options);
@@ -165,7 +165,7 @@ export class Delegatee {
 
   #optionsOf({ leadership, mustLead, from, to }: AppendItem): AppendOptions {
     const { node } = this.#host;
-    // An append that was sent to the leader may acquire leadership here only if no other node is known to lead.
+    // An append that was meant for the leader may acquire leadership here only if no other node is known to lead.
     const mayAcquire = !mustLead || (node.leader === node.id && this.#leader() === undefined);
     const round = { ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
     const isRanged = from !== undefined || to !== undefined;

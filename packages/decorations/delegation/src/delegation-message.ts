@@ -54,7 +54,7 @@ export type DelegationMessage =
   | { readonly type: 'hello'; readonly nonce: string }
   /** Opens a session, which lasts no longer than the delegatee's current life. */
   | { readonly type: 'welcome'; readonly nonce: string; readonly session: string }
-  /** Contains items about requests. The appender has the results of all requests below `floor`. */
+  /** Carries a batch of request items. The appender already has the results of all requests below `floor`. */
   | {
       readonly type: 'requests';
       readonly session: string;

@@ -19,7 +19,7 @@ import { Delegator } from './delegator.ts';
 export interface Delegation {
   /**
    * Another node that seems to lead; `undefined` if this node leads, or if no leader is known. Without the `delegatee` option, this
-   * node sends its appends there.
+   * node sends its appends to that node.
    */
   readonly leader: NodeId | undefined;
   /** The number of this node's appends that other nodes are handling, or that are waiting for another node. */

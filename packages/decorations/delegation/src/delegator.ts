@@ -83,7 +83,7 @@ export class Delegator implements AppendSender {
     // The layers below reject such an append with a more precise error.
     if (isOver || options.signal?.aborted === true || !isWellFormed(entry, options)) return next(entry, options);
     const encode = (): EncodedAppend | undefined => this.#encode(entry, options);
-    // Local appends are handled in the same way. If another node turns out to lead, they continue there.
+    // Local appends take this path too, so that they can be delegated if another node turns out to be the leader.
     return new DelegatedAppend(this, host, router, next, entry, options, encode).run();
   }
 

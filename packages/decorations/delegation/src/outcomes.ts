@@ -19,8 +19,8 @@ export interface FoundEntry {
 
 /**
  * Watches the entries that this node applies. If the entry of an append appears, the append succeeds, even if no answer arrives.
- * `applied()` resolves only when this node has applied the entry, so a later read on this node sees it. Listens only while an
- * entry is awaited.
+ * `applied()` resolves only when this node has applied the entry, so a later read on this node sees it. The class listens for events only
+ * while it is waiting for an entry.
  */
 export class Outcomes {
   readonly #host: DecorationHost;

@@ -1,4 +1,4 @@
-/** The state of a request. It determines how to handle a copy of the request. */
+/** The state of a request. It determines what happens when the request, or a duplicate, arrives. */
 export type RequestState<Answer> =
   /** The request is new, and the caller must handle it. */
   | { readonly type: 'take' }
@@ -78,7 +78,7 @@ export class RequestTable<Answer> {
     const record = this.#records.get(id);
     if (record === undefined || record.answer !== undefined) return;
     this.#working -= 1;
-    // The record moves to the end, so that answered records are in the order of their answers.
+    // The record moves to the end, so that answered records stay sorted by when they were answered.
     this.#records.delete(id);
     this.#records.set(id, { answer, at: now });
   }

@@ -26,7 +26,7 @@ export interface Request {
    * - `finished`: this node has the result.
    */
   phase: 'waiting' | 'sent' | 'cancelling' | 'doubtful' | 'finished';
-  /** The time at which the request was last sent. Questions about the request do not change this time. */
+  /** The time at which the request was last sent. Polling for the result does not change this time. */
   sentAt: number;
   resends: number;
   /** The `floor` of the message in which the request was first sent. Repeated messages contain the same value. */

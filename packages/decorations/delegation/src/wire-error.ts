@@ -25,14 +25,14 @@ import {
 import type { WireError, WireRefusal } from './delegation-message.ts';
 import { errorCodes } from './encode-delegation-message.ts';
 
-/** The limits for one error, so that answers stay small. Longer messages are truncated. Larger data and further refusals are left out. */
+/** Per-error limits that keep answers small. Overlong messages are truncated, and oversized data and excess refusals are omitted. */
 const messageMax = 1_000;
 const dataBytesMax = 16_384;
 const refusalsMax = 64;
 
 /**
- * Returns the part of an error that is sent. If the error has no `effect`, the result has the effect `'none'` for an `InvalidError`,
- * and otherwise `'unknown'`.
+ * Converts an error to its wire format. If the error has no `effect`, uses `'none'` for an `InvalidError` and `'unknown'` for anything
+ * else.
  */
 export function wireErrorOf(error: unknown, codec: Codec): WireError {
   const message =
@@ -103,7 +103,7 @@ function rebuilt(wire: WireError, codec: Codec): AppendError | InvalidError {
     case 'PAXAKOS_SHUT_DOWN':
       return new ShutDownError(effect);
     case 'PAXAKOS_UNFOUNDED':
-      // The message of the delegatee already names the missing founders.
+      // The delegatee's error message already names the missing founders.
       return new UnfoundedError([]);
     case 'PAXAKOS_OUTDATED':
       return new OutdatedError(effect, wire.round ?? 0, wire.entryType ?? '');

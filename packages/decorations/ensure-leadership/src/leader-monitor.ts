@@ -10,7 +10,7 @@ export interface LeaderMonitorParts {
   readonly entry: (() => AnyLogEntry) | undefined;
 }
 
-/** The number of questions in one turn. There are several, so that a single lost message does not cause an election. */
+/** How many times per turn a node asks whether the leader is there. Asking repeatedly keeps one lost message from causing an election. */
 const questions = 3;
 
 /**
@@ -49,9 +49,9 @@ export class LeaderMonitor {
    * an attempt ends, and when it is this node's turn but the node cannot lead.
    */
   #quietSince = Number.POSITIVE_INFINITY;
-  /** The time of the last question since `#quietSince`. */
+  /** The time at which this node last checked on the leader during the current quiet period. */
   #askedAt = Number.NEGATIVE_INFINITY;
-  /** The number of questions in a row that no leader has answered. */
+  /** The number of consecutive checks that no leader has answered. */
   #unanswered = 0;
   /** The time of the first proposal since an entry was last applied; infinite if there was no proposal. */
   #proposedAt = Number.POSITIVE_INFINITY;
@@ -75,8 +75,8 @@ export class LeaderMonitor {
     const { onEvent } = host;
     onEvent('apply', () => {
       if (this.#quietSince === Number.POSITIVE_INFINITY) return;
-      // While the log is idle, the turns of this node are far apart. After an entry, the next turn is due earlier, so the timer
-      // must be set again.
+      // While the log is idle, this node's turns are far apart. Once an entry is applied, the next turn is due earlier, so the timer must
+      // be set again.
       const wasIdle = this.#askedAt > this.#quietSince;
       this.#rest();
       this.#proposedAt = Number.POSITIVE_INFINITY;
@@ -133,7 +133,7 @@ export class LeaderMonitor {
     if (!this.#mayTry()) return this.#rest();
     const lateMs = this.#host.clock.now() - this.#timer.armedFor;
     if (lateMs > this.#parts.interval() / 4 && this.#late < lateMax) {
-      // This process was paused. It must handle the messages that arrived in the meantime before it draws a conclusion.
+      // This process was paused. It must handle the messages that arrived in the meantime before it concludes that the leader is gone.
       this.#late += 1;
       this.#unanswered = 0;
     }

@@ -3,7 +3,7 @@ import type { NodeInfo, PaxakosNode } from '@paxakos/core/contracts';
 /** The fraction of the interval over which the nodes' first turns are spread. */
 const spread = 0.75;
 
-/** The facts that determine the turns of a node. */
+/** The inputs that determine when a node's turns occur. */
 export interface TurnParts {
   readonly node: Pick<PaxakosNode, 'id' | 'leader'>;
   readonly voters: readonly NodeInfo[];
@@ -33,7 +33,7 @@ export function turnMs({ node, voters, intervalMs, draw }: TurnParts, afterMs: n
   if (firstMs > afterMs) return firstMs;
   const cycleMs = intervalMs * 2;
   const secondMs = intervalMs * 1.5 + (rank * cycleMs) / Math.max(ids.length - 1, 1);
-  // If the last question was so late that the next turn would follow soon after it, that turn is skipped.
+  // Skips the next turn if this node last asked so late that the two turns would be close together.
   const cycles = Math.max(0, Math.floor((afterMs - secondMs) / cycleMs + 0.25) + 1);
   return secondMs + cycles * cycleMs;
 }

@@ -12,13 +12,13 @@ export class Connectivity {
   }
 
   onChange(listener: (isCutOff: boolean) => void): () => void {
-    // Each call needs a new function, so that a listener that was added twice can be removed once.
+    // Wraps the listener, so that if it is added twice, each registration can be removed separately.
     const own = (isCutOff: boolean): unknown => listener(isCutOff);
     this.#listeners.add(own);
     return () => this.#listeners.delete(own);
   }
 
-  /** Records that a majority could be reached at this time. */
+  /** Records that a majority was reachable at the given time. */
   alive(at: number): void {
     this.lastAliveAt = at;
     this.#set(false);
@@ -42,7 +42,7 @@ export class Connectivity {
     const onError = (error: unknown): void => this.#host.reportError('onChange', error);
     try {
       const result = listener(isCutOff);
-      // The promise of an asynchronous listener is not awaited. But if it rejects, that must not end the process.
+      // An asynchronous listener is not awaited, but its rejection must not crash the process.
       if (result instanceof Promise) result.then(undefined, onError);
     } catch (error) {
       onError(error);

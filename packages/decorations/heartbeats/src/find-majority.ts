@@ -2,7 +2,10 @@ import type { AnyLogEntry, AppendOptions, Commit, DecorationHost } from '@paxako
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { never } from '@paxakos/core/plugin-kit';
 
-/** The result of a search. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is certain. */
+/**
+ * The result of a search for a majority. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is
+ * certain.
+ */
 export type MajorityFinding = 'found' | 'none' | 'unclear';
 
 /** The number of requests that a non-leader sends. There are several, so that a single lost message does not matter. */

@@ -20,8 +20,8 @@ const silenceMax = 1.25;
 /** The time within which a majority must answer a leader's heartbeats. After that, the leader appends a no-op. */
 const answerMax = 0.25;
 /**
- * The maximum time that a proposal may stay open in an idle log. After that, this node searches for a majority, because it may be cut off
- * together with the leader.
+ * The maximum time that a proposal may stay open in an idle log. After that, this node searches for a majority, because both it and the
+ * leader may be cut off.
  */
 const openMax = 0.125;
 /** The maximum time that a node spends searching for a majority. */
@@ -38,7 +38,7 @@ export class HeartbeatSender {
   readonly #connectivity: Connectivity;
   readonly #parts: HeartbeatSenderParts;
   readonly #timer: DueTimer;
-  /** The time of the last search, or of the start; infinite before the start. */
+  /** The time of the last search, initially the node's start time; infinite until the node starts. */
   #searchedAt = never;
   /** The time of the last heartbeat that this node has sent. */
   #beatAt = Number.NEGATIVE_INFINITY;
@@ -109,7 +109,7 @@ export class HeartbeatSender {
     if (this.#leads) return Math.min(this.#nextBeatAt, this.#unansweredSince + ms * answerMax);
     // A heartbeat does not prove that a majority can be reached, but it is a reason to search again.
     if (this.#connectivity.isCutOff && this.#ledAt > this.#searchedAt) return this.#ledAt;
-    // The heartbeats that this node has sent while it was leading prove nothing if no majority has answered them.
+    // Heartbeats that this node sent as leader prove nothing unless a majority answered them.
     const heardAt = Math.max(this.#ledAt, this.#connectivity.lastAliveAt ?? this.#appliedAt);
     const since = this.#isInDoubt ? heardAt : Math.max(this.#searchedAt, heardAt);
     return Math.min(since + ms * silenceMax, this.#proposedAt + ms * openMax);

@@ -47,7 +47,7 @@ export class ClaimQueue {
     return next;
   }
 
-  /** Called if an entry with several claims was refused. One of them may be the cause, so they are now sent one by one. */
+  /** Called if an entry with several claims was refused. A single claim may be to blame, so the claims are now sent one by one. */
   separate(): void {
     this.#isOneByOne = true;
   }

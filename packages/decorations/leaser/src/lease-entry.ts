@@ -10,7 +10,7 @@ export interface LeaseClaim {
   readonly session: string;
   /** The id of the node that made the claim. */
   readonly holder: string;
-  /** The maximum number of claims, including this one, that may hold each of the leases while this claim does. */
+  /** While this claim holds its leases, each lease may have at most this many holders, including this claim. */
   readonly limit: number;
   /** The fencing token, if the claim holds its leases. It is greater than any token that the table issued earlier. */
   readonly token?: number;
@@ -51,18 +51,18 @@ export type TakeEntry = LogEntry<
   readonly TakeResult[]
 >;
 
-/** Renews a session, and so all its claims. The outcome is false if the table does not know the session. */
+/** Renews a session, and so all its claims. The outcome is false if the session is not in the table. */
 export type ExtendEntry = LogEntry<'lease/extend', { readonly session: string }, boolean>;
 
 /** Removes claims, whether they hold their leases or are still waiting. The outcome is the number of claims that existed. */
 export type ReleaseEntry = LogEntry<'lease/release', { readonly claims: readonly string[] }, number>;
 
-/** Removes all claims of a session whose node has stopped. The outcome is false if the table does not know the session. */
+/** Removes all claims of a session whose node has stopped. The outcome is false if the session is not in the table. */
 export type EndEntry = LogEntry<'lease/end', { readonly session: string }, boolean>;
 
 /**
- * Removes all claims of a session that was not renewed in time. If the session has been renewed since the renewal with this number,
- * nothing changes, and the outcome is false.
+ * Removes all claims of a session that was not renewed in time. If the session has been renewed again after the given `renewal`, nothing
+ * changes, and the outcome is false.
  */
 export type ClearEntry = LogEntry<'lease/clear', { readonly session: string; readonly renewal: number }, boolean>;
 

@@ -19,7 +19,7 @@ export class LeaseLine {
   /** Returns true if one more claim, with this limit, may hold the lease. */
   admits(limit: number): boolean {
     const { size } = this.holders;
-    // There are never more holders than the limit of any holder permits, so only a limit of exactly `size` is reached.
+    // The number of holders never exceeds any holder's limit, so the only limit that can already be reached is `size` itself.
     return size < limit && !this.#limits.has(size);
   }
 

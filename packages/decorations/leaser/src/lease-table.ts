@@ -191,7 +191,7 @@ export class LeaseTable {
     return this.session(session)?.renewal === renewal && this.#remove(this.claimsOf(session)) > 0;
   }
 
-  /** Adds a claim to its session and its lines, or records there that the claim now holds its leases. */
+  /** Adds a claim to its session and to the line for each of its leases. Also updates them when a waiting claim is granted. */
   #add(claim: LeaseClaim): void {
     if (!this.#claims.has(claim.claim)) this.#places += claim.names.length;
     this.#claims.set(claim.claim, claim);
@@ -233,7 +233,7 @@ export class LeaseTable {
       const next = this.#claims.get(this.#lines.get(name)?.next ?? '');
       if (next === undefined || !next.names.every((each) => this.#isNext(each, next))) continue;
       this.#grant(next);
-      // The next claim in each of these lines may hold its leases at the same time.
+      // These leases may be shared, so the next claim in each line may be grantable too.
       names.push(...next.names);
     }
   }

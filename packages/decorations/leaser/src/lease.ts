@@ -7,7 +7,7 @@ import type { NodeId } from '@paxakos/core/contracts';
  *
  * As long as no clock drifts by more than `driftMax`, the number of simultaneous holders never exceeds the claims' limits. Regardless of
  * the clocks, a later holder always has a greater `token`. Pass the token to the resource that an exclusive lease protects. The resource
- * must refuse any token that is smaller than one it has seen.
+ * must refuse any token lower than the highest it has seen.
  */
 export interface Lease extends AsyncDisposable {
   /** The name of the lease, or the first one if there are several. */
@@ -25,8 +25,8 @@ export interface Lease extends AsyncDisposable {
    * Aborted with a `LeaseLostError` as soon as the lease is no longer held, or may no longer be held. This happens if it was
    * released or cleared, if it could not be extended in time, or if the node ejects its state, fails or stops.
    *
-   * If a lease ends while the event loop is blocked or the machine is suspended, the signal is aborted a little later: when it is
-   * read, a timer fires or an entry is applied.
+   * If a lease ends while the event loop is blocked or the machine is suspended, the signal is aborted a little later: when this property
+   * is next read, when a timer fires, or when an entry is applied.
    */
   readonly signal: AbortSignal;
   /**

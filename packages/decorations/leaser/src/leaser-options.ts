@@ -37,7 +37,7 @@ export interface TakeLeaseOptions {
   readonly signal?: AbortSignal;
   /**
    * The maximum number of simultaneous holders, including this one. A limit of 1 makes the lease exclusive, and `Number.MAX_SAFE_INTEGER`
-   * shares it with any number of others. Every holder's limit applies, so a shared lease never has an exclusive holder.
+   * shares it with any number of others. Every holder's limit applies, so shared and exclusive holders never overlap.
    * @defaultValue 1
    */
   readonly limit?: number;

@@ -237,7 +237,7 @@ class Leaser implements LeaserApi {
     this.#places.look(table);
   }
 
-  /** Ends all leases, and then tells the other nodes, so that the next waiters get them immediately. */
+  /** Ends all leases, and then tells the other nodes, so that the next waiters get the leases immediately. */
   #close(why: string, cause?: unknown): void {
     const sessions = [...this.#sessions.keys(), ...this.#ending];
     this.#each((session) => session.close(why, new StoppedError('takeLease'), cause));

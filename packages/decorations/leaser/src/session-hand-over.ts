@@ -10,9 +10,9 @@ const sessionBytesMax = 4_096;
 const retry = backoff({ elapsedMsMax: 1_000 });
 
 /**
- * Frees the leases of a node that stops. The node can no longer append anything, so it sends the ids of its sessions to the other
- * members. The leader ends these sessions. If it does not, the other members try in turn. If all messages are lost, a releaser
- * clears the sessions later.
+ * Frees the leases of a node that stops. That node can no longer append anything, so it sends its session ids to the other members. The
+ * leader then ends those sessions. Failing that, the other members try in turn. If all messages are lost, a releaser clears the sessions
+ * later.
  */
 export class SessionHandOver {
   readonly #host: DecorationHost;
@@ -49,7 +49,7 @@ export class SessionHandOver {
     const voters = node.members.all.filter(({ id, votes }) => votes !== false && id !== sender).map(({ id }) => id);
     const place = voters.indexOf(node.id);
     if (place < 0) return;
-    // If the sender was the leader, the first member acts immediately.
+    // If the sender was the leader, the first of the remaining voters acts immediately.
     const turn = node.status === 'leading' ? 0 : place + (node.leader === sender ? 0 : 1);
     this.#ended.set(session, clock.now() + turn * staggerMs);
     this.#look();

@@ -62,7 +62,7 @@ export class SessionKeeper implements HandleSession {
   /** The id of the in-flight entry that makes claims. */
   #taking: string | undefined;
   readonly #renewals: AbortController[] = [];
-  /** True if the session was renewed and has not expired. Otherwise, no claim holds its leases. */
+  /** True if the session was renewed and has not expired. Otherwise, none of its claims counts as held. */
   #isGood = false;
   #cancelRenewal = (): void => {};
   #cancelExpiry = (): void => {};
@@ -94,7 +94,7 @@ export class SessionKeeper implements HandleSession {
     return [...this.#handles.values()].filter(({ isHeld }) => isHeld);
   }
 
-  /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until it is applied. */
+  /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until its entry is applied. */
   take(request: ClaimRequest, waitMs: number, signal: AbortSignal | undefined): Promise<Lease> {
     return new Promise((resolve, reject) => {
       const onTimeout = (): void => this.#refuse(handle, this.#timeout(request.names, waitMs));
@@ -193,7 +193,7 @@ export class SessionKeeper implements HandleSession {
     for (const [index, { claim, names }] of claims.entries()) {
       const handle = this.#handles.get(claim);
       const found = table.find(claim);
-      // The call has given up in the meantime.
+      // The caller has given up in the meantime.
       if (handle === undefined && found !== undefined) unused.push(claim);
       if (handle === undefined) continue;
       if (found !== undefined) this.onChange(claim, table);
@@ -285,7 +285,7 @@ export class SessionKeeper implements HandleSession {
     const isPlaced = !this.#queue.has(handle);
     handle.refuse(error);
     this.#forget(handle);
-    // If other claims are left, a claim in flight is released once it is in the table.
+    // If the session still has other claims, an in-flight claim is released later, once it reaches the table.
     const isInFlight = this.#taking !== undefined && this.#handles.size === 0;
     if (isPlaced || isInFlight) void this.#release([handle.request.claim]);
   }

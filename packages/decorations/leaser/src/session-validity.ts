@@ -10,7 +10,7 @@ export interface Moment {
 }
 
 const distantPast: Moment = { own: Number.NEGATIVE_INFINITY, wall: Number.NEGATIVE_INFINITY };
-/** The number of sent renewals to remember. Renewals that were sent before these are too old to extend the session. */
+/** The number of sent renewals to remember. Earlier renewals are too old to extend the session. */
 const sentMax = 4;
 
 /**

@@ -5,7 +5,7 @@ export interface ClockSample {
   readonly latest: number;
 }
 
-/** The maximum error of the difference between two readings, because a clock may only show whole milliseconds. */
+/** The rounding error to allow for between two readings, because a clock may report only whole milliseconds. */
 const granularityMs = 2;
 
 /**
@@ -55,7 +55,7 @@ export class ClockRateMonitor {
     this.#spanMs = spanMs;
   }
 
-  /** Records a sample. `life` identifies the process, because the clock may restart with it. */
+  /** Records a sample. `life` identifies the process, because its clock may reset on a restart. */
   note(sample: ClockSample, life: number): void {
     const anchor = this.#baselines[0]?.anchor;
     if (anchor === undefined || life !== this.#life || sample.theirs < anchor.theirs) {

@@ -1,8 +1,6 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
 
-/**
- * The promise of a member that accepts a leader's proposal. For `forMs` on its own clock, the member votes for no other candidate.
- */
+/** The promise that a member makes when it accepts a leader's proposal: to vote for no other candidate for `forMs` on its own clock. */
 export interface Grant {
   readonly forMs: number;
   /** The time of the promise on the member's clock, in milliseconds. */

@@ -10,10 +10,7 @@ import { type NodeId, PaxakosError } from '@paxakos/core/contracts';
  */
 export type LeaseRefusal = 'notLeading' | 'behind' | 'noMajority' | 'expired';
 
-/**
- * A read under a lease was refused, because its result might have been stale, or leases could not be renewed. Code:
- * `PAXAKOS_NO_LEASE`.
- */
+/** Either a lease read was refused because its result might have been stale, or a lease renewal failed. Code: `PAXAKOS_NO_LEASE`. */
 export class LeaseError extends PaxakosError {
   readonly reason: LeaseRefusal;
   /** The likely leader, as in `node.leader`. */

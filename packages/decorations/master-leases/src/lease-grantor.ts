@@ -44,7 +44,7 @@ export class LeaseGrantor {
     this.#leaseMs = leaseMs;
   }
 
-  /** Returns the promise that lasts longest, except for a promise to the process that uses this coordination number (H27). */
+  /** Returns the longest-lasting promise, ignoring any made to the process that uses this coordination number (H27). */
   blockingLease(number: CoordNum): BlockingLease | undefined {
     const now = this.#time.now();
     let longest: BlockingLease | undefined;

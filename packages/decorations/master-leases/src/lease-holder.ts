@@ -99,8 +99,7 @@ export class LeaseHolder {
     for (const { id } of members) {
       const incarnation = incarnations.get(id) as IncarnationId;
       const promise = held.get(id);
-      // The promise of this node itself has no time limit. If this node makes a promise to another leader, its own mandate ends
-      // at the same moment.
+      // This node's promise to itself never expires, because its mandate ends the moment it makes a promise to another leader.
       if (id === self.id && incarnation === self.incarnation) all.push(Number.POSITIVE_INFINITY);
       else if (promise?.incarnation === incarnation && (promise.rateMonitor.isWithinLimit || !measures))
         all.push(Math.min(promise.until.own - now.own, promise.until.wall - now.wall));

@@ -50,7 +50,7 @@ export class LeaseReader {
     const mandate = this.#host.mandate();
     if (mandate === undefined || this.#host.node.status !== 'leading') return 'notLeading';
     const open = this.#host.openRounds();
-    // In rounds that the mandate does not cover, earlier leaders may have committed entries that this node does not know.
+    // In rounds that the mandate does not cover, earlier leaders may have committed entries that this node has not seen.
     if (mandate.holdsThrough < open.to) return 'behind';
     return {
       forMs: this.#leaseHolder.forMs(mandate, open, isLax),
@@ -72,8 +72,7 @@ export class LeaseReader {
   }
 
   /**
-   * Reads the state once this node has applied all entries that it knows to be committed or that an earlier leader may have
-   * committed (H19).
+   * Reads the state once this node has applied every entry known to be committed, and any that an earlier leader may have committed (H19).
    */
   async read<Result>(
     next: ReadFunction,

@@ -68,7 +68,7 @@ export function masterLeases<S = unknown>(
 
 /**
  * Returns the safety factor of a lease. It is the greatest possible ratio between the rates of two clocks, squared to allow for
- * errors in its measurement.
+ * errors in measuring that ratio.
  */
 function ratioOf(driftMax: number): number {
   return ((1 + driftMax) / (1 - driftMax)) ** 2;

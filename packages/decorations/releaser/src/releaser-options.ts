@@ -3,8 +3,8 @@ import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import type { LeaseTable } from '@paxakos/leaser';
 
 /**
- * The options of `releaser`. All times are in milliseconds. Each of them can also be a function of the state, which is called at
- * each check.
+ * The options of `releaser`. All times are in milliseconds. Each can also be a function of the state, in which case it is evaluated at
+ * every check.
  */
 export interface ReleaserOptions<S> {
   /** Returns the lease table of the state. */

@@ -29,7 +29,7 @@ export interface ReleaserApi {
  * only those that the leader has missed.
  *
  * Each node measures the time with its own clock. It clears a session only if the duration of its leases has passed since the node
- * applied the last renewal. If another renewal is committed before the entry that clears the session, the session stays.
+ * applied the last renewal. The session survives if another renewal is committed before the clearing entry.
  *
  * @returns The decoration. Its API is `node.releaser`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
@@ -59,7 +59,7 @@ class Releaser implements ReleaserApi {
   readonly #settings: Readonly<Record<SettingName, () => number>>;
   #plannedMs: number = settingDefaults.checkMs;
   #ids = 0;
-  /** True if an error from the `table` function was reported, and the function has not worked since. */
+  /** True from when an error in the `table` function is reported until the function next succeeds. */
   #isTableWrong = false;
   cleared = 0;
 

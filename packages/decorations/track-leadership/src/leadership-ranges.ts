@@ -1,7 +1,7 @@
 import type { CoordNum, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
 import type { LeaderRange } from './leadership-view.ts';
 
-/** The rounds that one node leads under one coordination number. This node is called the owner of the number. */
+/** The rounds that one node leads under one coordination number. The node that leads them is called the number's owner. */
 interface Range {
   readonly number: CoordNum;
   from: RoundNum;
@@ -54,7 +54,7 @@ export class LeadershipRanges {
     return true;
   }
 
-  /** Forgets the leaders of all rounds up to this one. Keeps a leader of later rounds only if it was seen to lead one of them. */
+  /** Forgets the leaders of all rounds up to `round`. A leader is kept only if it was seen to lead a later round. */
   forgetThrough(round: RoundNum): void {
     this.#ranges = this.#ranges.filter((range) => range.through > round);
     for (const range of this.#ranges) range.from = Math.max(range.from, round + 1);

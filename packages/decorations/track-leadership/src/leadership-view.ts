@@ -38,13 +38,13 @@ export interface LeadershipView {
 /** The API of this decoration: `node.trackLeadership`. */
 export interface TrackLeadership {
   /**
-   * Shows the node with the greatest coordination number that this node has seen in a bid for leadership, a proposal, a commit or a
-   * heartbeat. This view notices a new leader first, but also shows candidates that may fail.
+   * Shows the owner of the greatest coordination number seen so far in a bid for leadership, a proposal, a commit or a heartbeat. This view
+   * notices a new leader first, but also shows candidates that may fail.
    */
   readonly lax: LeadershipView;
   /**
-   * Shows the node with the greatest coordination number that this node has seen in a proposal, a commit or a heartbeat. A majority
-   * has promised to follow the node that this view shows.
+   * Shows the owner of the greatest coordination number seen so far in a proposal, a commit or a heartbeat. A majority has promised to
+   * follow the node that this view shows.
    */
   readonly strict: LeadershipView;
 }

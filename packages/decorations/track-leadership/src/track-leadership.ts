@@ -30,8 +30,8 @@ const offView: LeadershipView = {
 };
 
 /**
- * Creates a decoration that infers which node leads which rounds. It uses the messages that this node receives and its own
- * actions, and sends no messages.
+ * Creates a decoration that infers which node leads which rounds. It only observes this node's actions and incoming messages, and sends
+ * nothing itself.
  *
  * @returns The decoration. Its API is `node.trackLeadership`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.

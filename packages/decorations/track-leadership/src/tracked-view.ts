@@ -55,7 +55,7 @@ export class TrackedView implements LeadershipView {
   }
 
   onChange(listener: (view: LeadershipView) => void): () => void {
-    // Each call needs a new function, so that a listener that was added twice can be removed once.
+    // Wraps the listener, so that if it is added twice, each registration can be removed separately.
     const own = (view: LeadershipView): unknown => listener(view);
     this.#listeners.add(own);
     return () => this.#listeners.delete(own);
@@ -100,7 +100,7 @@ export class TrackedView implements LeadershipView {
     const onError = (error: unknown): void => reportError('onChange', error);
     try {
       const result = listener(this);
-      // The promise of an asynchronous listener is not awaited. But if it rejects, that must not end the process.
+      // An asynchronous listener is not awaited, but its rejection must not crash the process.
       if (result instanceof Promise) result.then(undefined, onError);
     } catch (error) {
       onError(error);

@@ -31,7 +31,7 @@ export class CheckpointInitiator {
   }
 
   /**
-   * Adjusts the distance for the next announcement. `hasReachedMajority` is true if the last announcement reached a majority in
+   * Adjusts how far ahead the next checkpoint is announced. `hasReachedMajority` is true if the last announcement reached a majority in
    * time.
    */
   adaptDistance(hasReachedMajority: boolean): void {
@@ -49,7 +49,7 @@ export class CheckpointInitiator {
     if (!announce(Math.max(node.committed, node.round) + ahead)) return;
     this.#isBusy = true;
     try {
-      // Entries of other nodes also advance the log, so the checkpoint may come earlier.
+      // Other nodes' entries also advance the log, so the checkpoint may be reached sooner.
       const appends = Array.from({ length: ahead }, (_, index) => this.#append(index === 0, leadership));
       await Promise.allSettled(appends);
     } finally {

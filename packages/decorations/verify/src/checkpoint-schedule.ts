@@ -1,6 +1,6 @@
 import type { RoundNum } from '@paxakos/core/contracts';
 
-/** The maximum number of announced rounds, and the maximum distance to them. */
+/** The maximum number of announced rounds, and how far ahead they may be. */
 const announcedMax = 16;
 const aheadMax = 1 << 17;
 

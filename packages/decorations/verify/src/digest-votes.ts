@@ -107,7 +107,7 @@ export class DigestVotes {
     });
   }
 
-  /** Forgets the longest-known non-voting node. Returns false if all known nodes vote. */
+  /** Forgets the oldest tracked non-voter. Returns false if every tracked node is a voter. */
   #dropStranger(): boolean {
     const voters = new Set(this.#own.get(Math.max(...this.#own.keys()))?.voters);
     for (const id of this.#others.keys()) if (!voters.has(id)) return this.#others.delete(id);

@@ -100,7 +100,7 @@ export class Digester {
       this.#running = job;
       this.#next = undefined;
       const digest = await this.#digestOf(job);
-      // If this job is no longer running, `end` has ended it and has already called `done`.
+      // If this job is no longer running, `end` has cancelled it and has already called `done`.
       if (this.#running !== job) continue;
       this.#running = undefined;
       job.done(digest);

@@ -64,7 +64,7 @@ export class Verifier {
   /** Increases when the state of this node is replaced or ejected. */
   #era = 0;
   lastConfirmed: RoundNum | undefined;
-  /** The last round in which no voter had a different state, although less than a majority had any state. */
+  /** The last round in which too few voters had a state to form a majority, but none disagreed with this node. */
   #lastUnopposed: RoundNum | undefined;
   /** A round whose entry no peer retains. */
   #stranded: RoundNum = 0;
@@ -121,8 +121,8 @@ export class Verifier {
   }
 
   /**
-   * Resolves to true if a majority has the same state as this node, after this round or a later one. If most voters have no state
-   * at all, every voter must have answered, and those with a state must agree.
+   * Resolves to true if a majority has the same state as this node as of `round` or a later round. If most voters have no state at all,
+   * every voter must have answered, and those with a state must agree.
    */
   async confirms(round: RoundNum): Promise<boolean> {
     const { clock, node, signal } = this.#host;
@@ -173,7 +173,7 @@ export class Verifier {
     return this.#settings.answerMs() + this.#digester.workMs * 4 * this.#host.node.members.all.length;
   }
 
-  /** Stores a digest of this node. Returns false if it differs from an earlier one of the same round. */
+  /** Stores this node's digest. Returns false if it differs from an earlier digest for the same round. */
   #note(round: RoundNum, digest: string): boolean {
     const before = this.#digestVotes.ownDigest(round);
     if (before !== undefined) return before === digest;
@@ -213,12 +213,12 @@ export class Verifier {
     } else if (workMs * 4 < sinceMs * workShareMax) this.#slowdown = Math.max(1, this.#slowdown / 2);
   }
 
-  /** True if a majority has not confirmed the last state change yet. Otherwise, `intervalMs` requires no further checkpoint. */
+  /** True until a majority confirms the last state change. After that, `intervalMs` triggers no checkpoint until the next change. */
   get isDue(): boolean {
     return this.#changedIn > (this.lastConfirmed ?? 0);
   }
 
-  /** The minimum time between two checkpoints that `intervalMs` requires, so that digests do not take too much time. */
+  /** The minimum time between checkpoints triggered by `intervalMs`. It limits the time spent on digests. */
   get intervalMsMin(): number {
     return this.#digester.workMs / workShareMax;
   }

@@ -3,7 +3,7 @@ import type { Digest } from './digest.ts';
 
 /** The messages with which nodes compare their states. */
 export type VerifyMessage =
-  /** The state of the sender has this digest after this round. If `asks` is true, the receiver answers with its own digest. */
+  /** Carries the digest of the sender's state after `round`. If `asks` is true, the receiver answers with its own digest. */
   | { readonly type: 'digest'; readonly round: RoundNum; readonly digest: Digest; readonly asks: boolean }
   /** The sender has no digest for this round and will never have one, because it has no state or needs a new one. */
   | { readonly type: 'blank'; readonly round: RoundNum }

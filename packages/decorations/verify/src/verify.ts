@@ -29,10 +29,9 @@ export interface Verify {
   /** The number of messages from peers that could not be decoded. */
   readonly refused: number;
   /**
-   * Resolves to true if a majority of the voters has the same state as this node, after `round` or a later one. If no checkpoint
-   * has shown this yet, the nodes compare their states now. If most voters have no state at all, every voter must have answered,
-   * and those with a state must agree. Resolves to false if the node has no state, ejects it or stops, or if answers are missing
-   * after a few tries.
+   * Resolves to true if a majority of the voters has the same state as this node as of `round` or a later round. If no checkpoint has shown
+   * this yet, the nodes compare their states now. If most voters have no state at all, every voter must have answered, and those with a
+   * state must agree. Resolves to false if the node has no state, ejects it or stops, or if answers are missing after a few tries.
    * @param round - Defaults to the next round, so that the nodes compare their current states.
    */
   confirms(round?: RoundNum): Promise<boolean>;
@@ -93,8 +92,8 @@ function install(host: Host, options: CheckedVerifyOptions): Verify {
   };
   let triedAt = clock.now();
   let tries = 0;
-  // If there is no leader, another node makes the checkpoint after this many intervals. The random part keeps the nodes from
-  // doing so at the same time.
+  // If there is no leader, this node makes the checkpoint itself after this many intervals. The jitter keeps all nodes from doing so at the
+  // same time.
   const patience = 2 + random();
   poll(() => {
     verifier.refresh();
@@ -114,8 +113,8 @@ function install(host: Host, options: CheckedVerifyOptions): Verify {
     return Math.min(everyMs, lookMsMax);
   });
   const confirms = (round: RoundNum = node.round + 1): Promise<boolean> => verifier.confirms(round);
-  // The state must be confirmed in a later round than that of the snapshot. Otherwise, the state may have been damaged between its
-  // last comparison and the snapshot.
+  // The state must be confirmed in a round after the snapshot's, because it could have been damaged between its last comparison and the
+  // snapshot.
   uses.catchUp?.vet(({ round }) => confirms(round + 1));
   return {
     get lastConfirmed() {

@@ -39,10 +39,7 @@ export interface Features<S extends AnyState = AnyState> {
    * @defaultValue on
    */
   readonly catchUp?: boolean | CatchUpOptions<S>;
-  /**
-   * Compares the states of all nodes. A node discards its state if it differs from the majority's.
-   * @defaultValue on
-   */
+  /** Compares the states of all nodes. A node whose state differs from the majority's discards that state. @defaultValue on */
   readonly verify?: boolean | VerifyOptions<S>;
   /**
    * Lets the leader read its state without sending a message.

@@ -30,7 +30,7 @@ export async function loadCoordination({ state, locks, elections = false, maps }
   if (lockOptions !== false) decorations.push(coordination.locks(lockOptions === true ? {} : lockOptions));
   if (elections) decorations.push(coordination.elections());
   if (maps !== undefined) decorations.push(coordination.maps(maps));
-  // `createNode` checks the factory. It must not be wrapped if it is invalid.
+  // An invalid factory must stay unwrapped, so that `createNode` can reject it.
   const isInvalid = state !== undefined && (typeof state?.create !== 'function' || typeof state.thaw !== 'function');
   return {
     state: isInvalid ? state : coordination.coordinated(state as never),

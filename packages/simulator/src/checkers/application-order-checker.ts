@@ -1,5 +1,5 @@
-// Order of application: a state applies every application entry of the log once, in the order of the rounds. It never applies an
-// entry before the entry is committed (P12).
+// Order of application: a state applies each of the log's application entries once, in round order. It never applies an entry before the
+// entry is committed (P12).
 import type { RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { InferredLog } from '../observe/inferred-log.ts';

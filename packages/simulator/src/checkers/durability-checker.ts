@@ -13,7 +13,7 @@ import type { Checker, Observation, Operation, ReportViolation } from '../observ
 class StorageContents {
   promised: CoordNum | undefined;
   readonly accepted = new Map<RoundNum, CoordNum>();
-  /** The rounds whose commits were written since the last snapshot was handed to the storage. */
+  /** The rounds whose commits have been written since the storage was last handed a snapshot. */
   readonly committed = new Set<RoundNum>();
   /**
    * The rounds whose committed entries are in the last snapshot but not yet applied to its state. Their acceptances are no longer needed.
@@ -46,7 +46,7 @@ class StorageContents {
 /** The pending writes of a life. */
 interface Writes {
   pending: number;
-  /** The number of pending writes whose commits a snapshot replaces. */
+  /** The number of pending writes whose commits have been superseded by a snapshot. */
   covered: number;
 }
 
@@ -58,7 +58,7 @@ export class DurabilityChecker implements Checker {
   readonly #expected = new Map<string, StorageContents>();
   readonly #writes = new WeakMap<Life, Writes>();
   readonly #found = new WeakMap<Life, StorageContents>();
-  /** The incarnation whose data each disk contains. */
+  /** For each disk, the incarnation that its data belongs to. */
   readonly #incarnations = new Map<string, IncarnationId>();
   readonly #acknowledged: { readonly operation: Operation; readonly round: RoundNum }[] = [];
 

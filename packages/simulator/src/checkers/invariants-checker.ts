@@ -1,6 +1,6 @@
-// Invariants: no node breaks one of its own rules, reports a faulty peer, or ejects its state by itself. A node fails only if the
-// error follows from a disk fault in the same life, or from another process under its id. If a hook fails, or if a node cannot
-// start or stop, a disk fault in the same life must be the cause.
+// Invariants: no node breaks one of its own rules, reports a faulty peer, or ejects its state unprompted. A node may fail only because of a
+// disk fault during its current life, or because another process is using its id. Likewise, a hook failure, or a failure to start or stop,
+// must be explained by a disk fault during the current life.
 import { IdentityError, isPaxakosError } from '@paxakos/core';
 import type { NodeId, PaxakosEvent } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
@@ -26,7 +26,7 @@ export class InvariantsChecker implements Checker {
   readonly #reportViolation: ReportViolation;
   /** The disk faults in each life of a node. */
   readonly #harmed = new WeakMap<Life, Set<Harm>>();
-  /** The error codes with which a process may end because another process runs under its id. */
+  /** For each node, the error codes that its process may fail with because another process is using the same id. */
   readonly #conflicts = new Map<NodeId, Set<string>>();
   #isIntruded = false;
   #hasOtherFormat = false;

@@ -21,7 +21,7 @@ export interface Call {
   place?: number;
 }
 
-/** The number of steps after which the history counts as undecided. */
+/** If the search takes more than this many steps, the history is reported as undecided. */
 const stepsMax = 200_000;
 
 /** Returns true if a history of calls to one object is linearizable. Returns `undefined` if the search takes too many steps. */
@@ -45,7 +45,7 @@ export function isLinearizable(model: SequentialModel, calls: readonly Call[]): 
     for (let index = start; index < sorted.length; index += 1)
       if (!isDone[index]) soonest = Math.min(soonest, (sorted[index] as Call).to);
     const next: number[] = [];
-    // If an operation has no answer and was skipped at its place, the search tries it last.
+    // Once the search has moved past an unanswered operation's `place`, it tries that operation last.
     const rankOf = (index: number): number => {
       const place = places[index] as number;
       return place < reached && sorted[index]?.to === Number.POSITIVE_INFINITY ? Number.POSITIVE_INFINITY : place;

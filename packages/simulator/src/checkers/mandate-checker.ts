@@ -1,5 +1,5 @@
-// Mandate: a node proposes in a round only if a majority of the cluster that governs this round has promised the coordination
-// number of the proposal (P5). It never proposes in a round whose cluster the log does not determine yet (P9).
+// Mandate: a node proposes in a round only after a majority of the round's governing cluster has promised the proposal's coordination
+// number (P5). A node never proposes in a round before the log has determined which cluster governs that round (P9).
 import type { CoordNum, IncarnationId, Message, RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import { type InferredLog, nameOf } from '../observe/inferred-log.ts';
@@ -30,8 +30,7 @@ export class MandateChecker implements Checker {
       const { life, records } = observation;
       const incarnation = this.#log.incarnationOf(life);
       for (const record of records) {
-        // A node stores its promise to itself, but never sends it. If it accepts a proposal with its own number, that is also a
-        // promise.
+        // A node's promise to itself is stored but never sent. Accepting a proposal under its own number also counts as a promise.
         const isPromise = record.type === 'promise' || record.type === 'accept';
         if (incarnation !== undefined && isPromise && record.number.life === life.id)
           this.#cover(record.number, incarnation, 1, Number.MAX_SAFE_INTEGER);

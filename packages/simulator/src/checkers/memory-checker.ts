@@ -1,5 +1,5 @@
-// Memory: the queues of a node have a limited size, even if its disk, its links or its state are slow. The checker measures them
-// from outside, by the bytes of entries and frames.
+// Memory: a node's queues stay bounded, even if its disk, its links or its state are slow. The checker measures the queues from outside, by
+// adding up entry and frame sizes.
 import type { Entry, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
 import type { DurableRecord } from '@paxakos/core/protocol';
 import type { Life } from '../engine/life.ts';

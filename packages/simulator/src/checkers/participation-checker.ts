@@ -1,5 +1,5 @@
-// Participation: a vote carries the incarnation of its voter. No other node votes under the same incarnation, and the founding or
-// the log contains it (P10). A node that has always been passive does not vote.
+// Participation: a vote carries the incarnation of its voter. That incarnation is recorded in the founding or the log, and no other node
+// votes under it (P10). A node that has always been passive does not vote.
 import type { IncarnationId, Message, NodeId } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { InferredLog } from '../observe/inferred-log.ts';
@@ -26,7 +26,7 @@ export class ParticipationChecker implements Checker {
 
   see(observation: Observation): void {
     if (observation.type === 'event' && observation.event.type === 'activate') {
-      // After a change has made a node passive, it may still report acceptances from the time when it was active.
+      // A node that has become passive may still report acceptances from when it was active.
       if (observation.event.participation.type !== 'passive') this.#voters.add(observation.life);
       else if (!this.#voters.has(observation.life)) this.#passive.add(observation.life);
       if (this.#voters.has(observation.life)) this.#passive.delete(observation.life);

@@ -1,6 +1,5 @@
-// Progress: the log advances even while faults last, if a majority is healthy. The nodes of such a majority are running and can
-// communicate. They have their data and their states, and their disks and clocks work. Whatever happens to the other nodes
-// must not stop them.
+// Progress: as long as a majority is healthy, the log advances even during faults. Healthy nodes are running, can reach one another, still
+// have their data and states, and have working disks and clocks. Nothing that happens to the other nodes may stall the healthy majority.
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 
 /** The time within which a healthy majority must make progress, in simulated milliseconds. */

@@ -39,7 +39,7 @@ export class PromisesChecker implements Checker {
         if (observation.image.promised !== undefined) this.#find(observation.life, observation.image.promised);
         return;
       case 'ended': {
-        // After a restart, a write that was pending has either reached the storage, or never happened.
+        // After a restart, each write that was pending has either reached the storage or been lost entirely.
         const memory = this.#memoryOf(observation.life);
         if (memory !== undefined) this.#written.delete(memory);
       }
@@ -98,7 +98,7 @@ export class PromisesChecker implements Checker {
   }
 }
 
-/** Returns the coordination numbers that these records promise. An acceptance is also a promise. */
+/** Returns the coordination numbers promised in these records. An acceptance also counts as a promise. */
 function numbersOf(records: readonly DurableRecord[]): CoordNum[] {
   return records.flatMap((record) => (record.type === 'promise' || record.type === 'accept' ? [record.number] : []));
 }

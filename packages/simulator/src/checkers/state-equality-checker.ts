@@ -1,6 +1,6 @@
-// State equality: after each round, every node has the state that follows from the log alone, and `apply` has returned the
-// outcome that follows from the log. Snapshots thaw to this state, too, and contain the members and the window from the log. The
-// caller of `append` gets the round of the entry, and the outcome of this round.
+// State equality: after each round, every node's state and the outcome that `apply` returned match a plain replay of the log. Snapshots
+// thaw to that same state, and their members and window match the log. The caller of `append` receives the entry's round and that round's
+// outcome.
 import type { RoundNum } from '@paxakos/core/contracts';
 import type { SnapshotImage } from '@paxakos/core/protocol';
 import type { Life } from '../engine/life.ts';

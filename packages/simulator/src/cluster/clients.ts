@@ -39,8 +39,8 @@ export class Clients {
   }
 
   /**
-   * Returns true if an operation is waiting for the log to advance. Such an operation either targets a future round or runs on a
-   * non-member, which learns the result only from later rounds.
+   * Returns true if an operation is waiting for the log to advance. This happens if the operation targets a future round, or if it runs on
+   * a non-member. A non-member learns the result only from later rounds.
    */
   waitForLog(members: readonly Host[]): boolean {
     return [...this.#pending].some(({ isAhead, life }) => isAhead || !members.some((host) => host.life === life));
@@ -80,7 +80,7 @@ export class Clients {
   #options(): AppendOptions {
     const random = this.#random;
     const leadership = random.pick(['acquire', 'acquire', 'acquire', 'acquire', 'require', 'check'] as const);
-    // An append that must not bid for leadership could fail forever, so it is never retried without a limit.
+    // An append that is not allowed to bid for leadership could keep failing forever, so it is never retried indefinitely.
     const patient = leadership === 'acquire' ? indefinitely() : never;
     const retry = random.pick([never, backoff({ elapsedMsMax: 3_000 }), backoff({ elapsedMsMax: 3_000 }), patient]);
     const options = { leadership, retry };
@@ -187,7 +187,7 @@ export class Clients {
     this.#world.observe({ type: 'settled', operation: pending.operation, settled: { kind: 'unknown' } });
   }
 
-  /** Settles the operations of an ended life as `unknown`, because no client learns their results. */
+  /** When a life ends, settles its pending operations as `unknown`, because their clients will never learn the results. */
   ended(life: Life): void {
     for (const pending of this.#pending) if (pending.life === life) this.#unknown(pending);
   }

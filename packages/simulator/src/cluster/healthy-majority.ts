@@ -99,7 +99,7 @@ function isHealthy({ disk, isContested, life, node, voter }: Host): boolean {
   return isDiskHealthy && isClockHealthy && isAgreeing && hasState && node.participation.type === 'active';
 }
 
-/** Returns true if the network is fast and loses nothing. A real bus also loses nothing as long as its connections last. */
+/** Returns true if the network is fast and loses nothing. This is realistic: a real bus loses nothing while its connections stay up. */
 function isFair({ jitterMs, latencyMs, loss }: Weather): boolean {
   return latencyMs + jitterMs <= 100 && loss === 0;
 }

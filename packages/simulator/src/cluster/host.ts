@@ -54,8 +54,8 @@ export class Host {
   #isMemoryAtRisk = false;
   #isFlipped = false;
   /**
-   * True if bits were flipped while the node was starting. The node may have read the data before that, so a successful start
-   * does not prove that its disk is intact.
+   * True if bits were flipped while the node was starting. The node may have read the data before the flip, so a successful start does not
+   * prove that its disk is intact.
    */
   #isFlippedDuringStart = false;
   /** True if another process has voted, or may vote, under the same incarnation. The disk of this node may lack these votes. */
@@ -67,14 +67,14 @@ export class Host {
   readonly voter: SimulatedVoter;
   /** True if the node starts with code that does not handle every type of entry. */
   hasOldCode = false;
-  /** The round that no peer retained when the node was last stranded. */
+  /** The round that the node needed, but no peer retained, when the node was last stranded. */
   #lacks: RoundNum | undefined;
   #lives = 0;
   /** True if the node has ever lost its stored data. */
   hasForgotten = false;
   /** True if the node has not started since it lost its stored data. */
   #isEmpty = false;
-  /** The snapshot that a node without durable storage took when it stopped. The node needs it for its next start. */
+  /** The final snapshot, taken at shutdown if the node has no durable storage. The node needs this snapshot to restart. */
   #final: Uint8Array | undefined;
   readonly #commits = new StoredCommits();
   readonly #archive: SnapshotArchive;
@@ -148,7 +148,7 @@ export class Host {
     const life = new Life(world.scheduler, this.id, this.#lives, clock, this.#diskName);
     if (this.hasOldCode) life.unknownType = world.newType;
     const starting = this.#starting();
-    // If there is another cluster, a node with an empty disk needs the cluster id to find the right one.
+    // If there is another cluster, a node with an empty disk needs the cluster id to find its own cluster.
     const clusterId = world.plan.namesCluster ? world.clusterId : undefined;
     this.life = life;
     this.processStatus = 'starting';
@@ -213,15 +213,14 @@ export class Host {
     this.#isEmpty = false;
     if (old !== undefined) return { as: 'recover', snapshot: old };
     if (!isFounder) return { as: this.#random.chance(0.5) ? 'join' : 'recover' };
-    // If there is only one founder, no other node can tell it that the cluster is already running. If the node started as
-    // `founder`, it would found another cluster.
+    // A sole founder has no peer to tell it that the cluster already exists. If it started as `founder`, it would found a second cluster.
     const isAlone = this.#world.plan.founders.length === 1;
     return { as: this.hasForgotten && (isAlone || this.#random.chance(0.7)) ? 'recover' : 'founder' };
   }
 
   /**
-   * Returns the `members` option for a start. If the node is not founding the cluster, the option includes the current members, because all
-   * founders may have left.
+   * Returns the `members` option to start the node with. If the node is not founding the cluster, the option includes the current members,
+   * because all founders may have left.
    */
   #membersFor({ as }: Starting): readonly { readonly id: string }[] {
     const { log, members } = this.#world;

@@ -11,8 +11,8 @@ interface TrackedWorld extends SimulatedEnvironment {
 }
 
 /**
- * Determines whether enough voters still have the data of the incarnation that the log records for them. Without a majority of
- * such voters, a cluster cannot continue, so the faults must spare a majority.
+ * Determines whether enough voters are intact. A voter is intact if it still has the data of the incarnation recorded for it in the log. A
+ * cluster cannot continue without a majority of intact voters, so faults must spare a majority.
  */
 export class IncarnationTracker {
   readonly #world: TrackedWorld;
@@ -35,8 +35,8 @@ export class IncarnationTracker {
   }
 
   /**
-   * Records that a node's removal is starting. Returns a function that must be called once the removal has succeeded, or if it is never
-   * attempted. Returns `undefined` if the node must stay for now.
+   * Records that a node is about to be removed. Returns `undefined` if the node must stay for now. Otherwise, returns a function that the
+   * caller must invoke after removing the node or deciding not to try.
    */
   beginRemoval(id: NodeId): (() => void) | undefined {
     const isNeeded = this.#intactAmong(this.#nextVoters, undefined).includes(id);
@@ -81,7 +81,7 @@ export class IncarnationTracker {
       const host = this.#world.host(id);
       return !next.has(id) && (host === without || host.isMemoryAtRisk || host.isContested || host.hasForgotten);
     });
-    // Some voters are no longer members. They vote only until the log contains the incarnations of enough members.
+    // Former members may still be voters, but they stop voting once the log has recorded enough of the current members' incarnations.
     const staying = intact.filter((voter) => named.some(({ id }) => id === voter) && !this.#leaving.includes(voter));
     const dead = next.size - intact.length + lost.length;
     // The last voter cannot leave the cluster.

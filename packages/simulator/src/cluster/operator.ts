@@ -4,7 +4,7 @@ import type { Life } from '../engine/life.ts';
 import { describeFault, type OperatorFault } from '../faults/fault.ts';
 import type { World } from './world.ts';
 
-/** The time before the disk of a removed node is wiped, in ms. By then, the other nodes have stored the commit of the removal. */
+/** The time before the disk of a removed node is wiped, in ms. By then, the other nodes have stored the committed removal. */
 const wipeAfterMs = 200;
 
 /** Begins a call to the API of a node. Returns `undefined` if the node would refuse the call immediately. */
@@ -22,7 +22,7 @@ export class Operator {
     this.#world = world;
   }
 
-  /** A call that has not settled although its node is running. */
+  /** Describes a call that is still pending on a running node, if there is one. */
   get pending(): string | undefined {
     for (const { life, text } of this.#calls) if (life.isAlive) return text;
     return undefined;
@@ -32,13 +32,13 @@ export class Operator {
     this.#isOver = true;
   }
 
-  /** Starts a node for the first time. This can happen before the node is a member, or long after that. */
+  /** Starts a node for the first time. This can happen before it is added as a member, or long afterwards. */
   install(id: NodeId): void {
     const host = this.#world.host(id);
     if (!host.hasStarted) this.#world.scheduler.after(id < 'e' ? 0 : 800, () => host.start());
   }
 
-  /** Begins a change, and counts it after it has taken effect. Returns false if no node is running. */
+  /** Starts a cluster change, which counts towards coverage once it takes effect. Returns false if no node is running. */
   begin(fault: OperatorFault): boolean {
     if (!this.#world.hosts.some(({ node }) => node !== undefined)) return false;
     void this.#change(fault, describeFault(fault)).then((isDone) => {
@@ -101,7 +101,7 @@ export class Operator {
     return await this.#call(`${text}: add`, ({ members }) => members.add({ id }));
   }
 
-  /** Makes a call that removes a node, unless too many others have lost their data. */
+  /** Makes a call that removes a node, unless too many other nodes have lost their data. */
   async #remove(id: NodeId, text: string, begin: Call): Promise<boolean> {
     const end = this.#world.incarnations.beginRemoval(id);
     const isDone = end !== undefined && (await this.#call(text, begin));
@@ -110,7 +110,7 @@ export class Operator {
     return isDone;
   }
 
-  /** Asks the leader to promote all learners, because every member must vote in the end. */
+  /** Asks the leader to promote all learners, because every member must vote by the end of the run. */
   promoteLearners(): void {
     const { hosts, log } = this.#world;
     const leader = hosts.find(({ node }) => node?.status === 'leading');

@@ -27,7 +27,7 @@ export interface EnvironmentParts {
   readonly probe: StateProbe;
   /** Creates the next entry to append. The entry must have the given id. */
   readonly workload: (id: string, random: SeededRandom) => AnyLogEntry;
-  /** The models that the linearizability checker checks the state's objects against. */
+  /** The sequential models used to check the state's objects for linearizability. */
   readonly models: readonly SequentialModel[];
   /** The options that decide how nodes are built and used, how clients read, and which checkers run. */
   readonly checked: Pick<
@@ -41,7 +41,7 @@ export interface EnvironmentParts {
     | 'tuning'
   >;
   readonly onLine: ((line: string) => void) | undefined;
-  /** The environment whose clock this one uses, and to which it reports violations. */
+  /** The enclosing environment. This environment shares its clock and reports violations to it. */
   readonly outer?: SimulatedEnvironment;
   /** The snapshot from which the founders restore the cluster. */
   readonly backup?: Backup;
@@ -190,7 +190,7 @@ export class SimulatedEnvironment {
     return this.#newType;
   }
 
-  /** Returns the options that declare a node's code version, if nodes declare their versions in this run. */
+  /** Returns the options that declare a node's code version, if this run uses versions. */
   codeOf(isOld: boolean): { readonly version?: number; readonly entryVersions?: Readonly<Record<string, number>> } {
     if (!this.plan.statesVersions) return {};
     return isOld ? { version: 1 } : { version: 2, entryVersions: { [this.newType]: 2 } };

@@ -2,11 +2,11 @@ import type { RoundNum } from '@paxakos/core/contracts';
 import type { DurableRecord } from '@paxakos/core/protocol';
 import type { Observation } from '../observe/observation.ts';
 
-/** Tracks the round up to which all commits are stored. The node still knows these commits after a restart. */
+/** Tracks the round up to which all commits are stored. These commits survive a restart. */
 export class StoredCommits {
   #rounds = new Set<RoundNum>();
   #through: RoundNum = 0;
-  /** The number of pending writes. `#replaced` counts those that a snapshot replaces. */
+  /** The number of pending writes. `#replaced` is how many of them a snapshot has superseded. */
   #pending = 0;
   #replaced = 0;
 

@@ -11,8 +11,8 @@ const lookEveryMs = 200;
 const promptAfterMs = 1_000;
 
 /**
- * Checks the cluster while faults are being injected: if a majority is healthy, the log must advance. The log advances only if entries are
- * appended on a healthy node. If the log has not advanced for a while, the surveyor appends an entry itself.
+ * Checks the cluster while faults are being injected: if a majority is healthy, the log must advance. That requires an append on a healthy
+ * node, so the surveyor makes one itself if the log has stalled for a while.
  */
 export class Surveyor {
   readonly #world: World;

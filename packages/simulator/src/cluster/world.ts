@@ -27,7 +27,7 @@ export class World extends SimulatedEnvironment {
     return this.#hosts;
   }
 
-  /** Replaces the machine of a node with another one. */
+  /** Moves a node to a different machine. */
   replace(host: Host, by: Host): void {
     this.#hosts[this.#hosts.indexOf(host)] = by;
   }
@@ -41,7 +41,7 @@ export class World extends SimulatedEnvironment {
     const { plan } = this;
     const calm = { latencyMs: 1, jitterMs: 1, loss: 0, duplication: 0 };
     const seed = this.random.fork(name).below(2 ** 32);
-    // The hooks of the application belong to this cluster, so they must not see the nodes of the other one.
+    // The application's hooks belong to this cluster, so they must not see the other cluster's nodes.
     const checked: EnvironmentParts['checked'] = {
       ...this.checked,
       application: {},

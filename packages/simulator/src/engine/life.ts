@@ -7,7 +7,8 @@ export class Life implements Clock {
   /** The sequence number of this life, starting at 1 for each node. */
   readonly ordinal: number;
   /**
-   * The name of the disk that the process uses. It is the name of the node, unless the process is a second one under the same id.
+   * The name of the disk that the process uses. The disk is named after the node, unless this is a duplicate process running under the
+   * node's id.
    */
   readonly disk: string;
   /** The life id that the node has created; `undefined` until the node opens its communicator. */
@@ -109,7 +110,7 @@ export class Life implements Clock {
     this.#rate = rate;
   }
 
-  /** Moves the clock ahead, as after a suspension. */
+  /** Moves the clock ahead, as if the machine had been suspended. */
   jump(aheadMs: number): void {
     this.isDisturbed = true;
     this.#base += aheadMs;

@@ -6,7 +6,7 @@ interface Scheduled {
   run: (() => void) | undefined;
 }
 
-/** The maximum number of events at one moment. If there are more, the run fails, because the cluster would never come to rest. */
+/** The maximum number of events at one simulated instant. Exceeding it fails the run, because the cluster is evidently stuck in a loop. */
 const momentEventsMax = 200_000;
 
 /**

@@ -23,7 +23,7 @@ export type DiskEffect =
 
 interface Renaming {
   readonly change: (names: Names) => void;
-  /** The position of the change among all changes to file names, starting at 1. */
+  /** This change's sequence number among all file name changes, starting at 1. */
   readonly ordinal: number;
 }
 
@@ -37,7 +37,7 @@ export interface DiskFaults {
   slowness: number;
   /** The number of bytes that the disk reads or writes per ms; unlimited if `undefined`. */
   bytesPerMs: number | undefined;
-  /** The kind of call that fails next: a sync, or a write, which is any change to a file or to a file name. */
+  /** The kind of call that will fail next. `'write'` covers any change to a file or a file name. */
   fails: 'sync' | 'write' | undefined;
   /** Called before each change. The function may crash the node. */
   onChange: () => void;
@@ -75,7 +75,7 @@ export class SimulatedDisk {
   #waiting: (() => void)[] = [];
   /** The time at which a throttled disk will have finished all pending transfers. */
   #freeAt = 0;
-  /** The calls that a throttled disk has not carried out yet. Each function carries out one of them immediately. */
+  /** The calls still queued on a throttled disk. Invoking one of these functions performs its call immediately. */
   readonly #transferring = new Set<() => void>();
   /** The number of power cuts that lost unsynced data. */
   torn = 0;
@@ -91,8 +91,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Ends all of the node's calls. Everything that was written remains, unless there is a power cut. After a power cut, only synced data is
-   * certain to remain.
+   * Abandons the node's pending disk calls. Everything that was written remains, unless there is a power cut. After a power cut, only
+   * synced data is certain to remain.
    */
   crash(isPowerCut: boolean): void {
     this.#holder = undefined;
@@ -131,8 +131,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Flips a bit of synced data. In a snapshot, it can be any bit. In any other file, it is a bit before the last write. Returns
-   * false if there is no such data.
+   * Flips one bit in the synced data: anywhere in a snapshot, or in the part of any other file that precedes the last write. Returns false
+   * if there is no such data.
    */
   flip(): boolean {
     const files = [...this.#durable]
@@ -258,7 +258,7 @@ export class SimulatedDisk {
     this.#refuse();
     const whole = Buffer.concat(buffers as Uint8Array[]);
     const length = this.#random.chance(0.02) ? Math.max(1, whole.length >> 1) : whole.length;
-    // The storage overwrites data with zeros only to clear the rest of a write that was cut off.
+    // The storage overwrites data with zeros only to clear the remains of a torn write.
     if (whole.every((byte) => byte === 0) && file.holdsAny(position, length)) this.faults.onEffect('tornTail');
     file.write(position, whole.subarray(0, length));
     return length;
@@ -274,7 +274,7 @@ export class SimulatedDisk {
 
   /**
    * Persists all file name changes made before the sync began. If the sync fails, these changes remain uncertain, and a later sync can make
-   * them durable. The contents of files behave differently: if their sync fails, a later sync does not write them again.
+   * them durable. File contents behave differently: after a failed sync, a later sync does not retry the writes.
    */
   #syncNames(renamings: number): void {
     if (this.#fails('sync')) throw codeError('EIO');
@@ -312,7 +312,7 @@ export class SimulatedDisk {
     });
   }
 
-  /** Calls `act` once the disk has transferred these bytes, and those of all earlier calls. */
+  /** Calls `act` once the disk has finished all earlier transfers and then transferred `bytesLength` bytes. */
   #transfer(bytesLength: number, bytesPerMs: number, takesMs: number, act: () => void): void {
     const { now } = this.#scheduler;
     this.#freeAt = Math.max(this.#freeAt, now) + bytesLength / bytesPerMs;

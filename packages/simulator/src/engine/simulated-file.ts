@@ -3,7 +3,7 @@ const sectorBytes = 512;
 interface Change {
   readonly at: number;
   readonly bytes: Uint8Array;
-  /** The position among all writes to the file, starting at 1. */
+  /** This write's sequence number within the file, starting at 1. */
   readonly ordinal: number;
 }
 
@@ -65,7 +65,7 @@ export class SimulatedFile {
     this.#pending.push({ at: position, bytes: bytes.slice(), ordinal: this.writes });
   }
 
-  /** Completes a sync that began after this many writes. Later writes remain uncertain. */
+  /** Completes a sync that covers the first `writes` writes. Later writes may still be lost. */
   sync(writes: number): void {
     for (const change of this.#take(writes)) {
       this.#keep(change.at, change.bytes);
@@ -73,12 +73,12 @@ export class SimulatedFile {
     }
   }
 
-  /** Fails a sync that began after this many writes. To programs, these writes look complete, but each of their sectors may be lost. */
+  /** Fails a sync that covers the first `writes` writes. To programs, these writes look complete, but each of their sectors may be lost. */
   failSync(writes: number, isKept: () => boolean): void {
     this.#settle(this.#take(writes), isKept);
   }
 
-  /** Returns the pending changes among the first `writes` writes. These changes are no longer pending afterwards. */
+  /** Removes and returns the pending changes among the first `writes` writes. */
   #take(writes: number): readonly Change[] {
     const taken = this.#pending.filter(({ ordinal }) => ordinal <= writes);
     this.#pending = this.#pending.filter(({ ordinal }) => ordinal > writes);

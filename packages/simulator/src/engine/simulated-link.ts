@@ -15,7 +15,7 @@ export const linkQueueBytesMax = 16_384;
  * many bytes are queued, the link drops the frame, just as a transport would.
  */
 export class SimulatedLink {
-  /** The time at which the link will have sent all frames that it has taken. */
+  /** The time at which the link will finish sending its queued frames. */
   #freeAt = 0;
   #bytesPerMs = 0;
 

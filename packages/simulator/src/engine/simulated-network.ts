@@ -49,9 +49,9 @@ export class SimulatedNetwork {
   readonly #receivers = new Map<string, readonly Receiver[]>();
   readonly #cuts = new Map<string, number>();
   readonly #kept: Flight[] = [];
-  /** The queue of each direction of a link whose bandwidth is or was limited. */
+  /** One queue per link direction, for links whose bandwidth has ever been limited. */
   readonly #links = new Map<string, SimulatedLink>();
-  /** The bandwidth of individual directions, in bytes per ms. */
+  /** The bandwidth limits of individual link directions, in bytes per ms. */
   readonly #bandwidths = new Map<string, number>();
   /** The nodes whose frames have a different format version. */
   readonly #otherFormat = new Set<string>();
@@ -110,7 +110,7 @@ export class SimulatedNetwork {
     this.#bandwidths.set(`${from}>${to}`, bytesPerMs);
   }
 
-  /** Marks the frames between this node and the others with an unknown format version, until `mendAll` is called. */
+  /** Stamps an unknown format version on all frames to or from this node, until `mendAll` is called. */
   changeFormat(node: string): void {
     this.#otherFormat.add(node);
   }
@@ -187,8 +187,8 @@ export class SimulatedNetwork {
       for (const { deliver, life } of this.#receivers.get(to) ?? [])
         life.enter(() => {
           this.#parts.onArrive(life, frame);
-          // The buffer is overwritten after the delivery, as if it belonged to a pool. A receiver that keeps it without copying
-          // it therefore fails (H62).
+          // The buffer is overwritten after delivery, as a pooled buffer would be. This exposes receivers that keep a frame without copying
+          // it (H62).
           const lent = new Uint8Array(frame);
           deliver(lent);
           lent.fill(0xa5);

@@ -13,7 +13,7 @@ const branchOf: Readonly<Record<DiskEffect, string | undefined>> = {
   tornTail: 'a torn tail is cut off',
 };
 
-/** Counts disk faults after they have had an effect. If a fault affects no call, it does not count. */
+/** Counts a disk fault towards coverage only once it has affected a call. */
 export class DiskEffects {
   readonly #world: World;
   readonly #due = new Set<string>();

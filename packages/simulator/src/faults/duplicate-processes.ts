@@ -26,8 +26,8 @@ interface DuplicateWorld extends HostWorld {
 }
 
 /**
- * Additional processes, each under the id of a running node. The library must end one of the two processes. Then an operator
- * cleans up.
+ * Duplicate processes, each using the id of a running node. The library must stop either the original or the duplicate, after which an
+ * operator cleans up.
  */
 export class DuplicateProcesses {
   readonly #world: DuplicateWorld;
@@ -56,8 +56,8 @@ export class DuplicateProcesses {
     const world = this.#world;
     if (this.#duplicates.has(host.id) || host.processStatus !== 'up') return false;
     if (kind === 'clone' && (host.isVolatile || host.isFlipped || !world.incarnations.mayLose(host))) return false;
-    // If there is only one founder, no other node can tell the second process that the cluster already runs. Two processes that
-    // found the cluster under one id may bind the other founders to different foundings, which only an operator can resolve.
+    // With only one founder, there is no peer to tell the duplicate that the cluster already exists. And if two processes with the same id
+    // take part in founding the cluster, they may bind the other founders to different foundings. Only an operator can resolve that.
     const { founders } = world.plan;
     if (kind === 'second' && (founders.length === 1 || !world.log.isFoundedIn(founders))) return false;
     this.#count += 1;
@@ -90,8 +90,8 @@ export class DuplicateProcesses {
   }
 
   /**
-   * Returns true if another running node has seen a vote that this node cast after `before`. Only such a node can tell the
-   * restarted node that its disk lacks a vote.
+   * Returns true if a running peer has seen `host` cast a vote later than `before`. Only such a peer can tell `host`, after the restart,
+   * that a vote is missing from its disk.
    */
   #isSeen(host: Host, before: CoordNum | undefined): boolean {
     const { vote } = host;
@@ -102,8 +102,8 @@ export class DuplicateProcesses {
   }
 
   /**
-   * Cleans up after a process that stopped with an `IdentityError`: either its disk was rolled back and lost votes, or another process has
-   * the same id. Afterwards, at most one disk per id remains in use.
+   * Handles a process that stopped with an `IdentityError`. Either its disk was rolled back and lost votes, or another process has the same
+   * id. Afterwards, at most one disk per id remains in use.
    */
   cleanUpAfter(ended: Host, code: IdentityErrorCode): void {
     const world = this.#world;
@@ -135,7 +135,7 @@ export class DuplicateProcesses {
     host.start();
   }
 
-  /** Restarts a node with an empty disk, because its old disk may lack votes of its incarnation. */
+  /** Restarts a node with an empty disk, because its old disk may be missing votes that its incarnation cast. */
   #reinstall(host: Host): void {
     host.forget();
     host.start();

@@ -12,11 +12,11 @@ export type OperatorFault =
   /** The member is removed, and is added again with an empty disk. */
   | { readonly kind: 'reinstall'; readonly node: string; readonly downMs: number };
 
-/** A fault that does not end by itself. It lasts until the second phase of the run, in which there are no faults. */
+/** A fault that does not end by itself. It lasts until the run's fault-free second phase begins. */
 export type LastingFault =
-  /** One direction of a link has this bandwidth. */
+  /** One direction of a link is limited to `bytesPerMs`. */
   | { readonly kind: 'linkLimited'; readonly from: string; readonly to: string; readonly bytesPerMs: number }
-  /** The node's disk has this throughput. */
+  /** The node's disk is throttled to `bytesPerMs`. */
   | { readonly kind: 'diskLimited'; readonly node: string; readonly bytesPerMs: number }
   /** The node runs a release of paxakos whose frames have a different format version. It cannot communicate with the other releases. */
   | { readonly kind: 'otherFormat'; readonly node: string }
@@ -25,8 +25,8 @@ export type LastingFault =
   /** The voter hooks of these nodes reject one type of entry. */
   | { readonly kind: 'refuseType'; readonly nodes: readonly string[] }
   /**
-   * These nodes are restarted one after another. After a `downgrade`, their code does not handle one type of entry. After an
-   * `upgrade`, it does.
+   * These nodes are restarted one after another. After a `downgrade`, their code lacks support for one entry type. An `upgrade` restores
+   * that support.
    */
   | { readonly kind: 'downgrade' | 'upgrade'; readonly nodes: readonly string[]; readonly everyMs: number };
 
@@ -42,8 +42,8 @@ export type Fault = { readonly at: number } & (
   | { readonly kind: 'cut'; readonly forMs: number; readonly ways: readonly (readonly [string, string])[] }
   | { readonly kind: 'pause'; readonly node: string; readonly forMs: number }
   /**
-   * The process is killed, or the machine loses power. If `afterChanges` is not 0, this happens in the middle of a later change
-   * to the disk. `afterChanges` is the number of changes up to and including that one.
+   * The process is killed, or the machine loses power. If `afterChanges` is n > 0, the crash is delayed until the middle of the nth
+   * subsequent change to the disk.
    */
   | {
       readonly kind: 'crash';
@@ -63,7 +63,7 @@ export type Fault = { readonly at: number } & (
   | { readonly kind: 'window'; readonly concurrency: number }
   | { readonly kind: 'snapshot'; readonly from: string; readonly to: string }
   | { readonly kind: 'eject'; readonly node: string }
-  /** Another process starts under the id of a node, with a copy of its disk or with an empty one. */
+  /** Another process starts under a node's id, with either a copy of the node's disk or an empty disk. */
   | { readonly kind: DuplicateKind; readonly node: string }
   /** The node's state takes `entryMs` to apply each entry. */
   | { readonly kind: 'slowState'; readonly node: string; readonly forMs: number; readonly entryMs: number }
@@ -72,8 +72,8 @@ export type Fault = { readonly at: number } & (
   /** Another cluster with the same name and the same ids appears on the same bus. */
   | { readonly kind: 'foreign'; readonly forMs: number }
   /**
-   * A process that is not a member sends false messages. It uses its own id, or the id of a member together with the id of a
-   * different cluster.
+   * A process that is not a member sends false messages. It either uses its own node id, or pairs a member's node id with a different
+   * cluster's id.
    */
   | {
       readonly kind: 'stranger';

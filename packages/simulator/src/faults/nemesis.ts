@@ -15,7 +15,7 @@ import { TemporaryOverrides } from './temporary-overrides.ts';
 
 type Kind = Fault['kind'];
 
-/** Faults that count only once they have an effect, which may never happen. */
+/** Faults that count towards coverage only if and when they have an effect. */
 const countsLater: ReadonlySet<Kind> = new Set<Kind>([
   'add',
   'remove',
@@ -47,7 +47,7 @@ export class Nemesis {
   readonly #lastingFaults: LastingFaults;
   readonly #overrides = new TemporaryOverrides();
   readonly #fairWeather: Weather;
-  /** True once the fault phase has ended. After that, no fault begins, and the planned end of a fault has no effect. */
+  /** True once the fault phase has ended. After that, no new fault begins, and timers scheduled to end a fault do nothing. */
   #isOver = false;
 
   constructor(world: World, changes: Partial<Changes>) {
@@ -60,7 +60,7 @@ export class Nemesis {
     this.#fairWeather = world.network.weather;
   }
 
-  /** Schedules each fault for its time. */
+  /** Schedules each fault at its planned time. */
   plan(faults: readonly Fault[]): void {
     for (const fault of faults) this.#world.scheduler.at(fault.at, () => this.#begin(fault));
   }
@@ -88,7 +88,7 @@ export class Nemesis {
     return true;
   }
 
-  /** Applies a value for some time. Several values with the same name may overlap in any way. */
+  /** Overrides the setting `name` with `value` for `forMs`. Overrides of the same setting may overlap in any way. */
   #during<T>(forMs: number, name: string, value: T, apply: (value: T | undefined) => void): true {
     return this.#later(forMs, this.#overrides.add(name, value, apply));
   }
@@ -207,17 +207,17 @@ export class Nemesis {
   }
 
   /**
-   * Ejects the state of a node. Returns false if no other node has a state from which the log can continue, because the ejected state would
-   * then be lost forever. If no operator installs snapshots, only members count as other nodes: a node that has always been the only member
-   * knows no other node that it could ask for a snapshot.
+   * Ejects a node's state. Returns false instead if the state would be lost forever, because no peer has a state from which the log can
+   * continue. Unless an operator installs snapshots, that peer must be a member: a node that has always been the only member knows of
+   * nobody to ask for a snapshot.
    */
   #eject(host: Host): boolean {
     const { checked, hosts, log, plan } = this.#world;
     const keepers = checked.operatorInstallsSnapshots ? hosts : hosts.filter(({ id }) => log.model?.isMember(id));
     const hasState = host.processStatus === 'up' && host.node?.status !== 'disoriented';
     if (host.node === undefined || !hasState) return false;
-    // If this node has a disk, it can restore its state from there. Otherwise, the peers must retain the entries that the state
-    // of the other node lacks.
+    // A node with a disk can restore its own state. A node without one needs a peer's state, which must be recent enough that the entries
+    // after it are still retained.
     const from = host.isVolatile ? host.node.round - plan.retain.entries : 0;
     const keeps = ({ node }: Host): boolean =>
       node !== undefined && node.status !== 'disoriented' && node.round >= from;

@@ -18,7 +18,7 @@ const makers: readonly (readonly [number, Maker])[] = [
   ],
   [2, (random, nodes) => ({ kind: 'diskLimited', node: random.pick(nodes), bytesPerMs: random.pick([2, 20, 200]) })],
   [2, (random, nodes) => ({ kind: 'refuseAll', node: random.pick(nodes) })],
-  // A majority rejects this type of entry, so a no-op replaces each of these entries (H84).
+  // A majority rejects this type of entry, so every such entry is replaced by a no-op (H84).
   [2, (random, _nodes, { founders }) => ({ kind: 'refuseType', nodes: random.sample(founders, majorityOf(founders)) })],
 ];
 

@@ -21,7 +21,7 @@ export interface Plan {
   readonly segmentBytes: number;
   readonly retain: { readonly entries: number; readonly bytes: number };
   readonly snapshotEveryBytes: number;
-  /** The number of pages that make the frozen testbed large; 0 in most plans. */
+  /** The number of pages added to enlarge the testbed's frozen state; 0 in most plans. */
   readonly pages: number;
   /** The maximum length of the padding that the testbed adds to some entries, in bytes. */
   readonly fillingBytesMax: number;
@@ -115,7 +115,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
  */
 type PlanKind = 'ordinary' | 'lasting' | 'minority';
 
-/** Returns the kind of a seed's plan. Of 16 consecutive seeds, at most two have a plan with lasting faults. */
+/** Returns which kind of plan a seed gets. At most two of any 16 consecutive seeds get lasting faults. */
 function planKindOf(seed: number, size: number, profile: ProfileName): PlanKind {
   if (profile === 'none') return 'ordinary';
   if (seed % 16 === 5 && size > 2) return 'minority';
@@ -128,8 +128,7 @@ function faultsOf(plan: PlanBasis, limits: PlanLimits, kind: PlanKind, random: S
   if (kind === 'ordinary') return faults;
   const { founders, spares } = plan;
   const lasting = random.fork('lasting faults');
-  // The additional faults come last, so the other faults keep their positions in the plan. The option `keep` refers to these
-  // positions.
+  // The additional faults come last, so the other faults keep their positions in the plan. The `keep` option refers to these positions.
   if (kind === 'lasting')
     return [...faults, planSlowLinks(plan, lasting), ...planLastingFaults([...founders, ...spares], plan, lasting)];
   const minority = lasting.sample(founders, Math.ceil(founders.length / 2) - 1);

@@ -6,7 +6,7 @@ import { Nemesis } from './nemesis.ts';
 /** Clients use the restored cluster for this many ms before the convergence phase begins. */
 const useMs = 1_000;
 
-/** Ends a cluster whose disks are all lost. The founders start a new cluster from a backup. */
+/** Shuts the cluster down as if all its disks were lost. The founders then start a new cluster from a backup. */
 export async function restoreCluster(world: World): Promise<void> {
   const keeper = world.hosts.find(({ node }) => node?.status === 'leading');
   const snapshot = await keeper?.node?.takeSnapshot();
@@ -23,7 +23,7 @@ export async function restoreCluster(world: World): Promise<void> {
   restored.end();
 }
 
-/** Runs the world until the backup is complete. The node reads a large state in slices. */
+/** Keeps the simulation running until the backup is complete, because a node reads a large state one slice at a time. */
 async function whileRunning(world: World, reading: Promise<Backup>): Promise<Backup> {
   let backup: Backup | undefined;
   void reading.then((read) => {

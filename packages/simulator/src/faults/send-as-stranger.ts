@@ -11,8 +11,8 @@ const everyMs = 15;
 const listensMs = 500;
 
 /**
- * For each stranger, the nodes that have requested entries from it because no member answered. The stranger sends no more
- * messages to these nodes, because they would believe it.
+ * For each stranger, the nodes that asked it for entries after getting no answer from any member. The stranger stops sending to these
+ * nodes, because they would believe its false messages.
  */
 const askersOf = new WeakMap<World, Map<NodeId, Set<NodeId>>>();
 

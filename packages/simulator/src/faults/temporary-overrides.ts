@@ -3,18 +3,18 @@ interface Override {
 }
 
 /**
- * Values that apply for a limited time, and can overlap. For each name, the latest value applies. When that value expires, the latest
- * remaining one takes over.
+ * Temporary overrides of named settings. If overrides of one setting overlap, the newest wins. When it expires, the newest remaining
+ * override takes over.
  */
 export class TemporaryOverrides {
   readonly #overrides = new Map<string, Override[]>();
 
-  /** True if no value applies now. */
+  /** True if no override is active. */
   get isEmpty(): boolean {
     return [...this.#overrides.values()].every((overrides) => overrides.length === 0);
   }
 
-  /** Adds a value under a name. Returns a function that removes it. `apply` gets the value that applies now, or `undefined`. */
+  /** Adds an override for `name`, and returns a function that removes it. `apply` receives the value in effect, or `undefined`. */
   add<T>(name: string, value: T, apply: (value: T | undefined) => void): () => void {
     const override = { value };
     const overrides = this.#overrides.get(name) ?? [];

@@ -14,7 +14,7 @@ const warmUpFramesMax = 100_000;
 
 /**
  * During the warm-up, every 50th frame is accompanied by a request for entries from the storage. Random frames rarely make such a request,
- * so this code would otherwise stay unoptimised, and one request in a million would take 2 ms.
+ * so the code that serves it would otherwise stay unoptimised, and one request in a million would take 2 ms.
  */
 const storedEvery = 50;
 
@@ -40,8 +40,8 @@ export interface FuzzRun {
 }
 
 /**
- * Sends false frames to a working cluster, first from a member and then from a stranger. With the same seed, the cluster gets the
- * same frames in the same states.
+ * Sends false frames to a working cluster, first from a member and then from a stranger. The same seed always produces the same frames, and
+ * each arrives with the cluster in the same state.
  */
 export async function attackCluster(frames: number, seed: number, meter: Meter): Promise<FuzzRun> {
   const cluster = await FuzzedCluster.found(seed);

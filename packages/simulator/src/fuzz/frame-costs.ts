@@ -1,4 +1,4 @@
-/** The time that one frame took, in milliseconds. `index` counts the measured frames. */
+/** The time taken to handle one frame, in milliseconds. `index` is the frame's position among the measured frames. */
 export interface FrameCost {
   readonly index: number;
   readonly type: string;
@@ -20,10 +20,7 @@ export interface Meter {
 /** The threshold above which a frame counts as slow and is measured more precisely. */
 const slowFrameMs = 0.5;
 
-/**
- * Measures the time that frames take. For slow frames, it subtracts the pauses that the garbage collector and other processes
- * cause.
- */
+/** Measures how long each frame takes to handle. For slow frames, subtracts pauses caused by garbage collection and other processes. */
 export class FrameCosts {
   readonly #meter: Meter;
   readonly #slowFrames: {

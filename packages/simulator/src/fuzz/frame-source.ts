@@ -7,17 +7,17 @@ const lifeOf = (random: SeededRandom): LifeId =>
   Array.from({ length: 32 }, () => random.below(16).toString(16)).join('');
 
 /**
- * No `entries` message is about a round this close to the last committed one. A node may lack the entry of such a round, and
- * could then not detect a false one.
+ * False `entries` messages stay at least this many rounds away from the last committed round. A node may not yet have the real entry for a
+ * more recent round, so it could not recognise a false one.
  */
 const newRounds = 64;
 
-/** The number of rounds to go back from the last committed round to reach one that nodes still have in storage, but not in memory. */
+/** Entries this many rounds behind the last committed round are still in the nodes' storage, but no longer in memory. */
 const storedRounds = 250;
 
 /**
- * Returns true if a node would have to believe the message, although it is false. A node that lacks an entry learns it from a
- * single member.
+ * Returns true if a node would have no way to tell that the message is false. A node that is missing an entry takes a single member's word
+ * for it.
  */
 function isBelievable(message: Message, { committed }: PublicFacts): boolean {
   return message.type === 'entries' && message.entries.some(({ round }) => Math.abs(round - committed) < newRounds);

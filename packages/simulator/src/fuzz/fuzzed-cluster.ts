@@ -12,7 +12,7 @@ import { WireTap } from '../observe/wire-tap.ts';
 import { testbedEntry } from '../testbed/testbed-entry.ts';
 import { testbedFactory } from '../testbed/testbed-state.ts';
 
-/** The member that sends the frames. Its node runs only until the cluster is founded. */
+/** The member that sends the false frames. Its real node runs only until the cluster is founded. */
 export const adversary = 'd';
 const correctMembers: readonly string[] = ['a', 'b', 'c'];
 const founders = [...correctMembers, adversary];
@@ -32,8 +32,8 @@ interface Running {
 }
 
 /**
- * Three of four members on a virtual clock, with writers that append continuously. The fourth member is the attacker, so a majority needs
- * all three.
+ * A four-member cluster on a virtual clock, with writers that append continuously. One member is the attacker, so a majority needs all
+ * three of the others.
  */
 export class FuzzedCluster {
   readonly name = 'fuzzed';
@@ -100,7 +100,7 @@ export class FuzzedCluster {
       state: testbedFactory(founders, concurrency),
       communicator: observedCommunicator(tapped, this.name, life),
       storage: volatileStorage({ retain: 256 }),
-      // The log in memory reaches its limit before the first frame is sent.
+      // These limits are low enough for the in-memory log to fill up before the first false frame is sent.
       snapshotEveryBytes: 50_000,
       tuning: { recentBytesMax: 25_000 },
       clock: life,

@@ -2,7 +2,7 @@ import type { CommunicatorTrouble, Message, NodeId, PaxakosEvent, RoundNum } fro
 import type { Life } from '../engine/life.ts';
 import type { Observation } from './observation.ts';
 
-/** The number of rounds that a state must lag behind the log to count as far behind. */
+/** A state counts as far behind once it trails the log by this many rounds. */
 const farBehind = 50;
 
 /** Counts how often a run reaches each branch and each fault. */

@@ -32,8 +32,7 @@ export interface TrackedProposal {
 }
 
 /**
- * The log as inferred from all observations. If observations contradict each other, the first one counts, and the checkers report the
- * others.
+ * The log as inferred from all observations. If observations contradict each other, the first one wins, and the checkers report the others.
  */
 export class InferredLog {
   readonly #parts: ModelParts;

@@ -24,7 +24,7 @@ export function isMajority(count: number, voters: Voters): boolean {
 export class MembershipModel {
   #members: readonly Member[];
   #concurrency: number;
-  /** The record of each node that is a member, or that governed the last round of the window. */
+  /** A record for each member, and for any other node that governed the window's last round. */
   readonly #nodes: Map<NodeId, MemberFact>;
   readonly #voters: Voters[];
 
@@ -74,10 +74,7 @@ export class MembershipModel {
     this.#concurrency = concurrency;
   }
 
-  /**
-   * Replaces the members. This round is noted in the record of each node that is added or removed, or that gains or loses its
-   * vote.
-   */
+  /** Replaces the members. Stores `round` in the record of each node that is added or removed, or that gains or loses its vote. */
   setMembers(round: RoundNum, members: readonly Member[]): void {
     const before = new Map(this.#members.map((member) => [member.id, votes(member)]));
     const after = new Map(members.map((member) => [member.id, votes(member)]));
@@ -139,8 +136,8 @@ export class MembershipModel {
   }
 
   /**
-   * The voters of the next round that the window will cover. They are the members with a vote whose incarnations are in the log. If these
-   * are not a majority of all members with a vote, the last round's voters stay in place.
+   * The voters of the next round that the window will cover. Normally, these are the voting members whose incarnations are in the log. If
+   * they do not form a majority of all voting members, the previous round's voters stay in place.
    */
   get nextVoters(): Voters {
     const latest = this.#voters.at(-1) as Voters;

@@ -18,7 +18,7 @@ export interface Operation {
    */
   readonly entry: AnyLogEntry;
   readonly node: NodeId;
-  /** The position among all operations. */
+  /** The operation's sequence number within the run. */
   readonly ordinal: number;
   /** True for a read. The entry of a read is never appended. */
   readonly isRead?: boolean;
@@ -39,7 +39,9 @@ export type OperationResult =
 export type Observation =
   /** A node begins a life. */
   | { readonly type: 'started'; readonly life: Life; readonly as: string }
-  /** A node with an empty storage is given a snapshot of its former incarnation. The node may use only the snapshot's state and log. */
+  /**
+   * A node with an empty storage is given a snapshot taken by its former incarnation. The node may use only the snapshot's state and log.
+   */
   | { readonly type: 'backupGiven'; readonly life: Life; readonly round: RoundNum }
   /** The node is initialised, and its incarnation is known. */
   | { readonly type: 'running'; readonly life: Life; readonly incarnation: string }
@@ -87,8 +89,8 @@ export type Observation =
   /** A state was created from a snapshot. */
   | { readonly type: 'thawed'; readonly life: Life; readonly digest: string }
   /**
-   * The result of a check during the fault phase. `majority`: nodes that have been healthy for some time, and that are a majority;
-   * `undefined` if there are no such nodes. `stillMs`: how long the log has been stalled.
+   * The result of a check during the fault phase. `majority`: a majority whose nodes have all been healthy for some time, or `undefined` if
+   * no such majority exists. `stillMs`: how long the log has been stalled.
    */
   | { readonly type: 'surveyed'; readonly majority: readonly NodeId[] | undefined; readonly stillMs: number }
   /** The links of a node are slow. `waitingBytes` is the number of bytes that are still waiting to be sent. */

@@ -5,7 +5,7 @@ import type { Life } from '../engine/life.ts';
 /** Callbacks for the messages that a node sends. */
 export interface CommunicatorObserver {
   onMessage(to: readonly NodeInfo[], message: Message): void;
-  /** Called if a message takes several frames. */
+  /** Called if a message is split across several frames. */
   onParts(): void;
 }
 
@@ -16,7 +16,7 @@ export function observedCommunicator(
   life: Life,
   observer?: CommunicatorObserver,
 ): Communicator {
-  // The numbers of messages and of frames in the current turn. A frame can contain several messages.
+  // The message and frame counts for the current event loop turn. One frame can carry several messages.
   let messages = 0;
   let frames = 0;
   const counted: Transport = {

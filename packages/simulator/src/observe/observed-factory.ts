@@ -26,8 +26,7 @@ function observed(
     observe({ type: 'applied', life, round, entry: entry as AnyLogEntry, outcome, digest: probe.digest(inner) });
     return outcome;
   };
-  // A function that `applyWith` has created has a list of the entry types that it handles. The observed state must have the same
-  // list.
+  // An `apply` function created by `applyWith` lists the entry types it handles. The wrapper must expose the same list.
   const { entryTypes = (inner.apply as { readonly entryTypes?: readonly string[] }).entryTypes } = inner;
   return new Proxy(inner, {
     get(target, property) {

@@ -2,7 +2,7 @@ import { overTransport } from '@paxakos/core';
 import type { Message, NodeInfo } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 
-/** Reads all messages that leave the nodes, with the same codec as the nodes. */
+/** Decodes every message that the nodes send, using the nodes' own codec. */
 export class WireTap {
   readonly #onMessage: (life: Life, to: readonly NodeInfo[], message: Message) => void;
   #deliver: (frame: Uint8Array) => void = () => {};

@@ -9,7 +9,7 @@ export type WorkloadRandom = Pick<SeededRandom, 'next' | 'below' | 'between' | '
 export interface NodeContext {
   readonly id: NodeId;
   readonly random: WorkloadRandom;
-  /** Returns the true time of the simulated world, in milliseconds. A real node could know it only from a correct wall clock. */
+  /** Returns the true time of the simulated world, in milliseconds. A real node would need an accurate wall clock to know this time. */
   worldMs(this: void): number;
 }
 
@@ -17,7 +17,7 @@ export interface NodeContext {
 export interface DriveContext extends NodeContext {
   /** The node's clock for this life. It may run faster or slower than the clocks of other nodes. */
   readonly clock: Clock;
-  /** Aborted when this life of the node ends, because the node crashes or stops. */
+  /** Aborted when the node crashes or stops, ending this life. */
   readonly signal: AbortSignal;
   /** Returns true once the faults have ended. */
   isHealed(this: void): boolean;
@@ -45,11 +45,12 @@ export interface Startable<S extends AnyState, Apis extends object> {
 export interface Application<S extends AnyState, Apis extends object> {
   /** Adds decorations to a node. Called before each start of a node. */
   readonly decorate?: (builder: NodeBuilder<S, object>, context: NodeContext) => Startable<S, Apis>;
-  /** Uses a node. Called after each start of a node. If the function throws, the run fails. */
+  /** Runs the application's code against a node. Called each time a node has started. If the function throws, the run fails. */
   readonly drive?: (node: PaxakosNode<EntryOf<S>, S> & Apis, context: DriveContext) => void;
   /**
-   * Returns a condition that is not met yet, or `undefined` if all conditions are met. Called after the faults have ended. The run
-   * continues until all conditions are met. If that takes longer than 120 simulated seconds, the run fails with a `liveness` violation.
+   * Returns a description of a condition that the application is still waiting for, or `undefined` if all conditions are met. Called after
+   * the faults have ended. The run continues until all conditions are met. If that takes longer than 120 simulated seconds, the run fails
+   * with a `liveness` violation.
    */
   readonly unmetCondition?: () => string | undefined;
 }

@@ -34,12 +34,12 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly digest?: (state: S) => string;
   /**
-   * Creates entries for which the state calls `context.setMembers` or `context.setConcurrency`.
+   * Creates entries that make the state call `context.setMembers` or `context.setConcurrency`.
    * @defaultValue the testbed's entries; none if you supply your own state, in which case only operators change the cluster
    */
   readonly changes?: Partial<Changes>;
   /**
-   * The models that the linearizability checker checks the state's objects against.
+   * The sequential models used to check the state's objects for linearizability.
    * @defaultValue the testbed's models; none if you supply your own state
    */
   readonly models?: readonly SequentialModel[];
@@ -65,7 +65,7 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly operatorInstallsSnapshots?: boolean;
   /**
-   * If true, nothing is appended after the faults until a node becomes the leader by itself.
+   * If true, a node must become the leader unprompted once the faults end. Nothing is appended until then.
    * @defaultValue `false`
    */
   readonly requireUnpromptedLeader?: boolean;

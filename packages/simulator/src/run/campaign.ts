@@ -35,10 +35,7 @@ export interface CampaignOptions<S extends AnyState = AnyState, Apis extends obj
 
 /** The result of a campaign. */
 export interface CampaignResult {
-  /**
-   * True if every run passed and every required branch was reached. In addition, at most `beyondHealingMax` runs may have lost so
-   * much data that the cluster could not continue.
-   */
+  /** True if every run passed, every required branch was reached, and at most `beyondHealingMax` runs lost too much data to continue. */
   readonly passed: boolean;
   readonly runs: number;
   readonly failures: readonly SimulationResult[];
@@ -49,7 +46,7 @@ export interface CampaignResult {
   readonly beyondHealing: number;
   /** The total duration of the faults, in simulated milliseconds. */
   readonly faultsMs: number;
-  /** The part of `faultsMs` during which a majority had been healthy long enough that the cluster was required to make progress. */
+  /** The part of `faultsMs` during which progress was required, because a majority had been healthy for long enough. */
   readonly judgedMs: number;
   /** The clusters' recovery times after the faults. Failed runs and those counted in `beyondHealing` are left out. */
   readonly healingTimes: HealingTimes;
@@ -65,9 +62,8 @@ export interface CampaignResult {
 const beyondHealingShare = 0.001;
 
 /**
- * Returns how many runs of a campaign may end *beyond healing*: too many nodes have lost their data, so the cluster cannot
- * continue. The result is one run plus 0.1 % of all runs, or one run for the profile `'none'`. If there are more, the campaign
- * does not pass.
+ * Returns how many runs of a campaign may end *beyond healing*: too many nodes have lost their data, so the cluster cannot continue. The
+ * result is one run plus 0.1 % of all runs, or one run for the profile `'none'`. A campaign that exceeds this limit fails.
  */
 export function beyondHealingMax(runs: number, profile: ProfileName = 'rough'): number {
   return 1 + (profile === 'none' ? 0 : Math.floor(runs * beyondHealingShare));

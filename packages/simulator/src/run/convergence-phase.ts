@@ -19,8 +19,8 @@ const completeWithinMs = 120_000;
 const checkEveryMs = 500;
 
 /**
- * The second phase of a run. All faults end. Within a time limit, a node must lead, all appends must end, and all members must
- * catch up and be able to append.
+ * The second phase of a run. All faults end. Within a time limit, a node must lead, all appends must settle, and all members must catch up
+ * and be able to append.
  */
 export class ConvergencePhase {
   readonly #world: World;
@@ -113,8 +113,8 @@ export class ConvergencePhase {
   }
 
   /**
-   * Returns true if a node without a state must restart to restore the state from its own disk. In that case, the log on its disk
-   * is ahead of the states of all other nodes, so their snapshots would be too old.
+   * Returns true if a node that has lost its state must restart and restore it from its own disk. This is necessary if the node's stored
+   * log is ahead of every peer's state, because a peer's snapshot would then be too old.
    */
   #holdsMoreOnDisk(host: Host): boolean {
     if (host.isVolatile || host.node?.status !== 'disoriented') return false;
@@ -123,8 +123,8 @@ export class ConvergencePhase {
   }
 
   /**
-   * Installs a snapshot on a node that needs one. Former members also get one. Without a snapshot, a node that is far behind would never
-   * learn that it was removed. No decoration can do this for them, because the members ignore requests from strangers.
+   * Installs a snapshot on a node that needs one. This includes former members: without a snapshot, one that is far behind would never
+   * learn of its removal. No decoration can fetch a snapshot for a former member, because members ignore requests from strangers.
    */
   #rescue(host: Host): void {
     const isLost = host.isStranded || host.node?.status === 'disoriented';
@@ -135,7 +135,7 @@ export class ConvergencePhase {
     this.#nemesis.rescue(host, best);
   }
 
-  /** True if an append for a certain round has left a gap before that round. Only further appends close the gap. */
+  /** True if an append that targeted a specific round has left a gap before that round. Only further appends close the gap. */
   get #hasGap(): boolean {
     const { committed, model } = this.#world.log;
     return model !== undefined && committed.size > model.applied;
@@ -146,8 +146,8 @@ export class ConvergencePhase {
   }
 
   /**
-   * The node whose state is sent to the other nodes. A stranded node is the last choice, because its state may be too old to
-   * continue with the log.
+   * The node whose state is sent to the other nodes. A stranded node is the last choice, because its state may be too old to catch up from
+   * the retained entries.
    */
   get #best(): Host | undefined {
     let best: Host | undefined;
@@ -196,12 +196,12 @@ export class ConvergencePhase {
   }
 
   /**
-   * Returns a problem if two processes are still running under one id. The library ends one of them after 30 s. The library does not notice
-   * a process that is not a member or that needs a snapshot, because such a process sends no requests.
+   * Describes the problem if two processes are still running under one id. The library ends one of them after 30 s. The library does not
+   * notice a process that is not a member or that needs a snapshot, because such a process sends no requests.
    */
   #duplicated(members: readonly Host[]): string | undefined {
     const { duplicates } = this.#world;
-    // If there is only one member, no other node can tell it that another process has the same id.
+    // A sole member has no peer to tell it that another process is using its id.
     if (members.length === 1) return undefined;
     const duplicate = duplicates.processes.find(
       ({ id, isStranded }) => !isStranded && members.some((host) => host.id === id),

@@ -1,4 +1,4 @@
-/** The runs' recovery times after the faults, in simulated milliseconds. Only a count of runs is stored for each distinct time. */
+/** The runs' recovery times after the faults, in simulated milliseconds. They are stored as a histogram: one count per distinct time. */
 export class HealingTimes {
   readonly #counts = new Map<number, number>();
   /** The number of runs. */

@@ -42,7 +42,7 @@ export interface SimulationResult {
   readonly levelAfterMs: number | undefined;
   /** The duration of the faults, in simulated milliseconds. */
   readonly faultsMs: number;
-  /** The part of `faultsMs` during which a majority had been healthy long enough that the cluster was required to make progress. */
+  /** The part of `faultsMs` during which progress was required, because a majority had been healthy for long enough. */
   readonly judgedMs: number;
   /** The number of objects whose histories were too complex to check for linearizability. */
   readonly undecided: number;

@@ -36,7 +36,7 @@ export const registerModel: SequentialModel = {
   },
 };
 
-/** A model of a counter, with the entry `add`. Its outcome is the sum. */
+/** A model of a counter. Its only entry type is `add`, whose outcome is the new total. */
 export const counterModel: SequentialModel = {
   objectOf: (entry) => (entry.type === 'add' ? 'counter' : undefined),
   initial: 0,

@@ -42,8 +42,8 @@ function roundOf(page: string): number {
 }
 
 /**
- * The default state of campaigns. It is small, and has every kind of operation that the linearizability checker knows. It keeps
- * its own list of members, like an application whose entries decide the members.
+ * The state that campaigns use by default. It is small, but covers every kind of operation that the linearizability checker supports. It
+ * keeps its own member list, like an application that manages membership through its own entries.
  */
 export class TestbedState implements State<TestbedEntry, FrozenTestbed> {
   #members: readonly string[];
