@@ -150,7 +150,7 @@ test.serial('H67 a deliver callback that throws, or a malformed message, does no
   await until(() => troubles.reduce((sum, { count = 0 }) => sum + count, 0) === 3);
 });
 
-test.serial('close: nothing is delivered after the call, not even from the same message', async (t) => {
+test.serial('close: no frames are delivered after the call, not even the rest of the current batch', async (t) => {
   const a = await openNode(t, 'a');
   const b = zmqTransport({ bind: anyPort });
   t.teardown(() => b.close());

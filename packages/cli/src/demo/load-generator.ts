@@ -11,7 +11,7 @@ import type { ProcessGroup } from './process-group.ts';
 const openMax = 256;
 /** If a node does not answer for this many ms, its operations are sent to other nodes. */
 const stallMs = 3_000;
-/** The load fails if no node answers for this many ms. */
+/** The load generator stops with an error if no node answers for this many ms. */
 const giveUpMs = 60_000;
 const pauseMs = 20;
 

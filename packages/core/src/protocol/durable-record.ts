@@ -58,7 +58,7 @@ export interface AcceptRecord {
   readonly entries: readonly Entry[];
 }
 
-/** The rounds are committed with the entries that were accepted under `number`. */
+/** The entries accepted under `number` in rounds `from` through `to` are committed. */
 export interface CommitRecord {
   readonly type: 'commit';
   readonly number: CoordNum;

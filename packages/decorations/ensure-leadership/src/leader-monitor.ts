@@ -10,7 +10,10 @@ export interface LeaderMonitorParts {
   readonly entry: (() => AnyLogEntry) | undefined;
 }
 
-/** The number of times per turn that a node asks whether the leader is there. Asking repeatedly keeps one lost message from causing an election. */
+/**
+ * The number of times per turn that a node asks whether the leader is there. Asking repeatedly keeps one lost message from causing an
+ * election.
+ */
 const questions = 3;
 
 /**

@@ -228,7 +228,7 @@ export class SessionKeeper implements HandleSession {
     for (const claim of this.#handles.keys()) this.onChange(claim, table);
   }
 
-  /** Called after a snapshot was installed. The node may have skipped entries that concern this session. */
+  /** Called after a snapshot has been installed. The node may have skipped entries that affect this session. */
   onInstall(table: LeaseTable): void {
     this.lookAtClock();
     this.#compare(table);

@@ -11,7 +11,7 @@ export interface Backup {
   readonly state: AnyState;
 }
 
-/** Reads a snapshot completely. */
+/** Reads an entire snapshot into a single byte array. */
 export async function bytesOf(snapshot: Snapshot): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of snapshot) chunks.push(chunk);
