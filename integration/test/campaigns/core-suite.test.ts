@@ -86,7 +86,7 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'delegation: an append is in doubt if its leader is cut off',
   ],
   [
-    'outdated › H85: no node loses its state if a rolling upgrade in the order cba introduces a new type of entry',
+    'outdated › H85: no node loses its state if a rolling upgrade in the order cba introduces a new entry type',
     'delegation: the leader still runs the former release, and refuses the entry',
   ],
   [
