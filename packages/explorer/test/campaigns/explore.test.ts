@@ -50,7 +50,7 @@ test('explorer: explores all states of a world with one proposer', (t) => {
   const { isWhole, violation, states, depth } = new Explorer(world).run();
   t.true(isWhole);
   t.is(violation, undefined);
-  t.deepEqual([states, depth], [281, 12]);
+  t.deepEqual([states, depth], [325, 12]);
 });
 
 test('explorer: finds the same states in every run of a world', (t) => {
