@@ -32,7 +32,7 @@ test(
   'H9 a node whose disk is rolled back stops, and restarts with an empty disk',
   // The disk loses its last 2 s. The other nodes can detect this only if the disk then lacks a vote for a later leader. This is
   // the case here, because the leader changes several times in these 2 s.
-  survives({ at: 1_500, kind: 'rollBack', node: 'a', backMs: 2_000 }, 'a node fails'),
+  survives({ at: 1_500, kind: 'rollBack', node: 'b', backMs: 2_000 }, 'a node fails'),
 );
 
 test(
