@@ -35,13 +35,15 @@ export class IncarnationTracker {
   }
 
   /**
-   * Records that a node is about to be removed. Returns `undefined` if the node must stay for now. Otherwise, returns a function that the
-   * caller must invoke after removing the node or deciding not to try.
+   * Records that nodes are about to be removed. Returns `undefined` if they must stay for now. Otherwise, returns a function that the
+   * caller must invoke after removing the nodes or deciding not to try.
    */
-  beginRemoval(id: NodeId): (() => void) | undefined {
-    const isNeeded = this.#intactAmong(this.#nextVoters, undefined).includes(id);
-    this.#leaving.push(id);
-    const end = (): void => void this.#leaving.splice(this.#leaving.indexOf(id), 1);
+  beginRemoval(ids: readonly NodeId[]): (() => void) | undefined {
+    const isNeeded = this.#intactAmong(this.#nextVoters, undefined).some((id) => ids.includes(id));
+    this.#leaving.push(...ids);
+    const end = (): void => {
+      for (const id of ids) this.#leaving.splice(this.#leaving.indexOf(id), 1);
+    };
     if (!isNeeded || this.#hasFuture(undefined)) return end;
     end();
     return undefined;

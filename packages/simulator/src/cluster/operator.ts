@@ -103,7 +103,7 @@ export class Operator {
 
   /** Makes a call that removes a node, unless too many other nodes have lost their data. */
   async #remove(id: NodeId, text: string, begin: Call): Promise<boolean> {
-    const end = this.#world.incarnations.beginRemoval(id);
+    const end = this.#world.incarnations.beginRemoval([id]);
     const isDone = end !== undefined && (await this.#call(text, begin));
     // If the call fails, its entry may still be committed.
     if (isDone) end();

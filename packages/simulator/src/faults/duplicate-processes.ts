@@ -17,6 +17,9 @@ const codesOf: Readonly<Record<DuplicateKind, readonly string[]>> = {
   second: ['PAXAKOS_OCCUPIED'],
 };
 
+/** The time that a second set of nodes gets to start and to hear from the running cluster, in simulated milliseconds. */
+const answerMs = 500;
+
 /** The parts of the world that duplicates of its nodes use. */
 interface DuplicateWorld extends HostWorld {
   readonly hosts: readonly Host[];
@@ -33,6 +36,8 @@ export class DuplicateProcesses {
   readonly #world: DuplicateWorld;
   readonly #duplicates = new Map<NodeId, Duplicate>();
   #count = 0;
+  /** The time by which the running cluster has answered the second set of nodes. */
+  #answeredAt = 0;
 
   constructor(world: DuplicateWorld) {
     this.#world = world;
@@ -44,11 +49,25 @@ export class DuplicateProcesses {
   }
 
   /**
-   * True while a clone is running. No other fault may happen during that time, because the members can detect a clone only if
-   * they can reach both processes.
+   * True while no other fault may happen. The members can detect a clone only if they can reach both processes. And a second set of
+   * nodes forms its own cluster unless the running cluster answers it.
    */
-  get hasClone(): boolean {
-    return [...this.#duplicates.values()].some(({ kind }) => kind === 'clone');
+  get needQuiet(): boolean {
+    return (
+      this.#world.scheduler.now < this.#answeredAt ||
+      [...this.#duplicates.values()].some(({ kind }) => kind === 'clone')
+    );
+  }
+
+  /** Starts another process with an empty disk for every founder. Returns false if that is not possible now. */
+  beginSet(): boolean {
+    const { log, plan, scheduler } = this.#world;
+    const founders = plan.founders.map((id) => this.#world.host(id));
+    const isReady = ({ id, node }: Host): boolean =>
+      log.model?.isMember(id) === true && node?.participation.type === 'active' && !this.#duplicates.has(id);
+    if (!founders.every(isReady) || !founders.every((host) => this.begin(host, 'second'))) return false;
+    this.#answeredAt = scheduler.now + answerMs;
+    return true;
   }
 
   /** Starts another process under the id of a node. Returns false if that is not possible now. */

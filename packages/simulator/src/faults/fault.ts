@@ -65,6 +65,8 @@ export type Fault = { readonly at: number } & (
   | { readonly kind: 'eject'; readonly node: string }
   /** Another process starts under a node's id, with either a copy of the node's disk or an empty disk. */
   | { readonly kind: DuplicateKind; readonly node: string }
+  /** Another process with an empty disk starts for every founder, as soon as no other fault is in progress. */
+  | { readonly kind: 'secondSet' }
   /** The node's state takes `entryMs` to apply each entry. */
   | { readonly kind: 'slowState'; readonly node: string; readonly forMs: number; readonly entryMs: number }
   /** All nodes are restarted one after another with a new `members` option, which may differ from the members in the log. */

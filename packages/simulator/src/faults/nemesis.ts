@@ -1,4 +1,3 @@
-import type { AnyLogEntry } from '@paxakos/core/contracts';
 import { ejectedOnPurpose } from '../checkers/invariants-checker.ts';
 import type { Host } from '../cluster/host.ts';
 import { Operator } from '../cluster/operator.ts';
@@ -6,6 +5,7 @@ import type { World } from '../cluster/world.ts';
 import type { Life } from '../engine/life.ts';
 import type { Weather } from '../engine/simulated-network.ts';
 import type { Changes } from '../options/changes.ts';
+import { ApplicationChanges } from './application-changes.ts';
 import { DiskEffects } from './disk-effects.ts';
 import { describeFault, type Fault } from './fault.ts';
 import { connectForeignCluster } from './foreign-cluster.ts';
@@ -26,6 +26,7 @@ const countsLater: ReadonlySet<Kind> = new Set<Kind>([
   'reinstall',
   'clone',
   'second',
+  'secondSet',
   'rollBack',
   'foreign',
   'crash',
@@ -42,7 +43,7 @@ const countsLater: ReadonlySet<Kind> = new Set<Kind>([
 export class Nemesis {
   readonly operator: Operator;
   readonly #world: World;
-  readonly #changes: Partial<Changes>;
+  readonly #applicationChanges: ApplicationChanges;
   readonly #diskEffects: DiskEffects;
   readonly #lastingFaults: LastingFaults;
   readonly #overrides = new TemporaryOverrides();
@@ -52,7 +53,7 @@ export class Nemesis {
 
   constructor(world: World, changes: Partial<Changes>) {
     this.#world = world;
-    this.#changes = changes;
+    this.#applicationChanges = new ApplicationChanges(world, changes);
     this.operator = new Operator(world);
     this.#diskEffects = new DiskEffects(world);
     const later = (delayMs: number, run: () => void): void => void this.#later(delayMs, run);
@@ -72,7 +73,7 @@ export class Nemesis {
 
   #begin(fault: Fault): void {
     if (this.#isOver) return;
-    const isDone = !this.#world.duplicates.hasClone && this.#do(fault);
+    const isDone = !this.#world.duplicates.needQuiet && this.#do(fault);
     this.#world.note(`${isDone ? '' : 'not now: '}${describeFault(fault)}`);
     if (isDone && !countsLater.has(fault.kind)) this.#count(fault.kind);
   }
@@ -113,18 +114,21 @@ export class Nemesis {
         return this.#deploy(fault);
       case 'foreign':
         return this.#isFounded && connectForeignCluster(this.#world, fault.forMs);
+      case 'secondSet':
+        return this.#beginSecondSet();
       case 'stranger':
         return this.#sendAsStranger(fault);
       case 'blackout':
         return this.#blackout(fault.downMs);
       case 'window':
-        return this.#append((id) => this.#changes.window?.(id, fault.concurrency));
+        return this.#applicationChanges.setWindow(fault.concurrency);
       case 'snapshot':
         return this.#snapshot(this.#world.host(fault.from), this.#world.host(fault.to));
       case 'admit':
-        return this.#admit(fault.node);
+        this.operator.install(fault.node);
+        return this.#applicationChanges.admit(fault.node);
       case 'dismiss':
-        return this.#dismiss(fault.node);
+        return this.#applicationChanges.dismiss(fault.node);
       case 'add':
       case 'remove':
       case 'replace':
@@ -283,6 +287,15 @@ export class Nemesis {
     return true;
   }
 
+  #beginSecondSet(): true {
+    const { duplicates } = this.#world;
+    if (duplicates.needQuiet || !this.#isQuiet || !duplicates.beginSet())
+      return this.#later(100, () => this.#beginSecondSet());
+    this.#world.note('the second set of nodes starts');
+    this.#count('secondSet');
+    return true;
+  }
+
   /** True if no temporary fault is in progress, and all members are running and can reach each other. */
   get #isQuiet(): boolean {
     const { hosts, log, network } = this.#world;
@@ -336,30 +349,6 @@ export class Nemesis {
       return this.#later(downMs, () => host.start());
     });
     return hosts.length > 0;
-  }
-
-  /**
-   * Appends an entry, and calls `onCommitted` if it is committed. Returns false if there is no entry, or if no running node can append it.
-   */
-  #append(entryOf: (id: string) => AnyLogEntry | undefined, onCommitted = (): void => {}): boolean {
-    const entry = entryOf(this.#world.nextId());
-    if (entry === undefined || !this.#world.hosts.some(({ node }) => node !== undefined)) return false;
-    void this.#world.clients.appendAnywhere(entry).then((isCommitted) => {
-      if (isCommitted) onCommitted();
-    });
-    return true;
-  }
-
-  #dismiss(node: string): boolean {
-    const end = this.#world.incarnations.beginRemoval(node);
-    const isBegun = end !== undefined && this.#append((id) => this.#changes.dismiss?.(id, node), end);
-    if (!isBegun) end?.();
-    return isBegun;
-  }
-
-  #admit(node: string): boolean {
-    this.operator.install(node);
-    return this.#append((id) => this.#changes.admit?.(id, node));
   }
 
   #snapshot(from: Host, to: Host): boolean {

@@ -103,7 +103,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
     restores: profile !== 'none' && random.fork('restore').chance(0.1),
     ...(profile !== 'none' && seed % 64 === 11 && (seed % 512 === 267 ? huge : large)),
   };
-  const faults = faultsOf(plan, limits, planKind, random);
+  const faults = [...faultsOf(plan, limits, planKind, random), ...secondSetOf(seed, plan, profile)];
   const has = (kind: Fault['kind']): boolean => faults.some((fault) => fault.kind === kind);
   const statesVersions = has('downgrade') && random.fork('versions').chance(0.5);
   return { ...plan, faults, statesVersions, namesCluster: has('foreign') };
@@ -133,6 +133,12 @@ function faultsOf(plan: PlanBasis, limits: PlanLimits, kind: PlanKind, random: S
     return [...faults, planSlowLinks(plan, lasting), ...planLastingFaults([...founders, ...spares], plan, lasting)];
   const minority = lasting.sample(founders, Math.ceil(founders.length / 2) - 1);
   return [...confineFaults(faults, minority, lasting), ...planLastingFaults(minority, plan, lasting)];
+}
+
+/** Plans a second set of nodes for one seed in 32. Such a run is long, because the library stops the second processes after 30 s. */
+function secondSetOf(seed: number, { horizonMs }: PlanBasis, profile: ProfileName): readonly Fault[] {
+  if (profile === 'none' || seed % 32 !== 27) return [];
+  return [{ at: new SeededRandom(seed, 'second set').below(horizonMs / 2), kind: 'secondSet' }];
 }
 
 function lossesOf(profile: ProfileName, random: SeededRandom): Pick<Weather, 'loss' | 'duplication'> {

@@ -6,7 +6,7 @@ const messages: readonly string[] =
 
 /** Every kind of fault. */
 const faults: readonly string[] =
-  'weather cut pause crash blackout forget stop admit dismiss window add remove replace promote setAddress setConcurrency reinstall snapshot eject clockRate clockJump diskFull diskHung diskSlow failSync failWrite flip replay dissent clone second rollBack foreign stranger deploy slowState linkLimited diskLimited refuseAll refuseType downgrade upgrade otherFormat restore'.split(
+  'weather cut pause crash blackout forget stop admit dismiss window add remove replace promote setAddress setConcurrency reinstall snapshot eject clockRate clockJump diskFull diskHung diskSlow failSync failWrite flip replay dissent clone second secondSet rollBack foreign stranger deploy slowState linkLimited diskLimited refuseAll refuseType downgrade upgrade otherFormat restore'.split(
     ' ',
   );
 

@@ -1,10 +1,11 @@
-// Seeds that once revealed a bug in core. Each bug also has a test of its own, except for the one that two seeds revealed.
+// Seeds that once revealed a bug in core or in the simulator.
 import test from 'ava';
 import { simulate } from '../../src/index.ts';
 
 for (const [seed, fault] of [
   [527, 'the only voter did not answer a removed member that waited for the end of its removal'],
   [1_576, 'the only voter treated a false entry from a stranger as committed'],
+  [4_393, 'the simulator let the application drop a member that the majority needed'],
   [5_586, 'a removal waited for voters that had been removed in the meantime'],
   [6_271, 'a removal waited for voters that had been removed in the meantime'],
   [301_286, 'appends that waited for a later round filled the queue'],

@@ -68,6 +68,14 @@ test('H74 a second process with an empty disk stops after 30 s, and the original
   t.is(world.host('b').node?.participation.type, 'active');
 });
 
+test('H72 a second set of nodes with empty disks stops, and the original nodes continue', async (t) => {
+  const { counts, world } = await founded([{ at, kind: 'secondSet' }], 50_000);
+  t.is(world.violation, undefined);
+  t.like(counts(), { 'fault: secondSet': 1, 'fault: second': 3 });
+  for (const id of world.plan.founders)
+    t.like(world.host(id), { life: { ordinal: 1 }, node: { participation: { type: 'active' } } });
+});
+
 test('a cluster whose disks are all lost is restored from a backup', async (t) => {
   const { counts, world } = await founded([]);
   await new ConvergencePhase(world, new Nemesis(world, {})).run();

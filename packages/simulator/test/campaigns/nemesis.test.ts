@@ -143,14 +143,14 @@ test('IncarnationTracker: does not let a node lose data that a two-node cluster 
 test('IncarnationTracker: refuses to remove a member whose votes the cluster needs', async (t) => {
   const { world } = await founded([], 3_000);
   const { incarnations } = world;
-  const end = incarnations.beginRemoval('a');
+  const end = incarnations.beginRemoval(['a']);
   t.truthy(end);
   t.false(incarnations.mayLose(world.host('b')));
   end?.();
   t.true(incarnations.mayLose(world.host('b')));
   world.host('b').forget();
-  t.is(incarnations.beginRemoval('a'), undefined);
-  t.truthy(incarnations.beginRemoval('b'));
+  t.is(incarnations.beginRemoval(['a']), undefined);
+  t.truthy(incarnations.beginRemoval(['b']));
 });
 
 test('coverage: ignores disk faults that affect no call, and crashes that never happen', async (t) => {
