@@ -97,32 +97,32 @@ test('loadState: returns the options that a module exports', async (t) => {
 
 test('loadState: explains why a module is invalid and how to fix it', async (t) => {
   const cases: readonly (readonly [string, RegExp])[] = [
-    [sumModule(t, { more: 'workload: undefined' }), /whose simulation has no workload: use a module that exports/],
+    [sumModule(t, { more: 'workload: undefined' }), /does not set simulation\.workload: use a module that exports/],
     [
       sumModule(t, { more: 'invariant: 3' }),
-      /whose simulation\.invariant is not of type function: correct it, or leave it out/,
+      /sets simulation\.invariant to a value that is not of type function: fix it, or leave it out/,
     ],
     [
       sumModule(t, { more: 'models: null' }),
-      /whose simulation\.models is not of type object: correct it, or leave it out/,
+      /sets simulation\.models to a value that is not of type object: fix it, or leave it out/,
     ],
     [
       sumModule(t, { more: 'invariants: 3' }),
-      /whose simulation has the unknown option invariants: leave it out, or use one of state, /,
+      /sets the unknown option simulation\.invariants: leave it out, or use one of state, /,
     ],
     [
       sumModule(t, { more: 'seed: 3' }),
-      /whose simulation has the unknown option seed: leave it out, or use one of state, workload, /,
+      /sets the unknown option simulation\.seed: leave it out, or use one of state, workload, /,
     ],
     [
       moduleOf(t, 'export const state = 1;'),
-      /which does not export simulation: use a module that exports an object named simulation/,
+      /has no export named simulation: use a module that exports an object named simulation/,
     ],
-    [moduleOf(t, 'export const'), /which does not load \(.+\): correct the path or the module/],
-    ['./package.json', /^--state is \.\/package\.json, which does not load/],
+    [moduleOf(t, 'export const'), /could not be loaded \(.+\): check the path and the module/],
+    ['./package.json', /^--state: \.\/package\.json could not be loaded/],
   ];
   for (const [path, message] of cases) {
     const error = await t.throwsAsync(loadState(path), { instanceOf: UsageError, message });
-    t.true(error?.message.startsWith(`--state is ${path}, wh`));
+    t.true(error?.message.startsWith(`--state: ${path} `));
   }
 });

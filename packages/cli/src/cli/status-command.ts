@@ -48,7 +48,7 @@ function checkUrl(url: string): void {
 
 async function nodesIn(data: string): Promise<readonly Asked[]> {
   if (!existsSync(data))
-    throw new DemoError(`data directory ${data} not found: correct --data, or set --url to the URL of a node`);
+    throw new DemoError(`data directory ${data} not found: check the --data path, or set --url to a node's URL`);
   const directory = new DataDirectory(data);
   return await Promise.all(nodeIds.map(async (id) => ({ name: id, url: await directory.urlOf(id) })));
 }

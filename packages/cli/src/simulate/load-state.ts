@@ -35,24 +35,24 @@ const remedy = 'use a module that exports an object named simulation, with at le
 export async function loadState(path: string): Promise<StateOptions> {
   const { simulation } = await importedFrom(path);
   if (typeof simulation !== 'object' || simulation === null)
-    throw new UsageError(`--state is ${path}, which does not export simulation: ${remedy}`);
+    throw new UsageError(`--state: ${path} has no export named simulation: ${remedy}`);
   for (const [name, value] of Object.entries(simulation)) {
     if (!Object.hasOwn(kinds, name)) {
       const known = Object.keys(kinds).join(', ');
       throw new UsageError(
-        `--state is ${path}, whose simulation has the unknown option ${name}: leave it out, or use one of ${known}`,
+        `--state: ${path} sets the unknown option simulation.${name}: leave it out, or use one of ${known}`,
       );
     }
     const kind = kinds[name as keyof StateOptions];
     const type: string = value === null ? 'null' : typeof value;
     if (value !== undefined && type !== kind)
       throw new UsageError(
-        `--state is ${path}, whose simulation.${name} is not of type ${kind}: correct it, or leave it out`,
+        `--state: ${path} sets simulation.${name} to a value that is not of type ${kind}: fix it, or leave it out`,
       );
   }
   for (const name of ['state', 'workload'])
     if ((simulation as Record<string, unknown>)[name] === undefined)
-      throw new UsageError(`--state is ${path}, whose simulation has no ${name}: ${remedy}`);
+      throw new UsageError(`--state: ${path} does not set simulation.${name}: ${remedy}`);
   return simulation;
 }
 
@@ -60,9 +60,8 @@ async function importedFrom(path: string): Promise<Readonly<Record<string, unkno
   try {
     return (await import(pathToFileURL(resolve(path)).href)) as Readonly<Record<string, unknown>>;
   } catch (error) {
-    throw new UsageError(
-      `--state is ${path}, which does not load (${reasonOf(error)}): correct the path or the module`,
-      { cause: error },
-    );
+    throw new UsageError(`--state: ${path} could not be loaded (${reasonOf(error)}): check the path and the module`, {
+      cause: error,
+    });
   }
 }

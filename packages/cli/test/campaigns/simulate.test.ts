@@ -247,7 +247,7 @@ test.serial('simulate: reports an invalid argument in one line, and exits with 2
       ['--seed', '1', '--trace', '/nowhere/x'],
       /^paxakos: --trace is \/nowhere\/x, which cannot be written .*: use a file/,
     ],
-    [['--state', './nowhere.mjs'], /^paxakos: --state is \.\/nowhere\.mjs, which does not load .*: correct the path/],
+    [['--state', './nowhere.mjs'], /^paxakos: --state: \.\/nowhere\.mjs could not be loaded .*: check the path/],
     [['--state', module, '--seed', '1'], /^paxakos: --state is .*: unchecked is "nothing": pass names of checkers/],
     [['--state', module, '--seeds', '2'], /\npaxakos: --state is .*: unchecked is "nothing": pass names of checkers/],
   ] as const) {

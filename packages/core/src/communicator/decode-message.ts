@@ -144,7 +144,8 @@ function decodePromise(reader: ByteReader): PromiseMessage {
   const committed = reader.varint();
   const accepted = readProposals(reader);
   for (const { round } of accepted) {
-    if (round < from || round > through) throw new MalformedError('a proposal is outside the rounds of its promise');
+    if (round < from || round > through)
+      throw new MalformedError('a promise reports a proposal for a round that it does not cover');
   }
   return { type: 'promise', number, incarnation, from, through, accepted, committed };
 }

@@ -140,7 +140,7 @@ export interface RejectionMessage {
 }
 
 /**
- * The rounds of a run, beginning with `from`, are committed. The message contains only the ids of the entries, because the
+ * Announces that a run of rounds starting at `from` has been committed. The message contains only the ids of the entries, because the
  * receiver is expected to have accepted the entries under `number`.
  */
 export interface CommitMessage {

@@ -14,7 +14,7 @@ export class UnknownEntryError extends AppendError {
   constructor(entryType: string, known: readonly string[] = []) {
     const handled = known.length === 0 ? '' : `; it handles ${known.map((type) => JSON.stringify(type)).join(', ')}`;
     const problem = `the code of this node does not handle entries of type ${JSON.stringify(entryType)}${handled}`;
-    super('PAXAKOS_UNKNOWN_ENTRY', 'none', `${problem}: correct the type, or add a handler and restart the node`);
+    super('PAXAKOS_UNKNOWN_ENTRY', 'none', `${problem}: fix the type, or add a handler and restart the node`);
     this.entryType = entryType;
   }
 }

@@ -275,7 +275,7 @@ function readParticipation(reader: ByteReader): Participation {
     case 2:
       return { type: 'partiallyActive', from: reader.round() };
     default:
-      throw new MalformedError('the type of a participation is unknown');
+      throw new MalformedError('unknown participation type');
   }
 }
 

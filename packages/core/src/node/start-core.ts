@@ -212,7 +212,7 @@ function identityOf(options: CheckedOptions<AnyState>, first: DurableRecord | un
   if (first?.type !== 'identity') {
     throw new StorageError(
       'PAXAKOS_STORAGE_CORRUPT',
-      'the log does not begin with the identity of its node: start the node with empty storage, and it recovers from its peers',
+      'the log does not begin with the identity of its node: start the node with empty storage, and it will fetch its data from its peers',
     );
   }
   checkOwner(options, first.cluster, first.node);

@@ -26,7 +26,7 @@ export interface IdentityRecord {
   readonly secret: string;
 }
 
-/** This node has bound itself to `founding`, and will never found another cluster (rule P10). */
+/** This node has bound itself to `founding`, and will never form another cluster (rule P10). */
 export interface BindRecord {
   readonly type: 'bind';
   readonly founding: Founding;

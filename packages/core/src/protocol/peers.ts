@@ -4,7 +4,7 @@ import { compareCoordNums } from './coord-num.ts';
 /** The maximum number of nodes in the table. The table grows beyond this only if the cluster has more members. */
 const peersMax = 256;
 
-/** The facts that this node knows about another node. */
+/** This node's information about another node. */
 export interface Peer {
   info: NodeInfo;
   /** The time of the last message from the peer; `undefined` if there was none since this node started. */

@@ -41,7 +41,7 @@ test('H85: append: refuses an entry that has no handler, so the entry never reac
     t.is(
       (error as Error).message,
       `the code of this node does not handle entries of type "${type}"; it handles "add", "members", "window", "break": ` +
-        'correct the type, or add a handler and restart the node',
+        'fix the type, or add a handler and restart the node',
     );
   }
   await cluster.append('a', add());

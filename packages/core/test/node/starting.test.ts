@@ -282,7 +282,7 @@ test("founder: a new cluster starts from a backup's state and continues its roun
   await cluster.stopAll();
 });
 
-test('founders with different backups report the difference, and do not found a cluster', async (t) => {
+test('founders with different backups report the difference, and do not form a cluster', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add());
   const early = await cluster.clock.run(cluster.node('a').takeSnapshot());
@@ -350,7 +350,7 @@ test('H71: clusterId: a node refuses the snapshot of a cluster with a different 
   await Promise.all([first.stopAll(), second.stopAll()]);
 });
 
-test('founders do not found a new cluster if their clusterId option identifies an existing one', async (t) => {
+test('founders do not form a new cluster if their clusterId option identifies an existing one', async (t) => {
   const first = await startedCluster({ disks: true });
   const { clusterId } = first.node('a');
   if (clusterId === undefined) return t.fail();

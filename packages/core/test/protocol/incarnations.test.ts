@@ -107,7 +107,7 @@ function withEmptyFounders(): World {
   return world;
 }
 
-test('P10: founders with empty storage do not found a second cluster, even if the running cluster answers late', (t) => {
+test('P10: founders with empty storage do not form a second cluster, even if the running cluster answers late', (t) => {
   const world = withEmptyFounders();
   const since = world.now;
   // The first answer from the running cluster is lost.
@@ -117,7 +117,7 @@ test('P10: founders with empty storage do not found a second cluster, even if th
   t.is(incarnationsOf(world, 'b'), 'a1 b1');
 });
 
-test('P10: a founder that received an answer from a running cluster does not found another one after a restart', (t) => {
+test('P10: a founder that received an answer from a running cluster does not form another one after a restart', (t) => {
   const world = withEmptyFounders();
   world.start('b');
   world.runUntil(() => world.node('b').disk?.records.some(({ type }) => type === 'late') === true);

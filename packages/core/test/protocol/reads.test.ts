@@ -27,7 +27,7 @@ test('read: a follower answers after one message to each member, without an entr
   t.is(world.node('b').replica.view.learner.committed, 1);
 });
 
-test('read: reads share the next query while four queries are waiting for answers', (t) => {
+test('read: if four queries are already waiting for answers, new reads share the next query', (t) => {
   const world = World.led('a', { founders: 'abc' });
   const queries = world.watch(': readQuery');
   const keys = Array.from({ length: 100 }, () => world.read('b'));

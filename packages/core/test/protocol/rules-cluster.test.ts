@@ -92,7 +92,7 @@ test('P10, H7: votes from a former incarnation do not count once a later one is 
   t.truthy(world.roundOf(key));
 });
 
-test('P10: a founder that learns of a running cluster rejoins it, and does not found another one', (t) => {
+test('P10: a founder that learns of a running cluster rejoins it instead of founding a new one', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.crash('c', true);
   world.start('c', 'founder');
@@ -102,7 +102,7 @@ test('P10: a founder that learns of a running cluster rejoins it, and does not f
   t.is(world.textsOf('c').split(' ')[0], 'x1');
 });
 
-test('P10: founders do not found a cluster while one of them is missing', (t) => {
+test('P10: founders do not form a cluster while one of them is missing', (t) => {
   const world = new World({ founders: 'abc' });
   world.start('ab');
   world.runFor(30_000);

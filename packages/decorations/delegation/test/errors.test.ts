@@ -87,7 +87,7 @@ for (const error of all) {
   });
 }
 
-test('delegation: an unexpected error leaves the effect unknown, except for InvalidError', (t) => {
+test('delegation: any unexpected error other than InvalidError leaves the effect unknown', (t) => {
   const odd = sent(new Error('odd'));
   t.true(odd instanceof DecorationAppendError);
   t.is((odd as AppendError).effect, 'unknown');

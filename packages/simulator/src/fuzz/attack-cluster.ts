@@ -32,7 +32,7 @@ export interface AttackResult {
   readonly rate: number;
 }
 
-/** The result of one run. `normalRate` is the rate of appends without false frames. */
+/** The result of one run. `normalRate` is the append rate before the attack begins. */
 export interface FuzzRun {
   readonly normalRate: number;
   readonly attacks: readonly AttackResult[];

@@ -45,7 +45,7 @@ export interface Startable<S extends AnyState, Apis extends object> {
 export interface Application<S extends AnyState, Apis extends object> {
   /** Adds decorations to a node. Called before each start of a node. */
   readonly decorate?: (builder: NodeBuilder<S, object>, context: NodeContext) => Startable<S, Apis>;
-  /** Runs the application's code against a node. Called each time a node has started. If the function throws, the run fails. */
+  /** Runs the application's code against a node. Called each time a node finishes starting. If the function throws, the run fails. */
   readonly drive?: (node: PaxakosNode<EntryOf<S>, S> & Apis, context: DriveContext) => void;
   /**
    * Returns a description of a condition that the application is still waiting for, or `undefined` if all conditions are met. Called after
