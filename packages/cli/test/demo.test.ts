@@ -1,28 +1,11 @@
-// Goal: the demonstration runs to its end, and rejects invalid arguments and unusable files with a helpful message. Method: run the
-// program. The tests in `faults/` also kill processes, and check that none is left behind.
+// Goal: the program rejects invalid arguments and unusable files with a helpful message. Method: run the program. The tests in
+// `faults/` run the whole demonstration, which kills processes.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test from 'ava';
-import { DemoRun, program } from './demo-run.ts';
-
-const sound = { lost: 0, appliedTwice: 0, altered: 0, equal: true, kills: 1 };
-
-test.serial(
-  'demo: appends operations from standard input, and verifies the states even without any operations',
-  async (t) => {
-    const data = dataFolder(t);
-    const run = new DemoRun(t, ['demo', '--once', '--data', data, '--input', '-'], {
-      input: 'add 2\nnonsense\nmul 21\n',
-    });
-    t.is(await run.ended(), 0, run.err);
-    t.like(run.result, { ...sound, acknowledged: 2, invalid: 1, value: 42 });
-    const empty = new DemoRun(t, ['demo', '--once', '--data', data, '--input', '-']);
-    t.is(await empty.ended(), 0, empty.err);
-    t.like(empty.result, { ...sound, acknowledged: 0, invalid: 0, value: 42 });
-  },
-);
+import { program } from './demo-run.ts';
 
 test('command line: prints help, and reports unknown commands, unknown options and invalid values', (t) => {
   const cli = (...args: string[]) => {

@@ -110,3 +110,18 @@ test.serial('demo: works in a data directory whose path is too long for a socket
   const run = new DemoRun(t, ['demo', '--once', '--data', data, '--operations', '50']);
   t.is(await run.ended(), 0, run.err);
 });
+
+test.serial(
+  'demo: appends operations from standard input, and verifies the states even without any operations',
+  async (t) => {
+    const data = dataFolder(t);
+    const run = new DemoRun(t, ['demo', '--once', '--data', data, '--input', '-'], {
+      input: 'add 2\nnonsense\nmul 21\n',
+    });
+    t.is(await run.ended(), 0, run.err);
+    t.like(run.result, { ...sound, acknowledged: 2, invalid: 1, value: 42 });
+    const empty = new DemoRun(t, ['demo', '--once', '--data', data, '--input', '-']);
+    t.is(await empty.ended(), 0, empty.err);
+    t.like(empty.result, { ...sound, acknowledged: 0, invalid: 0, value: 42 });
+  },
+);

@@ -72,15 +72,15 @@ async function appendBeside(cluster: TestCluster, id: string, isOver: () => bool
 test('H83: a 16 MiB entry is committed over 1 MB/s links while 99% of small appends take less than 1 s', async (t) => {
   const cluster = await SlowCluster.started();
   const bytes = 16 * mebibyte - 1_024;
-  let isApplied = false;
+  let isSettled = false;
   const from = cluster.clock.now;
   const commit = cluster.node('a').append(large(bytes), { retry: () => undefined });
-  const applied = commit.then(async (done) => {
-    await done.applied();
-    isApplied = true;
+  const applied = commit.then((done) => done.applied());
+  void Promise.allSettled([applied]).then(() => {
+    isSettled = true;
   });
-  const times = await appendBeside(cluster, 'a', () => isApplied);
-  await applied;
+  const times = await appendBeside(cluster, 'a', () => isSettled || cluster.clock.now - from > 60_000);
+  await cluster.clock.run(applied);
   const tookMs = cluster.clock.now - from;
   const p99 = times[Math.floor(times.length * 0.99)] as number;
   t.log(
