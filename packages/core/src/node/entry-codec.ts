@@ -36,7 +36,11 @@ export function entryCodec(codec: Codec): EntryCodec {
         throw new InvalidError('entry.kind', entry.kind, 'only application entries can be decoded');
       const rest: unknown = codec.decode(payloadOf(entry));
       if (typeof rest !== 'object' || rest === null) throw new InvalidError('codec.decode()', rest, 'return an object');
-      return checked({ ...rest, id: decodeUtf8(entry.id), type: typeOf(entry) });
+      // If new keys followed the spread, V8 would create a hidden class for each entry, and `apply` would never be optimised.
+      const decoded = { id: '', type: '', ...rest };
+      decoded.id = decodeUtf8(entry.id);
+      decoded.type = typeOf(entry);
+      return checked(decoded);
     },
   };
 }

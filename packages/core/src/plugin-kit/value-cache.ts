@@ -11,7 +11,7 @@ const hexDigits: readonly string[] = Array.from({ length: 256 }, (_, byte) => by
 
 /** Returns an array filled with `undefined`. Engines access a filled array faster than a sparse one. */
 function emptyPlaces(): undefined[] {
-  return Array.from({ length: places }, () => undefined);
+  return new Array<undefined>(places).fill(undefined);
 }
 
 /**

@@ -168,7 +168,7 @@ export class MessageRouter {
   #seenOfLeader(sender: NodeInfo, { number, vote }: CommitMessage): void {
     if (vote === undefined) return;
     const peer = this.#shared.peers.peerOf(sender, this.#shared.now);
-    this.#shared.peers.noteVote(peer, { ...vote, life: number.life, number });
+    this.#shared.peers.noteVote(peer, { life: number.life, number, ...vote });
   }
 
   #answerToProposal(sender: NodeInfo, message: Extract<Message, { type: 'acceptance' | 'rejection' }>): void {

@@ -124,7 +124,7 @@ export class DelegatedAppend {
       return this.#ask(context.error, context.attempts);
     };
     try {
-      return await this.#next(this.#entry, { ...this.#options, retry });
+      return await this.#next(this.#entry, Object.assign({}, this.#options, { retry }));
     } catch (error) {
       if (!isAppendError(error)) throw error;
       if (error.code === 'PAXAKOS_ABORTED') throw new AbortedError(error.effect, error.cause, this.#lastError);

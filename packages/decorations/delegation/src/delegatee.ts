@@ -22,6 +22,7 @@ const sessionsMax = 256;
 const sessionsOfPeerMax = 2;
 const rememberMs = 60_000;
 const answersOfMessageMax = 4_096;
+const spareControllersMax = 1_024;
 
 /** The result of a request, without its id. */
 type Answer =
@@ -56,6 +57,8 @@ export class Delegatee {
   readonly #leader: () => NodeId | undefined;
   /** The sessions, ordered by last use. */
   readonly #sessions = new Map<string, AppenderSession>();
+  /** Controllers that later appends reuse. In Node.js 20, a new one leaves 1.5 kB that only a full garbage collection frees. */
+  readonly #spareControllers: AbortController[] = [];
 
   constructor(host: DecorationHost, channel: Channel, doubtMs: () => number, leader: () => NodeId | undefined) {
     this.#host = host;
@@ -141,7 +144,7 @@ export class Delegatee {
   async #append(session: AppenderSession, item: AppendItem): Promise<void> {
     const { id } = item;
     const { clock, codec, node } = this.#host;
-    const controller = new AbortController();
+    const controller = this.#spareControllers.pop() ?? new AbortController();
     session.work.set(id, controller);
     const doubt = new Doubt(() => clock.after(Math.min(this.#doubtMs(), pauseMs - 1), () => controller.abort(giveUp)));
     let answer: Answer;
@@ -150,7 +153,7 @@ export class Delegatee {
         // If the effect of an attempt is unknown, the entry may still be committed, so another attempt must not begin. The retry delay is
         // therefore long enough to outlast this node's wait for the commit.
         doubt.about(error) ? pauseMs : undefined;
-      const options = { ...this.#optionsOf(item), retry, signal: controller.signal };
+      const options = { retry, signal: controller.signal, ...this.#optionsOf(item) };
       const { round } = await node.append(entryOf(item, codec), options);
       answer = { type: 'committed', round };
     } catch (error) {
@@ -159,6 +162,8 @@ export class Delegatee {
     }
     doubt.end();
     session.work.delete(id);
+    if (!controller.signal.aborted && this.#spareControllers.length < spareControllersMax)
+      this.#spareControllers.push(controller);
     session.table.answer(id, answer, clock.now());
     this.#answerSoon(session, { id, ...answer });
   }
@@ -238,5 +243,8 @@ function entryOf({ entryId, payload }: AppendItem, codec: Codec): AnyLogEntry {
   // A string, an array or bytes must not be spread. Each character, item or byte would become a property of the entry.
   if (typeof rest !== 'object' || rest === null || Array.isArray(rest) || ArrayBuffer.isView(rest))
     throw new InvalidError('entry', rest, 'use the same codec on all nodes', 'is not an object');
-  return { ...(rest as AnyLogEntry), id: entryId };
+  // If a new key followed the spread, V8 would create a hidden class for each entry.
+  const entry = { id: '', ...(rest as Omit<AnyLogEntry, 'id'>) };
+  entry.id = entryId;
+  return entry;
 }

@@ -127,7 +127,7 @@ export class Delegator implements AppendSender {
       };
       const now = clock.now();
       const request: Request = {
-        item: { ...item, mustLead },
+        item: { mustLead, ...item },
         finish,
         id: 0,
         phase: 'waiting',
