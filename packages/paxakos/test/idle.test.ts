@@ -1,16 +1,10 @@
 // Goal: while nothing is appended, nodes with the default features write nothing to disk and send few messages, but still replace a
 // dead leader quickly. Method: run complete nodes on a virtual clock and an in-memory network, and count their writes and messages.
-import type { NodeBuilder, Storage } from '@paxakos/core';
+import type { Storage } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
-import { add, DecoratedCluster, type DecoratedNode, TestDisk, type TestState } from '@paxakos/testing';
+import { add, DecoratedCluster, type DecoratedNode, TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import { type FeatureApis, loadFeatures } from '../src/index.ts';
-
-type Apis = FeatureApis<object>;
-
-const decorations = await loadFeatures<TestState>({});
-const decorate = (builder: NodeBuilder<TestState, object>): NodeBuilder<TestState, Apis> =>
-  decorations.reduce((below, decoration) => below.with(decoration as never) as never, builder) as never;
+import { type Apis, decorate } from './preset-features.ts';
 
 const minuteMs = 60_000;
 
