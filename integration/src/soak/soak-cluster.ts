@@ -4,17 +4,15 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { SoakReport, SoakStatus } from './soak-node.ts';
+import type { SoakReport, SoakSetup, SoakStatus } from './soak-node.ts';
 import type { SoakAnswer, SoakRequest, SoakResult } from './soak-process.ts';
 
 const program = fileURLToPath(new URL('./soak-process.js', import.meta.url));
 const ids = ['a', 'b', 'c'];
 
-export interface SoakClusterOptions {
+export interface SoakClusterOptions extends Pick<SoakSetup, 'texts' | 'textBytes' | 'onHeap'> {
   /** The directory for the disks and sockets of the nodes. */
   readonly root: string;
-  readonly texts: number;
-  readonly textBytes: number;
 }
 
 /** Three processes, each with one node. */
@@ -78,9 +76,9 @@ export class SoakCluster {
   }
 
   async #start(id: string): Promise<void> {
-    const { root, texts, textBytes } = this.#options;
+    const { root, ...state } = this.#options;
     this.#processes.set(id, fork(program));
-    const setup = { id, ids, bus: `zmq+ipc://${root}`, directory: join(root, id), texts, textBytes };
+    const setup = { id, ids, bus: `zmq+ipc://${root}`, directory: join(root, id), ...state };
     await this.#ask(id, { type: 'start', setup });
   }
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { createHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { BytesMap, StateMap } from '@paxakos/core';
 import { type LeaseTable, leaser } from '@paxakos/leaser';
 import { releaser } from '@paxakos/releaser';
 import { startNode } from 'paxakos';
@@ -15,6 +16,8 @@ export interface SoakSetup {
   /** The number of texts in the state. `textBytes` is the length of each text. */
   readonly texts: number;
   readonly textBytes: number;
+  /** True if the texts are strings in a `StateMap`. Otherwise, they are bytes in a `BytesMap`. */
+  readonly onHeap: boolean;
 }
 
 /** The condition of a node. */
@@ -223,11 +226,14 @@ function threadCpuMs(): number {
 
 const table = ({ leases }: SoakState): LeaseTable => leases;
 
-function startSoakNode({ id, ids, bus, directory }: SoakSetup) {
+function startSoakNode({ id, ids, bus, directory, onHeap }: SoakSetup) {
   return startNode({
     id,
     members: ids.map((each) => ({ id: each })),
-    state: { create: () => new SoakState(), thaw: (frozen) => new SoakState(frozen) },
+    state: {
+      create: () => new SoakState({ texts: onHeap ? new StateMap() : new BytesMap() }),
+      thaw: (frozen) => new SoakState(frozen),
+    },
     transport: bus,
     storage: directory,
     decorations: [leaser({ table }), releaser({ table })],

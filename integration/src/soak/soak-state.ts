@@ -1,4 +1,4 @@
-import { applyWith, type LogEntry, type State, StateMap } from '@paxakos/core';
+import { applyWith, BytesMap, type LogEntry, type State, StateMap } from '@paxakos/core';
 import { type FrozenLeases, type LeaseEntry, LeaseTable } from '@paxakos/leaser';
 
 /** Adds texts, sets one of them, or changes a lease. */
@@ -8,28 +8,33 @@ export type SoakEntry =
   | LeaseEntry;
 
 interface FrozenSoak {
-  readonly texts: StateMap<string>;
+  readonly texts: StateMap<string> | BytesMap;
   readonly leases: FrozenLeases;
 }
 
 /** A large map of texts, and a table of leases. */
 export class SoakState implements State<SoakEntry, FrozenSoak> {
-  readonly texts: StateMap<string>;
+  readonly texts: FrozenSoak['texts'];
   readonly leases: LeaseTable;
 
-  constructor(frozen?: FrozenSoak) {
-    this.texts = new StateMap(frozen?.texts);
-    this.leases = new LeaseTable(frozen?.leases);
+  constructor({ texts, leases }: Pick<FrozenSoak, 'texts'> & Partial<FrozenSoak>) {
+    this.texts = texts instanceof BytesMap ? new BytesMap(texts) : new StateMap(texts);
+    this.leases = new LeaseTable(leases);
     this.apply = applyWith<SoakEntry>({
       fill: ({ from, to, bytes }) => {
-        for (let key = from; key < to; key += 1) this.texts.set(String(key), textOf(key, bytes));
+        for (let key = from; key < to; key += 1) this.#put(key, textOf(key, bytes));
       },
-      put: ({ key, text }) => void this.texts.set(String(key), text),
+      put: ({ key, text }) => this.#put(key, text),
       ...this.leases.handlers,
     });
   }
 
   readonly apply: State<SoakEntry>['apply'];
+
+  #put(key: number, text: string): void {
+    if (this.texts instanceof BytesMap) this.texts.set(String(key), Buffer.from(text));
+    else this.texts.set(String(key), text);
+  }
 
   freeze(): FrozenSoak {
     return { texts: this.texts.freeze(), leases: this.leases.freeze() };

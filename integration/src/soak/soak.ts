@@ -35,6 +35,7 @@ export async function soak(args: readonly string[]): Promise<void> {
     options: {
       'state-mb': { type: 'string', default: '200' },
       'text-bytes': { type: 'string', default: '1000' },
+      'on-heap': { type: 'boolean', default: false },
       appends: { type: 'string', default: '500' },
       minutes: { type: 'string', default: '10' },
     },
@@ -44,7 +45,7 @@ export async function soak(args: readonly string[]): Promise<void> {
   const runMs = Number(values.minutes) * 60_000;
   const reportMs = Math.min(30_000, runMs / 4);
   const root = await mkdtemp(join(tmpdir(), 'paxakos-soak-'));
-  const cluster = new SoakCluster({ root, texts, textBytes });
+  const cluster = new SoakCluster({ root, texts, textBytes, onHeap: values['on-heap'] });
   try {
     await cluster.start();
     const small = await cluster.status('a');

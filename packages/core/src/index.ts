@@ -116,6 +116,7 @@ export {
 } from './contracts/index.ts';
 export type { AnyState } from './node/any-state.ts';
 export { type ApplyFunction, applyWith } from './node/apply-with.ts';
+export { BytesMap } from './node/bytes-map.ts';
 export { createNode, type NodeBuilder } from './node/create-node.ts';
 export { flagsFromEnvironment } from './node/flags-from-environment.ts';
 export { jsonCodec } from './node/json-codec.ts';

@@ -1,16 +1,19 @@
 import { decodeUtf8, encodeUtf8 } from '../communicator/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { fromBase64, toBase64 } from './base64.ts';
+import { BytesMap } from './bytes-map.ts';
+import { isBytes } from './is-bytes.ts';
 import { StateMap } from './state-map.ts';
 
 /**
- * The keys that mark bytes and maps: an object with one of these as its only key stands for a `Uint8Array` or a `StateMap`. If an
- * application value already has such a key, the key is encoded with an additional `$`.
+ * The keys that mark bytes and maps: an object with one of these as its only key stands for a `Uint8Array`, a `StateMap` or a
+ * `BytesMap`. If an application value already has such a key, the key is encoded with an additional `$`.
  */
 const bytesKey = '$bytes';
 const mapKey = '$map';
-const likeSpecialKey = /^\$+(bytes|map)$/;
-const likeEscapedKey = /^\$\$+(bytes|map)$/;
+const bytesMapKey = `${bytesKey}Map`;
+const likeSpecialKey = /^\$+(bytes|map|bytesMap)$/;
+const likeEscapedKey = /^\$\$+(bytes|map|bytesMap)$/;
 
 /** The maximum nesting of values. It is far below the depth at which the stack overflows. */
 export const depthMax = 500;
@@ -55,6 +58,7 @@ export function escaped(value: unknown, path: Path): unknown {
       if (path.length >= depthMax) throw refused(value, path, `it is nested deeper than ${depthMax} levels`);
       if (isBytes(value)) return { [bytesKey]: toBase64(value) };
       if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path) };
+      if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path) };
       return Array.isArray(value) ? escapedArray(value, path) : escapedObject(value, path);
     case 'undefined':
       throw refused(value, path, 'leave the property out, or use null');
@@ -81,7 +85,8 @@ function escapedArray(array: readonly unknown[], path: Path): unknown {
 }
 
 function escapedObject(object: object, path: Path): unknown {
-  if (!isPlain(object)) throw refused(object, path, 'only plain objects, arrays, StateMap and Uint8Array are allowed');
+  if (!isPlain(object))
+    throw refused(object, path, 'only plain objects, arrays, StateMap, BytesMap and Uint8Array are allowed');
   const properties = object as Readonly<Record<string, unknown>>;
   let changes: Map<string, [string, unknown]> | undefined;
   for (const key in properties) {
@@ -125,23 +130,17 @@ function restored(value: unknown, depth: number): unknown {
         throw new InvalidError(bytesKey, item, 'use a base64 string, and no other key in the same object');
       return fromBase64(item);
     }
-    if (key === mapKey) {
+    if (key === mapKey || key === bytesMapKey) {
       if (keys.length > 1 || !Array.isArray(item))
-        throw new InvalidError(mapKey, item, 'use a list of entries, and no other key in the same object');
-      return new StateMap(restored(item, depth + 1) as readonly (readonly [string, unknown])[]);
+        throw new InvalidError(key, item, 'use a list of entries, and no other key in the same object');
+      // Each map checks the types of its entries.
+      const entries = restored(item, depth + 1) as readonly (readonly [string, never])[];
+      return (key === mapKey ? new StateMap(entries) : new BytesMap(entries)).freeze();
     }
     if (key === '__proto__') continue;
     properties.push([likeEscapedKey.test(key) ? key.slice(1) : key, restored(item, depth + 1)]);
   }
   return Object.fromEntries(properties);
-}
-
-/**
- * Returns true for bytes from any realm, for which `instanceof` may fail. A Node.js `Buffer` is also accepted, and decodes to a
- * plain `Uint8Array`.
- */
-export function isBytes(value: object): value is Uint8Array {
-  return value instanceof Uint8Array || Object.prototype.toString.call(value) === '[object Uint8Array]';
 }
 
 export function isPlain(value: object): boolean {
@@ -150,7 +149,7 @@ export function isPlain(value: object): boolean {
 }
 
 /** Returns the map. Throws an `InvalidError` if the map is not frozen, because the state could then change it during the encoding. */
-export function frozenMap(map: StateMap<unknown>, path: Path): StateMap<unknown> {
+export function frozenMap<M extends StateMap<unknown> | BytesMap>(map: M, path: Path): M {
   if (!map.isFrozen) throw refused(map, path, 'pass map.freeze(), because this map can still change');
   return map;
 }

@@ -3,10 +3,10 @@ import { decodeJson, encodeJson } from './encode-json.ts';
 import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
 
 /**
- * The default codec: JSON with support for `Uint8Array` and `StateMap`. It encodes and decodes large states in parts, so that no
- * string contains a whole state.
+ * The default codec: JSON with support for `Uint8Array`, `StateMap` and `BytesMap`. It encodes and decodes large states in parts, so
+ * that no string contains a whole state.
  *
- * It accepts only values that decode to an equal value: null, booleans, finite numbers, strings, bytes, frozen `StateMap`s,
+ * It accepts only values that decode to an equal value: null, booleans, finite numbers, strings, bytes, frozen maps of both kinds,
  * arrays, and plain objects that contain these. Equal objects are encoded to the same bytes only if their keys are in the same
  * order. Decoding ignores the key `__proto__`.
  *

@@ -1,21 +1,26 @@
 import { encodeUtf8 } from '../communicator/index.ts';
 import { InvalidError } from '../contracts/index.ts';
-import { decodeJson, depthMax, escaped, frozenMap, isBytes, isPlain, type Path, refused } from './encode-json.ts';
+import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
+import { BytesMap } from './bytes-map.ts';
+import { decodeJson, depthMax, escaped, frozenMap, isPlain, type Path, refused } from './encode-json.ts';
+import { isBytes } from './is-bytes.ts';
 import { StateMap } from './state-map.ts';
 
 /** The size above which a value is divided into several parts, in characters of JSON. The size is only estimated. */
 const partWeight = 32_768;
 
 /** A collection that can be divided. */
-type Container = 'array' | 'object' | 'map';
+type Container = 'array' | 'object' | 'map' | 'bytesMap';
 
 /**
  * One step of building a value. Each part contains one step:
  *
  * - `['=', value]` is a value that is not divided.
- * - `['array']`, `['object']` or `['map']` begins a collection, and `['end']` ends it.
+ * - `['array']`, `['object']`, `['map']` or `['bytesMap']` begins a collection, and `['end']` ends it.
  * - `['+', items]` adds items to the current collection. The items of objects and maps are pairs of a key and a value.
  * - `['key', key]` is the key of the next value, if that value is itself divided.
+ *
+ * The items of a `BytesMap` are in binary parts instead.
  */
 type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key', unknown];
 
@@ -24,19 +29,43 @@ const stepDepth = 3;
 
 /** Encodes a value in parts of about 32 KiB. A part is longer only if it contains a single longer string or `Uint8Array`. */
 export function* encodeJsonParts(value: unknown): Generator<Uint8Array> {
-  for (const step of stepsOf(value, [])) yield encodeUtf8(JSON.stringify(step));
+  for (const step of stepsOf(value, [])) yield isBytes(step) ? step : encodeUtf8(JSON.stringify(step));
 }
 
-function* stepsOf(value: unknown, path: Path): Generator<Step> {
+function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
   const container = containerOf(value);
   if (container === undefined || path.length >= depthMax || weigh(value) < partWeight)
     return yield ['=', escaped(value, path)];
   yield [container];
+  yield* value instanceof BytesMap
+    ? binaryPartsOf(frozenMap(value, path))
+    : itemStepsOf(value as object, container, path);
+  yield ['end'];
+}
+
+function* binaryPartsOf(map: BytesMap): Generator<Uint8Array> {
+  let items: BytesItem[] = [];
+  let weight = 0;
+  for (const item of map) {
+    const itemWeight = weigh(item[1], item[0].length);
+    if (items.length > 0 && weight + itemWeight > partWeight) {
+      yield encodeBinaryPart(items);
+      items = [];
+      weight = 0;
+    }
+    items.push(item);
+    weight += itemWeight;
+  }
+  yield encodeBinaryPart(items);
+}
+
+function* itemStepsOf(value: object, container: Container, path: Path): Generator<Step | Uint8Array> {
   let items: unknown[] = [];
   let weight = 0;
-  for (const [key, item] of itemsOf(value as object, path)) {
+  for (const [key, item] of itemsOf(value, path)) {
     path.push(key);
-    if (key === '__proto__') throw refused(item, path, 'this key is not safe to decode; rename it');
+    if (key === '__proto__' && container === 'object')
+      throw refused(item, path, 'this key is not safe to decode; rename it');
     const itemWeight = weigh(item, String(key).length);
     if (itemWeight >= partWeight || weight >= partWeight) {
       if (items.length > 0) yield ['+', items];
@@ -54,14 +83,18 @@ function* stepsOf(value: unknown, path: Path): Generator<Step> {
     path.pop();
   }
   if (items.length > 0) yield ['+', items];
-  yield ['end'];
 }
 
 function containerOf(value: unknown): Container | undefined {
   if (typeof value !== 'object' || value === null || isBytes(value)) return undefined;
   if (value instanceof StateMap) return 'map';
+  if (value instanceof BytesMap) return 'bytesMap';
   if (Array.isArray(value)) return 'array';
   return isPlain(value) ? 'object' : undefined;
+}
+
+function isMap(value: unknown): value is StateMap<unknown> | BytesMap {
+  return value instanceof StateMap || value instanceof BytesMap;
 }
 
 function itemsOf(value: object, path: Path): Iterable<readonly [string | number, unknown]> {
@@ -85,7 +118,7 @@ function weigh(value: unknown, from = 0): number {
     for (let index = 0; index < value.length && weight < partWeight; index++) weight = weigh(value[index], weight);
     return weight;
   }
-  for (const [key, item] of value instanceof StateMap ? value : propertiesOf(value)) {
+  for (const [key, item] of isMap(value) ? value : propertiesOf(value)) {
     weight = weigh(item, weight + key.length + 4);
     if (weight >= partWeight) break;
   }
@@ -95,8 +128,15 @@ function weigh(value: unknown, from = 0): number {
 /** Decodes the parts of one value. */
 export async function decodeJsonParts(parts: AsyncIterable<Uint8Array>): Promise<unknown> {
   const builder = new ValueBuilder();
-  for await (const part of parts) builder.take(decodeJson(part, -stepDepth) as Step);
+  for await (const part of parts) builder.take(stepOf(part));
   return builder.value();
+}
+
+function stepOf(part: Uint8Array): Step {
+  if (!isBinaryPart(part)) return decodeJson(part, -stepDepth) as Step;
+  const items = decodeBinaryPart(part);
+  if (items === undefined) throw malformed('a binary part whose header does not match its values');
+  return ['+', items];
 }
 
 interface OpenContainer {
@@ -119,12 +159,13 @@ class ValueBuilder {
     else if (type === 'array') this.#open.push({ type, value: [] });
     else if (type === 'object') this.#open.push({ type, value: {} });
     else if (type === 'map') this.#open.push({ type, value: new StateMap() });
+    else if (type === 'bytesMap') this.#open.push({ type, value: new BytesMap() });
     else if (top === undefined) throw malformed('a part without its collection');
     else if (type === '+' && Array.isArray(content)) for (const item of content) add(top, item);
     else if (type === 'key' && typeof content === 'string') top.key = content;
     else if (type === 'end') {
       this.#open.pop();
-      this.#place(top.value);
+      this.#place(isMap(top.value) ? top.value.freeze() : top.value);
     } else throw malformed('a part of an unknown type');
   }
 
@@ -144,7 +185,7 @@ function add({ type, value }: OpenContainer, item: unknown): void {
   if (type === 'array') return void (value as unknown[]).push(item);
   const [key, content] = Array.isArray(item) ? (item as readonly unknown[]) : [];
   if (typeof key !== 'string') throw malformed('an item without a key');
-  if (type === 'map') (value as StateMap<unknown>).set(key, content);
+  if (isMap(value)) value.set(key, content as never);
   else if (key !== '__proto__') (value as Record<string, unknown>)[key] = content;
 }
 

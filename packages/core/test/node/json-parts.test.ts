@@ -1,7 +1,7 @@
 // Goal: the default codec encodes a large value in many small parts, which decode to an equal value.
 import test from 'ava';
 import fc from 'fast-check';
-import { jsonCodec, StateMap } from '../../src/index.ts';
+import { BytesMap, jsonCodec, StateMap } from '../../src/index.ts';
 
 const bytes = (length: number) => Uint8Array.from({ length }, (_, index) => (index * 7) & 255);
 const text = 'x'.repeat(1_000);
@@ -12,7 +12,7 @@ async function* each(parts: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
 
 const again = (parts: readonly Uint8Array[]): Promise<unknown> => jsonCodec.decodeParts(each(parts));
 
-const special = { $bytes: 'AQ==', $$map: [], $map: 1, a: bytes(3) };
+const special = { $bytes: 'AQ==', $$map: [], $map: 1, $bytesMap: [], a: bytes(3) };
 
 const cases: readonly (readonly [string, unknown])[] = [
   ['an array', Array.from({ length: 2_000 }, (_, index) => ({ index, text }))],
@@ -82,6 +82,48 @@ test('jsonCodec: a frozen StateMap round-trips, and a StateMap that is not froze
   }
 });
 
+test('jsonCodec: a frozen BytesMap round-trips, and a BytesMap that is not frozen is refused', async (t) => {
+  for (const count of [0, 3, 2_000]) {
+    const map = new BytesMap(Array.from({ length: count }, (_, index) => [`\0\ud800${index}`, bytes(index % 90)]));
+    if (count > 3) map.set('long', bytes(70_000));
+    const value = { map: map.freeze() };
+    for (const copy of [jsonCodec.decode(jsonCodec.encode(value)), await again([...jsonCodec.encodeParts(value)])]) {
+      const { map: decoded } = copy as typeof value;
+      t.true(decoded instanceof BytesMap);
+      t.is(Buffer.compare(jsonCodec.encode([...decoded]), jsonCodec.encode([...map])), 0);
+    }
+    const refused = { code: 'PAXAKOS_INVALID', message: /^value\.map .*pass map\.freeze\(\)/ };
+    t.throws(() => jsonCodec.encode({ map }), refused);
+    t.throws(() => [...jsonCodec.encodeParts({ map })], refused);
+  }
+});
+
+test('H82: encodeParts: the parts of a BytesMap are small, and depend only on its entries', (t) => {
+  const value = bytes(1_000);
+  const entries = Array.from({ length: 1_000 }, (_, index) => [`${index}`, value] as const);
+  const changed = new BytesMap(entries.toReversed().map(([key]) => [key, value.subarray(500)]));
+  for (const [key] of entries) changed.set(key, value);
+  const parts = [...jsonCodec.encodeParts(new BytesMap(entries).freeze())];
+  const whole = Buffer.concat(parts);
+  t.true(whole.equals(Buffer.concat([...jsonCodec.encodeParts(changed.freeze())])));
+  t.true(whole.length < 1_020_000, `${whole.length} bytes`);
+  t.true(parts.every(({ length }) => length < 40_000));
+});
+
+test('jsonCodec: decoded maps are frozen, so a restored state with nested maps can be encoded again', async (t) => {
+  for (const length of [1, 100_000]) {
+    const inner = [new BytesMap([['a', new Uint8Array(length)]]), new StateMap([['a', 'x'.repeat(length)]])];
+    const parts = [...jsonCodec.encodeParts(new StateMap([['maps', inner.map((map) => map.freeze())]]).freeze())];
+    t.true(Buffer.concat([...jsonCodec.encodeParts(await again(parts))]).equals(Buffer.concat(parts)));
+  }
+});
+
+test('encodeParts: a large StateMap may have the key __proto__, like a small one', async (t) => {
+  const map = new StateMap(Array.from({ length: 100 }, (_, index) => [`${index}`, text])).set('__proto__', 'a');
+  const decoded = (await again([...jsonCodec.encodeParts(map.freeze())])) as typeof map;
+  t.is(decoded.get('__proto__'), 'a');
+});
+
 test('H63: encodeParts: reports the path of a value that it refuses', (t) => {
   const value = {
     a: { items: Array.from({ length: 500 }, (_, index) => ({ text, x: index === 400 ? undefined : 1 })) },
@@ -108,6 +150,12 @@ test('decodeParts: refuses missing, extra and malformed parts', async (t) => {
     [part(['object']), part(['=', 1]), part(['end'])],
     [part(['array']), part(['+', 1]), part(['end'])],
     [new Uint8Array(3)],
+    [part(['bytesMap']), part(['+', [['a', 'not bytes']]]), part(['end'])],
+    ...['[["a",2]]\0x', '[["a",0]]\0x', '[["a",2],["b",-1]]\0x', '[[1,1]]\0x', '{}\0', '[]'].map((binary) => [
+      part(['bytesMap']),
+      new TextEncoder().encode(`\0${binary}`),
+      part(['end']),
+    ]),
   ];
   for (const each of wrong) await t.throwsAsync(again(each));
   const safe = await again([part(['object']), part(['+', [['__proto__', { a: 1 }]]]), part(['end'])]);

@@ -1,0 +1,165 @@
+import { decodeUtf8, encodeUtf8 } from '../communicator/index.ts';
+
+/** The size of a block that several records share, in bytes. */
+const blockBytes = 32_768;
+
+/** A longer record gets a block of its own, so that little space is wasted at the end of a shared block. */
+const sharedBytesMax = blockBytes / 16;
+
+/** A block is sparse if fewer of its bytes are in use. */
+const usedBytesMin = blockBytes * 0.8;
+
+/** A record begins with the length of its key and the length of its value, in four bytes each. */
+const headerBytes = 8;
+
+/** A shorter record is padded. This limits the number of records in a block, and so the time that one compaction takes. */
+const recordBytesMin = 64;
+
+/** Until there are this many blocks, a shared block starts small and grows, so that a small map needs little memory. */
+const smallMapBlocks = 4;
+
+/** The position of a record: the index of its block times `blockBytes`, plus its offset in the block. */
+export type RecordPosition = number;
+
+/**
+ * Stores pairs of a key and a value in large arrays of bytes. A record is never overwritten, so copies of this object can share their
+ * blocks.
+ */
+export class RecordBlocks {
+  readonly #blocks: (Uint8Array | undefined)[] = [];
+  /** For each block, the total size of the records that have not been released. */
+  readonly #usedBytes: number[] = [];
+  /** The indexes that have no block. */
+  readonly #vacant: number[] = [];
+  /** The indexes of the blocks that `compact` will empty. */
+  readonly #sparse = new Set<number>();
+  /** The index of the block that receives new records, and the offset of its free space. */
+  #open: { readonly index: number; end: number } | undefined;
+
+  constructor(original?: RecordBlocks) {
+    if (original === undefined) return;
+    this.#blocks = original.#blocks.slice();
+    this.#usedBytes = original.#usedBytes.slice();
+    this.#vacant = original.#vacant.slice();
+    this.#sparse = new Set(original.#sparse);
+    // Only the original may add records to its open block.
+    if (original.#open !== undefined) this.#noteIfSparse(original.#open.index);
+  }
+
+  /** Stores a copy of the key and the value. */
+  add(key: string, value: Uint8Array): RecordPosition {
+    // JSON preserves lone surrogates, which UTF-8 alone would replace.
+    const keyBytes = encodeUtf8(JSON.stringify(key));
+    const position = this.#reserve(paddedBytes(keyBytes.length, value.length));
+    const block = this.#blockAt(position);
+    const at = position % blockBytes;
+    writeLength(block, at, keyBytes.length);
+    writeLength(block, at + 4, value.length);
+    block.set(keyBytes, at + headerBytes);
+    block.set(value, at + headerBytes + keyBytes.length);
+    return position;
+  }
+
+  /** Returns the value of a record, as a view of its block. */
+  valueAt(position: RecordPosition): Uint8Array {
+    const block = this.#blockAt(position);
+    const at = position % blockBytes;
+    const from = at + headerBytes + readLength(block, at);
+    return block.subarray(from, from + readLength(block, at + 4));
+  }
+
+  /** Marks a record as unused. */
+  release(position: RecordPosition): void {
+    const index = Math.floor(position / blockBytes);
+    const bytes = recordBytes(this.#blockAt(position), position % blockBytes);
+    this.#usedBytes[index] = (this.#usedBytes[index] as number) - bytes;
+    if (bytes > sharedBytesMax) this.#drop(index);
+    else if (index !== this.#open?.index) this.#noteIfSparse(index);
+  }
+
+  /**
+   * Moves the records out of the sparse blocks, and drops these blocks. `positions` holds the position of each record that is in use, and
+   * receives the new positions. After a single `add` or `release`, only a few blocks are sparse.
+   */
+  compact(positions: Positions): void {
+    for (const index of this.#sparse) {
+      const block = this.#blocks[index] as Uint8Array;
+      // The free space at the end of a block is zero, and no key has the length zero.
+      for (let at = 0; at + headerBytes < block.length && readLength(block, at) > 0; at += recordBytes(block, at)) {
+        const key = JSON.parse(decodeUtf8(block, at + headerBytes, at + headerBytes + readLength(block, at))) as string;
+        if (positions.get(key) !== index * blockBytes + at) continue;
+        const record = block.subarray(at, at + recordBytes(block, at));
+        const position = this.#reserve(record.length);
+        this.#blockAt(position).set(record, position % blockBytes);
+        positions.set(key, position);
+      }
+      this.#drop(index);
+    }
+  }
+
+  #blockAt(position: RecordPosition): Uint8Array {
+    return this.#blocks[Math.floor(position / blockBytes)] as Uint8Array;
+  }
+
+  #reserve(bytes: number): RecordPosition {
+    if (bytes > sharedBytesMax) return this.#newBlock(bytes) * blockBytes;
+    if (this.#open === undefined || this.#open.end + bytes > blockBytes) {
+      if (this.#open !== undefined) this.#noteIfSparse(this.#open.index);
+      this.#open = { index: this.#newBlock(this.#blocks.length < smallMapBlocks ? bytes : blockBytes), end: 0 };
+    }
+    const { index, end } = this.#open;
+    this.#open.end += bytes;
+    this.#grow(index, this.#open.end);
+    this.#usedBytes[index] = (this.#usedBytes[index] as number) + bytes;
+    return index * blockBytes + end;
+  }
+
+  /** Replaces a block with a longer copy if it is shorter than `bytes`. */
+  #grow(index: number, bytes: number): void {
+    const block = this.#blocks[index] as Uint8Array;
+    if (block.length >= bytes) return;
+    const longer = new Uint8Array(Math.min(2 * bytes, blockBytes));
+    longer.set(block);
+    this.#blocks[index] = longer;
+  }
+
+  #newBlock(bytes: number): number {
+    const index = this.#vacant.pop() ?? this.#blocks.length;
+    this.#blocks[index] = new Uint8Array(bytes);
+    this.#usedBytes[index] = 0;
+    return index;
+  }
+
+  #noteIfSparse(index: number): void {
+    if ((this.#usedBytes[index] as number) < usedBytesMin) this.#sparse.add(index);
+  }
+
+  #drop(index: number): void {
+    this.#blocks[index] = undefined;
+    this.#sparse.delete(index);
+    this.#vacant.push(index);
+  }
+}
+
+interface Positions {
+  get(key: string): RecordPosition | undefined;
+  set(key: string, position: RecordPosition): unknown;
+}
+
+function recordBytes(block: Uint8Array, at: number): number {
+  return paddedBytes(readLength(block, at), readLength(block, at + 4));
+}
+
+function paddedBytes(keyBytes: number, valueBytes: number): number {
+  return Math.max(recordBytesMin, headerBytes + keyBytes + valueBytes);
+}
+
+function readLength(block: Uint8Array, at: number): number {
+  let length = 0;
+  for (let index = 0; index < 4; index++) length = length * 256 + (block[at + index] as number);
+  return length;
+}
+
+function writeLength(block: Uint8Array, at: number, length: number): void {
+  for (let index = 0; index < 4; index++) block[at + index] = length >>> (24 - 8 * index);
+}
