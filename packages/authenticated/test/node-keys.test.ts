@@ -176,7 +176,7 @@ test('a malformed public key that is added at run time is reported, and nothing 
   t.true(a.troubles.some(({ peer, reason }) => peer === 'x' && /publicKeys has no valid key/.test(reason ?? '')));
 });
 
-test('newKeyPair: returns two keys of 32 bytes in base64, different each time', (t) => {
+test('newKeyPair: returns two new base64-encoded 32-byte keys on every call', (t) => {
   const keys = Array.from({ length: 20 }, newKeyPair).flatMap(({ publicKey, privateKey }) => [publicKey, privateKey]);
   t.is(new Set(keys).size, 40);
   for (const each of keys) t.is(Buffer.from(each, 'base64').length, 32);

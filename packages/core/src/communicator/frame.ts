@@ -56,8 +56,8 @@ export function frameHeads(origin: FrameOrigin): FrameHeads {
 }
 
 /**
- * Returns the header for all frames of one kind: a magic byte, the format version, the name and the id of the cluster, the sender
- * with its life and the version of its code, and the kind.
+ * Returns the header for all frames of one kind: a magic byte, the format version, the cluster (name and id), the sender (node id,
+ * life id and code version), and the frame kind.
  */
 export function frameHead(
   { name, cluster = noCluster, sender, life, version }: FrameOrigin,

@@ -127,7 +127,7 @@ test('H83: only the lost parts of a block are sent again', async (t) => {
   t.true(link.sentBytes < 1_200 * kibibyte, `${link.sentBytes}`);
 });
 
-test('a receiver without a clock requests lost parts again after the sender has repeated the message twice', async (t) => {
+test('a receiver with no clock asks for the lost parts again once the sender has resent the message twice', async (t) => {
   const sender = await openPeer(a);
   const receiver = await openPeer(b);
   const large = longMessage(200 * kibibyte);

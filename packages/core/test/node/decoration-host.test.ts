@@ -246,7 +246,7 @@ test('H65: dueTimer: ends and reports the error if one of its functions throws',
   await cluster.stopAll();
 });
 
-test('H65: poll: ends and reports the error if the function throws or returns an invalid delay', async (t) => {
+test('H65: poll: stops polling and reports the error if the function throws or returns an invalid delay', async (t) => {
   const { cluster, hosts } = await withHosts();
   const a = hostOf(hosts, 0);
   const cause = new Error('poll broke');

@@ -40,7 +40,7 @@ export function checkCodec(codec: Codec): void {
       'codec',
       read,
       'pass jsonCodec, or a codec that also encodes plain objects of numbers and strings',
-      'cannot encode the promises of masterLeases',
+      'cannot encode the lease grants that masterLeases sends',
     );
 }
 

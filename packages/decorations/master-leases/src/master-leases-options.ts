@@ -70,7 +70,7 @@ export function checkedMasterLeases<S>(options: MasterLeasesOptions<S>): Checked
     );
   checkedMs('masterLeases.leaseMsMax', leaseMsMax, leaseMsMin);
   if (typeof leaseMs === 'number' && leaseMsMax < leaseMs)
-    throw new InvalidError('masterLeases.leaseMsMax', leaseMsMax, `pass at least leaseMs, ${leaseMs}`);
+    throw new InvalidError('masterLeases.leaseMsMax', leaseMsMax, `pass a value of at least leaseMs (${leaseMs})`);
   if (!(typeof driftMax === 'number' && driftMax >= 0.0001 && driftMax <= 0.1))
     throw new InvalidError('masterLeases.driftMax', driftMax, 'pass a number from 0.0001 to 0.1');
   if (typeof measuresDrift !== 'boolean')
