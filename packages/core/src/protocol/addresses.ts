@@ -1,80 +1,107 @@
 import type { LifeId, NodeId, NodeInfo, Sender } from '../contracts/index.ts';
+import { hashId } from './hash-id.ts';
 
-/** After this many unanswered requests to a member, this node tries the address from its options. */
-const unansweredMax = 3;
+/** The interval between two probes of a member, in milliseconds. It is shorter for the first address, which is usually the right one. */
+const probeMs = 1_000;
+const firstProbeMs = 250;
 
-/**
- * The time for which the address from the options is tried at first, in milliseconds. Each later attempt lasts this much longer than the
- * previous one, so that two nodes cannot miss each other forever.
- */
-const tryMs = 1_000;
+/** The minimum time for which each address is tried, in milliseconds. */
+const tryLoggedMs = 1_000;
+const tryOptionMs = 3_000;
 
-/** For this many milliseconds after a switch, an answer may still be a reply to a message sent to the previous address. */
-const settleMs = 400;
+/** Later tries last up to this many milliseconds longer, at random. Otherwise, two nodes could miss each other forever. */
+const jitterMsMax = 3_000;
 
-/** After an answer, the address from the options stays in use for this many milliseconds. */
-const keepMs = 3_000;
-
+/** A member whose address in the options differs from its address in the log. */
 interface Contact {
+  readonly logged: NodeInfo;
+  readonly option: NodeInfo;
   readonly life: LifeId | undefined;
-  unanswered: number;
-  tries: number;
-  /** The address in the options is used between the times `from` and `until`. */
-  from: number;
-  until: number;
+  current: NodeInfo;
+  /** True once this life has answered a probe that was sent to `current`. */
+  isConfirmed: boolean;
+  hasSwitched: boolean;
+  /** `undefined` before the first probe. */
+  switchAt: number | undefined;
+  probeAt: number;
+}
+
+/** A question to a member. The answer repeats the nonce, and so proves which address has reached the member. */
+export interface AddressProbe {
+  readonly node: NodeInfo;
+  readonly nonce: number;
 }
 
 /**
- * Chooses the address for messages to each member. Normally, this is the address in the log. If the member does not answer there,
- * the address in this node's options is used for a while. If all nodes have moved at the same time, only the options are correct.
+ * Chooses the address for messages to each member. If the log and the options name different addresses, the node tries both in turn,
+ * beginning with the one in the log. It keeps the address at which the member answers, until the member restarts. If all nodes have
+ * moved at the same time, only the options are correct.
  */
 export class Addresses {
   readonly #options: ReadonlyMap<NodeId, NodeInfo>;
-  readonly #contacts = new Map<NodeId, Contact>();
+  #contacts = new Map<NodeId, Contact>();
 
   constructor(members: readonly NodeInfo[]) {
     this.#options = new Map(members.map((member) => [member.id, member]));
   }
 
-  /** Returns the nodes with the addresses that must be used now. */
-  resolve(nodes: readonly NodeInfo[], now: number): readonly NodeInfo[] {
-    const isMoved = ({ id }: NodeInfo): boolean => now < (this.#contacts.get(id)?.until ?? Number.NEGATIVE_INFINITY);
-    if (this.#contacts.size === 0 || !nodes.some(isMoved)) return nodes;
-    return nodes.map((node) => (isMoved(node) ? (this.#options.get(node.id) ?? node) : node));
-  }
-
-  /**
-   * Counts a request to these members. If too many requests to a member were not answered, switches to its address in the options
-   * for a while.
-   */
-  noteRequest(nodes: readonly NodeInfo[], now: number): void {
-    for (const { address, id } of nodes) {
-      const option = this.#options.get(id);
-      if (option?.address === undefined || option.address === address) continue;
-      const contact = this.#contacts.get(id) ?? newContact(undefined);
-      this.#contacts.set(id, contact);
-      contact.unanswered += 1;
-      if (contact.unanswered <= unansweredMax || now < contact.until + tryMs) continue;
-      contact.tries += 1;
-      contact.from = now;
-      contact.until = now + tryMs * contact.tries;
+  /** Updates the members and their addresses in the log. */
+  setMembers(members: readonly NodeInfo[]): void {
+    const before = this.#contacts;
+    this.#contacts = new Map();
+    for (const logged of members) {
+      const option = this.#options.get(logged.id);
+      if (option?.address === undefined || option.address === logged.address) continue;
+      const known = before.get(logged.id);
+      const isSame = known !== undefined && known.logged.address === logged.address;
+      this.#contacts.set(logged.id, isSame ? known : newContact(logged, option, known?.life));
     }
   }
 
-  /** Records that a member has answered. */
-  noteAnswer(id: NodeId, now: number): void {
-    const contact = this.#contacts.get(id);
-    if (contact === undefined) return;
-    if (now >= contact.until + settleMs) contact.unanswered = 0;
-    else if (now < contact.until && now >= contact.from + settleMs)
-      contact.until = Math.max(contact.until, now + keepMs);
+  /** Returns the nodes with the addresses that must be used now. */
+  resolve(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
+    if (this.#contacts.size === 0) return nodes;
+    return nodes.map((node) => this.#contacts.get(node.id)?.current ?? node);
   }
 
-  /** Records a message from a peer. If the peer has restarted, its address in the log is tried first again. */
+  /** The time of the next probe; `Infinity` if no address is in doubt. */
+  get dueAt(): number {
+    let dueAt = Number.POSITIVE_INFINITY;
+    for (const { isConfirmed, probeAt } of this.#contacts.values()) if (!isConfirmed) dueAt = Math.min(dueAt, probeAt);
+    return dueAt;
+  }
+
+  /** Returns the probes that are due. Switches to the other address of each member that has been silent for too long. */
+  takeProbes(now: number, random: () => number): readonly AddressProbe[] {
+    const due = [...this.#contacts.values()].filter(({ isConfirmed, probeAt }) => !isConfirmed && now >= probeAt);
+    return due.map((contact) => {
+      contact.switchAt ??= now + tryLoggedMs;
+      if (now >= contact.switchAt) {
+        const isOption = contact.current === contact.logged;
+        contact.current = isOption ? contact.option : contact.logged;
+        contact.hasSwitched = true;
+        contact.switchAt = now + (isOption ? tryOptionMs : tryLoggedMs) + random() * jitterMsMax;
+      }
+      contact.probeAt = now + (contact.hasSwitched ? probeMs : firstProbeMs);
+      return { node: contact.current, nonce: nonceOf(contact.current) };
+    });
+  }
+
+  /** Records a member's answer to a probe. The answer counts however late it is. */
+  noteAnswer(id: NodeId, nonce: number): void {
+    const contact = this.#contacts.get(id);
+    if (contact === undefined || contact.isConfirmed) return;
+    const reached = [contact.logged, contact.option].find((node) => nonceOf(node) === nonce);
+    if (reached === undefined) return;
+    contact.current = reached;
+    contact.isConfirmed = true;
+  }
+
+  /** Records a message from a peer. If the peer has restarted, it may have moved, so its address in the log is tried first again. */
   noteMessage({ id, life }: Sender): void {
     const contact = this.#contacts.get(id);
     if (contact === undefined || contact.life === life) return;
-    this.#contacts.set(id, contact.life === undefined ? { ...contact, life } : newContact(life));
+    this.#contacts.set(id, newContact(contact.logged, contact.option, life));
   }
 
   privateFields(): object {
@@ -82,6 +109,20 @@ export class Addresses {
   }
 }
 
-function newContact(life: LifeId | undefined): Contact {
-  return { life, unanswered: 0, tries: 0, from: Number.NEGATIVE_INFINITY, until: Number.NEGATIVE_INFINITY };
+function newContact(logged: NodeInfo, option: NodeInfo, life: LifeId | undefined): Contact {
+  const probeAt = Number.NEGATIVE_INFINITY;
+  return {
+    logged,
+    option,
+    life,
+    current: logged,
+    isConfirmed: false,
+    hasSwitched: false,
+    switchAt: undefined,
+    probeAt,
+  };
+}
+
+function nonceOf({ address = '' }: NodeInfo): number {
+  return Number.parseInt(hashId(address).slice(0, 12), 16);
 }

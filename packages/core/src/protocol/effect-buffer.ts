@@ -31,7 +31,7 @@ export class EffectBuffer {
 
   #resolved(effect: Effect): Effect {
     if (effect.type !== 'send') return effect;
-    const to = this.#addresses.resolve(effect.to, this.now);
+    const to = this.#addresses.resolve(effect.to);
     return to === effect.to ? effect : { ...effect, to };
   }
 

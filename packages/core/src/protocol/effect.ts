@@ -64,7 +64,7 @@ export interface DiskReport {
   readonly ms: number;
 }
 
-/** An event of a replica. */
+/** An event emitted by a replica. */
 export type ReplicaEvent =
   | { readonly type: 'commit'; readonly round: RoundNum; readonly number: CoordNum }
   | { readonly type: 'activate'; readonly participation: Participation }

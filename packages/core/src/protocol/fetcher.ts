@@ -276,7 +276,6 @@ export class Fetcher {
     peer.retained = retained;
     if (!reply && !partial) peer.stored = committed;
     if (reply) this.sendProgress([sender], false);
-    else this.#shared.addresses.noteAnswer(sender.id, this.#shared.now);
     if (this.#asked?.peer === sender.id && retained > this.#asked.from) this.#asked = undefined;
   }
 
@@ -301,7 +300,7 @@ export class Fetcher {
     const [only] = to;
     const seen = to.length === 1 && only !== undefined ? peers.get(only.id)?.seen : undefined;
     const message = seen === undefined ? progress : { ...progress, seen };
-    if (reply) this.#shared.ask(to, message);
+    if (reply) effects.send(to, message);
     else for (const node of to) effects.sendStored(node, message);
   }
 

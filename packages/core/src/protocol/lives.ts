@@ -85,7 +85,7 @@ export class Lives {
     if (isKnown) return effects.wakeAt(due);
     if (now >= this.#announcedAt + settings.tuning.retransmitMs) {
       this.#announcedAt = now;
-      this.#shared.ask(audience, { type: 'announce', incarnation });
+      effects.send(audience, { type: 'announce', incarnation });
     }
     effects.wakeAt(this.#announcedAt + settings.tuning.retransmitMs);
   }
@@ -94,7 +94,6 @@ export class Lives {
   announced(sender: Sender, { life }: AnnouncedMessage): void {
     if (life !== this.#shared.settings.life) return;
     this.#knownBy.add(sender.id);
-    this.#shared.addresses.noteAnswer(sender.id, this.#shared.now);
   }
 
   /**
@@ -164,7 +163,7 @@ export class Lives {
   }
 
   #send({ incarnation, node }: Tracked, { nonce }: Challenge): void {
-    this.#shared.ask([this.#shared.nodeOf(node)], { type: 'challenge', incarnation, nonce });
+    this.#shared.effects.send([this.#shared.nodeOf(node)], { type: 'challenge', incarnation, nonce });
   }
 
   /**
@@ -215,8 +214,7 @@ export class Lives {
     const tracked = this.#tracked.get(incarnation);
     const challenge = tracked?.challenge;
     if (tracked === undefined || tracked.node !== sender.id || challenge?.nonce !== nonce) return;
-    const { addresses, now, peers } = this.#shared;
-    addresses.noteAnswer(sender.id, now);
+    const { now, peers } = this.#shared;
     peers.peerOf(sender, now).proven = { life: sender.life, incarnation, at: now };
     const isKnown = challenge.known.has(sender.life);
     this.#note(sender, incarnation);

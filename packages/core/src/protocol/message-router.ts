@@ -95,6 +95,7 @@ export class MessageRouter {
       case 'challenge':
         return this.#handlers.lives.challenged(from, message);
       case 'response':
+        this.#shared.addresses.noteAnswer(from.id, message.nonce);
         return this.#handlers.lives.responded(from, message);
       case 'overlap':
         return this.#handlers.lives.overlapped(from, message);
@@ -156,7 +157,6 @@ export class MessageRouter {
     message: Extract<Message, { type: 'promise' | 'acceptance' | 'support' }>,
   ): void {
     const { committed, incarnation, number } = message;
-    this.#shared.addresses.noteAnswer(sender.id, this.#shared.now);
     const vote = { incarnation, life, number, ...(message.type === 'acceptance' && { accepted: message.to }) };
     this.#shared.peers.noteProgress(sender, committed, vote, this.#shared.now);
   }

@@ -352,6 +352,7 @@ export class Replica {
       if (this.#shared.participation.type === 'partiallyActive') this.#shared.refreshParticipation();
       if (this.#election.mandate?.established !== true) this.#election.requestPromises();
     }
+    this.#shared.probeAddresses();
     this.#lives.announce();
     this.#reads.run();
     this.#admission.offers.run();

@@ -3,7 +3,6 @@ import type {
   CoordNum,
   Founding,
   IncarnationId,
-  Message,
   NodeId,
   NodeInfo,
   Participation,
@@ -229,13 +228,20 @@ export class SharedState {
       next.every(
         (info, index) => info.id === this.audience[index]?.id && info.address === this.audience[index]?.address,
       );
-    if (!same) this.audience = next;
+    if (same) return;
+    this.audience = next;
+    this.addresses.setMembers(next);
   }
 
-  /** Sends a message that expects an answer. If a member does not answer, another address is tried. */
-  ask(nodes: readonly NodeInfo[], message: Message): void {
-    this.addresses.noteRequest(nodes, this.now);
-    this.effects.send(nodes, message);
+  /** Challenges the members whose addresses are in doubt. A response proves that an address is right. */
+  probeAddresses(): void {
+    const { addresses, effects, now, settings, window } = this;
+    if (addresses.dueAt === Number.POSITIVE_INFINITY) return;
+    for (const { node, nonce } of addresses.takeProbes(now, settings.random)) {
+      const incarnation = window.incarnationOf(node.id);
+      if (incarnation !== undefined) effects.send([node], { type: 'challenge', incarnation, nonce });
+    }
+    effects.wakeAt(addresses.dueAt);
   }
 
   /** Determines, from the log, the rounds in which the votes of this incarnation count (rule P10). */

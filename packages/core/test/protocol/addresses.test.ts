@@ -1,42 +1,65 @@
-// Both the log and the options can name an address for a member. The node uses the address in the log. If the member does not
-// answer there, the node also tries the address in the options for a while.
+// Goal: if the log and the options name different addresses for a member, a node finds the one at which the member answers, and keeps it.
 import test from 'ava';
-import { Addresses } from '../../src/protocol/addresses.ts';
+import { Addresses, type AddressProbe } from '../../src/protocol/addresses.ts';
 
-const logged = { id: 'b', address: 'old' };
+const logged = { id: 'b', address: 'logged' };
 
-/**
- * Sends a request to node b every 250 ms. Node b answers only at `answeringAt`, after 1 ms. Returns the address of each request.
- */
-function ask(addresses: Addresses, answeringAt: string | undefined, from: number, to: number): (string | undefined)[] {
-  const tried: (string | undefined)[] = [];
-  for (let now = from; now < to; now += 250) {
-    addresses.noteRequest([logged], now);
-    const address = addresses.resolve([logged], now)[0]?.address;
-    tried.push(address);
-    if (address === answeringAt) addresses.noteAnswer('b', now + 1);
-  }
-  return tried;
+function inDoubt(): Addresses {
+  const addresses = new Addresses([{ id: 'b', address: 'option' }]);
+  addresses.setMembers([logged]);
+  addresses.noteMessage({ id: 'b', life: 'first', cluster: undefined });
+  return addresses;
 }
 
-test("a node alternates between a silent member's two addresses until the member answers", (t) => {
-  const addresses = new Addresses([{ id: 'b', address: 'new' }]);
-  t.deepEqual(new Set(ask(addresses, undefined, 0, 5_000)), new Set(['old', 'new']));
-  t.deepEqual(new Set(ask(addresses, 'new', 20_000, 60_000).slice(20)), new Set(['new']));
-  t.is(addresses.resolve([logged], 70_000)[0], logged, 'the first request after a pause uses the address in the log');
+/** Returns the probes that are sent between two times. */
+function probes(addresses: Addresses, from: number, to: number): readonly AddressProbe[] {
+  const sent: AddressProbe[] = [];
+  for (let now = from; now < to; now = addresses.dueAt) sent.push(...addresses.takeProbes(now, () => 0));
+  return sent;
+}
+
+const addressOf = (addresses: Addresses): string | undefined => addresses.resolve([logged])[0]?.address;
+
+/** Lets the member answer the first probe that was sent to `address`, after 3 s. */
+function answerLate(addresses: Addresses, address: string): void {
+  const probe = probes(addresses, 0, 3_000).find(({ node }) => node.address === address);
+  addresses.noteAnswer('b', probe?.nonce ?? 0);
+}
+
+test("Addresses: alternates between a silent member's two addresses, beginning with the one in the log", (t) => {
+  const tried = probes(inDoubt(), 5_000, 12_000).map(({ node }) => node.address?.[0]);
+  t.is(tried.join(''), 'lllloooloo');
 });
 
-test('a node never uses the address from its options as long as the member answers', (t) => {
-  const addresses = new Addresses([{ id: 'b', address: 'outdated' }]);
-  t.deepEqual(new Set(ask(addresses, 'old', 0, 20_000)), new Set(['old']));
+test('Addresses: keeps the address at which a member has answered, even if the answer arrives after a switch', (t) => {
+  for (const address of ['logged', 'option']) {
+    const addresses = inDoubt();
+    answerLate(addresses, address);
+    t.deepEqual(probes(addresses, 3_000, 60_000), []);
+    t.is(addressOf(addresses), address);
+  }
 });
 
-test('a node tries the address from the log first after a member restarts', (t) => {
-  const addresses = new Addresses([{ id: 'b', address: 'outdated' }]);
-  addresses.noteRequest([logged], 0);
-  addresses.noteMessage({ id: 'b', life: 'first', cluster: undefined });
-  ask(addresses, undefined, 0, 1_000);
-  t.is(addresses.resolve([logged], 1_000)[0]?.address, 'outdated');
-  addresses.noteMessage({ id: 'b', life: 'next', cluster: undefined });
-  t.is(addresses.resolve([logged], 1_000)[0], logged);
+test('Addresses: ignores the answer to another challenge', (t) => {
+  const addresses = inDoubt();
+  addresses.noteAnswer('b', 7);
+  t.not(addresses.dueAt, Number.POSITIVE_INFINITY);
+});
+
+test('Addresses: tries the address in the log again after the member restarts, or after that address changes', (t) => {
+  const [restarted, changed] = [inDoubt(), inDoubt()];
+  for (const addresses of [restarted, changed]) {
+    answerLate(addresses, 'option');
+    addresses.setMembers([{ ...logged }]);
+    t.is(addressOf(addresses), 'option');
+  }
+  restarted.noteMessage({ id: 'b', life: 'next', cluster: undefined });
+  changed.setMembers([{ id: 'b', address: 'new' }]);
+  t.deepEqual([addressOf(restarted), addressOf(changed)], ['logged', 'new']);
+});
+
+test('Addresses: sends no probe if the options name the same address, or none', (t) => {
+  const addresses = new Addresses([logged, { id: 'c' }]);
+  addresses.setMembers([logged, { id: 'c', address: 'logged' }]);
+  t.is(addresses.dueAt, Number.POSITIVE_INFINITY);
 });
