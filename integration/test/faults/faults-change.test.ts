@@ -29,7 +29,7 @@ test.serial(
   },
 );
 
-test.serial('a cluster acknowledges nothing while no majority shares a bus, and resumes once one does', async (t) => {
+test.serial('a cluster acknowledges appends only while a majority of its nodes are on the same bus', async (t) => {
   const zmq = `zmq+ipc://${dataFolder(t)}`;
   const [nats, redis] = [await brokers.NATS.start(t), await brokers.Redis.start(t)];
   const cluster = await FaultCluster.start(t, [zmq]);

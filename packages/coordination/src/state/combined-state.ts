@@ -9,7 +9,7 @@ export interface OwnState {
   readonly entryTypes?: readonly string[];
 }
 
-/** The frozen form of a combined state. If only the application's own state is in use, that state is frozen without this wrapper. */
+/** The frozen form of a combined state. If the application's own state is the only one in use, it is frozen without this wrapper. */
 export interface FrozenCombination {
   /** The version of this format. The key also distinguishes the value from a frozen state of the application. */
   readonly 'paxakos/coordination': 1;

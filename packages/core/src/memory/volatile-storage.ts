@@ -50,7 +50,11 @@ class VolatileStorage implements Storage {
   }
 
   async open(): Promise<StoredLog> {
-    if (this.#isOpen) throw new StorageError('PAXAKOS_STORAGE_LOCKED', 'the storage is in use: create one per node');
+    if (this.#isOpen)
+      throw new StorageError(
+        'PAXAKOS_STORAGE_LOCKED',
+        'this storage instance is already in use: create a separate one for each node',
+      );
     this.#isOpen = true;
     return { records: noRecords() };
   }

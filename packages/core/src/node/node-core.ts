@@ -390,6 +390,6 @@ export class NodeCore {
     await Promise.race([this.driver.written, late]);
     cancel();
     if (!this.#isHung) return;
-    throw new StorageError('PAXAKOS_STORAGE_FAILED', `the storage has not answered for ${tuning.persistMsMax} ms`);
+    throw new StorageError('PAXAKOS_STORAGE_FAILED', `the storage did not respond within ${tuning.persistMsMax} ms`);
   }
 }

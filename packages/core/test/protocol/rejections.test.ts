@@ -70,7 +70,7 @@ test('H84: the log continues if two of three voters always reject one entry type
   world.checker.finish();
 });
 
-test('H84: every node reports the entry that a no-op has replaced, and the voters that rejected it', (t) => {
+test('H84: if a no-op replaces a rejected entry, every node reports that entry and the voters that rejected it', (t) => {
   const world = contested('bc');
   world.partition('abc', '');
   world.append('a', 'bad');

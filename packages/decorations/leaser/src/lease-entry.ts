@@ -54,7 +54,7 @@ export type TakeEntry = LogEntry<
 /** Renews a session, and so all its claims. The outcome is false if the session is not in the table. */
 export type ExtendEntry = LogEntry<'lease/extend', { readonly session: string }, boolean>;
 
-/** Removes claims, whether they hold their leases or are still waiting. The outcome is the number of claims that existed. */
+/** Removes claims, whether they hold their leases or are still waiting. The outcome is the number of claims actually removed. */
 export type ReleaseEntry = LogEntry<'lease/release', { readonly claims: readonly string[] }, number>;
 
 /** Removes all claims of a session whose node has stopped. The outcome is false if the session is not in the table. */
