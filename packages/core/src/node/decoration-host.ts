@@ -150,7 +150,7 @@ export class CoreDecorationHost implements DecorationHost {
     return {
       send: (receivers: readonly NodeInfo[], bytes: Uint8Array) => {
         replica.messageFilter.expectAnswersFrom(receivers);
-        communicator.send(receivers, { type: 'channel', channel: full, bytes });
+        communicator.send(replica.view.addresses.resolve(receivers), { type: 'channel', channel: full, bytes });
       },
       onMessage: (listener) => {
         const listeners = channels.get(full) ?? [];

@@ -1,9 +1,11 @@
 import type { LifeId, NodeId, NodeInfo, Sender } from '../contracts/index.ts';
 import { hashId } from './hash-id.ts';
 
-/** The interval between two probes of a member, in milliseconds. It is shorter for the first address, which is usually the right one. */
-const probeMs = 1_000;
-const firstProbeMs = 250;
+/** The interval between two probes of a member in each phase of the search, in milliseconds. */
+const probeMs = { first: 250, searching: 1_000, found: 2_000 } as const;
+
+/** The search begins again if a member has not answered for this many milliseconds. It may have moved without this node noticing. */
+const silenceMs = 6_000;
 
 /** The minimum time for which each address is tried, in milliseconds. */
 const tryLoggedMs = 1_000;
@@ -18,15 +20,14 @@ interface Contact {
   readonly option: NodeInfo;
   readonly life: LifeId | undefined;
   current: NodeInfo;
-  /** True once this life has answered a probe that was sent to `current`. */
-  isConfirmed: boolean;
-  hasSwitched: boolean;
-  /** `undefined` before the first probe. */
+  /** `first`: the node tries the address in the log. `searching`: it tries both in turn. `found`: the member answers at `current`. */
+  phase: keyof typeof probeMs;
+  /** The time at which the node gives up `current`; `undefined` before the first probe. */
   switchAt: number | undefined;
   probeAt: number;
 }
 
-/** A question to a member. The answer repeats the nonce, and so proves which address has reached the member. */
+/** A question to a member. The answer repeats the nonce, and so shows which address has reached the member. */
 export interface AddressProbe {
   readonly node: NodeInfo;
   readonly nonce: number;
@@ -34,7 +35,7 @@ export interface AddressProbe {
 
 /**
  * Chooses the address for messages to each member. If the log and the options name different addresses, the node tries both in turn,
- * beginning with the one in the log. It keeps the address at which the member answers, until the member restarts. If all nodes have
+ * beginning with the one in the log. It keeps an address for as long as the member answers there. If all nodes have
  * moved at the same time, only the options are correct.
  */
 export class Addresses {
@@ -64,37 +65,38 @@ export class Addresses {
     return nodes.map((node) => this.#contacts.get(node.id)?.current ?? node);
   }
 
-  /** The time of the next probe; `Infinity` if no address is in doubt. */
+  /** The time of the next probe; `Infinity` if the log and the options agree. */
   get dueAt(): number {
     let dueAt = Number.POSITIVE_INFINITY;
-    for (const { isConfirmed, probeAt } of this.#contacts.values()) if (!isConfirmed) dueAt = Math.min(dueAt, probeAt);
+    for (const { probeAt } of this.#contacts.values()) dueAt = Math.min(dueAt, probeAt);
     return dueAt;
   }
 
   /** Returns the probes that are due. Switches to the other address of each member that has been silent for too long. */
   takeProbes(now: number, random: () => number): readonly AddressProbe[] {
-    const due = [...this.#contacts.values()].filter(({ isConfirmed, probeAt }) => !isConfirmed && now >= probeAt);
+    const due = [...this.#contacts.values()].filter(({ probeAt }) => now >= probeAt);
     return due.map((contact) => {
       contact.switchAt ??= now + tryLoggedMs;
       if (now >= contact.switchAt) {
         const isOption = contact.current === contact.logged;
         contact.current = isOption ? contact.option : contact.logged;
-        contact.hasSwitched = true;
+        contact.phase = 'searching';
         contact.switchAt = now + (isOption ? tryOptionMs : tryLoggedMs) + random() * jitterMsMax;
       }
-      contact.probeAt = now + (contact.hasSwitched ? probeMs : firstProbeMs);
+      contact.probeAt = now + probeMs[contact.phase];
       return { node: contact.current, nonce: nonceOf(contact.current) };
     });
   }
 
   /** Records a member's answer to a probe. The answer counts however late it is. */
-  noteAnswer(id: NodeId, nonce: number): void {
+  noteAnswer(id: NodeId, nonce: number, now: number): void {
     const contact = this.#contacts.get(id);
-    if (contact === undefined || contact.isConfirmed) return;
+    if (contact === undefined) return;
     const reached = [contact.logged, contact.option].find((node) => nonceOf(node) === nonce);
     if (reached === undefined) return;
     contact.current = reached;
-    contact.isConfirmed = true;
+    contact.phase = 'found';
+    contact.switchAt = now + silenceMs;
   }
 
   /** Records a message from a peer. If the peer has restarted, it may have moved, so its address in the log is tried first again. */
@@ -116,8 +118,7 @@ function newContact(logged: NodeInfo, option: NodeInfo, life: LifeId | undefined
     option,
     life,
     current: logged,
-    isConfirmed: false,
-    hasSwitched: false,
+    phase: 'first',
     switchAt: undefined,
     probeAt,
   };

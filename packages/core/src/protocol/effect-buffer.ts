@@ -97,7 +97,8 @@ export class EffectBuffer {
     this.#effects.push({ type: 'apply', proposals });
   }
 
-  serve(to: NodeInfo, from: number, through: number, committed: number): void {
+  serve(peer: NodeInfo, from: number, through: number, committed: number): void {
+    const [to = peer] = this.#addresses.resolve([peer]);
     this.#effects.push({ type: 'serve', to, rounds: { from, to: through }, committed });
   }
 

@@ -95,7 +95,7 @@ export class MessageRouter {
       case 'challenge':
         return this.#handlers.lives.challenged(from, message);
       case 'response':
-        this.#shared.addresses.noteAnswer(from.id, message.nonce);
+        this.#shared.addresses.noteAnswer(from.id, message.nonce, this.#shared.now);
         return this.#handlers.lives.responded(from, message);
       case 'overlap':
         return this.#handlers.lives.overlapped(from, message);

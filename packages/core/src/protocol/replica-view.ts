@@ -1,5 +1,6 @@
 import type { IncarnationId, NodeId } from '../contracts/index.ts';
 import type { Acceptor } from './acceptor.ts';
+import type { Addresses } from './addresses.ts';
 import type { Learner } from './learner.ts';
 import type { Peer } from './peers.ts';
 import type { SharedState } from './shared-state.ts';
@@ -39,6 +40,7 @@ type WindowFacts =
 /** The state of a replica, as other modules may read it. Only the replica itself can change it. */
 export interface ReplicaView extends Readonly<Pick<SharedState, Facts>> {
   readonly acceptor: Readonly<Pick<Acceptor, 'accepted' | 'acceptedIn' | 'bytes' | 'greatest' | 'promised'>>;
+  readonly addresses: Pick<Addresses, 'resolve'>;
   readonly finished: ReadonlySet<IncarnationId>;
   readonly learner: Readonly<Pick<Learner, 'committed' | 'greatest' | 'hasGap' | 'missing' | 'slice'>>;
   readonly peers: { get(id: NodeId): Readonly<Peer> | undefined; all(): Iterable<Readonly<Peer>> };

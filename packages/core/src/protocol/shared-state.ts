@@ -233,7 +233,7 @@ export class SharedState {
     this.addresses.setMembers(next);
   }
 
-  /** Challenges the members whose addresses are in doubt. A response proves that an address is right. */
+  /** Challenges each member for which the log and the options name different addresses. */
   probeAddresses(): void {
     const { addresses, effects, now, settings, window } = this;
     if (addresses.dueAt === Number.POSITIVE_INFINITY) return;

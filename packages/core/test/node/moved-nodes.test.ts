@@ -1,8 +1,9 @@
 // Goal: nodes that have moved find each other, and stay in contact. Method: a network that delivers a frame only if it is sent to the
 // address at which its receiver runs.
 import test from 'ava';
-import type { Transport } from '../../src/index.ts';
-import { TestCluster } from './test-cluster.ts';
+import { defineDecoration, type Transport } from '../../src/index.ts';
+import { type ClusterOptions, type StartOptions, TestCluster } from './test-cluster.ts';
+import { TestDisk } from './test-disk.ts';
 import { add } from './test-state.ts';
 
 class AddressedCluster extends TestCluster {
@@ -25,10 +26,17 @@ class AddressedCluster extends TestCluster {
     const members = this.ids.map((each) => ({ id: each, address: `${each}@${this.configured}` }));
     return { ...options, members, transport };
   }
+
+  /** Stops all nodes, and changes their addresses. */
+  async moveAll(): Promise<void> {
+    await this.stopAll();
+    this.configured = 'new';
+    for (const id of this.ids) this.places.set(id, 'new');
+  }
 }
 
-async function founded(seed: number): Promise<AddressedCluster> {
-  const cluster = new AddressedCluster({ disks: true, seed });
+async function founded(options: ClusterOptions = {}): Promise<AddressedCluster> {
+  const cluster = new AddressedCluster({ disks: true, ...options });
   await cluster.startAll();
   await cluster.append('a', add());
   return cluster;
@@ -36,11 +44,9 @@ async function founded(seed: number): Promise<AddressedCluster> {
 
 test('a cluster whose nodes have all moved accepts appends, even after it has been idle', async (t) => {
   for (const [seed, delayMs] of [1, 1, 1, 50, 700].entries()) {
-    const cluster = await founded(seed + 1);
-    await cluster.stopAll();
-    cluster.configured = 'new';
+    const cluster = await founded({ seed: seed + 1 });
+    await cluster.moveAll();
     cluster.network.setAll({ delayMs });
-    for (const id of cluster.ids) cluster.places.set(id, 'new');
     for (const id of cluster.ids) {
       await cluster.start(id);
       await cluster.clock.pass(cluster.random() * 3_000);
@@ -53,7 +59,7 @@ test('a cluster whose nodes have all moved accepts appends, even after it has be
 });
 
 test('a node that has moved votes at its new address, even if links are slow and the options name the old one', async (t) => {
-  const cluster = await founded(1);
+  const cluster = await founded();
   await cluster.clock.run(cluster.node('a').members.setAddress('c', 'c@new'));
   await cluster.level();
   await cluster.stop('c');
@@ -62,5 +68,48 @@ test('a node that has moved votes at its new address, even if links are slow and
   cluster.network.setAll({ delayMs: 700 });
   await cluster.start('c');
   for (let sum = 2; sum < 6; sum += 1) t.is(await cluster.append('a', add()), sum);
+  await cluster.stopAll();
+});
+
+test('a node that has moved and lost its disk rejoins, although the options name its old address', async (t) => {
+  const cluster = await founded({ window: 4 });
+  await cluster.clock.run(cluster.node('a').members.setAddress('c', 'c@new'));
+  await cluster.clock.pass(10_000);
+  cluster.kill('c');
+  cluster.disks.set('c', new TestDisk());
+  cluster.places.set('c', 'new');
+  const c = await cluster.start('c');
+  await cluster.clock.until(() => c.participation.type === 'active');
+  cluster.kill('b');
+  t.is(await cluster.append('a', add()), 2);
+  await cluster.stopAll();
+});
+
+test('after all nodes have moved, stored entries and the messages of decorations reach the new addresses', async (t) => {
+  const cluster = await founded({ tuning: { recentBytesMax: 100 } });
+  await cluster.stop('c');
+  for (let count = 0; count < 10; count += 1) await cluster.append('a', add());
+  await cluster.moveAll();
+  const greeted = new Set<string>();
+  const greeter = defineDecoration()({
+    name: 'greeter',
+    install(host) {
+      const channel = host.channel('greetings');
+      channel.onMessage(() => void greeted.add(host.node.id));
+      host.poll(() => {
+        channel.send(
+          host.node.members.all.filter(({ id }) => id !== host.node.id),
+          new Uint8Array(1),
+        );
+        return 1_000;
+      });
+      return {};
+    },
+  });
+  const build: StartOptions['build'] = (builder) => builder.with(greeter);
+  await cluster.startAll({ build });
+  await cluster.level();
+  t.is(cluster.logs('c')[0]?.length, 11);
+  await cluster.clock.until(() => greeted.size === 3);
   await cluster.stopAll();
 });

@@ -14,7 +14,8 @@ function inDoubt(): Addresses {
 /** Returns the probes that are sent between two times. */
 function probes(addresses: Addresses, from: number, to: number): readonly AddressProbe[] {
   const sent: AddressProbe[] = [];
-  for (let now = from; now < to; now = addresses.dueAt) sent.push(...addresses.takeProbes(now, () => 0));
+  for (let now = Math.max(from, addresses.dueAt); now < to; now = addresses.dueAt)
+    sent.push(...addresses.takeProbes(now, () => 0));
   return sent;
 }
 
@@ -23,7 +24,7 @@ const addressOf = (addresses: Addresses): string | undefined => addresses.resolv
 /** Lets the member answer the first probe that was sent to `address`, after 3 s. */
 function answerLate(addresses: Addresses, address: string): void {
   const probe = probes(addresses, 0, 3_000).find(({ node }) => node.address === address);
-  addresses.noteAnswer('b', probe?.nonce ?? 0);
+  addresses.noteAnswer('b', probe?.nonce ?? 0, 3_000);
 }
 
 test("Addresses: alternates between a silent member's two addresses, beginning with the one in the log", (t) => {
@@ -35,15 +36,31 @@ test('Addresses: keeps the address at which a member has answered, even if the a
   for (const address of ['logged', 'option']) {
     const addresses = inDoubt();
     answerLate(addresses, address);
-    t.deepEqual(probes(addresses, 3_000, 60_000), []);
-    t.is(addressOf(addresses), address);
+    for (let now = 3_000; now < 60_000; now += 2_000) {
+      const sent = probes(addresses, now, now + 2_000);
+      t.deepEqual(
+        sent.map(({ node }) => node.address),
+        [address],
+      );
+      addresses.noteAnswer('b', sent[0]?.nonce ?? 0, now);
+    }
   }
+});
+
+test('Addresses: tries the other address again if a member stops answering', (t) => {
+  const addresses = inDoubt();
+  answerLate(addresses, 'option');
+  probes(addresses, 3_000, 9_000);
+  t.is(addressOf(addresses), 'option');
+  probes(addresses, 9_000, 10_000);
+  t.is(addressOf(addresses), 'logged');
 });
 
 test('Addresses: ignores the answer to another challenge', (t) => {
   const addresses = inDoubt();
-  addresses.noteAnswer('b', 7);
-  t.not(addresses.dueAt, Number.POSITIVE_INFINITY);
+  addresses.noteAnswer('b', 7, 0);
+  probes(addresses, 0, 2_000);
+  t.is(addressOf(addresses), 'option');
 });
 
 test('Addresses: tries the address in the log again after the member restarts, or after that address changes', (t) => {
