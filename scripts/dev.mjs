@@ -44,11 +44,12 @@ async function test(task, args) {
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
     process.once(signal, () => interruption.abort(128 + constants.signals[signal]));
-  const flags = ['--continue=dependencies-successful', ...(process.env.CI === 'true' ? ['--force'] : []), ...args];
+  const flags = ['--continue=dependencies-successful', ...args];
   const built = await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
   if (interruption.signal.aborted) return interruption.signal.reason;
-  // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task.
-  const tested = await turbo([task, '--only', '--output-logs=hash-only', ...flags, '--', '--tap']);
+  // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task. With
+  // `--only`, the key ignores changes to other packages, so a cached result could hide a failure.
+  const tested = await turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, '--', '--tap']);
   if (interruption.signal.aborted) return interruption.signal.reason;
   const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
   const passes = await printTotals(task, { isWhole });
