@@ -9,22 +9,20 @@ const keptCharsMax = 64;
 
 const hexDigits: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** Returns an array filled with `undefined`. Engines access a filled array faster than a sparse one. */
-function emptyPlaces(): undefined[] {
-  return new Array<undefined>(places).fill(undefined);
-}
+/** Each table begins as a copy of this array. It is filled, because engines access a filled array faster than a sparse one. */
+const emptyPlaces: readonly undefined[] = Array.from({ length: places }, () => undefined);
 
 /**
  * Caches recently decoded values. Messages contain the same ids and coordination numbers again and again. The cache avoids creating
  * a new string or object each time.
  */
 export class ValueCache {
-  readonly #texts: (string | undefined)[] = emptyPlaces();
-  readonly #longIds: (string | undefined)[] = emptyPlaces();
+  readonly #texts: (string | undefined)[] = emptyPlaces.slice();
+  readonly #longIds: (string | undefined)[] = emptyPlaces.slice();
   readonly #longIdBytes: Uint8Array = new Uint8Array(places * 16);
-  readonly #numbers: (CoordNum | undefined)[] = emptyPlaces();
-  readonly #nodes: (NodeInfo | undefined)[] = emptyPlaces();
-  readonly #senders: (Sender | undefined)[] = emptyPlaces();
+  readonly #numbers: (CoordNum | undefined)[] = emptyPlaces.slice();
+  readonly #nodes: (NodeInfo | undefined)[] = emptyPlaces.slice();
+  readonly #senders: (Sender | undefined)[] = emptyPlaces.slice();
 
   /** Returns the string that a part of `bytes` encodes. Throws a `TypeError` if the part is not valid UTF-8. */
   text(bytes: Uint8Array, from: number, to: number): string {
