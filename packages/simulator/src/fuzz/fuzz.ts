@@ -53,7 +53,7 @@ function judge(
 ): boolean {
   const growth = heapAfter - heapBefore;
   const share = rate / normalRate;
-  const slowest = slow.slice(0, 3).map(({ ms, type }) => `${ms.toFixed(2)} ms (${type})`);
+  const slowest = slow.slice(0, 3).map(({ index, ms, type }) => `${ms.toFixed(2)} ms (${type}, frame ${index})`);
   print(`${frames.toLocaleString('en')} frames from a ${who}: ${(meanMs * 1_000).toFixed(1)} µs per frame`);
   print(`  slowest   ${slowest.join(', ') || 'under 0.5 ms'}`);
   print(`  heap      ${(heapBefore / 1e6).toFixed(1)} MB before, ${(growth / 1e6).toFixed(1)} MB more after`);
