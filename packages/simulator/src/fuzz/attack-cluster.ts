@@ -14,7 +14,7 @@ const warmUpFramesMax = 100_000;
 
 /**
  * During the warm-up, every 50th frame is accompanied by a request for entries from the storage. Random frames rarely make such a request,
- * so the code that serves it would otherwise stay unoptimised, and one request in a million would take 2 ms.
+ * so the code that serves it would otherwise stay unoptimised.
  */
 const storedEvery = 50;
 
