@@ -42,8 +42,8 @@ const meter = {
 };
 
 if (process.send === undefined) {
-  // Without this flag, V8 would discard the compiled code of functions that rarely run.
-  const common = ['--no-flush-bytecode'];
+  // The first flag keeps the compiled code of functions that rarely run. The second one frees buffers within the measured GC pause.
+  const common = ['--no-flush-bytecode', '--no-concurrent-array-buffer-sweeping'];
   const flags = [
     ['--min-semi-space-size=16', '--max-semi-space-size=16', '--interrupt-budget=66000'],
     ['--min-semi-space-size=23', '--max-semi-space-size=23', '--interrupt-budget=47000'],
@@ -56,7 +56,10 @@ if (process.send === undefined) {
 }
 
 async function run(frames, seed, execArgv) {
-  const child = fork(fileURLToPath(import.meta.url), [frames, seed], { execArgv });
+  // By default, glibc merges freed buffers only at the next allocation of 1 kB or more. That takes up to 2 ms after a garbage
+  // collection, and would count towards the next frame with a long reply. With this setting, glibc merges them during the collection.
+  const env = { ...process.env, GLIBC_TUNABLES: 'glibc.malloc.mxfast=0' };
+  const child = fork(fileURLToPath(import.meta.url), [frames, seed], { env, execArgv });
   const failed = once(child, 'exit').then(([code]) => {
     throw new Error(`a run ended with code ${code} and no result`);
   });
