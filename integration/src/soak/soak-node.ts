@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { createHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { createHistogram } from 'node:perf_hooks';
 import { BytesMap, StateMap } from '@paxakos/core';
 import { type LeaseTable, leaser } from '@paxakos/leaser';
 import { releaser } from '@paxakos/releaser';
 import { startNode } from 'paxakos';
+import { PauseMeter, type Pauses } from './pause-meter.ts';
 import { type SoakEntry, SoakState, textOf } from './soak-state.ts';
 
 /** The settings of a node. */
@@ -29,7 +29,7 @@ export interface SoakStatus {
 }
 
 /** The measurements of a node since the last report. Times are in ms. */
-export interface SoakReport {
+export interface SoakReport extends Pauses {
   readonly appends: number;
   readonly failed: number;
   readonly medianMs: number;
@@ -37,16 +37,10 @@ export interface SoakReport {
   readonly slowestMs: number;
   /** The number of appends that took 100 ms or more. */
   readonly slow: number;
-  /** The longest pause of the event loop, and the number of pauses of more than 50 ms. */
-  readonly pauseMs: number;
-  readonly longPauses: number;
-  readonly pauseP999Ms: number;
-  /** The longest turn of the event loop in processor time, which other processes on the machine do not affect; 0 if it is not known. */
-  readonly turnCpuMs: number;
-  readonly longTurns: number;
   /** The number of times that this node became the leader. */
   readonly elected: number;
   readonly leasesLost: number;
+  /** The most memory that the process has used since it started. */
   readonly rssBytes: number;
   /** The processor time of the process, as a share of the time that has passed. */
   readonly cpuShare: number;
@@ -54,24 +48,19 @@ export interface SoakReport {
 }
 
 const tickMs = 10;
-const longPauseMs = 50;
 const slowAppendMs = 100;
 
 /** One node of the soak test, with the default features of `startNode`. It appends at a steady rate and holds a lease. */
 export class SoakNode {
   readonly #node: Awaited<ReturnType<typeof startSoakNode>>;
   readonly #setup: SoakSetup;
-  readonly #pauses = monitorEventLoopDelay({ resolution: 1 });
+  readonly #pauses = new PauseMeter();
   #latencies = createHistogram();
   #appended = 0;
   #failed = 0;
   #slow = 0;
   #elected = 0;
   #leasesLost = 0;
-  #longPauses = 0;
-  #turnCpuMs = 0;
-  #longTurns = 0;
-  #rssBytes = 0;
   #perSecond = 0;
   #owed = 0;
   #isStopping = false;
@@ -86,20 +75,13 @@ export class SoakNode {
     });
     for (const type of ['eject', 'hookError', 'failure', 'trouble'] as const)
       node.on(type, (event) => console.error(setup.id, event));
-    this.#pauses.enable();
     let last = performance.now();
-    let lastCpuMs = threadCpuMs();
     setInterval(() => {
       const now = performance.now();
-      const cpuMs = threadCpuMs();
-      this.#turnCpuMs = Math.max(this.#turnCpuMs, cpuMs - lastCpuMs);
-      if (cpuMs - lastCpuMs > longPauseMs) this.#longTurns += 1;
-      lastCpuMs = cpuMs;
-      if (now - last > tickMs + longPauseMs) this.#longPauses += 1;
+      this.#pauses.tick();
       this.#owed += (this.#perSecond * (now - last)) / 1_000;
       last = now;
       for (; this.#owed >= 1; this.#owed -= 1) void this.#append(now);
-      this.#rssBytes = Math.max(this.#rssBytes, process.memoryUsage.rss());
     }, tickMs).unref();
   }
 
@@ -137,7 +119,6 @@ export class SoakNode {
   /** Returns the measurements, and resets them. */
   report(): SoakReport {
     const latency = this.#latencies;
-    const ms = (nanoseconds: number): number => nanoseconds / 1e6;
     const cpu = process.cpuUsage(this.#cpuUsed);
     const now = performance.now();
     const report: SoakReport = {
@@ -147,29 +128,20 @@ export class SoakNode {
       medianMs: latency.count === 0 ? 0 : latency.percentile(50) / 1_000,
       p99Ms: latency.count === 0 ? 0 : latency.percentile(99) / 1_000,
       slowestMs: latency.count === 0 ? 0 : latency.max / 1_000,
-      pauseMs: ms(this.#pauses.max),
-      pauseP999Ms: ms(this.#pauses.percentile(99.9)),
-      longPauses: this.#longPauses,
-      turnCpuMs: this.#turnCpuMs,
-      longTurns: this.#longTurns,
+      ...this.#pauses.take(),
       elected: this.#elected,
       leasesLost: this.#leasesLost,
-      rssBytes: this.#rssBytes,
+      rssBytes: process.resourceUsage().maxRSS * 1_024,
       cpuShare: (cpu.user + cpu.system) / 1_000 / (now - this.#reportedAt),
       verify: `last confirmed: ${this.#node.verify.lastConfirmed ?? 'none'}`,
     };
     this.#reportedAt = now;
     this.#cpuUsed = process.cpuUsage();
     this.#latencies = createHistogram();
-    this.#pauses.reset();
     this.#failed = 0;
     this.#slow = 0;
-    this.#longPauses = 0;
-    this.#turnCpuMs = 0;
-    this.#longTurns = 0;
     this.#elected = 0;
     this.#leasesLost = 0;
-    this.#rssBytes = process.memoryUsage.rss();
     return report;
   }
 
@@ -212,15 +184,6 @@ export class SoakNode {
         await new Promise((resolve) => setTimeout(resolve, 1_000));
       }
     }
-  }
-}
-
-/** Returns the processor time of the main thread, in milliseconds; 0 on systems other than Linux. */
-function threadCpuMs(): number {
-  try {
-    return Number(readFileSync('/proc/thread-self/schedstat', 'latin1').split(' ', 1)[0]) / 1e6;
-  } catch {
-    return 0;
   }
 }
 

@@ -11,7 +11,7 @@ const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)} MB`;
 function describe(id: string, report: SoakReport): string {
   const { appends, failed, medianMs, p99Ms, slowestMs } = report;
   const appending = `${appends} appends (${failed} failed), median ${medianMs.toFixed(1)} ms, p99 ${p99Ms.toFixed(0)} ms, slowest ${slowestMs.toFixed(0)} ms`;
-  const pausing = `longest pause ${report.pauseMs.toFixed(0)} ms, p99.9 ${report.pauseP999Ms.toFixed(1)} ms, ${report.longPauses} over 50 ms; longest turn ${report.turnCpuMs.toFixed(0)} ms of CPU, ${report.longTurns} over 50 ms`;
+  const pausing = `longest pause ${report.pauseMs.toFixed(0)} ms, p99.9 ${report.pauseP999Ms.toFixed(1)} ms, longest turn ${report.turnCpuMs.toFixed(0)} ms of CPU, longest wait for a CPU ${report.turnWaitMs.toFixed(0)} ms`;
   const rest = `elected ${report.elected} times, ${report.leasesLost} leases lost, ${megabytes(report.rssBytes)}, ${Math.round(report.cpuShare * 100)} % of a core, ${report.verify}`;
   return `${id}: ${appending}; ${pausing}; ${rest}`;
 }
@@ -60,12 +60,13 @@ export async function soak(args: readonly string[]): Promise<void> {
     startedAt = performance.now();
     let hasLostDisk = false;
     const reports: SoakReport[] = [];
-    while (performance.now() < startedAt + runMs) {
+    for (;;) {
       await sleep(reportMs);
       for (const [id, report] of await cluster.reports()) {
         console.log(describe(id, report));
         reports.push(report);
       }
+      if (hasLostDisk && performance.now() >= startedAt + runMs) break;
       if (hasLostDisk || performance.now() < startedAt + runMs * 0.4) continue;
       hasLostDisk = true;
       const tookMs = await cluster.loseDisk('c');
