@@ -127,7 +127,8 @@ export interface NodeOptions<S extends AnyState> {
   /**
    * The node stores a snapshot each time its log has grown by this many bytes, on average. The threshold varies randomly by up to 50%, so
    * that the nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits
-   * until the log has grown by a quarter of that snapshot's size.
+   * until the log has grown by a quarter of that snapshot's size. A lagging node waits until it has caught up, or until its log has
+   * grown eight times as much.
    * @defaultValue 64 MiB
    */
   readonly snapshotEveryBytes?: number;

@@ -1,5 +1,8 @@
 import type { Random } from '../contracts/index.ts';
 
+/** The factor by which a lagging node postpones its snapshot. The limit bounds the log of a node that never catches up. */
+const laggingFactor = 8;
+
 /** Decides how much the log may grow before the next snapshot is due. */
 export class SnapshotSchedule {
   readonly #everyBytes: number;
@@ -14,9 +17,11 @@ export class SnapshotSchedule {
     this.#dueBytes = this.#varied(snapshotEveryBytes);
   }
 
-  /** The log growth, in bytes, after which a snapshot is due. */
-  get dueBytes(): number {
-    return this.#dueBytes;
+  /** Returns true if a snapshot is due after the log has grown by `bytes`. */
+  isDue(bytes: number, isLagging: () => boolean): boolean {
+    if (bytes < this.#dueBytes) return false;
+    // A node that catches up changes its state so fast that a frozen copy would soon need as much memory as the state itself.
+    return bytes >= this.#dueBytes * laggingFactor || !isLagging();
   }
 
   /** Records that a snapshot of this size was stored. */

@@ -148,8 +148,8 @@ export class Snapshots {
   storeIfDue(): void {
     const { applier, driver, replica } = this.#parts;
     const isOverdue = (this.#isOverdue || this.lacksBase) && applier.round >= replica.view.learner.committed;
-    if (this.#isStoring || this.#saving !== undefined || (driver.bytesWritten < this.#schedule.dueBytes && !isOverdue))
-      return;
+    if (this.#isStoring || this.#saving !== undefined) return;
+    if (!isOverdue && !this.#schedule.isDue(driver.bytesWritten, () => replica.status === 'lagging')) return;
     this.#isStoring = true;
     this.store()
       // Nothing is lost, because the storage keeps the log. The node tries again once the log has grown further.

@@ -197,3 +197,26 @@ test('H82: the nodes of a cluster do not all store a snapshot of the same round'
   for (const [a, b, c] of rounds) t.false(a !== '0' && a === b && b === c, `all nodes store a snapshot of round ${a}`);
   await cluster.stopAll();
 });
+
+for (const [entries, behaviour, isPostponed] of [
+  [300, 'stores no snapshot until it has caught up', true],
+  [1_500, 'stores a snapshot if its log grows eight times as much as usual', false],
+] as const) {
+  test(`H82: a lagging node ${behaviour}`, async (t) => {
+    const cluster = await largeCluster(10);
+    cluster.network.cut('c');
+    for (let count = 0; count < entries; count += 1) await cluster.put(`${count % 7}`, 'y'.repeat(150));
+    const c = cluster.nodes.get('c') as PaxakosNode<Op, Items>;
+    const disk = cluster.disks.get('c') as TestDisk;
+    const before = disk.snapshot;
+    cluster.network.heal();
+    cluster.network.setAll({ delayMs: 20 });
+    const { round } = await cluster.clock.run(
+      (cluster.nodes.get('a') as PaxakosNode<Op, Items>).append({ id: 'last', type: 'put', key: '', text: '' }),
+    );
+    await cluster.clock.until(() => disk.snapshot !== before);
+    t.is(disk.snapshot?.round === round, isPostponed, `the snapshot is at round ${disk.snapshot?.round} of ${round}`);
+    await cluster.clock.until(() => c.round === round);
+    await cluster.stopAll();
+  });
+}

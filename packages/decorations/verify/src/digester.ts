@@ -52,9 +52,10 @@ export class Digester {
 
   /**
    * Computes the digest of the current state, after `round`, and passes it to `done`. Passes `undefined` instead if the state is
-   * at a different round, if the digest fails or was already requested, or if a later digest replaces it.
+   * at a different round, if the digest fails or was already requested, or if a later digest replaces it. With `skipsLarge`, also
+   * passes `undefined` for a large state.
    */
-  begin(round: RoundNum, done: (digest: Digest | undefined) => void): void {
+  begin(round: RoundNum, done: (digest: Digest | undefined) => void, skipsLarge = false): void {
     const { freezeState, node, reportError } = this.#host;
     if (this.#own !== undefined) return done(this.#ownDigest(this.#own, round));
     const isKnown = this.#running?.round === round || this.#next?.round === round;
@@ -69,6 +70,7 @@ export class Digester {
         if (isDone) return done(builder.digest);
         builder.add(value as Uint8Array);
       }
+      if (skipsLarge) return done(undefined);
       this.#next?.done(undefined);
       this.#next = { round, builder, parts, done };
     } catch (error) {

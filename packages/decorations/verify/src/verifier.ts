@@ -189,10 +189,10 @@ export class Verifier {
   }
 
   #look(round: RoundNum): void {
-    const { clock } = this.#host;
+    const { clock, node } = this.#host;
     const sinceMs = clock.now() - this.checkedAt;
     this.checkedAt = clock.now();
-    this.#digester.begin(round, (digest) => {
+    const compare = (digest: Digest | undefined): void => {
       if (digest === undefined) return;
       this.#note(round, digest);
       this.#open.set(round, 0);
@@ -201,7 +201,9 @@ export class Verifier {
       this.#judge(round);
       this.#askLater();
       this.#adaptPace(round, sinceMs);
-    });
+    };
+    // A node that catches up changes its state so fast that a frozen copy would soon need as much memory as the state itself.
+    this.#digester.begin(round, compare, node.status === 'lagging');
   }
 
   /** Compares the states less often if the digests take too much time, and more often again if they do not. */

@@ -86,3 +86,19 @@ test("verify: ejects a large state that differs from the majority's", async (t) 
   t.is(cluster.node('a').status, 'leading');
   await cluster.stopAll();
 });
+
+test('H82: verify: a lagging node skips the checkpoints of a large state, and compares again once it has caught up', async (t) => {
+  const { cluster, encoded } = await largeStates(0, { everyRounds: 100, intervalMs: 1e6 });
+  cluster.network.cut('c');
+  await cluster.appendTo('a', 290);
+  cluster.network.heal();
+  cluster.network.setAll({ delayMs: 20 });
+  await cluster.append('a', add());
+  await cluster.level();
+  await cluster.clock.pass(1_000);
+  // At each checkpoint, a node encodes its first parts, to find out whether the state is large.
+  t.true(encoded.filter((id) => id === 'c').length < partsCount / 2);
+  await cluster.appendTo('a', 300);
+  await cluster.clock.until(isConfirmed(cluster, 300));
+  await cluster.stopAll();
+});
