@@ -81,3 +81,11 @@ test('verify sample: finds and repairs a corrupted state', async (t) => {
   const stdout = await run('verify');
   t.regex(stdout, /^c went wrong in one of the rounds 11 to 20\na majority confirms c's state: true\nc reads (20)\n$/);
 });
+
+test('leadership sample: the leader hands its leadership to the chosen node', async (t) => {
+  t.is((await run('leadership')).trim(), 'b leads now');
+});
+
+test('session sample: a payment that is appended on two nodes takes effect once', async (t) => {
+  t.is((await run('session')).trim(), 'a: 700 cents are left\nb: 700 cents are left');
+});

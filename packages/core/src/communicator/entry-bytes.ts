@@ -11,27 +11,40 @@ export const entryTypeBytesMax = 255;
 /** The offset of the id. It follows four one-byte fields: version, kind, id length and type length. */
 const idAt = 4;
 
-const kinds: readonly EntryKind[] = ['application', 'noop', 'rejoin', 'members'];
+/** The kinds, by their codes. The last code stands for an application entry with a session ticket. */
+const kinds: readonly EntryKind[] = ['application', 'noop', 'rejoin', 'members', 'application'];
+const withTicket = 4;
 const nothing: Uint8Array = new Uint8Array(0);
 
 /**
  * Creates an entry and its bytes: version, kind, length of the id, length of the type, id, type, payload. Only application entries have a
- * type.
+ * type. If such an entry has a session ticket, the length of the ticket and the ticket precede the payload.
  */
-export function makeEntry(kind: EntryKind, id: Uint8Array, payload: Uint8Array, type: Uint8Array = nothing): Entry {
+export function makeEntry(
+  kind: EntryKind,
+  id: Uint8Array,
+  payload: Uint8Array,
+  type: Uint8Array = nothing,
+  ticket?: Uint8Array,
+): Entry {
   if (id.length > entryIdBytesMax)
     throw new RangeError(`an entry's id has ${id.length} bytes; the limit is ${entryIdBytesMax}`);
   if (type.length > entryTypeBytesMax)
     throw new RangeError(`an entry's type has ${type.length} bytes; the limit is ${entryTypeBytesMax}`);
   const typeAt = idAt + id.length;
-  const payloadAt = typeAt + type.length;
+  const typeTo = typeAt + type.length;
+  const payloadAt = ticket === undefined ? typeTo : typeTo + 1 + ticket.length;
   const bytes = new Uint8Array(payloadAt + payload.length);
   bytes[0] = entryVersion;
-  bytes[1] = kinds.indexOf(kind);
+  bytes[1] = ticket === undefined ? kinds.indexOf(kind) : withTicket;
   bytes[2] = id.length;
   bytes[3] = type.length;
   bytes.set(id, idAt);
   bytes.set(type, typeAt);
+  if (ticket !== undefined) {
+    bytes[typeTo] = ticket.length;
+    bytes.set(ticket, typeTo + 1);
+  }
   bytes.set(payload, payloadAt);
   return { kind, id: bytes.subarray(idAt, typeAt), bytes };
 }
@@ -49,12 +62,12 @@ export function entryFrom(bytes: Uint8Array): Entry | undefined {
 
 /** Returns the type of an entry; an empty string for a system entry. Throws a `TypeError` if the type is not valid UTF-8. */
 export function typeOf(entry: Entry): string {
-  return decodeUtf8(entry.bytes, idAt + entry.id.length, payloadStart(entry.bytes));
+  return decodeUtf8(entry.bytes, idAt + entry.id.length, typeEnd(entry.bytes));
 }
 
 /** Returns the type of an entry in UTF-8, as a view of the entry's bytes. */
 export function typeBytesOf(entry: Entry): Uint8Array {
-  return entry.bytes.subarray(idAt + entry.id.length, payloadStart(entry.bytes));
+  return entry.bytes.subarray(idAt + entry.id.length, typeEnd(entry.bytes));
 }
 
 /** Returns the payload as a view of the entry's bytes. */
@@ -62,6 +75,16 @@ export function payloadOf(entry: Entry): Uint8Array {
   return entry.bytes.subarray(payloadStart(entry.bytes));
 }
 
+/** Returns the session ticket as a view of the entry's bytes; `undefined` if the entry has none. */
+export function ticketBytesOf({ bytes }: Entry): Uint8Array | undefined {
+  return bytes[1] === withTicket ? bytes.subarray(typeEnd(bytes) + 1, payloadStart(bytes)) : undefined;
+}
+
 function payloadStart(bytes: Uint8Array): number {
+  const at = typeEnd(bytes);
+  return bytes[1] === withTicket ? at + 1 + (bytes[at] ?? 0) : at;
+}
+
+function typeEnd(bytes: Uint8Array): number {
   return idAt + (bytes[2] as number) + (bytes[3] as number);
 }

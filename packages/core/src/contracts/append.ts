@@ -1,5 +1,6 @@
 import type { AppendError } from './errors.ts';
 import type { RoundNum } from './numbers.ts';
+import type { SessionTicket } from './session.ts';
 
 /** Determines what an append does if its node does not lead. */
 export type AppendLeadership =
@@ -54,6 +55,12 @@ export interface AppendOptions {
   readonly retry?: RetryPolicy;
   /** Aborts the append. If the entry has already been proposed, it may still be committed. */
   readonly signal?: AbortSignal;
+  /**
+   * A ticket from `session.next()`. The entry takes effect at most once, no matter how often and on which nodes you append it with this
+   * ticket. Each of these appends resolves to the same round and the same outcome, once the node has applied the entry. The `effect` of
+   * an error describes only this call, not earlier calls with the same ticket.
+   */
+  readonly session?: SessionTicket;
 }
 
 /** The result of a successful append: the entry is committed in `round`, and stays there forever. */

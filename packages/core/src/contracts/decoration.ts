@@ -3,9 +3,9 @@ import type { Clock, Random } from './clock.ts';
 import type { Codec } from './codec.ts';
 import type { EventOfType, PaxakosEvent } from './event.ts';
 import type { AnyLogEntry } from './log-entry.ts';
-import type { NodeInfo } from './node-info.ts';
+import type { NodeInfo, Sender } from './node-info.ts';
 import type { CoordNum, IncarnationId, NodeId, RoundNum } from './numbers.ts';
-import type { PaxakosNode, ReadOptions } from './paxakos-node.ts';
+import type { PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
 import type { StoredSnapshot } from './storage.ts';
 import type { Voter } from './voter.ts';
 
@@ -82,6 +82,17 @@ export interface Channel {
   onMessage(listener: (sender: NodeInfo, bytes: Uint8Array) => void): void;
 }
 
+/**
+ * Exchanges messages with processes that need not be members. Anyone on the bus can send to it, so the decoration must check each message
+ * and limit the memory that it spends on the senders (rule P14). Messages from another cluster do not arrive.
+ */
+export interface ClientChannel {
+  /** Sends bytes to a process. Never throws and never waits. The node uses no address that a client names. */
+  send(client: NodeId, bytes: Uint8Array): void;
+  /** Calls `listener` for each message. If the sender does not know the cluster's id yet, `sender.cluster` is `undefined` (rule P13). */
+  onMessage(listener: (sender: Sender, bytes: Uint8Array) => void): void;
+}
+
 /** A vote on one of this node's bids, proposals or heartbeats. */
 export interface VoteSeen {
   /** `'support'` is the answer to a heartbeat. */
@@ -142,10 +153,7 @@ export interface MandateSeen {
 export type AppendFunction = (entry: AnyLogEntry, options: AppendOptions) => Promise<Commit<unknown>>;
 
 /** The read function of one layer: of the node itself, or of a decoration. */
-export type ReadFunction = <Result>(
-  fn: (state: unknown, round: RoundNum) => Result,
-  options: ReadOptions,
-) => Promise<Result>;
+export type ReadFunction = <Result>(fn: StateReader<unknown, Result>, options: ReadOptions) => Promise<Result>;
 
 /** A decoration option: a value, or a function that computes the value from the current state on each use. */
 export type OfState<S, Value = number> = Value | ((state: S) => Value);
@@ -211,6 +219,17 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * names, because each of them has its own channels.
    */
   channel(this: void, name: string): Channel;
+  /** Returns the channel with the given name for processes that are not members. */
+  clientChannel(this: void, name: string): ClientChannel;
+  /** Gives up this node's leadership or its bid. Appends that have no round yet fail with a `LostError`. */
+  stepDown(this: void): void;
+  /** Reports whether this node is cut off from a majority. While it is, its status is `cutOff` instead of `leading` or `following`. */
+  reportCutOff(this: void, isCutOff: boolean): void;
+  /**
+   * Calls `fn` when `stop()` is called, while the node still works. The node waits for these functions for up to 5 s in all. The function
+   * that was added last runs first. If `fn` throws or rejects, the node emits a `hookError` event.
+   */
+  beforeStop(this: void, fn: () => void | Promise<void>): void;
   /**
    * Calls `fn` once the node has started, and then repeatedly. `fn` returns the delay before the next call in milliseconds, or
    * `undefined` to stop. Calls do not overlap. If `fn` throws or rejects, the calls end, and the node emits a `hookError` event.

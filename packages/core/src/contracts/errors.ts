@@ -1,3 +1,4 @@
+import { describeNoQuorum } from './describe-no-quorum.ts';
 import type { ChangeRefusal } from './member-change.ts';
 import type { NodeId, RoundNum } from './numbers.ts';
 
@@ -170,6 +171,7 @@ export type AppendErrorCode =
   | 'PAXAKOS_UPGRADE'
   | 'PAXAKOS_OVERLOADED'
   | 'PAXAKOS_ABORTED'
+  | 'PAXAKOS_SESSION_EXPIRED'
   | 'PAXAKOS_DECORATION'
   | 'PAXAKOS_SHUT_DOWN';
 
@@ -274,10 +276,13 @@ export class NoQuorumError extends AppendError implements NoQuorumReasons {
   readonly discards: readonly Refusal[];
   readonly communicationErrors: readonly Refusal[];
 
-  /** `voters`: the members that vote in the round, if they are known. They appear only in the message. */
-  constructor(effect: AppendEffect, reasons: NoQuorumReasons, voters: readonly NodeId[] = []) {
+  /**
+   * `voters`: the members that vote in the round, if they are known. `silentMs`: the time since this node last heard from any member that
+   * did not answer. Both appear only in the message.
+   */
+  constructor(effect: AppendEffect, reasons: NoQuorumReasons, voters: readonly NodeId[] = [], silentMs = 0) {
     const { abstentions, rejections, discards, communicationErrors } = reasons;
-    super('PAXAKOS_NO_QUORUM', effect, describeNoQuorum(reasons, voters));
+    super('PAXAKOS_NO_QUORUM', effect, describeNoQuorum(reasons, voters, silentMs));
     this.abstentions = abstentions;
     this.rejections = rejections;
     this.discards = discards;
@@ -348,10 +353,14 @@ export class OverloadedError extends AppendError {
 
 /** The signal of the append was aborted. The error's `name` is `AbortError`, as in web APIs. Code: `PAXAKOS_ABORTED`. */
 export class AbortedError extends AppendError {
-  /** `last`: the error of the last attempt that failed before the signal was aborted. It appears only in the message. */
-  constructor(effect: AppendEffect, reason: unknown, last?: AppendError) {
+  /**
+   * `last`: the error of the last attempt that failed before the signal was aborted. `awaited`: a phrase for the thing that the call was
+   * waiting for. Both appear only in the message.
+   */
+  constructor(effect: AppendEffect, reason: unknown, last?: AppendError, awaited?: string) {
+    const wait = awaited === undefined ? '' : ` while it waited for ${awaited}`;
     const detail = last === undefined ? '' : `; its last attempt failed: ${last.message}`;
-    super('PAXAKOS_ABORTED', effect, `the call was aborted by its signal${detail}`, { cause: reason });
+    super('PAXAKOS_ABORTED', effect, `the call was aborted by its signal${wait}${detail}`, { cause: reason });
     this.name = 'AbortError';
   }
 }
@@ -369,26 +378,6 @@ export class ShutDownError extends AppendError {
   constructor(effect: AppendEffect, cause?: unknown) {
     super('PAXAKOS_SHUT_DOWN', effect, 'this node is shut down', cause === undefined ? {} : { cause });
   }
-}
-
-function describeNoQuorum(reasons: NoQuorumReasons, voters: readonly NodeId[]): string {
-  const { abstentions, rejections, discards, communicationErrors } = reasons;
-  const lists = [
-    ['no answer from', communicationErrors],
-    ['abstained:', abstentions],
-    ['rejected by', rejections],
-    ['not counted:', discards],
-  ] as const;
-  const details = lists
-    .filter(([, refusals]) => refusals.length > 0)
-    .map(([what, refusals]) => `${what} ${refusals.map(({ node }) => node).join(', ')}`);
-  const needed = Math.floor(voters.length / 2) + 1;
-  const missing = new Set([...communicationErrors, ...abstentions, ...rejections].map(({ node }) => node));
-  const hasMajority =
-    voters.length === 0 ? details.length === 0 : voters.filter((id) => !missing.has(id)).length >= needed;
-  const quorum = voters.length === 0 ? '' : ` of ${voters.join(', ')} (${needed} needed)`;
-  const problem = hasMajority ? 'the log did not reach the round of this entry in time' : `no majority${quorum}`;
-  return details.length === 0 ? problem : `${problem}: ${details.join('; ')}`;
 }
 
 function describe(value: unknown): string {

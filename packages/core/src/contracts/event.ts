@@ -24,7 +24,7 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
    * may come out of order, and before the entry is applied.
    */
   | { readonly type: 'commit'; readonly round: RoundNum; readonly number: CoordNum }
-  /** An entry was applied. `entry` is `undefined` for a system entry. */
+  /** An entry was applied. `entry` is `undefined` for a system entry, and for an entry whose session ticket was used before. */
   | {
       readonly type: 'apply';
       readonly round: RoundNum;

@@ -5,6 +5,7 @@ export type { Communicator, CommunicatorTrouble } from './communicator.ts';
 export type {
   AppendFunction,
   Channel,
+  ClientChannel,
   Decoration,
   DecorationDefinition,
   DecorationHost,
@@ -60,6 +61,7 @@ export {
   UnfoundedError,
 } from './errors.ts';
 export type { EventOfType, PaxakosEvent } from './event.ts';
+export type { Health, HealthOptions, MemberHealth, RecentError } from './health.ts';
 export type { AnyLogEntry, EntryOfType, LogEntry, OutcomeOf } from './log-entry.ts';
 export type { ChangeRefusal, MemberChange, Rejoin } from './member-change.ts';
 export type { ForcibleChangeOptions, MemberChangeOptions, Members } from './members.ts';
@@ -107,7 +109,8 @@ export type {
 export type { Member, NodeInfo, Sender } from './node-info.ts';
 export type { ClusterId, CoordNum, IncarnationId, LifeId, NodeId, RoundNum, RoundRange } from './numbers.ts';
 export { OutdatedError, UnknownEntryError } from './outdated-error.ts';
-export type { Consistency, EventsOptions, PaxakosNode, ReadOptions } from './paxakos-node.ts';
+export type { Consistency, EventsOptions, PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
+export { type Session, SessionExpiredError, type SessionTicket } from './session.ts';
 export type { Snapshot, SnapshotSource } from './snapshot.ts';
 export type { ApplyContext, ApplyHandlers, State, StateFactory } from './state.ts';
 export type { Participation, Status, StorageStatus } from './status.ts';

@@ -1,9 +1,11 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { AppendOptions, Commit } from './append.ts';
 import type { EventOfType, PaxakosEvent } from './event.ts';
+import type { Health, HealthOptions } from './health.ts';
 import type { AnyLogEntry, OutcomeOf } from './log-entry.ts';
 import type { MemberChangeOptions, Members } from './members.ts';
 import type { ClusterId, IncarnationId, NodeId, RoundNum } from './numbers.ts';
+import type { Session } from './session.ts';
 import type { Snapshot, SnapshotSource } from './snapshot.ts';
 import type { Participation, Status, StorageStatus } from './status.ts';
 import type { Versions } from './versions.ts';
@@ -11,7 +13,7 @@ import type { Versions } from './versions.ts';
 /**
  * Determines how recent the state seen by a read must be.
  *
- * - `'stale'`: the read sees the current state of this node, however old it is.
+ * - `'stale'`: the read sees the current state of this node, however old it is. `minRound` and `maxAgeMs` can limit its age.
  * - `'linearizable'`: the read sees every entry that was committed before the read began. This works on every node. The read takes
  *   one round trip to a majority of the members, which it shares with other reads.
  * - `'lease'` and `'laxLease'`: as recent as `'linearizable'`, but without sending a message. They need the `masterLeases`
@@ -22,9 +24,22 @@ export type Consistency = 'stale' | 'linearizable' | 'lease' | 'laxLease';
 /** The options of a read. */
 export interface ReadOptions {
   readonly consistency: Consistency;
+  /**
+   * For a stale read: a committed round that the state must include, such as `commit.round`. If this node has not applied the round yet,
+   * the read becomes linearizable.
+   */
+  readonly minRound?: RoundNum;
+  /**
+   * For a stale read: the maximum time since this node last heard from the leader, in milliseconds. On the leader, the time since a
+   * majority last answered counts. If more time has passed, or if the node lags or is cut off, the read becomes linearizable.
+   */
+  readonly maxAgeMs?: number;
   /** Aborts a read that has to wait: a linearizable read, or a read under a lease. */
   readonly signal?: AbortSignal;
 }
+
+/** Reads the state. `round` is the last applied round. `consistency` is the level that the read got, which may be higher than requested. */
+export type StateReader<S, Result> = (state: S, round: RoundNum, consistency: Consistency) => Result;
 
 /** The options of an event iterator. */
 export interface EventsOptions {
@@ -73,6 +88,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if this node's code does not handle the type of the entry, and `OutdatedError`
    * (`PAXAKOS_OUTDATED`) if the log has such an entry. Both are `AppendError`s.
    * @throws `UpgradeError` (`PAXAKOS_UPGRADE`), an `AppendError`, if a member runs code that is older than `entryVersions` requires.
+   * @throws `SessionExpiredError` (`PAXAKOS_SESSION_EXPIRED`), an `AppendError`, if the nodes have forgotten the ticket in `session`.
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if the entry or an option is invalid, and any error that the codec throws. In both
    * cases, nothing has been proposed.
    */
@@ -82,7 +98,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
   ): Promise<Commit<OutcomeOf<Extract<E, { readonly type: A['type'] }>>>>;
   /**
    * Calls `fn` with the state, and resolves to its result. `fn` must not change the state. A stale read calls `fn` before `read`
-   * returns.
+   * returns, unless the state is older than `minRound` or `maxAgeMs` allows.
    *
    * @throws `DisorientedError` (`PAXAKOS_DISORIENTED`) if the node has no state, `OutdatedError` (`PAXAKOS_OUTDATED`) if its code does not
    * handle a log entry, `StoppedError` (`PAXAKOS_STOPPED`) after the node has stopped, and any error that `fn` throws.
@@ -91,7 +107,28 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid, or if a lease is required without the `masterLeases`
    * decoration.
    */
-  read<Result>(fn: (state: S, round: RoundNum) => Result, options: ReadOptions): Promise<Result>;
+  read<Result>(fn: StateReader<S, Result>, options: ReadOptions): Promise<Result>;
+  /**
+   * Begins a session, whose tickets make appends safe to repeat. It takes one round trip to a majority, and adds nothing to the log.
+   *
+   * The nodes remember the 4,096 sessions that appended last, 16,384 tickets for each session, and 131,072 tickets in all.
+   *
+   * @example
+   * ```ts
+   * const session = await node.session();
+   * const ticket = session.next();
+   * const commit = await node.append(entry, { session: ticket }).catch(() => otherNode.append(entry, { session: ticket }));
+   * session.acknowledge(ticket);
+   * ```
+   * @throws The errors of a linearizable read.
+   */
+  session(options?: { readonly signal?: AbortSignal }): Promise<Session>;
+  /**
+   * Asks the other members whether they are running, and resolves to the condition of this node and its cluster. Works in every status.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid.
+   */
+  health(options?: HealthOptions): Promise<Health>;
   /**
    * Returns an iterator over all events from now on. The node does not wait for the reader.
    *

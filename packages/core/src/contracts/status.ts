@@ -3,6 +3,7 @@ import type { RoundNum } from './numbers.ts';
 /**
  * The status of a node.
  *
+ * - `cutOff`: no majority answers it. Only a node with the `heartbeats` decoration notices this.
  * - `disoriented`: it has no state.
  * - `following`: it has every entry that it knows to be committed.
  * - `lagging`: it lacks entries that it knows to be committed.
@@ -13,7 +14,7 @@ import type { RoundNum } from './numbers.ts';
  *   is the error.
  * - `stopped`: it was stopped with `stop()`.
  */
-export type Status = 'disoriented' | 'following' | 'lagging' | 'leading' | 'outdated' | 'failed' | 'stopped';
+export type Status = 'cutOff' | 'disoriented' | 'following' | 'lagging' | 'leading' | 'outdated' | 'failed' | 'stopped';
 
 /** The rounds in which the node votes (rule P10): none, all rounds from `from` on, or all future rounds. */
 export type Participation =

@@ -1,4 +1,4 @@
-import type { AppendError, Codec, Refusal } from '../contracts/index.ts';
+import type { AppendError, Codec, NodeId, Refusal } from '../contracts/index.ts';
 import {
   AbortedError,
   ConvergedError,
@@ -17,7 +17,12 @@ import {
 import type { AttemptFailure, EncodedRefusal } from '../protocol/index.ts';
 
 /** Converts the protocol's report of a failed attempt into the error that the application receives. */
-export function appendErrorOf(failure: AttemptFailure, codec: Codec, queuedBytesMax: number): AppendError {
+export function appendErrorOf(
+  failure: AttemptFailure,
+  codec: Codec,
+  queuedBytesMax: number,
+  silentMsOf: (nodes: readonly NodeId[]) => number,
+): AppendError {
   switch (failure.code) {
     case 'converged':
       return new ConvergedError(failure.effect, failure.caughtUp);
@@ -35,6 +40,7 @@ export function appendErrorOf(failure: AttemptFailure, codec: Codec, queuedBytes
           communicationErrors: refusals(failure.unreachable, codec),
         },
         failure.voters,
+        silentMsOf(failure.unreachable.map(({ node }) => node)),
       );
     case 'unfounded':
       return new UnfoundedError(failure.waitingFor);

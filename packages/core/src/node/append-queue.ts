@@ -9,17 +9,21 @@ import type {
   RetryPolicy,
   RoundNum,
   RoundRange,
+  SessionTicket,
 } from '../contracts/index.ts';
 import { AbortedError, type AppendError, InvalidError } from '../contracts/index.ts';
 import { backoff, checkNames, OutcomeSlot, whenAborted } from '../plugin-kit/index.ts';
 import type { AppendRequest, AttemptFailure, Settlement } from '../protocol/index.ts';
+import { firstCommit } from './append-once.ts';
 import { isThenable } from './call-hook.ts';
 
 /** The dependencies of an append queue. */
 export interface AppendQueueParts {
   readonly clock: Clock;
   readonly random: Random;
-  encode(entry: AnyLogEntry): Entry;
+  encode(entry: AnyLogEntry, ticket: SessionTicket | undefined): Entry;
+  /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round. */
+  awaited(isPlaced: boolean): string;
   /** Returns an error if the entry must not be proposed yet. */
   refusalOf(entry: Entry): AppendError | undefined;
   errorOf(failure: AttemptFailure): AppendError;
@@ -48,7 +52,7 @@ interface AppendCall {
 }
 
 const leaderships: ReadonlySet<unknown> = new Set(['acquire', 'require', 'check']);
-const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal'];
+const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal', 'session'];
 const retryDefault: RetryPolicy = backoff();
 
 /** Accepts appends, submits them in one batch per event loop turn, and retries them according to their policies. */
@@ -65,7 +69,17 @@ export class AppendQueue {
   }
 
   append(entry: AnyLogEntry, options: AppendOptions = {}): Promise<Commit<unknown>> {
-    return new Promise((resolve, reject) => this.#take(this.#parts.encode(entry), options, resolve, reject));
+    const { session, signal } = options;
+    const commit = new Promise<Commit<unknown>>((resolve, reject) => {
+      this.#take(this.#parts.encode(entry, checkedTicket(session)), options, resolve, reject);
+    });
+    // Until the entry is applied, the node cannot know whether an earlier round holds the same ticket.
+    return session === undefined ? commit : commit.then((own) => firstCommit(own, signal));
+  }
+
+  /** The number of appends that have no result yet. */
+  get size(): number {
+    return this.#calls.size;
   }
 
   appendEntry(entry: Entry, options: AppendOptions = {}): Promise<Commit<unknown>> {
@@ -187,7 +201,9 @@ export class AppendQueue {
       return;
     }
     // Only the protocol knows whether the entry has already been proposed.
-    this.#aborted.set(call.key, (effect) => call.reject(new AbortedError(effect, reason, call.lastError)));
+    this.#aborted.set(call.key, (effect) => {
+      call.reject(new AbortedError(effect, reason, call.lastError, this.#parts.awaited(effect === 'unknown')));
+    });
     this.#parts.abandon(call.key);
   }
 
@@ -230,7 +246,17 @@ export function checkedAppendOptions(
   if (typeof retry !== 'function') throw new InvalidError('retry', retry, 'pass a policy, such as backoff() or never');
   if (signal !== undefined && !(signal instanceof AbortSignal))
     throw new InvalidError('signal', signal, 'pass an AbortSignal');
+  checkedTicket(options.session);
   return { ...(round !== undefined && { round }), ...(signal && { signal }), leadership, retry };
+}
+
+function checkedTicket(ticket: SessionTicket | undefined): SessionTicket | undefined {
+  if (ticket === undefined) return undefined;
+  const { session, since, number, settled, keepsOutcome }: Partial<SessionTicket> = ticket ?? {};
+  const hasNumbers = [since, number, settled].every((value) => Number.isSafeInteger(value) && Number(value) >= 0);
+  const hasId = typeof session === 'string' && /^[0-9a-f]{32}$/.test(session);
+  if (hasId && hasNumbers && ticket.settled < ticket.number && typeof keepsOutcome === 'boolean') return ticket;
+  throw new InvalidError('session', ticket, 'pass a ticket from session.next()');
 }
 
 function checkedRounds(round: AppendOptions['round']): RoundRange | undefined {

@@ -10,6 +10,8 @@ import type { EntryCodec } from './entry-codec.ts';
 import { EntryTypes } from './entry-types.ts';
 import type { EventHub } from './event-hub.ts';
 import type { MemberVersions } from './member-versions.ts';
+import { type SessionFilter, SkippedEntry } from './session-filter.ts';
+import { SessionTable } from './session-table.ts';
 
 /** The limits of one slice: a number of entries, and a time in milliseconds. Other work runs between slices. */
 const sliceEntries = 1_024;
@@ -20,6 +22,7 @@ export interface ApplierParts {
   readonly clock: Clock;
   readonly entryCodec: EntryCodec;
   readonly hub: EventHub<AnyLogEntry>;
+  readonly sessions: SessionFilter;
   readonly versions: Pick<MemberVersions, 'applied' | 'restored' | 'used'>;
   /** `unknownType`: the type of the next entry if the state does not handle that type. Nothing is applied from then on. */
   onApplied(through: RoundNum, reports: readonly StateReport[], unknownType: string | undefined): void;
@@ -61,12 +64,17 @@ export class Applier {
     return this.#parts.versions;
   }
 
+  get sessions(): SessionFilter {
+    return this.#parts.sessions;
+  }
+
   get running(): boolean {
     return this.#running;
   }
 
   /** Installs a state that contains all rounds up to `round`. Drops the entries that are waiting to be applied. */
-  install(state: AnyState, round: RoundNum): void {
+  install(state: AnyState, round: RoundNum, sessions?: Iterable<Uint8Array>): void {
+    this.sessions.table = new SessionTable(sessions);
     this.#types = new EntryTypes(state);
     this.state = state;
     this.#unknownType = undefined;
@@ -88,6 +96,7 @@ export class Applier {
   /** Discards the state. Rejects all awaited outcomes with `error`. */
   drop(error: unknown): void {
     this.state = undefined;
+    this.sessions.table = new SessionTable();
     this.#unknownType = undefined;
     this.#queue = [];
     this.#head = 0;
@@ -186,7 +195,7 @@ export class Applier {
   }
 
   #applyOne(proposal: Proposal, reports: StateReport[]): boolean {
-    const { entryCodec, hub } = this.#parts;
+    const { entryCodec, hub, sessions } = this.#parts;
     const { state } = this;
     const { round } = proposal;
     let entry: AnyLogEntry | undefined;
@@ -194,7 +203,8 @@ export class Applier {
     this.#change = undefined;
     this.#report = undefined;
     if (state === undefined) return false;
-    if (proposal.entry.kind === 'application') {
+    const ticket = sessions.check(proposal.entry, round);
+    if (proposal.entry.kind === 'application' && !(ticket instanceof SkippedEntry)) {
       try {
         this.checkType(typeOf(proposal.entry));
         entry = entryCodec.decode(proposal.entry);
@@ -205,6 +215,7 @@ export class Applier {
         else this.#parts.onFault(error);
         return false;
       }
+      if (ticket !== undefined) sessions.applied(ticket, round, outcome);
       this.#parts.versions.applied(entry.type);
       if (this.#report !== undefined) reports.push({ ...(this.#report as Partial<StateReport>), round });
     }
@@ -212,7 +223,7 @@ export class Applier {
     const slot = this.#slots.get(round);
     if (slot !== undefined) {
       this.#slots.delete(round);
-      slot.fill(outcome);
+      slot.fill(ticket instanceof SkippedEntry ? ticket : outcome);
     }
     if (hub.wants('apply')) hub.emit({ type: 'apply', round, entry, outcome, change: this.#change });
     return this.state !== undefined;

@@ -23,9 +23,9 @@ import {
   OutdatedError,
 } from '../contracts/index.ts';
 import { checkNames, whenAborted } from '../plugin-kit/index.ts';
+import { randomId } from '../plugin-kit/random-id.ts';
 import { type Input, majorityOf, type ReplicaView } from '../protocol/index.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from './checked-members.ts';
-import { randomId } from './random-id.ts';
 
 /** The parts of a node that `ClusterMembers` uses. */
 export interface ClusterMembersParts {

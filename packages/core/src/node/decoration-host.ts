@@ -4,6 +4,7 @@ import type {
   AppendFunction,
   AppendOptions,
   Channel,
+  ClientChannel,
   Commit,
   CoordNum,
   DecorationHost,
@@ -54,7 +55,7 @@ export class CoreDecorationHost implements DecorationHost {
     this.#core = core;
     this.#layer = layer;
     this.node = new RunningNode(core, layer.below, layer.read);
-    core.stopListeners.add(() => this.#ending.abort(new StoppedError(layer.name)));
+    core.stopHooks.listeners.add(() => this.#ending.abort(new StoppedError(layer.name)));
     // Bound, so that a decoration can destructure its host: `install({ node, poll }) { … }`.
     this.onEvent = this.onEvent.bind(this);
     this.aroundAppend = this.aroundAppend.bind(this);
@@ -65,6 +66,10 @@ export class CoreDecorationHost implements DecorationHost {
     this.mandate = this.mandate.bind(this);
     this.sendHeartbeat = this.sendHeartbeat.bind(this);
     this.channel = this.channel.bind(this);
+    this.clientChannel = this.clientChannel.bind(this);
+    this.stepDown = this.stepDown.bind(this);
+    this.reportCutOff = this.reportCutOff.bind(this);
+    this.beforeStop = this.beforeStop.bind(this);
     this.poll = this.poll.bind(this);
     this.dueTimer = this.dueTimer.bind(this);
     this.eject = this.eject.bind(this);
@@ -152,17 +157,37 @@ export class CoreDecorationHost implements DecorationHost {
         replica.messageFilter.expectAnswersFrom(receivers);
         communicator.send(replica.view.addresses.resolve(receivers), { type: 'channel', channel: full, bytes });
       },
-      onMessage: (listener) => {
-        const listeners = channels.get(full) ?? [];
-        listeners.push(listener);
-        channels.set(full, listeners);
-      },
+      onMessage: (listener) => channels.add(full, listener),
     };
+  }
+
+  clientChannel(name: string): ClientChannel {
+    const channel = `${this.#layer.name}/clients/${name}`;
+    const { clientChannels, communicator } = this.#core;
+    return {
+      send: (id, bytes) => communicator.send([{ id }], { type: 'channel', channel, bytes }),
+      onMessage: (listener) => clientChannels.add(channel, listener),
+    };
+  }
+
+  stepDown(): void {
+    this.#core.driver.feed({ type: 'stepDown' });
+  }
+
+  reportCutOff(isCutOff: boolean): void {
+    this.#core.reportCutOff(isCutOff);
+  }
+
+  beforeStop(fn: () => void | Promise<void>): void {
+    const run = async (): Promise<void> => fn();
+    this.#core.stopHooks.preparations.push(() =>
+      run().catch((error: unknown) => this.reportError('beforeStop', error)),
+    );
   }
 
   poll(fn: () => number | undefined | Promise<number | undefined>): void {
     const { clock, signal } = this;
-    const { stopListeners } = this.#core;
+    const stopListeners = this.#core.stopHooks.listeners;
     let cancel = (): void => {};
     const again = (delayMs: number | undefined): void => {
       if (delayMs === undefined || signal.aborted) return;
@@ -200,7 +225,8 @@ export class CoreDecorationHost implements DecorationHost {
   }
 
   awaitCommitOf(entryId: string, signal?: AbortSignal): Promise<RoundNum> {
-    const { idListeners, stopListeners } = this.#core;
+    const { idListeners } = this.#core;
+    const stopListeners = this.#core.stopHooks.listeners;
     const wanted = encodeUtf8(entryId);
     return new Promise((resolve, reject) => {
       const leave = (): void => {

@@ -19,6 +19,7 @@ import type {
   ReplicaEvent,
   Settlement,
 } from '../protocol/index.ts';
+import type { ChannelListeners } from './channel-listeners.ts';
 import { readHistory } from './read-history.ts';
 import { encodeRecord } from './record-codec.ts';
 
@@ -29,11 +30,12 @@ export interface DriverParts {
   readonly communicator: Communicator;
   readonly clock: Clock;
   readonly messageEntryBytesMax: number;
+  readonly channels: ChannelListeners<NodeInfo>;
+  readonly clientChannels: ChannelListeners<Sender>;
   onApply(proposals: Extract<Effect, { type: 'apply' }>['proposals']): void;
   onSettle(key: number, settlement: Settlement): void;
   onReadable(key: number, failure: AttemptFailure | undefined): void;
   onEvent(event: ReplicaEvent): void;
-  onChannel(sender: NodeInfo, channel: string, bytes: Uint8Array): void;
   /** Called after each batch of inputs, once all effects have been carried out. */
   onIdle(): void;
   /** Called if the storage cannot read old entries. The node must then store a new snapshot, which replaces the damaged records. */
@@ -89,9 +91,11 @@ export class Driver {
 
   deliver(sender: Sender, message: Message): void {
     if (message.type !== 'channel') return this.feed({ type: 'message', sender, message });
-    const { replica } = this.#parts;
-    if (replica.messageFilter.admitsChannel(sender))
-      this.#parts.onChannel(replica.nodeOf(sender.id), message.channel, message.bytes);
+    const { channels, clientChannels, replica } = this.#parts;
+    const { channel, bytes } = message;
+    if (clientChannels.has(channel)) {
+      if (replica.messageFilter.admitsClient(sender)) clientChannels.deliver(sender, channel, bytes);
+    } else if (replica.messageFilter.admitsChannel(sender)) channels.deliver(replica.nodeOf(sender.id), channel, bytes);
   }
 
   feed(input: Input): void {

@@ -8,13 +8,14 @@ import {
   payloadOf,
   typeOf,
 } from '../communicator/index.ts';
-import type { AnyLogEntry, Codec, Entry } from '../contracts/index.ts';
+import type { AnyLogEntry, Codec, Entry, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
+import { ByteWriter, writeTicket } from '../plugin-kit/index.ts';
 
 /** Converts the application's entries to the form in which they are sent and stored, and back. */
 export interface EntryCodec {
   /** Encodes an entry. Throws an `InvalidError` if the entry is invalid. Codec errors propagate. */
-  encode(entry: AnyLogEntry): Entry;
+  encode(entry: AnyLogEntry, ticket?: SessionTicket): Entry;
   /** Decodes an entry. Throws an `InvalidError` for a system entry or a malformed one. Codec errors propagate. */
   decode(entry: Entry): AnyLogEntry;
 }
@@ -24,12 +25,18 @@ export interface EntryCodec {
  * everything but the id. That includes the type, which the codec may need in order to decode the other fields.
  */
 export function entryCodec(codec: Codec): EntryCodec {
+  const writer = new ByteWriter();
+  const ticketBytes = (ticket: SessionTicket): Uint8Array => {
+    writer.reset();
+    writeTicket(writer, ticket);
+    return writer.view();
+  };
   return {
-    encode(entry) {
+    encode(entry, ticket) {
       const { id, ...rest } = checked(entry);
       const payload = codec.encode(rest);
       if (!(payload instanceof Uint8Array)) throw new InvalidError('codec.encode()', payload, 'return a Uint8Array');
-      return makeEntry('application', idBytes(id), payload, typeBytes(rest.type));
+      return makeEntry('application', idBytes(id), payload, typeBytes(rest.type), ticket && ticketBytes(ticket));
     },
     decode(entry) {
       if (entry.kind !== 'application')

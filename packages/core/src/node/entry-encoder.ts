@@ -1,4 +1,5 @@
-import type { AnyLogEntry, Entry } from '../contracts/index.ts';
+import { ticketBytesOf } from '../communicator/index.ts';
+import type { AnyLogEntry, Entry, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import type { EntryCodec } from './entry-codec.ts';
 
@@ -17,17 +18,18 @@ export class EntryEncoder {
     this.#entryBytesMax = entryBytesMax;
   }
 
-  encode(value: AnyLogEntry): Entry {
+  encode(value: AnyLogEntry, ticket: SessionTicket | undefined): Entry {
     this.#checkType(value?.type);
     let entry: Entry;
     try {
-      entry = this.#codec.encode(value);
+      entry = this.#codec.encode(value, ticket);
     } catch (error) {
       if (typeof error === 'object' && error !== null) this.errors.add(error);
       throw error;
     }
     const most = this.#entryBytesMax;
-    if (entry.bytes.length <= most) return entry;
+    // The ticket does not count. Otherwise, an entry could fit on its own node, but not on a node to which it is delegated.
+    if (entry.bytes.length <= most + (ticket === undefined ? 0 : (ticketBytesOf(entry)?.length ?? 0) + 1)) return entry;
     const remedy = `an entry may have at most ${most} bytes: append a smaller one, or raise tuning.entryBytesMax on all nodes`;
     throw new InvalidError('entry', value, remedy, `has ${entry.bytes.length} bytes`);
   }

@@ -16,7 +16,7 @@ export interface InstalledDecorations {
 
 /** The names that decorations must not use, because a node has properties with these names. */
 const reservedNames: ReadonlySet<string> = new Set(
-  'id incarnation clusterId waitingFor status participation round committed leader members versions failure append read events on setConcurrency takeSnapshot installSnapshot eject forceActive stop then constructor'.split(
+  'id incarnation clusterId waitingFor status participation round committed leader members versions failure append read session health events on setConcurrency takeSnapshot installSnapshot eject forceActive stop then constructor'.split(
     ' ',
   ),
 );
@@ -73,7 +73,7 @@ export async function installDecorations(
   const { flags } = core.options;
   const apis: Record<string, object> = {};
   const off = new Set<string>();
-  let append: AppendFunction = (entry, options) => core.append(entry, options);
+  let append: AppendFunction = (entry, options) => core.appendQueue.append(entry, options);
   let read = readState(core);
   for (const decoration of decorations) {
     const { name, needs, stability } = decoration;

@@ -1,6 +1,6 @@
 import type { LifeId, Random } from '../contracts/index.ts';
+import { randomId } from '../plugin-kit/random-id.ts';
 import { hashId } from '../protocol/index.ts';
-import { randomId } from './random-id.ts';
 
 /** The length of a life id's suffix, in digits. The suffix is derived from the rest of the id and the storage's secret. */
 const markDigits = 8;

@@ -17,36 +17,31 @@ import type {
   Status,
   VoteSeen,
 } from '../contracts/index.ts';
-import {
-  DisorientedError,
-  ExiledError,
-  PassiveError,
-  ShutDownError,
-  StoppedError,
-  StorageError,
-} from '../contracts/index.ts';
+import { DisorientedError, ShutDownError, StorageError } from '../contracts/index.ts';
 import { type AttemptFailure, type Effect, Replica, type ReplicaEvent } from '../protocol/index.ts';
 import type { AnyState } from './any-state.ts';
-import { appendErrorOf, voteData } from './append-error-of.ts';
+import { voteData } from './append-error-of.ts';
 import { AppendQueue } from './append-queue.ts';
 import { Applier } from './applier.ts';
-import { callHook } from './call-hook.ts';
+import { ChannelListeners } from './channel-listeners.ts';
 import { closeAll } from './close-all.ts';
 import { ClusterMembers } from './cluster-members.ts';
+import { Contacts } from './contacts.ts';
 import { Driver } from './driver.ts';
 import { type EntryCodec, entryCodec } from './entry-codec.ts';
 import { EntryEncoder } from './entry-encoder.ts';
 import { EventHub } from './event-hub.ts';
 import { failureOf } from './failure-of.ts';
+import { HealthCheck } from './health-check.ts';
 import { MemberVersions } from './member-versions.ts';
 import type { CheckedOptions } from './node-options.ts';
 import { ReadQueue } from './read-queue.ts';
 import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
 import { SafeVoter } from './safe-voter.ts';
+import { SessionFilter } from './session-filter.ts';
 import { Snapshots } from './snapshots.ts';
+import { isInTime, StopHooks } from './stop-hooks.ts';
 import { isTrouble, troubleOf } from './trouble-of.ts';
-
-type ChannelListener = (sender: NodeInfo, bytes: Uint8Array) => void;
 
 /** Creates and connects the parts of one running node. */
 export class NodeCore {
@@ -62,16 +57,20 @@ export class NodeCore {
   readonly members: ClusterMembers;
   readonly versions: MemberVersions;
   readonly voter: SafeVoter<AnyLogEntry>;
-  readonly channels: Map<string, ChannelListener[]> = new Map();
+  readonly contacts: Contacts;
+  readonly health: HealthCheck = new HealthCheck(this);
+  readonly channels: ChannelListeners<NodeInfo>;
+  readonly clientChannels: ChannelListeners<Sender>;
   readonly voteListeners: ((vote: VoteSeen) => void)[] = [];
   readonly idListeners: Set<(entry: Entry, round: RoundNum) => void> = new Set();
-  /** Called when the node begins to stop. */
-  readonly stopListeners: Set<() => void> = new Set();
+  readonly stopHooks: StopHooks = new StopHooks();
   readonly encoder: EntryEncoder;
   readonly #entryCodec: EntryCodec;
   failure: unknown;
   #status: Status = 'following';
   #started = false;
+  #isCutOff = false;
+  #stopping: Promise<Snapshot | undefined> | undefined;
   #stopped: Promise<Snapshot | undefined> | undefined;
   #isHung = false;
   readonly #onStarted: (() => void)[] = [];
@@ -82,12 +81,15 @@ export class NodeCore {
     const { clock, codec, random, storage, tuning } = options;
     this.#entryCodec = entryCodec(codec);
     const onHookError = (hook: string, error: unknown): void => this.emit({ type: 'hookError', hook, error });
+    this.channels = new ChannelListeners(onHookError);
+    this.clientChannels = new ChannelListeners(onHookError);
     const decode = (entry: Entry): AnyLogEntry => this.#entryCodec.decode(entry);
     this.voter = new SafeVoter(options.voter, { codec, decode, onError: onHookError });
     const votesWanted = (): boolean => this.voteListeners.length > 0;
     const settings = replicaSettings(options, identity, { voter: this.voter, votesWanted });
     const retained = (): RoundNum => Math.max(storage.retainedFrom, this.driver.readableFrom);
     this.replica = new Replica(settings, retained, () => this.snapshots.isStorageWhole);
+    this.contacts = new Contacts(clock, this.replica);
     this.driver = new Driver({
       replica: this.replica,
       storage,
@@ -98,7 +100,8 @@ export class NodeCore {
       onSettle: (key, settlement) => this.appendQueue.settled(key, settlement),
       onReadable: (key, failure) => this.readQueue.settled(key, failure),
       onEvent: (event) => this.#onReplicaEvent(event),
-      onChannel: (sender, channel, bytes) => this.#onChannel(sender, channel, bytes),
+      channels: this.channels,
+      clientChannels: this.clientChannels,
       onIdle: () => this.#onIdle(),
       onDamage: (reason) => this.#onDamage(reason),
       onFailure: (error) => this.#fail(error),
@@ -107,6 +110,7 @@ export class NodeCore {
     this.applier = new Applier({
       clock,
       versions: this.versions,
+      sessions: new SessionFilter(codec),
       entryCodec: this.#entryCodec,
       hub: this.hub,
       onApplied: (...applied) => this.#onApplied(...applied),
@@ -114,12 +118,13 @@ export class NodeCore {
       onHookError,
     });
     this.encoder = new EntryEncoder(this.#entryCodec, (type) => this.applier.checkType(type), tuning.entryBytesMax);
-    const errorOf = (failure: AttemptFailure): AppendError => appendErrorOf(failure, codec, tuning.queuedBytesMax);
+    const errorOf = (failure: AttemptFailure): AppendError => this.health.errorOf(failure);
     this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf);
     this.appendQueue = new AppendQueue({
       clock,
       random,
-      encode: (entry) => this.encoder.encode(entry),
+      encode: (entry, ticket) => this.encoder.encode(entry, ticket),
+      awaited: (isPlaced) => this.health.awaited(isPlaced),
       refusalOf: (entry) => this.versions.refusalOf(typeOf(entry)),
       errorOf,
       expect: (slot) => this.applier.expect(slot),
@@ -150,10 +155,6 @@ export class NodeCore {
     return this.#status;
   }
 
-  append(entry: AnyLogEntry, options?: AppendOptions): Promise<Commit<unknown>> {
-    return this.appendQueue.append(entry, options);
-  }
-
   appendNoop(options?: AppendOptions): Promise<Commit<void>> {
     return this.appendQueue.appendEntry(noopEntry, options) as Promise<Commit<void>>;
   }
@@ -171,6 +172,7 @@ export class NodeCore {
       if (!this.#started) return;
       this.driver.deliver(sender, message);
       this.versions.note(sender);
+      this.contacts.note(sender, message);
     };
     await this.communicator.open(self, this.replica.view.settings.life, deliver, this.options.version);
   }
@@ -221,15 +223,6 @@ export class NodeCore {
     this.applier.push(proposals);
   }
 
-  #onChannel(sender: NodeInfo, channel: string, bytes: Uint8Array): void {
-    for (const listener of this.channels.get(channel) ?? []) {
-      callHook(
-        () => listener(sender, bytes),
-        (error) => this.emit({ type: 'hookError', hook: `channel ${channel}`, error }),
-      );
-    }
-  }
-
   #onReplicaEvent(event: ReplicaEvent): void {
     if (event.type === 'vote') {
       const { kind, voter, incarnation, number, round, requestedAt } = event;
@@ -263,7 +256,14 @@ export class NodeCore {
 
   #refreshStatus(): void {
     if (this.#status === 'failed' || this.#status === 'stopped' || !this.#started) return;
-    this.#setStatus(this.replica.status);
+    const { status } = this.replica;
+    // A lagging node keeps its status, because it may still catch up from a minority.
+    this.#setStatus(this.#isCutOff && (status === 'leading' || status === 'following') ? 'cutOff' : status);
+  }
+
+  reportCutOff(isCutOff: boolean): void {
+    this.#isCutOff = isCutOff;
+    this.#refreshStatus();
   }
 
   #setStatus(to: Status): void {
@@ -311,16 +311,6 @@ export class NodeCore {
     });
   }
 
-  /** Makes the node vote under the incarnation that the log records for it, although the node has lost that incarnation's promises. */
-  async forceActive(): Promise<void> {
-    if (this.driver.halted) throw new StoppedError('forceActive');
-    this.driver.feed({ type: 'forceActive' });
-    await this.driver.written;
-    if (this.failure !== undefined) throw this.failure;
-    if (this.replica.view.participation.type !== 'passive') return;
-    throw this.replica.view.isMember === false ? new ExiledError('none') : new PassiveError('none');
-  }
-
   /** Cleans up after a failed start. Nothing stays open. */
   async abandon(): Promise<void> {
     this.#stopped = Promise.resolve(undefined);
@@ -331,16 +321,15 @@ export class NodeCore {
   }
 
   #endDecorations(): void {
-    for (const listener of this.stopListeners) {
-      this.stopListeners.delete(listener);
-      callHook(listener, (error) => this.emit({ type: 'hookError', hook: 'stop', error }));
-    }
+    this.stopHooks.end((error) => this.emit({ type: 'hookError', hook: 'stop', error }));
   }
 
   stop(): Promise<Snapshot | undefined> {
     // Deferred, because a listener that `#stop` calls may itself call `stop`.
-    this.#stopped ??= Promise.resolve().then(() => this.#stop());
-    return this.#stopped;
+    const stop = (): Promise<Snapshot | undefined> => (this.#stopped ??= Promise.resolve().then(() => this.#stop()));
+    const mustPrepare = this.stopHooks.preparations.length > 0 && !this.driver.halted;
+    this.#stopping ??= mustPrepare ? this.stopHooks.prepare(this.options.clock).then(stop) : stop();
+    return this.#stopping;
   }
 
   async #stop(): Promise<Snapshot | undefined> {
@@ -380,16 +369,8 @@ export class NodeCore {
   /** Waits for the storage, but for at most `persistMsMax` (H47). */
   async #written(): Promise<void> {
     const { clock, tuning } = this.options;
-    let cancel = (): void => {};
-    const late = new Promise<void>((resolve) => {
-      cancel = clock.after(tuning.persistMsMax, () => {
-        this.#isHung = true;
-        resolve();
-      });
-    });
-    await Promise.race([this.driver.written, late]);
-    cancel();
-    if (!this.#isHung) return;
+    if (await isInTime(clock, tuning.persistMsMax, this.driver.written)) return;
+    this.#isHung = true;
     throw new StorageError('PAXAKOS_STORAGE_FAILED', `the storage did not respond within ${tuning.persistMsMax} ms`);
   }
 }

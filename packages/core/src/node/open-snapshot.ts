@@ -51,6 +51,7 @@ function* sectionsOf(image: SnapshotImage, parts: Iterable<Uint8Array>): Generat
   const numbers = new Map(accepted.map(({ round, number }) => [round, number]));
   for (const group of groupsOf(committed))
     yield { type: 'committed', bytes: written((writer) => writeCommitted(writer, group, numbers)) };
+  for (const bytes of image.sessions ?? []) yield { type: 'sessions', bytes };
   for (const bytes of parts) yield { type: 'state', bytes };
 }
 
@@ -135,10 +136,15 @@ class ImageDecoder {
   #image: SnapshotImage | undefined;
   readonly #accepted = new Map<RoundNum, Proposal>();
   readonly #committed: Proposal[] = [];
+  readonly #sessions: Uint8Array[] = [];
 
   /** Reads a section. Returns false if the section belongs to the state. */
   take({ type, bytes }: Section): boolean {
     if (type === 'state' || type === 'end') return false;
+    if (type === 'sessions') {
+      this.#sessions.push(bytes.slice());
+      return true;
+    }
     // The entries are views of the bytes, and must not keep a larger buffer in memory.
     const reader = new ByteReader(bytes.slice());
     try {
@@ -156,7 +162,8 @@ class ImageDecoder {
 
   whole(): SnapshotImage {
     if (this.#image === undefined) throw new SnapshotError('the snapshot is malformed: its beginning is missing');
-    return { ...this.#image, accepted: [...this.#accepted.values()], committed: this.#committed };
+    const sessions = this.#sessions.length > 0 && { sessions: this.#sessions };
+    return { ...this.#image, ...sessions, accepted: [...this.#accepted.values()], committed: this.#committed };
   }
 }
 

@@ -6,6 +6,8 @@ import type {
   Commit,
   EventOfType,
   EventsOptions,
+  Health,
+  HealthOptions,
   IncarnationId,
   MemberChangeOptions,
   Members,
@@ -16,13 +18,17 @@ import type {
   ReadFunction,
   ReadOptions,
   RoundNum,
+  Session,
   Snapshot,
   SnapshotSource,
+  StateReader,
   Status,
   StorageStatus,
   Versions,
 } from '../contracts/index.ts';
-import { StoppedError } from '../contracts/index.ts';
+import { ExiledError, isPaxakosError, PassiveError, StoppedError } from '../contracts/index.ts';
+import { checkNames, TicketIssuer } from '../plugin-kit/index.ts';
+import { appendOnce } from './append-once.ts';
 import { checkedAppendOptions } from './append-queue.ts';
 import type { NodeCore } from './node-core.ts';
 
@@ -93,22 +99,40 @@ export class RunningNode implements PaxakosNode {
     return this.#core.failure;
   }
 
-  append(entry: AnyLogEntry, options: AppendOptions = {}): Promise<Commit<never>> {
+  async append(entry: AnyLogEntry, options: AppendOptions = {}): Promise<Commit<never>> {
+    const { applier, versions } = this.#core;
+    // The arguments are checked before any decoration runs. Otherwise, a decoration could let another node append an entry that
+    // this node cannot apply.
+    checkedAppendOptions(options);
+    const type = (entry as AnyLogEntry | undefined)?.type;
+    applier.checkType(type);
+    versions.check(type);
+    const { session, signal } = options;
     try {
-      // The arguments are checked before any decoration runs. Otherwise, a decoration could let another node append an entry that
-      // this node cannot apply.
-      checkedAppendOptions(options);
-      const type = (entry as AnyLogEntry | undefined)?.type;
-      this.#core.applier.checkType(type);
-      this.#core.versions.check(type);
+      const commit = session?.keepsOutcome
+        ? appendOnce(this.#append(entry, options), applier.sessions, session, signal)
+        : this.#append(entry, options);
+      return (await commit) as Commit<never>;
     } catch (error) {
-      return Promise.reject(error);
+      // The error was created in a timer or a message handler. From here, V8 can trace the stack to the caller that awaits the append.
+      if (isPaxakosError(error)) (Error as { captureStackTrace?(error: object): void }).captureStackTrace?.(error);
+      throw error;
     }
-    return this.#append(entry, options) as Promise<Commit<never>>;
   }
 
-  async read<Result>(fn: (state: never, round: RoundNum) => Result, options: ReadOptions): Promise<Result> {
-    return await this.#read(fn as (state: unknown, round: RoundNum) => Result, options);
+  async read<Result>(fn: StateReader<never, Result>, options: ReadOptions): Promise<Result> {
+    return await this.#read(fn as StateReader<unknown, Result>, options);
+  }
+
+  async session(options: { readonly signal?: AbortSignal } = {}): Promise<Session> {
+    checkNames('session', options, ['signal']);
+    // If this node is far behind, a session that began at its own round would count as expired.
+    const since = await this.#read((_, round) => round, { ...options, consistency: 'linearizable' });
+    return new TicketIssuer(this.#core.options.random, since, true);
+  }
+
+  health(options?: HealthOptions): Promise<Health> {
+    return this.#core.health.run(options);
   }
 
   events(options?: EventsOptions): AsyncIterableIterator<PaxakosEvent> {
@@ -143,8 +167,16 @@ export class RunningNode implements PaxakosNode {
     return this.#core.eject(reason);
   }
 
-  forceActive(): Promise<void> {
-    return Promise.resolve().then(() => this.#core.forceActive());
+  async forceActive(): Promise<void> {
+    const { driver, replica } = this.#core;
+    // Deferred, so that no slice of entries is being applied.
+    await Promise.resolve();
+    if (driver.halted) throw new StoppedError('forceActive');
+    driver.feed({ type: 'forceActive' });
+    await driver.written;
+    if (this.failure !== undefined) throw this.failure;
+    if (replica.view.participation.type !== 'passive') return;
+    throw replica.view.isMember === false ? new ExiledError('none') : new PassiveError('none');
   }
 
   stop(): Promise<Snapshot | undefined> {

@@ -8,12 +8,14 @@ export const snapshotCodecVersion = 1;
 const magic: readonly number[] = [0x50, 0x58, 0x53, 0x97];
 
 /** The types of sections, in the order in which they occur in a snapshot. */
-export const sectionTypes = { image: 1, accepted: 2, committed: 3, state: 4, end: 5 } as const;
+export const sectionTypes = { image: 1, accepted: 2, committed: 3, sessions: 6, state: 4, end: 5 } as const;
 export type SectionType = keyof typeof sectionTypes;
 
 const nameOfType = new Map<number, SectionType>(
   Object.entries(sectionTypes).map(([name, code]) => [code, name as SectionType]),
 );
+
+const order: readonly string[] = Object.keys(sectionTypes);
 
 /** The size of a section header: type, length, and two checksums. */
 const headerBytes = 13;
@@ -62,7 +64,8 @@ export class SectionReader {
   #hasBegun = false;
   #checksum = 0;
   #header: SectionHeader | undefined;
-  #last: number = sectionTypes.image;
+  /** The position of the last section's type in `order`. */
+  #last = 0;
   #hasEnded = false;
 
   /** Adds bytes. The caller must not change them afterwards. */
@@ -115,9 +118,9 @@ export class SectionReader {
     if (view.getUint32(9, true) !== crc32(header, 0, 9)) throw damaged();
     const code = view.getUint8(0);
     const type = nameOfType.get(code);
-    if (type === undefined || code < this.#last)
+    if (type === undefined || order.indexOf(type) < this.#last)
       throw new SnapshotError('the snapshot is malformed: a section has the wrong type');
-    this.#last = code;
+    this.#last = order.indexOf(type);
     return { type, length: view.getUint32(1, true), checksum: view.getUint32(5, true) };
   }
 

@@ -81,7 +81,8 @@ export class Snapshots {
     const { accepted, committed } = taken.image;
     // If there are too many accepted or committed entries for a snapshot, the state must apply some of them first.
     if (Math.max(accepted.length, committed.length) > itemsMax) return undefined;
-    return new LiveSnapshot({ ...taken.image, version: applier.versions.used }, frozen, this.#pauses);
+    const sessions = applier.sessions.table.freeze();
+    return new LiveSnapshot({ ...taken.image, version: applier.versions.used, sessions }, frozen, this.#pauses);
   }
 
   /**
@@ -226,7 +227,7 @@ export class Snapshots {
     };
     const state = await thawState(options, sliced());
     check(image);
-    applier.install(state, image.round);
+    applier.install(state, image.round, image.sessions);
     applier.versions.restored(image.version);
     this.#installed = image.round;
     applier.skipThrough(image.round, new DisorientedError('unknown', true));

@@ -1,6 +1,7 @@
 import { crc32, overTransport } from '../communicator/index.ts';
 import type { Communicator, IncarnationId, SnapshotSource, StoredLog } from '../contracts/index.ts';
 import { InvalidError, SnapshotError, StorageError } from '../contracts/index.ts';
+import { randomId } from '../plugin-kit/index.ts';
 import {
   clusterIdOf,
   type DurableRecord,
@@ -14,7 +15,6 @@ import { newLifeId } from './life-id.ts';
 import { NodeCore } from './node-core.ts';
 import type { CheckedOptions } from './node-options.ts';
 import { type OpenedSnapshot, openSnapshot } from './open-snapshot.ts';
-import { randomId } from './random-id.ts';
 import { decodeRecord, encodeRecord } from './record-codec.ts';
 import { checkedSource } from './snapshots.ts';
 
@@ -153,7 +153,7 @@ function createCore(
     snapshot: backup && { round: backup.image.round, checksum: backup.checksum },
   });
   const snapshot = restored ?? backup;
-  core.applier.install(snapshot?.state ?? state.create(), snapshot?.image.round ?? 0);
+  core.applier.install(snapshot?.state ?? state.create(), snapshot?.image.round ?? 0, snapshot?.image.sessions);
   core.applier.versions.restored(snapshot?.image.version);
   if (restored !== undefined) core.replica.restore(restored.image);
   return core;

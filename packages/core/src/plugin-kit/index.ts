@@ -6,6 +6,8 @@ export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting } from './checked-ms.ts';
 export { DueQueue } from './due-queue.ts';
 export { OutcomeSlot } from './outcome-slot.ts';
+export { randomId } from './random-id.ts';
+export { readTicket, writeTicket } from './read-ticket.ts';
 export {
   type DecodedMulticast,
   messageToNobody,
@@ -13,6 +15,7 @@ export {
   readMulticast,
   receiverListBytesMax,
 } from './receiver-lists.ts';
+export { TicketIssuer } from './ticket-issuer.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
 export { whenAborted } from './when-aborted.ts';
 export { WorkPauses, WorkSlices } from './work-slices.ts';

@@ -62,6 +62,8 @@ export type Input =
   | { readonly type: 'probe'; readonly node: NodeId }
   /** Sends a heartbeat to these nodes, or to all members, if this node leads. */
   | { readonly type: 'lead'; readonly to: readonly NodeInfo[] | undefined }
+  /** Ends this node's bid or mandate, so that another node can lead. */
+  | { readonly type: 'stepDown' }
   | { readonly type: 'ejected' }
   | { readonly type: 'forceActive' }
   | { readonly type: 'time' }

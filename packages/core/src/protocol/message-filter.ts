@@ -63,6 +63,13 @@ export class MessageFilter {
     return this.#shared.knows(sender.id) || this.#correspondents.has(sender.id) || this.#fetcher.isAlone;
   }
 
+  /** Returns whether the node accepts a message for a client channel from this sender. A client may not know the cluster's id yet. */
+  admitsClient(sender: Sender): boolean {
+    const { clusterId, self } = this.#shared;
+    if (clusterId === undefined || sender.id === self.id) return false;
+    return sender.cluster === undefined || sender.cluster === clusterId || this.#reportForeign(sender);
+  }
+
   /** Records that one of this node's decorations is sending to these nodes, so that their answers are accepted. */
   expectAnswersFrom(receivers: readonly NodeInfo[]): void {
     for (const { id } of receivers) {

@@ -7,6 +7,9 @@ import type { SharedState } from './shared-state.ts';
 import type { Window } from './window.ts';
 import type { WriteQueue } from './write-queue.ts';
 
+/** A replica's role, which determines its node's status. */
+export type ReplicaStatus = 'disoriented' | 'following' | 'lagging' | 'leading' | 'outdated';
+
 type Facts =
   | 'audience'
   | 'clusterId'

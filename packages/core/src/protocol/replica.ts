@@ -22,15 +22,12 @@ import { ProgressReporter } from './progress-reporter.ts';
 import { effectOf, ProposalQueue } from './proposal-queue.ts';
 import { Reads } from './reads.ts';
 import { Rejoining } from './rejoining.ts';
-import type { ReplicaView } from './replica-view.ts';
+import type { ReplicaStatus, ReplicaView } from './replica-view.ts';
 import { RestartRecovery } from './restart-recovery.ts';
 import type { ReplicaSettings } from './settings.ts';
 import { SharedState } from './shared-state.ts';
 import type { SnapshotImage } from './snapshot-image.ts';
 import { Startup } from './startup.ts';
-
-/** A replica's role, which determines its node's status. */
-export type ReplicaStatus = 'disoriented' | 'following' | 'lagging' | 'leading' | 'outdated';
 
 /**
  * The protocol of one node as a pure state machine: the same inputs lead to the same effects. It has no clock, no randomness and
@@ -232,6 +229,9 @@ export class Replica {
       case 'transfer':
         this.#shared.noteTransfer(input.node);
         break;
+      case 'stepDown':
+        this.#stepDown(true);
+        break;
       case 'ejected':
         this.#shared.learner.disorient();
         this.#stepDown(false);
@@ -256,7 +256,7 @@ export class Replica {
   }
 
   /** Decides which messages this node accepts. */
-  get messageFilter(): Pick<MessageFilter, 'admitsChannel' | 'expectAnswersFrom'> {
+  get messageFilter(): Pick<MessageFilter, 'admitsChannel' | 'admitsClient' | 'expectAnswersFrom'> {
     return this.#messageFilter;
   }
 

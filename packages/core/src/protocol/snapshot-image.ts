@@ -47,6 +47,11 @@ export interface SnapshotImage {
    * @defaultValue 1
    */
   readonly version?: number;
+  /**
+   * The session table after `round`, encoded in parts.
+   * @defaultValue no sessions
+   */
+  readonly sessions?: Iterable<Uint8Array>;
   readonly founding: Founding;
   readonly facts: LogFacts;
   readonly participation: Participation;

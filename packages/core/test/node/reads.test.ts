@@ -125,3 +125,37 @@ test('aroundRead: throws if it is called after installation', async (t) => {
   t.throws(() => late?.(), { message: /^aroundRead\(\) was called too late/ });
   await cluster.stopAll();
 });
+
+const sumAndLevel = (state: { readonly sum: number }, _round: number, level: string) => [state.sum, level];
+
+test('stale read: becomes linearizable if the node has not applied minRound, and says so', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add(1));
+  await cluster.level();
+  cluster.network.cut('c');
+  const { round: minRound } = await cluster.clock.run(cluster.node('a').append(add(1)));
+  cluster.network.heal();
+  const read = (round: number) => cluster.node('c').read(sumAndLevel, { consistency: 'stale', minRound: round });
+  t.deepEqual(await read(minRound - 1), [1, 'stale']);
+  t.deepEqual(await cluster.clock.run(read(minRound)), [2, 'linearizable']);
+  t.deepEqual(await read(minRound), [2, 'stale']);
+  t.like(await cluster.clock.failure(read(minRound + 1_000)), { code: 'PAXAKOS_INVALID' });
+  await cluster.stopAll();
+});
+
+test('stale read: becomes linearizable if the last contact with the leader or its majority is older than maxAgeMs', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add(1));
+  await cluster.level();
+  const read = (id: string) => cluster.node(id).read(sumAndLevel, { consistency: 'stale', maxAgeMs: 300 });
+  for (const id of ['a', 'c']) t.deepEqual(await read(id), [1, 'stale']);
+  cluster.network.partition(['a'], ['b'], ['c']);
+  await cluster.clock.pass(301);
+  const reads = Promise.all([read('a'), read('c')]);
+  cluster.network.heal();
+  t.deepEqual(await cluster.clock.run(reads), [
+    [1, 'linearizable'],
+    [1, 'linearizable'],
+  ]);
+  await cluster.stopAll();
+});

@@ -1,4 +1,4 @@
-import { ByteReader, MalformedError } from '@paxakos/core/plugin-kit';
+import { ByteReader, MalformedError, readTicket } from '@paxakos/core/plugin-kit';
 import type { AnswerItem, DelegationMessage, RequestItem, WireError, WireRefusal } from './delegation-message.ts';
 import {
   answerTypes,
@@ -73,7 +73,8 @@ function readRequest(reader: ByteReader): RequestItem {
   const mustLead = reader.boolean();
   const from = orNone(reader.varint());
   const to = orNone(reader.varint());
-  return { type, id, leadership, mustLead, from, to, entryId: readText(reader), payload: reader.block() };
+  const ticket = reader.boolean() ? readTicket(reader) : undefined;
+  return { type, id, leadership, mustLead, from, to, ticket, entryId: readText(reader), payload: reader.block() };
 }
 
 function readAnswer(reader: ByteReader): AnswerItem {

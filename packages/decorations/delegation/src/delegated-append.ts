@@ -7,10 +7,12 @@ import {
   type Commit,
   type DecorationHost,
   InvalidError,
-  type LostError,
+  LostError,
   type NodeId,
   type RetryContext,
   type RetryPolicy,
+  type Session,
+  type SessionTicket,
   ShutDownError,
 } from '@paxakos/core/contracts';
 import { backoff, whenAborted } from '@paxakos/core/plugin-kit';
@@ -21,7 +23,7 @@ import { isAppendError } from './wire-error.ts';
 
 /** An append in encoded form, and the signal that cancels it. */
 export interface EncodedAppend {
-  readonly item: Omit<AppendItem, 'id' | 'type' | 'mustLead'>;
+  readonly item: Omit<AppendItem, 'id' | 'type' | 'mustLead' | 'ticket'>;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -30,14 +32,25 @@ export type DelegationResult =
   | Exclude<RequestResult, { type: 'committed' }>
   | { readonly type: 'committed'; readonly commit: Commit<unknown> };
 
+/** The data that an append shares with its current attempt. */
+export interface Attempt {
+  ticket: SessionTicket | undefined;
+  /** Ends the attempt, because this node has applied the entry. */
+  onFound: ((commit: Commit<unknown>) => void) | undefined;
+}
+
 /** Sends appends to other nodes. */
 export interface AppendSender {
   /** Functions that cut short the waits between attempts. */
   readonly pausing: Set<() => void>;
   /** Returns true if a node has recently failed to answer. */
   isGone(id: NodeId): boolean;
-  /** Sends an append to `peer`, and resolves to the result. */
-  send(peer: NodeId, mustLead: boolean, append: EncodedAppend): Promise<DelegationResult>;
+  /** Returns the session of this node's delegated appends. Begins a new one if the current one is `expired`. */
+  session(expired?: Session): Session;
+  /** Calls `found` if this node applies the entry of an append. Returns a function that ends the watch. */
+  watch(append: EncodedAppend, found: (commit: Commit<unknown>) => void): () => void;
+  /** Sends an append to another node, and resolves to the result. */
+  send(destination: Destination, append: EncodedAppend, attempt: Attempt): Promise<DelegationResult>;
 }
 
 /** The default retry policy for appends, the same as in core. */
@@ -56,8 +69,9 @@ const unable: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * One append with all its attempts. The next attempt begins only once it is certain that the previous one has not taken effect and never
- * will.
+ * One append with all its attempts. The entry gets a session ticket when it first leaves this node, so it takes effect once, even if
+ * several attempts commit it. An entry for particular rounds gets no ticket. Its next attempt begins only if the previous one had no
+ * effect.
  */
 export class DelegatedAppend {
   readonly #sender: AppendSender;
@@ -74,6 +88,14 @@ export class DelegatedAppend {
   #redirects = 0;
   /** The error of the last attempt that failed. */
   #lastError: AppendError | undefined;
+  readonly #attempt: Attempt;
+  /** The session that issued the ticket; `undefined` if there is no ticket, or if the caller has passed one. */
+  #session: Session | undefined;
+  /** The error of the first attempt whose effect is unknown. */
+  #doubt: AppendError | undefined;
+  /** The commit of the entry, once this node has applied it. */
+  #found: Commit<unknown> | undefined;
+  #unwatch: (() => void) | undefined;
 
   constructor(
     sender: AppendSender,
@@ -93,11 +115,47 @@ export class DelegatedAppend {
     this.#encode = encode;
     this.#policy = options.retry ?? defaultRetry;
     this.#startedAt = host.clock.now();
+    this.#attempt = { ticket: options.session, onFound: undefined };
   }
 
   async run(): Promise<Commit<unknown>> {
+    try {
+      const commit = await this.#runAttempts();
+      // Only the first copy of the entry has the outcome.
+      return this.#doubt === undefined ? commit : (this.#found ?? commit);
+    } catch (error) {
+      if (this.#found !== undefined) return this.#found;
+      if (this.#doubt === undefined || (isAppendError(error) && error.effect === 'unknown')) throw error;
+      // The last attempt had no effect, but an earlier one may still take effect.
+      const { signal } = this.#options;
+      throw signal?.aborted ? new AbortedError('unknown', signal.reason, this.#lastError ?? this.#doubt) : this.#doubt;
+    } finally {
+      this.#unwatch?.();
+      this.#acknowledge();
+    }
+  }
+
+  #acknowledge(): void {
+    if (this.#attempt.ticket !== undefined) this.#session?.acknowledge(this.#attempt.ticket);
+  }
+
+  #takeTicket(expired?: Session): void {
+    this.#session = this.#sender.session(expired);
+    this.#attempt.ticket = this.#session.next();
+  }
+
+  /** Replaces an expired ticket. Returns false if that is not safe, because an earlier attempt may have taken effect. */
+  #renewTicket(error: AppendError): boolean {
+    const isRenewable =
+      error.code === 'PAXAKOS_SESSION_EXPIRED' && this.#session !== undefined && this.#doubt === undefined;
+    if (isRenewable) this.#takeTicket(this.#session);
+    return isRenewable;
+  }
+
+  async #runAttempts(): Promise<Commit<unknown>> {
     let destination = this.#choose(undefined);
     for (;;) {
+      if (this.#found !== undefined) return this.#found;
       const result = destination === undefined ? await this.#appendLocally() : await this.#appendRemotely(destination);
       if (!('error' in result) && !('destination' in result)) return result;
       if ('destination' in result) {
@@ -123,13 +181,14 @@ export class DelegatedAppend {
       if (context.error.effect === 'none') return undefined;
       return this.#ask(context.error, context.attempts);
     };
+    const { ticket } = this.#attempt;
     try {
-      return await this.#next(this.#entry, Object.assign({}, this.#options, { retry }));
+      return await this.#next(this.#entry, Object.assign({}, this.#options, { retry }, ticket && { session: ticket }));
     } catch (error) {
       if (!isAppendError(error)) throw error;
-      if (error.code === 'PAXAKOS_ABORTED') throw new AbortedError(error.effect, error.cause, this.#lastError);
-      if (error.effect === 'none') return { error };
-      throw error;
+      if (error.code === 'PAXAKOS_ABORTED')
+        throw this.#lastError === undefined ? error : new AbortedError(error.effect, error.cause, this.#lastError);
+      return { error: error.effect === 'none' ? error : this.#inDoubt(error) };
     }
   }
 
@@ -143,22 +202,39 @@ export class DelegatedAppend {
     this.#encoded ??= this.#encode();
     // If the append cannot be sent, this node appends the entry itself. If the codec fails, the layers below report the reason.
     if (this.#encoded === undefined) return { destination: undefined };
-    const result = await this.#sender.send(destination.peer, destination.mustLead, this.#encoded);
-    this.#checkAbort(result);
+    if (this.#attempt.ticket === undefined && this.#options.round === undefined) this.#takeTicket();
+    this.#unwatch ??= this.#sender.watch(this.#encoded, (commit) => {
+      this.#found ??= commit;
+      this.#attempt.onFound?.(commit);
+    });
+    const result = await this.#sender.send(destination, this.#encoded, this.#attempt);
+    this.#checkAbort(result, destination.peer);
     switch (result.type) {
       case 'committed':
         return result.commit;
       case 'unreached':
         return { destination: undefined };
+      case 'left':
       case 'moved':
+        if (result.type === 'left') this.#doubt ??= result.error;
         this.#redirects += 1;
         return { destination: this.#redirects > redirectsMax ? undefined : this.#choose(undefined) };
       case 'failed': {
         const { error } = result;
-        if (!isAppendError(error) || error.effect === 'unknown') throw error;
+        if (!isAppendError(error)) throw error;
+        if (error.effect === 'unknown') return { error: this.#inDoubt(error) };
         return destination.mustLead ? this.#redirect(destination, error) : { error };
       }
     }
+  }
+
+  /** Handles an attempt whose effect is unknown. Returns the error for the retry policy. Throws if another attempt is not safe. */
+  #inDoubt(error: AppendError): AppendError {
+    if (this.#renewTicket(error)) return new LostError('none', this.#router.leader);
+    if (this.#attempt.ticket === undefined || error.code === 'PAXAKOS_SESSION_EXPIRED') throw error;
+    this.#doubt ??= error;
+    // For the policy, a delegatee that fails is a lost leader. If the policy gives up, the caller gets the original error.
+    return error.isRetryable ? error : new LostError('unknown', this.#router.leader);
   }
 
   /**
@@ -181,11 +257,11 @@ export class DelegatedAppend {
     return { destination: { peer: leader, mustLead: true } };
   }
 
-  #checkAbort(result: DelegationResult): void {
+  #checkAbort(result: DelegationResult, peer: NodeId): void {
     const { signal } = this.#options;
     if (signal === undefined || !signal.aborted) return;
     const isNone = result.type === 'moved' || result.type === 'unreached' || isWithoutEffect(result);
-    throw new AbortedError(isNone ? 'none' : 'unknown', signal.reason, this.#lastError);
+    throw new AbortedError(isNone ? 'none' : 'unknown', signal.reason, this.#lastError, `an answer from "${peer}"`);
   }
 
   /** Waits until the next attempt. If the policy permits no further attempt, throws the error. */
@@ -193,7 +269,7 @@ export class DelegatedAppend {
     this.#checkOver();
     this.#attempts += 1;
     const delayMs = this.#ask(error, 0);
-    if (delayMs === undefined) throw error;
+    if (delayMs === undefined) throw this.#doubt ?? error;
     const { signal } = this.#options;
     await new Promise<void>((resolve) => {
       const end = (): void => {

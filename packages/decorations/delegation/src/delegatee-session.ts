@@ -8,9 +8,9 @@ import {
   type NodeInfo,
   type Random,
 } from '@paxakos/core/contracts';
+import { randomId } from '@paxakos/core/plugin-kit';
 import type { AnswerItem, DelegationMessage, RequestItem, WireError } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
-import { newToken } from './new-token.ts';
 import { NoAnswerError } from './no-answer-error.ts';
 import type { Request, RequestResult } from './request.ts';
 import { errorOfWire } from './wire-error.ts';
@@ -83,7 +83,7 @@ export class DelegateeSession {
 
   constructor(parts: DelegateeSessionParts) {
     this.#parts = parts;
-    this.#nonce = newToken(parts.random);
+    this.#nonce = randomId(parts.random);
     this.#heardAt = parts.clock.now();
   }
 
@@ -146,9 +146,9 @@ export class DelegateeSession {
   unknownSession(session: string): void {
     if (session !== this.#token) return;
     this.#token = undefined;
-    this.#nonce = newToken(this.#parts.random);
-    for (const request of this.#open.values())
-      this.#doubt(request, this.#noAnswer('it has restarted or has forgotten this node'));
+    this.#nonce = randomId(this.#parts.random);
+    const error = this.#noAnswer('it has restarted or has forgotten this node');
+    for (const request of this.#open.values()) if (!this.#leave(request, error)) this.#doubt(request, error);
     this.#heard();
   }
 
@@ -193,7 +193,7 @@ export class DelegateeSession {
     const { codec, peer } = this.#parts;
     const error = errorOfWire(wire, peer, codec);
     const isCancelled = request.phase === 'cancelling';
-    if ('effect' in error && error.effect === 'unknown') {
+    if ('effect' in error && error.effect === 'unknown' && wire.code !== 'PAXAKOS_SESSION_EXPIRED') {
       if (request.error?.code === 'PAXAKOS_ABORTED') this.#end(request);
       // The entry may have been committed nevertheless, and may soon appear in the log.
       else this.#doubt(request, error);
@@ -216,6 +216,13 @@ export class DelegateeSession {
     request.error ??= error;
     request.phase = 'doubtful';
     request.endsAt = this.#parts.clock.now() + this.#parts.times.cancelMs();
+  }
+
+  /** Stops waiting for a request if its ticket makes another attempt safe. Returns false if the request must wait for its result. */
+  #leave(request: Request, error: AppendError): boolean {
+    if (request.item.ticket === undefined || request.error?.code === 'PAXAKOS_ABORTED') return false;
+    this.#finish(request, { type: 'left', error });
+    return true;
   }
 
   #noAnswer(why: string): AppendError {
@@ -325,8 +332,10 @@ export class DelegateeSession {
     // If another node leads now, that node decides what happens to the entries that this peer has proposed. So there is no point in
     // waiting for the peer.
     const isLeft = isUnwanted && owedMs > this.#parts.times.resendMs() * 2;
+    const replaced = isUnwanted ? this.#noAnswer('it no longer leads') : undefined;
     for (const request of this.#open.values()) {
       const { item, phase } = request;
+      if (replaced !== undefined && item.mustLead && this.#leave(request, replaced)) continue;
       if (phase !== 'sent') {
         if (now >= request.endsAt) this.#end(request);
       } else if (isSilent || (isLeft && item.mustLead)) this.#cancel(request, this.#noAnswer('it does not answer'));

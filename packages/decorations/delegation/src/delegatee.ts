@@ -10,9 +10,9 @@ import {
   type NodeId,
   type NodeInfo,
 } from '@paxakos/core/contracts';
+import { randomId } from '@paxakos/core/plugin-kit';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem, WireError } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
-import { newToken } from './new-token.ts';
 import { RequestTable } from './request-table.ts';
 import { isAppendError, wireErrorOf } from './wire-error.ts';
 
@@ -90,7 +90,7 @@ export class Delegatee {
         if (this.#sessions.size < sessionsMax) break;
         this.#sessions.delete(token);
       }
-      const token = newToken(this.#host.random);
+      const token = randomId(this.#host.random);
       const table = new RequestTable<Answer>(requestsMax, rememberMs);
       session = { token, nonce, peer, table, work: new Map(), unsentAnswers: undefined };
       this.#sessions.set(token, session);
@@ -168,13 +168,17 @@ export class Delegatee {
     this.#answerSoon(session, { id, ...answer });
   }
 
-  #optionsOf({ leadership, mustLead, from, to }: AppendItem): AppendOptions {
+  #optionsOf({ leadership, mustLead, from, to, ticket }: AppendItem): AppendOptions {
     const { node } = this.#host;
     // An append that was meant for the leader may acquire leadership here only if no other node is known to lead.
     const mayAcquire = !mustLead || (node.leader === node.id && this.#leader() === undefined);
     const round = { ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
     const isRanged = from !== undefined || to !== undefined;
-    return { leadership: leadership === 'acquire' && !mayAcquire ? 'require' : leadership, ...(isRanged && { round }) };
+    return {
+      leadership: leadership === 'acquire' && !mayAcquire ? 'require' : leadership,
+      ...(isRanged && { round }),
+      ...(ticket !== undefined && { session: ticket }),
+    };
   }
 
   /** Sends an answer at the end of this turn, together with all other answers of the turn. */

@@ -1,4 +1,11 @@
-import type { AppendEffect, AppendErrorCode, AppendLeadership, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type {
+  AppendEffect,
+  AppendErrorCode,
+  AppendLeadership,
+  NodeId,
+  RoundNum,
+  SessionTicket,
+} from '@paxakos/core/contracts';
 
 /** An append error in its wire format. The codec encodes its data. */
 export interface WireError {
@@ -28,6 +35,7 @@ export interface AppendItem {
   readonly mustLead: boolean;
   readonly from: RoundNum | undefined;
   readonly to: RoundNum | undefined;
+  readonly ticket: SessionTicket | undefined;
   readonly entryId: string;
   readonly payload: Uint8Array;
 }

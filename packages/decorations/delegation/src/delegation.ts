@@ -46,8 +46,8 @@ export type DelegationNeeds = {
 
 /**
  * Creates a decoration that sends each append to the leader, or to the node that `delegatee` returns. The caller gets the same result as
- * from `append` on that node. No entry is committed twice, because the next attempt begins only once the previous one is known to have had
- * no effect.
+ * from `append` on that node. Each entry carries a session ticket, so it takes effect once, even if it is sent again after a leader has
+ * died.
  *
  * @returns The decoration. Its API is `node.delegation`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.

@@ -12,11 +12,18 @@ import {
   type NodeId,
   type NodeInfo,
   OverloadedError,
+  type Session,
   ShutDownError,
 } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
-import type { AppendRouter } from './append-router.ts';
-import { type AppendSender, DelegatedAppend, type DelegationResult, type EncodedAppend } from './delegated-append.ts';
+import { TicketIssuer, whenAborted } from '@paxakos/core/plugin-kit';
+import type { AppendRouter, Destination } from './append-router.ts';
+import {
+  type AppendSender,
+  type Attempt,
+  DelegatedAppend,
+  type DelegationResult,
+  type EncodedAppend,
+} from './delegated-append.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
 import { Outcomes } from './outcomes.ts';
@@ -46,6 +53,7 @@ export class Delegator implements AppendSender {
   readonly #outcomes: Outcomes;
   /** Functions that cut short the waits between attempts. */
   readonly pausing: Set<() => void> = new Set();
+  #session: Session | undefined;
   #inFlight = 0;
   #inFlightBytes = 0;
 
@@ -77,6 +85,23 @@ export class Delegator implements AppendSender {
     return this.#sessions.get(id)?.isGone === true;
   }
 
+  /** Returns the session of this node's delegated appends. Begins a new one if the current one is `expired`. */
+  session(expired?: Session): Session {
+    const { node, random } = this.#parts.host;
+    // The outcomes need not be kept, because this node gets them by applying the entries.
+    if (this.#session === undefined || this.#session === expired)
+      this.#session = new TicketIssuer(random, node.committed, false);
+    return this.#session;
+  }
+
+  /** Calls `found` if this node applies the entry of an append. Returns a function that ends the watch. */
+  watch({ item }: EncodedAppend, found: (commit: Commit<unknown>) => void): () => void {
+    return this.#outcomes.watch(item.entryId, ({ commit, entry }) => {
+      // The entry may belong to an earlier append with the same id.
+      if (this.#isEncodedAs(entry, item.payload)) found(commit);
+    });
+  }
+
   append(next: AppendFunction, entry: AnyLogEntry, options: AppendOptions): Promise<Commit<unknown>> {
     const { host, router } = this.#parts;
     const isOver = host.signal.aborted || host.node.status === 'failed';
@@ -101,10 +126,10 @@ export class Delegator implements AppendSender {
   }
 
   /**
-   * Sends an append to `peer`, and resolves to the result. Rejects with an `OverloadedError` if that would exceed
+   * Sends an append to another node, and resolves to the result. Rejects with an `OverloadedError` if that would exceed
    * `queuedBytesMax`.
    */
-  send(peer: NodeId, mustLead: boolean, { item, signal }: EncodedAppend): Promise<DelegationResult> {
+  send({ peer, mustLead }: Destination, { item, signal }: EncodedAppend, attempt: Attempt): Promise<DelegationResult> {
     const { clock } = this.#parts.host;
     const { queuedBytesMax } = this.#parts;
     const bytes = item.payload.length;
@@ -115,7 +140,7 @@ export class Delegator implements AppendSender {
     return new Promise((resolve) => {
       const session = this.#sessionWith(peer);
       const settle = (result: DelegationResult): void => {
-        unwatch();
+        attempt.onFound = undefined;
         unwatchSignal();
         this.#inFlight -= 1;
         this.#inFlightBytes -= bytes;
@@ -127,7 +152,7 @@ export class Delegator implements AppendSender {
       };
       const now = clock.now();
       const request: Request = {
-        item: { mustLead, ...item },
+        item: { mustLead, ticket: attempt.ticket, ...item },
         finish,
         id: 0,
         phase: 'waiting',
@@ -139,12 +164,10 @@ export class Delegator implements AppendSender {
       };
       const onAbort = (): void =>
         session.cancel(request, (effect: AppendEffect): AppendError => new AbortedError(effect, signal?.reason));
-      const unwatch = this.#outcomes.watch(item.entryId, ({ commit, entry: found }) => {
-        // The entry may belong to an earlier append with the same id.
-        if (!this.#isEncodedAs(found, item.payload)) return;
+      attempt.onFound = (commit) => {
         session.forget(request);
         settle({ type: 'committed', commit });
-      });
+      };
       const unwatchSignal = whenAborted(signal, onAbort);
       session.submit(request);
     });
@@ -186,7 +209,7 @@ export class Delegator implements AppendSender {
 
 /** Returns true if both the append's options and the entry fields that delegation uses are valid. */
 function isWellFormed(entry: AnyLogEntry, options: AppendOptions): boolean {
-  const { leadership = 'acquire', retry, round = {}, signal, ...others } = options;
+  const { leadership = 'acquire', retry, round = {}, signal, session: _, ...others } = options;
   if (typeof entry !== 'object' || entry === null) return false;
   return (
     typeof entry.id === 'string' &&

@@ -1,5 +1,5 @@
 import type { AppendErrorCode } from '@paxakos/core/contracts';
-import { ByteWriter } from '@paxakos/core/plugin-kit';
+import { ByteWriter, writeTicket } from '@paxakos/core/plugin-kit';
 import type {
   AnswerItem,
   AppendItem,
@@ -35,6 +35,7 @@ export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = [
   'PAXAKOS_OUTDATED',
   'PAXAKOS_UNKNOWN_ENTRY',
   'PAXAKOS_UPGRADE',
+  'PAXAKOS_SESSION_EXPIRED',
 ];
 
 export function encodeDelegationMessage(message: DelegationMessage): Uint8Array {
@@ -77,6 +78,8 @@ function writeAppend(writer: ByteWriter, item: AppendItem): void {
   // 0 stands for `undefined`, because the first round is 1.
   writer.varint(item.from ?? 0);
   writer.varint(item.to ?? 0);
+  writer.u8(item.ticket === undefined ? 0 : 1);
+  if (item.ticket !== undefined) writeTicket(writer, item.ticket);
   writeText(writer, item.entryId);
   writer.block(item.payload);
 }

@@ -10,7 +10,9 @@ export type RequestResult =
    */
   | { readonly type: 'unreached' }
   /** The request was never sent, and another node seems to lead now. */
-  | { readonly type: 'moved' };
+  | { readonly type: 'moved' }
+  /** The delegatee may have appended the entry, but no longer leads or has restarted. The entry has a ticket, so it can be sent again. */
+  | { readonly type: 'left'; readonly error: AppendError };
 
 /** A request to one delegatee to append one entry. It commits the entry at most once. */
 export interface Request {

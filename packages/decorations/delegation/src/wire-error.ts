@@ -16,6 +16,7 @@ import {
   PassiveError,
   RailroadedError,
   type Refusal,
+  SessionExpiredError,
   ShutDownError,
   UnacceptableError,
   UnfoundedError,
@@ -100,6 +101,8 @@ function rebuilt(wire: WireError, codec: Codec): AppendError | InvalidError {
       return new AbortedError(effect, undefined);
     case 'PAXAKOS_DECORATION':
       return new DecorationAppendError(effect, undefined);
+    case 'PAXAKOS_SESSION_EXPIRED':
+      return new SessionExpiredError();
     case 'PAXAKOS_SHUT_DOWN':
       return new ShutDownError(effect);
     case 'PAXAKOS_UNFOUNDED':

@@ -35,6 +35,7 @@ export class Connectivity {
   #set(isCutOff: boolean): void {
     if (isCutOff === this.isCutOff) return;
     this.isCutOff = isCutOff;
+    this.#host.reportCutOff(isCutOff);
     for (const listener of Array.from(this.#listeners)) this.#call(listener, isCutOff);
   }
 

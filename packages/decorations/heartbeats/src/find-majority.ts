@@ -32,7 +32,8 @@ export function findMajority(
   entry: (() => AnyLogEntry) | undefined,
 ): Promise<MajorityFinding> {
   const { clock, node, signal } = host;
-  const wasLeading = node.status === 'leading';
+  // The status of a leader that is cut off is not `leading`.
+  const wasLeading = node.status === 'leading' || host.mandate() !== undefined;
   const times = wasLeading ? 1 : asks;
   const ending = new AbortController();
   return new Promise((resolve) => {

@@ -139,7 +139,7 @@ export class HeartbeatSender {
     this.#searchedAt = now;
     this.#proposedAt = never;
     this.#isInDoubt = false;
-    if (isAble) this.#search(status === 'leading');
+    if (isAble) this.#search(status === 'leading' || this.#host.mandate() !== undefined);
   }
 
   #send(now: number): void {

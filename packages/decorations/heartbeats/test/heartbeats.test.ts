@@ -421,3 +421,17 @@ test('heartbeats: throws if an option is unknown or invalid', (t) => {
   t.throws(() => heartbeats({ entry: {} as never }), { code: 'PAXAKOS_INVALID', message: /^heartbeats\.entry is/ });
   t.throws(() => heartbeats({ interval: 5 } as never), { code: 'PAXAKOS_INVALID', message: /options are intervalMs/ });
 });
+
+test('heartbeats: the status is cutOff within two intervals, on a leader and on a follower, until a majority answers', async (t) => {
+  const nodes = await cluster({ intervalMs }).startAll();
+  await nodes.append('a', add());
+  nodes.network.partition(['a'], ['b'], ['c']);
+  await nodes.clock.pass(intervalMs * 2);
+  t.deepEqual(
+    nodes.nodes.map(({ status }) => status),
+    ['cutOff', 'cutOff', 'cutOff'],
+  );
+  nodes.network.heal();
+  await nodes.clock.until(() => nodes.nodes.every(({ status }) => status !== 'cutOff'), intervalMs * 3);
+  await nodes.stopAll();
+});

@@ -4,6 +4,7 @@ import {
   type ReadFunction,
   type ReadOptions,
   type RoundNum,
+  type StateReader,
 } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseError, type LeaseRefusal } from './lease-error.ts';
@@ -76,7 +77,7 @@ export class LeaseReader {
    */
   async read<Result>(
     next: ReadFunction,
-    fn: (state: unknown, round: RoundNum) => Result,
+    fn: StateReader<unknown, Result>,
     options: ReadOptions,
     isLax: boolean,
   ): Promise<Result> {
@@ -92,7 +93,7 @@ export class LeaseReader {
     const read = (state: unknown, round: RoundNum): Result => {
       if (!isSameTurn && !isCaughtUp(this.#check(isLax, 'noMajority'), committed))
         throw new LeaseError('behind', this.#host.node.leader);
-      const result = fn(state, round);
+      const result = fn(state, round, options.consistency);
       // The process may have been paused during `fn`. If the lease has ended since, the result may be outdated (H24).
       this.#check(isLax, 'expired');
       return result;

@@ -9,7 +9,7 @@ import {
   type ProposalSeen,
   type ProposalVote,
   type ReadFunction,
-  type RoundNum,
+  type StateReader,
   type Voter,
 } from '@paxakos/core/contracts';
 import { DualClock, distantPast, momentAfter } from './dual-clock.ts';
@@ -170,7 +170,7 @@ function leasingRead(
   reader: LeaseReader,
   fallback: CheckedMasterLeases['fallback'],
 ): ReadFunction {
-  return async <Result>(fn: (state: unknown, round: RoundNum) => Result, options: Parameters<ReadFunction>[1]) => {
+  return async <Result>(fn: StateReader<unknown, Result>, options: Parameters<ReadFunction>[1]) => {
     const consistency = options?.consistency;
     if (consistency !== 'lease' && consistency !== 'laxLease') return next(fn, options) as Promise<Result>;
     try {

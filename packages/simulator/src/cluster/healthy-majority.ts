@@ -95,7 +95,7 @@ function isHealthy({ disk, isContested, life, node, voter }: Host): boolean {
   const isDiskHealthy = !isFull && !isHung && fails === undefined && slowness <= 10 && bytesPerMs >= healthyBytesPerMs;
   const isClockHealthy = life.rate > 0.7 && life.rate < 1.4;
   const isAgreeing = voter.dissent === 0 && !voter.refusesAll;
-  const hasState = node.status === 'leading' || node.status === 'following' || node.status === 'lagging';
+  const hasState = ['leading', 'following', 'lagging', 'cutOff'].includes(node.status);
   return isDiskHealthy && isClockHealthy && isAgreeing && hasState && node.participation.type === 'active';
 }
 

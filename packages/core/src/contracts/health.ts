@@ -1,0 +1,54 @@
+import type { NodeId, RoundNum } from './numbers.ts';
+import type { Participation, Status, StorageStatus } from './status.ts';
+
+/** The options of `node.health`. */
+export interface HealthOptions {
+  /**
+   * The time to wait for the answers of the other members, in milliseconds.
+   * @defaultValue 250
+   */
+  readonly waitMs?: number;
+}
+
+/** Another member, as this node sees it. */
+export interface MemberHealth {
+  readonly id: NodeId;
+  /** True if the member has answered this check under its incarnation in the log. */
+  readonly hasAnswered: boolean;
+  /** The time since the last message from the member, or since this node started, in milliseconds. */
+  readonly silentMs: number;
+}
+
+/** The error of a recent attempt to append or to read. */
+export interface RecentError {
+  readonly code: string;
+  readonly message: string;
+  readonly agoMs: number;
+}
+
+/** The condition of a node and its cluster. It is plain data, so a status page can return it as JSON. */
+export interface Health {
+  /** True if `problems` is empty. A missing minority is not a problem: `members` shows it. */
+  readonly isHealthy: boolean;
+  /** The reasons why this node cannot serve appends and linearizable reads now, one sentence each. */
+  readonly problems: readonly string[];
+  readonly status: Status;
+  readonly participation: Participation;
+  readonly isFounded: boolean;
+  /** The founders that this node has not heard from yet. */
+  readonly waitingFor: readonly NodeId[];
+  /** True if a majority of the voters has answered this check. This node counts if it votes. */
+  readonly hasQuorum: boolean;
+  /** The likely leader, as in `node.leader`. */
+  readonly leader: NodeId | undefined;
+  readonly members: readonly MemberHealth[];
+  /** The last round that this node has applied. */
+  readonly round: RoundNum;
+  /** The number of rounds that some member knows to be committed, and that this node has not applied yet. */
+  readonly lagRounds: number;
+  readonly storage: StorageStatus;
+  /** The number of appends that are waiting for a result on this node, without those that it has sent to another node. */
+  readonly queuedAppends: number;
+  /** The last error with each code, the latest first. */
+  readonly lastErrors: readonly RecentError[];
+}

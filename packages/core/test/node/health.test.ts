@@ -1,0 +1,100 @@
+// Goal: `health()` and the errors of appends say what is wrong, with names and times.
+import test from 'ava';
+import type { AppendError, Health } from '../../src/index.ts';
+import { startedCluster, TestCluster } from './test-cluster.ts';
+import { add } from './test-state.ts';
+
+const healthOf = (cluster: TestCluster, id: string): Promise<Health> => cluster.clock.run(cluster.node(id).health());
+
+test('health: a cluster with a majority is healthy, and names the member that does not answer', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add());
+  await cluster.level();
+  const from = cluster.clock.now;
+  t.like(await healthOf(cluster, 'b'), { isHealthy: true, problems: [], hasQuorum: true, leader: 'a', lagRounds: 0 });
+  t.true(cluster.clock.now - from < 250, 'the check ends once all members have answered');
+  cluster.kill('c');
+  await cluster.clock.pass(3_000);
+  const { isHealthy, members } = await healthOf(cluster, 'b');
+  t.true(isHealthy);
+  t.like(members, [
+    { id: 'a', hasAnswered: true },
+    { id: 'c', hasAnswered: false, silentMs: 3_250 },
+  ]);
+  await cluster.stopAll();
+});
+
+test('health: a leader whose peers have died reports that it has no quorum, and since when', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add());
+  await healthOf(cluster, 'a');
+  cluster.kill('b');
+  cluster.kill('c');
+  t.like(await healthOf(cluster, 'a'), { isHealthy: false, hasQuorum: false });
+  await cluster.clock.pass(3_700);
+  t.deepEqual((await healthOf(cluster, 'a')).problems, [
+    'no majority of a, b, c (2 needed): no answer from b, c for 4.2 s',
+  ]);
+  const error = (await cluster.clock.failure(cluster.node('a').append(add()))) as AppendError;
+  t.regex(error.message, /^no majority of a, b, c \(2 needed\): no answer from b, c for 3\d\.\d s$/);
+  t.like((await healthOf(cluster, 'a')).lastErrors, [{ code: 'PAXAKOS_NO_QUORUM' }]);
+  await cluster.stopAll();
+});
+
+test('health: a member that has lost its disk does not count towards the quorum', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add());
+  cluster.kill('b');
+  await cluster.restart('c');
+  await cluster.clock.pass(5_000);
+  t.false((await healthOf(cluster, 'a')).hasQuorum);
+  await cluster.stopAll();
+});
+
+test('health: names the missing founders, and works after the node has stopped', async (t) => {
+  const cluster = new TestCluster();
+  const a = await cluster.start('a');
+  t.like(await healthOf(cluster, 'a'), {
+    isFounded: false,
+    problems: ['the cluster is not founded: no message from b, c'],
+  });
+  await cluster.stopAll();
+  t.like(await a.health(), { isHealthy: false, status: 'stopped' });
+  await t.throwsAsync(a.health({ waitMs: -1 }), { code: 'PAXAKOS_INVALID' });
+});
+
+test('health: reports a majority that abstains', async (t) => {
+  const cluster = await startedCluster(
+    {},
+    { voter: { contemplateCandidate: () => ({ vote: 'abstain', data: 'no' }) } },
+  );
+  await cluster.clock.failure(cluster.node('a').append(add()));
+  const { hasQuorum, problems } = await healthOf(cluster, 'a');
+  t.true(hasQuorum);
+  t.regex(problems.join(), /abstained: /);
+  await cluster.stopAll();
+});
+
+test('append: an aborted append says what it waited for', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add());
+  cluster.network.partition(['a'], ['b'], ['c']);
+  const controller = new AbortController();
+  const errors = ['a', 'b'].map((id) => cluster.node(id).append(add(), { signal: controller.signal }).catch(String));
+  await cluster.clock.pass(100);
+  controller.abort();
+  const [leader, follower] = await cluster.clock.run(Promise.all(errors));
+  t.regex(String(leader), /while it waited for a majority of a, b, c to accept its entry/);
+  t.regex(String(follower), /while it waited for a majority of a, b, c to elect this node/);
+  await cluster.stopAll();
+});
+
+test('append: the stack of an error shows the caller', async (t) => {
+  const cluster = await startedCluster();
+  cluster.network.cut('a');
+  const placeOrder = async (): Promise<void> => {
+    await cluster.node('a').append(add());
+  };
+  t.regex(((await cluster.clock.failure(placeOrder())) as Error).stack ?? '', /at async placeOrder .*health\.test/);
+  await cluster.stopAll();
+});
