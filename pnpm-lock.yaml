@@ -121,6 +121,9 @@ importers:
       '@paxakos/heartbeats':
         specifier: workspace:^
         version: link:../packages/decorations/heartbeats
+      '@paxakos/leadership':
+        specifier: workspace:^
+        version: link:../packages/decorations/leadership
       '@paxakos/leaser':
         specifier: workspace:^
         version: link:../packages/decorations/leaser
@@ -467,6 +470,36 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
 
+  packages/decorations/leadership:
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../../core
+      '@paxakos/delegation':
+        specifier: workspace:^
+        version: link:../delegation
+      '@paxakos/master-leases':
+        specifier: workspace:^
+        version: link:../master-leases
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../../testing
+      '@paxakos/track-leadership':
+        specifier: workspace:^
+        version: link:../track-leadership
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
   packages/decorations/leaser:
     devDependencies:
       '@ava/typescript':
@@ -641,6 +674,9 @@ importers:
       '@paxakos/heartbeats':
         specifier: workspace:^
         version: link:../decorations/heartbeats
+      '@paxakos/leadership':
+        specifier: workspace:^
+        version: link:../decorations/leadership
       '@paxakos/master-leases':
         specifier: workspace:^
         version: link:../decorations/master-leases

@@ -15,6 +15,7 @@ export const sampleOutputs = {
     prints: /^the sum is 3 after round 2; a is leading\n$/,
   },
   '@paxakos/ensure-leadership': { prints: /^two leaders, one after the other: true\n$/ },
+  '@paxakos/leadership': { prints: /^b leads now\n$/ },
   '@paxakos/heartbeats': { prints: /^c is cut off\nc is back\n$/ },
   '@paxakos/leaser': { prints: /^a writes\nb writes, and still holds the lease: true\nc: PAXAKOS_LEASE_TIMEOUT\n$/ },
   '@paxakos/master-leases': { prints: /^a reads 1 from memory\nb: PAXAKOS_NO_LEASE\n$/ },

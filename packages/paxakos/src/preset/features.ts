@@ -4,6 +4,7 @@ import type { AnyState } from '@paxakos/core';
 import type { Delegation, DelegationOptions } from '@paxakos/delegation';
 import type { EnsureLeadership, EnsureLeadershipOptions } from '@paxakos/ensure-leadership';
 import type { Heartbeats, HeartbeatsOptions } from '@paxakos/heartbeats';
+import type { Leadership, LeadershipOptions } from '@paxakos/leadership';
 import type { MasterLeases, MasterLeasesOptions } from '@paxakos/master-leases';
 import type { TrackLeadership, TrackLeadershipOptions } from '@paxakos/track-leadership';
 import type { Verify, VerifyOptions } from '@paxakos/verify';
@@ -47,6 +48,11 @@ export interface Features<S extends AnyState = AnyState> {
    */
   readonly masterLeases?: boolean | MasterLeasesOptions<S>;
   /**
+   * Hands the leadership over on request, to a preferred node, and before the leader stops.
+   * @defaultValue on
+   */
+  readonly leadership?: boolean | LeadershipOptions<S>;
+  /**
    * Sends appends from any node to the leader. Needs `trackLeadership`.
    * @defaultValue on if `trackLeadership` is on
    */
@@ -85,6 +91,7 @@ export type FeatureApis<F> = OnByDefault<F, 'trackLeadership', TrackLeadership> 
   OnByDefault<F, 'catchUp', CatchUp> &
   OnByDefault<F, 'verify', Verify> &
   OffByDefault<F, 'masterLeases', MasterLeases> &
+  OnByDefault<F, 'leadership', Leadership> &
   WithTracking<F, OnByDefault<F, 'delegation', Delegation>>;
 
 /**

@@ -21,6 +21,7 @@ const loaders: Readonly<Record<keyof Features, Loader>> = {
   catchUp: async () => (await import('@paxakos/catch-up')).catchUp,
   verify: async () => (await import('@paxakos/verify')).verify,
   masterLeases: async () => (await import('@paxakos/master-leases')).masterLeases,
+  leadership: async () => (await import('@paxakos/leadership')).leadership,
   delegation: async () => (await import('@paxakos/delegation')).delegation,
 };
 
@@ -55,6 +56,7 @@ function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S>
     catchUp: features.catchUp ?? true,
     verify: features.verify ?? true,
     masterLeases: features.masterLeases ?? false,
+    leadership: features.leadership ?? true,
     delegation: features.delegation ?? Boolean(trackLeadership),
   };
 }

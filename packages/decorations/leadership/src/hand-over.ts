@@ -1,0 +1,86 @@
+import type { DecorationHost, NodeId, NodeInfo } from '@paxakos/core/contracts';
+import { InvalidError, LostError } from '@paxakos/core/contracts';
+import { AppendGate } from './append-gate.ts';
+import type { Successors } from './successors.ts';
+import { TransferError } from './transfer-error.ts';
+import { waitUntil } from './wait-until.ts';
+
+/** Carries out the transfers of a leader, one at a time. */
+export class HandOver {
+  readonly #host: DecorationHost;
+  readonly #successors: Successors;
+  readonly #stepMs: number;
+  readonly #gate: AppendGate;
+  /** Resolves when the current transfer has succeeded or failed; `undefined` if there is none. */
+  running: Promise<void> | undefined;
+
+  constructor(host: DecorationHost, successors: Successors, stepMs: number) {
+    this.#host = host;
+    this.#successors = successors;
+    this.#stepMs = stepMs;
+    this.#gate = new AppendGate(host);
+  }
+
+  /** Transfers the leadership to `to`, or to any voter. `answerMs` is the time within which the successor must be ready. */
+  async transfer(to: NodeId | undefined, answerMs: number): Promise<NodeId> {
+    const { node } = this.#host;
+    const { voters } = this.#successors;
+    if (this.running !== undefined) throw new TransferError('another transfer is in progress');
+    this.#checkLeading();
+    if (to === node.id) return to;
+    const candidates = voters.filter(({ id }) => to === undefined || id === to);
+    if (to !== undefined && candidates.length === 0)
+      throw new InvalidError(
+        'transfer',
+        to,
+        `pass the id of a voter: ${[node, ...voters].map(({ id }) => id).join(', ')}`,
+      );
+    const transfer = this.#run(candidates, answerMs);
+    const end = (): void => {
+      this.running = undefined;
+    };
+    this.running = transfer.then(end, end);
+    return await transfer;
+  }
+
+  #checkLeading(): void {
+    const { id, leader, status } = this.#host.node;
+    if (status !== 'leading') throw new LostError('none', leader === id ? undefined : leader);
+  }
+
+  async #run(candidates: readonly NodeInfo[], answerMs: number): Promise<NodeId> {
+    const { node } = this.#host;
+    if (candidates.length === 0) throw new TransferError('there is no other voter');
+    // Appends continue until a successor has answered, so a dead successor costs nothing.
+    const successor = await this.#successors.find(candidates, answerMs);
+    if (successor === undefined) {
+      const names = candidates.map(({ id }) => id).join(', ');
+      throw new TransferError(
+        `no answer from ${names} within ${answerMs} ms: a successor must be running, and must have caught up`,
+      );
+    }
+    try {
+      await this.#gate.close(this.#stepMs);
+      this.#checkLeading();
+      await this.#appoint(successor);
+    } finally {
+      this.#gate.open();
+    }
+    if (node.leader === successor.id) return successor.id;
+    if (node.leader !== node.id) throw new TransferError(`"${node.leader}" was elected instead of "${successor.id}"`);
+    throw new TransferError(`"${successor.id}" was not elected within ${this.#stepMs} ms`);
+  }
+
+  /** Steps down, and waits until another node leads. */
+  async #appoint(successor: NodeInfo): Promise<void> {
+    const { node, stepDown } = this.#host;
+    // A leader with master leases would otherwise renew them, and the voters would never elect the successor.
+    stepDown();
+    await waitUntil(this.#host, {
+      isMet: () => node.leader !== node.id,
+      subscribe: (check) => node.on('directive', check),
+      limitMs: this.#stepMs,
+      request: () => this.#successors.appoint(successor),
+    });
+  }
+}

@@ -1,0 +1,110 @@
+import type { Channel, DecorationHost, NodeId, NodeInfo, RetryPolicy } from '@paxakos/core/contracts';
+import { backoff } from '@paxakos/core/plugin-kit';
+import { waitUntil } from './wait-until.ts';
+
+/**
+ * The messages, each of which is one byte. The leader sends `ask` and `takeOver`. A voter that has caught up answers `ask` with `ready`, or
+ * with `preferred` if it considers itself the preferred leader.
+ */
+const messages = { ask: 1, ready: 2, preferred: 3, takeOver: 4 } as const;
+
+/** Exchanges the messages between a leader and its possible successors, on both sides. */
+export class Successors {
+  readonly #host: DecorationHost;
+  readonly #preferred: () => NodeId | undefined;
+  readonly #channel: Channel;
+  readonly #retry: RetryPolicy;
+  readonly #listeners = new Set<(sender: NodeId, isPreferred: boolean) => void>();
+  #isTakingOver = false;
+  /** True once `stop()` has been called, so that this node no longer offers to lead. */
+  isStopping = false;
+
+  constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: number) {
+    this.#host = host;
+    this.#preferred = preferred;
+    this.#retry = backoff({ maxMs: stepMs / 20, elapsedMsMax: stepMs });
+    this.#channel = host.channel('transfer');
+    this.#channel.onMessage((sender, [code]) => this.#receive(sender, code));
+  }
+
+  /** The other nodes that vote in the last round of the window. */
+  get voters(): readonly NodeInfo[] {
+    const { node, openRounds } = this.#host;
+    return (
+      openRounds()
+        .clusters.at(-1)
+        ?.members.filter(({ id }) => id !== node.id) ?? []
+    );
+  }
+
+  /** Resolves to the first of these nodes that is ready to lead; `undefined` if none is ready in time. */
+  async find(candidates: readonly NodeInfo[], limitMs: number): Promise<NodeInfo | undefined> {
+    let found: NodeInfo | undefined;
+    await waitUntil(this.#host, {
+      isMet: () => found !== undefined || candidates.length === 0,
+      subscribe: (check) =>
+        this.#onReady((sender) => {
+          found ??= candidates.find(({ id }) => id === sender);
+          check();
+        }),
+      limitMs,
+      request: () => this.#send(candidates, messages.ask),
+    });
+    return found;
+  }
+
+  /** Asks a node once. Resolves to true if it is ready, and considers itself the preferred leader. Otherwise, waits for `limitMs`. */
+  wantsToLead(preferred: NodeId, limitMs: number): Promise<boolean> {
+    let wants = false;
+    const answered = waitUntil(this.#host, {
+      isMet: () => wants,
+      subscribe: (check) =>
+        this.#onReady((sender, isPreferred) => {
+          wants ||= isPreferred && sender === preferred;
+          check();
+        }),
+      limitMs,
+    });
+    this.#send(
+      this.voters.filter(({ id }) => id === preferred),
+      messages.ask,
+    );
+    return answered;
+  }
+
+  /** Tells a node to bid for leadership. */
+  appoint(successor: NodeInfo): void {
+    this.#send([successor], messages.takeOver);
+  }
+
+  #onReady(listener: (sender: NodeId, isPreferred: boolean) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  #receive(sender: NodeInfo, code: number | undefined): void {
+    const { id, leader, participation, status } = this.#host.node;
+    if (code === messages.ready || code === messages.preferred)
+      for (const listener of this.#listeners) listener(sender.id, code === messages.preferred);
+    // Only the leader may appoint its successor.
+    if (sender.id !== leader || this.isStopping || participation.type !== 'active') return;
+    if (code === messages.takeOver) void this.#takeOver(sender.id);
+    else if (code === messages.ask && status === 'following')
+      this.#send([sender], this.#preferred() === id ? messages.preferred : messages.ready);
+  }
+
+  async #takeOver(former: NodeId): Promise<void> {
+    if (this.#isTakingOver) return;
+    const { appendNoop, node } = this.#host;
+    this.#isTakingOver = true;
+    // If a third node has become the leader, another bid would only depose it.
+    const retry: RetryPolicy = (context) => (node.leader === former ? this.#retry(context) : undefined);
+    // The former leader reports a failure, because it sees that this node does not lead.
+    await appendNoop({ retry }).catch(() => {});
+    this.#isTakingOver = false;
+  }
+
+  #send(receivers: readonly NodeInfo[], code: number): void {
+    if (receivers.length > 0) this.#channel.send(receivers, Uint8Array.of(code));
+  }
+}
