@@ -108,7 +108,10 @@ export class Admission {
     if (mandate !== undefined && this.#waitsItsTurn(item, mandate)) return undefined;
     if (placed === undefined) return noQuorum(this.#shared, mandate, undefined);
     const asked = [mandate, former].find((each) => each?.open.has(placed));
-    return asked === undefined ? this.lost('unknown') : noQuorum(this.#shared, asked, placed);
+    if (asked !== undefined) return noQuorum(this.#shared, asked, placed);
+    // If no other node has led since, the reason is that this node's bids get no majority.
+    const isDeposed = this.#shared.leader !== this.#shared.self.id || this.#shared.outdated !== undefined;
+    return isDeposed ? this.lost('unknown') : { ...noQuorum(this.#shared, mandate, undefined), effect: 'unknown' };
   }
 
   /**

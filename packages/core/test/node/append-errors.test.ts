@@ -128,7 +128,7 @@ test('no quorum: the error names the members that did not answer', async (t) => 
     { node: 'b', data: 'no answer in time' },
     { node: 'c', data: 'no answer in time' },
   ]);
-  t.regex(String(error), /no majority of a, b, c \(2 needed\): no answer from b, c$/);
+  t.regex(String(error), /no majority of a, b, c \(2 needed\): no answer from b, c for 2\.0 s$/);
   await cluster.stopAll();
 });
 

@@ -6,6 +6,7 @@ import { Applier } from '../../src/node/applier.ts';
 import { entryCodec } from '../../src/node/entry-codec.ts';
 import { EventHub } from '../../src/node/event-hub.ts';
 import { jsonCodec } from '../../src/node/json-codec.ts';
+import { SessionFilter } from '../../src/node/session-filter.ts';
 import { OutcomeSlot } from '../../src/plugin-kit/index.ts';
 import { TestClock } from './test-clock.ts';
 
@@ -19,6 +20,7 @@ test('Applier: stops before an unknown entry, reports its type once, and rejects
   const applier = new Applier({
     clock: new TestClock().view(),
     entryCodec: codec,
+    sessions: new SessionFilter(jsonCodec),
     hub: new EventHub(),
     versions: { applied: () => {}, restored: () => {}, used: 1 },
     onApplied: (through, _, unknownType) => reports.push([through, unknownType]),
@@ -52,6 +54,7 @@ test('H82: Applier: lets other work run after 8 ms, no matter how few entries it
       },
     },
     entryCodec: codec,
+    sessions: new SessionFilter(jsonCodec),
     hub: new EventHub(),
     versions: { applied: () => {}, restored: () => {}, used: 1 },
     onApplied: () => {},

@@ -94,14 +94,17 @@ test('append, read and events: refuse unknown options and list the known ones', 
   };
   await refused(
     { rety: 1 },
-    /^append\.rety is 1: this option does not exist; the options are round, leadership, retry, signal$/,
+    /^append\.rety is 1: this option does not exist; the options are round, leadership, retry, signal, session$/,
   );
   await refused({ round: { form: 1 } }, /^append\.round\.form is 1: .*the options are from, to$/);
   await refused({ round: 0 }, /^append\.round is 0: pass an object with any of from, to$/);
   await refused(null, /^append is null: pass an object with any of round/);
   await t.throwsAsync(
     node.read(() => 1, { consistency: 'stale', round: 1 } as never),
-    { instanceOf: InvalidError, message: /^read\.round is 1: .*the options are consistency, signal$/ },
+    {
+      instanceOf: InvalidError,
+      message: /^read\.round is 1: .*the options are consistency, minRound, maxAgeMs, signal$/,
+    },
   );
   t.throws(() => node.events({ bufferMax: 1 } as never), {
     instanceOf: InvalidError,

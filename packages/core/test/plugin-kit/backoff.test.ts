@@ -41,6 +41,7 @@ test('AppendError.isRetryable: is true for four codes, whatever the effect', (t)
     PAXAKOS_UPGRADE: false,
     PAXAKOS_OVERLOADED: false,
     PAXAKOS_ABORTED: false,
+    PAXAKOS_SESSION_EXPIRED: false,
     PAXAKOS_DECORATION: false,
     PAXAKOS_SHUT_DOWN: false,
   } satisfies Record<AppendError['code'], boolean>;

@@ -1,3 +1,4 @@
+import type { SessionTicket } from '@paxakos/core/contracts';
 import { ByteReader, MalformedError, readTicket } from '@paxakos/core/plugin-kit';
 import type { AnswerItem, DelegationMessage, RequestItem, WireError, WireRefusal } from './delegation-message.ts';
 import {
@@ -6,6 +7,7 @@ import {
   leaderships,
   messageTypes,
   requestTypes,
+  ticketForms,
   wireVersion,
 } from './encode-delegation-message.ts';
 
@@ -53,9 +55,9 @@ function readMessage(reader: ByteReader): DelegationMessage {
 }
 
 /** Reads items until the end of the bytes. */
-function all<T>(reader: ByteReader, read: (reader: ByteReader) => T): readonly T[] {
+function all<T>(reader: ByteReader, read: (reader: ByteReader, previous: T | undefined) => T): readonly T[] {
   const items: T[] = [];
-  while (reader.remaining > 0 && items.length < itemsMax) items.push(read(reader));
+  while (reader.remaining > 0 && items.length < itemsMax) items.push(read(reader, items.at(-1)));
   reader.end();
   return items;
 }
@@ -65,7 +67,7 @@ function ended(reader: ByteReader, message: DelegationMessage): DelegationMessag
   return message;
 }
 
-function readRequest(reader: ByteReader): RequestItem {
+function readRequest(reader: ByteReader, previous: RequestItem | undefined): RequestItem {
   const type = oneOf(requestTypes, reader.u8());
   const id = reader.varint();
   if (type !== 'append') return { type, id };
@@ -73,8 +75,15 @@ function readRequest(reader: ByteReader): RequestItem {
   const mustLead = reader.boolean();
   const from = orNone(reader.varint());
   const to = orNone(reader.varint());
-  const ticket = reader.boolean() ? readTicket(reader) : undefined;
+  const ticket = readOptionalTicket(reader, previous?.type === 'append' ? previous.ticket : undefined);
   return { type, id, leadership, mustLead, from, to, ticket, entryId: readText(reader), payload: reader.block() };
+}
+
+function readOptionalTicket(reader: ByteReader, previous: SessionTicket | undefined): SessionTicket | undefined {
+  const form = oneOf(ticketForms, reader.u8());
+  if (form !== 'next') return form === 'whole' ? readTicket(reader) : undefined;
+  if (previous === undefined) throw new MalformedError('a ticket refers to an item without a ticket');
+  return { ...previous, number: previous.number + 1 };
 }
 
 function readAnswer(reader: ByteReader): AnswerItem {

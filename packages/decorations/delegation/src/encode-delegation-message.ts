@@ -1,4 +1,4 @@
-import type { AppendErrorCode } from '@paxakos/core/contracts';
+import type { AppendErrorCode, SessionTicket } from '@paxakos/core/contracts';
 import { ByteWriter, writeTicket } from '@paxakos/core/plugin-kit';
 import type {
   AnswerItem,
@@ -17,6 +17,8 @@ export const messageTypes = ['hello', 'welcome', 'requests', 'answers', 'unknown
 export const requestTypes = ['append', 'again', 'cancel'] as const;
 export const answerTypes = ['committed', 'failed', 'missing', 'forgotten'] as const;
 export const leaderships = ['acquire', 'require', 'check'] as const;
+/** `next` stands for the ticket of the previous item, with the next number. */
+export const ticketForms = ['none', 'whole', 'next'] as const;
 export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = [
   'PAXAKOS_CONVERGED',
   'PAXAKOS_LOST',
@@ -53,7 +55,9 @@ export function encodeDelegationMessage(message: DelegationMessage): Uint8Array 
     case 'requests':
       writer.longId(message.session);
       writer.varint(message.floor);
-      for (const item of message.items) writeRequest(writer, item);
+      message.items.forEach((item, index) => {
+        writeRequest(writer, item, message.items[index - 1]);
+      });
       break;
     case 'answers':
       writer.longId(message.session);
@@ -66,22 +70,31 @@ export function encodeDelegationMessage(message: DelegationMessage): Uint8Array 
   return writer.view();
 }
 
-function writeRequest(writer: ByteWriter, item: RequestItem): void {
+function writeRequest(writer: ByteWriter, item: RequestItem, previous: RequestItem | undefined): void {
   writer.u8(requestTypes.indexOf(item.type));
   writer.varint(item.id);
-  if (item.type === 'append') writeAppend(writer, item);
+  if (item.type === 'append') writeAppend(writer, item, previous?.type === 'append' ? previous.ticket : undefined);
 }
 
-function writeAppend(writer: ByteWriter, item: AppendItem): void {
+function writeAppend(writer: ByteWriter, item: AppendItem, previous: SessionTicket | undefined): void {
   writer.u8(leaderships.indexOf(item.leadership));
   writer.u8(item.mustLead ? 1 : 0);
   // 0 stands for `undefined`, because the first round is 1.
   writer.varint(item.from ?? 0);
   writer.varint(item.to ?? 0);
-  writer.u8(item.ticket === undefined ? 0 : 1);
-  if (item.ticket !== undefined) writeTicket(writer, item.ticket);
+  const form = formOf(item.ticket, previous);
+  writer.u8(ticketForms.indexOf(form));
+  if (form === 'whole') writeTicket(writer, item.ticket as SessionTicket);
   writeText(writer, item.entryId);
   writer.block(item.payload);
+}
+
+function formOf(ticket: SessionTicket | undefined, previous: SessionTicket | undefined): (typeof ticketForms)[number] {
+  if (ticket === undefined) return 'none';
+  const isAlike = (['session', 'since', 'settled', 'keepsOutcome'] as const).every(
+    (name) => ticket[name] === previous?.[name],
+  );
+  return isAlike && ticket.number - 1 === previous?.number ? 'next' : 'whole';
 }
 
 function writeAnswer(writer: ByteWriter, item: AnswerItem): void {

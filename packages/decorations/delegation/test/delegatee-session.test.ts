@@ -37,6 +37,7 @@ function sessionOf() {
       mustLead: true,
       from: undefined,
       to: undefined,
+      ticket: undefined,
       entryId: 'x',
       payload,
     } as const;

@@ -13,6 +13,8 @@ const token = fc.uint8Array({ minLength: 16, maxLength: 16 }).map((all) => Buffe
 const text = fc.string({ maxLength: 20, unit: 'binary' });
 const data = fc.option(bytes, { nil: undefined });
 
+const ticketOf = (number: number) => ({ session: 'ab'.repeat(16), since: 5, number, settled: 2, keepsOutcome: true });
+
 const request: fc.Arbitrary<RequestItem> = fc.oneof(
   fc.record({
     type: fc.constant('append' as const),
@@ -21,6 +23,7 @@ const request: fc.Arbitrary<RequestItem> = fc.oneof(
     mustLead: fc.boolean(),
     from: fc.option(round, { nil: undefined }),
     to: fc.option(round, { nil: undefined }),
+    ticket: fc.option(fc.integer({ min: 3, max: 5 }).map(ticketOf), { nil: undefined }),
     entryId: text,
     payload: bytes,
   }),
@@ -112,6 +115,7 @@ test('encodeDelegationMessage: the format of messages does not change', (t) => {
       mustLead: true,
       from: 7,
       to: undefined,
+      ticket: undefined,
       entryId: 'é',
       payload: new Uint8Array([1, 2]),
     },
@@ -121,7 +125,7 @@ test('encodeDelegationMessage: the format of messages does not change', (t) => {
   const hex = Buffer.from(
     encodeDelegationMessage({ type: 'requests', session: '0f'.repeat(16), floor: 3, items }),
   ).toString('hex');
-  t.is(hex, `0102${'0f'.repeat(16)}0300ac020101070001e901020102` + '0101' + '0202');
+  t.is(hex, `0102${'0f'.repeat(16)}0300ac02010107000001e901020102` + '0101' + '0202');
   const failed = { code: 'PAXAKOS_LOST', effect: 'unknown', message: 'm', leader: 'b' } as const;
   const answers: AnswerItem[] = [
     { type: 'committed', id: 1, round: 128 },

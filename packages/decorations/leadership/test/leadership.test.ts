@@ -124,7 +124,7 @@ test('transfer: refuses a call on a follower, a successor that is not a voter, a
 });
 
 test('transfer: with master leases, the successor leads once the leases have expired', async (t) => {
-  const cluster = await ledCluster({}, (builder) => builder.with(masterLeases({ leaseMs: 300 })));
+  const cluster = await ledCluster({}, (builder) => builder.with(masterLeases({ leaseMs: 300 })) as unknown as Builder);
   await cluster.append('a', add());
   t.is(await cluster.clock.run(cluster.node('a').leadership.transfer('b')), 'b');
   await cluster.stopAll();
