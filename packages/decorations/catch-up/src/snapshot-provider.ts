@@ -118,7 +118,8 @@ export class SnapshotProvider {
   /** Returns true if this node is up to date, so that it can serve snapshots. */
   #canServe(atLeast: number): boolean {
     const { node, signal } = this.#parts.host;
-    const isUpToDate = node.status === 'following' || node.status === 'leading';
+    // A node that is cut off may have the only state from which a majority can recover.
+    const isUpToDate = ['following', 'leading', 'cutOff'].includes(node.status);
     return isUpToDate && node.round >= atLeast && !signal.aborted;
   }
 
