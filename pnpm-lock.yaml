@@ -139,6 +139,9 @@ importers:
       '@paxakos/simulator':
         specifier: workspace:^
         version: link:../packages/simulator
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../packages/decorations/track-leadership
@@ -294,9 +297,6 @@ importers:
       '@paxakos/leaser':
         specifier: workspace:^
         version: link:../decorations/leaser
-      '@paxakos/releaser':
-        specifier: workspace:^
-        version: link:../decorations/releaser
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0

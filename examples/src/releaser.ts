@@ -1,14 +1,15 @@
-import { createNode, type State } from '@paxakos/core';
+import { applyWith, createNode, type State } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { type FrozenLeases, type LeaseEntry, LeaseTable, leaser } from '@paxakos/leaser';
 import { releaser } from '@paxakos/releaser';
 
 class Locks implements State<LeaseEntry, FrozenLeases> {
   leases: LeaseTable;
+  apply: State<LeaseEntry>['apply'];
   constructor(frozen?: FrozenLeases) {
     this.leases = new LeaseTable(frozen);
+    this.apply = applyWith<LeaseEntry>(this.leases.handlers);
   }
-  apply = (entry: LeaseEntry) => this.leases.apply(entry);
   freeze = () => this.leases.freeze();
 }
 

@@ -166,8 +166,10 @@ export const importRules = [
   importRule({
     title: 'a decoration imports only core/contracts and core/plugin-kit, and types of other decorations',
     where: isDecoration,
-    refuses: ({ specifier, isType }) =>
+    refuses: ({ path, specifier, isType }) =>
       isOurs(specifier) &&
+      // The releaser shares the code of the leaser.
+      !(path.startsWith('packages/decorations/releaser/') && specifier === '@paxakos/leaser') &&
       !pluginEntryPoints.includes(specifier) &&
       !(isType && !specifier.startsWith('@paxakos/core')),
     bad: [
@@ -177,6 +179,7 @@ export const importRules = [
     good: [
       ['packages/decorations/leaser/src/a.ts', "import type { a } from '@paxakos/releaser';"],
       ['packages/decorations/leaser/src/a.ts', "import { a } from '@paxakos/core/plugin-kit';"],
+      ['packages/decorations/releaser/src/a.ts', "import { a } from '@paxakos/leaser';"],
     ],
   }),
   importRule({

@@ -36,8 +36,22 @@ const quiet: Features<AnyState> = {
   delegation: { delegatee: ({ leader, attempts }) => (attempts > 3 ? leader : undefined) },
 };
 
+/** A decoration that hides the state until the node has started, because `leaser` would refuse a state without lease handlers. */
+const hiding = defineDecoration()({
+  name: 'hiding',
+  install({ aroundRead, onEvent }) {
+    let isStarted = false;
+    onEvent('init', () => {
+      isStarted = true;
+    });
+    aroundRead((next) => (fn, options) => next(isStarted ? fn : (_, ...rest) => fn({ apply() {} }, ...rest), options));
+    return {};
+  },
+});
+
 const decorations = [
   ...(await loadFeatures<AnyState>(process.env['PAXAKOS_TEST_QUIET'] === undefined ? usual : quiet)),
+  hiding,
   leaser({ table: tableOf }),
   releaser({ table: tableOf }),
 ];

@@ -4,7 +4,7 @@ import { type Codec, createNode, jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { coordinated, maps, type SchemaResult, type ValueSchema } from '../src/index.ts';
+import { coordinated, locks, maps, type SchemaResult, type ValueSchema } from '../src/index.ts';
 import { CoordinationCluster } from './coordination-cluster.ts';
 
 const check = (value: unknown): SchemaResult<number> =>
@@ -76,21 +76,27 @@ test('flags: calls to a disabled decoration reject', async (t) => {
   await cluster.stopAll();
 });
 
-test('locks and maps: a node reports an error if its state does not use coordinated()', async (t) => {
+test('locks and maps: a node does not start if its state does not use coordinated()', async (t) => {
   const clock = new TestClock();
-  const transport = memoryNetwork({ clock: clock.view() }).transport('a');
+  const network = memoryNetwork({ clock: clock.view() });
   const state = {
     create: () => ({ apply: () => {}, freeze: () => 1 }),
     thaw: () => ({ apply: () => {}, freeze: () => 1 }),
   };
-  const builder = createNode({ id: 'a', members: [{ id: 'a' }], transport, clock: clock.view(), state });
-  const node = await clock.run(builder.with(maps({ config: true }) as never).start());
-  const { maps: nodeMaps } = node as never as { maps: { config: { get(key: string): Promise<unknown> } } };
-  t.like(await clock.failure(nodeMaps.config.get('k')), {
-    code: 'PAXAKOS_INVALID',
-    message: 'state is an object: pass coordinated(), or coordinated(state), as the state option of the node',
-  });
-  await clock.run(node.stop());
+  const builderOf = () =>
+    createNode({ id: 'a', members: [{ id: 'a' }], transport: network.transport('a'), clock: clock.view(), state });
+  for (const decoration of [locks(), maps({ config: true })])
+    t.like(
+      await clock.failure(
+        builderOf()
+          .with(decoration as never)
+          .start(),
+      ),
+      {
+        code: 'PAXAKOS_INVALID',
+        message: 'state is an object: pass coordinated(), or coordinated(state), as the state option of the node',
+      },
+    );
 });
 
 test('maps: mutating a value does not affect the state, even if the codec returns Buffers', async (t) => {

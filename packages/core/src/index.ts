@@ -59,6 +59,7 @@ export type {
   Random,
   ReadFunction,
   ReadOptions,
+  ReadsState,
   RecentError,
   Refusal,
   RetryContext,

@@ -9,7 +9,7 @@ import {
   required,
 } from '@paxakos/core/contracts';
 import { checkNames, whenAborted } from '@paxakos/core/plugin-kit';
-import { holdersIn, type Lock, type LockHolder, type Locks } from '../locks/locks.ts';
+import { holdersIn, jobGraceMs, type Lock, type LockHolder, type Locks } from '../locks/locks.ts';
 import type { CombinedState } from '../state/combined-state.ts';
 import { disabledWatch } from '../state/disabled-watch.ts';
 import { followState } from '../state/follow-state.ts';
@@ -32,6 +32,7 @@ export interface Elections {
    * `term.signal` is aborted, and the node takes part again as soon as `job` has ended.
    *
    * Resolves when `job` returns during its term, when `signal` is aborted, or when the node stops. Another candidate is then elected.
+   * A stopping node first waits up to 2 s for `job` to end.
    *
    * @throws Any error from `node.locks.take`, and any error that `job` throws, except an `AbortError` after the term has ended.
    */
@@ -85,7 +86,7 @@ class NodeElections implements Elections {
     const { signal } = options;
     const isOver = (): boolean => this.#host.signal.aborted || signal?.aborted === true;
     while (!isOver()) {
-      const term = await this.#locks.take(lockOf(name), options).catch((error: unknown) => {
+      const term = await this.#locks.take(lockOf(name), { ...options, graceMs: jobGraceMs }).catch((error: unknown) => {
         if (!isOver()) throw error;
       });
       const unwatch = whenAborted(signal, () => void term?.release());

@@ -5,11 +5,11 @@ import {
   defineDecoration,
   InvalidError,
   type NodeId,
+  type ReadsState,
 } from '@paxakos/core/contracts';
-import { checkNames } from '@paxakos/core/plugin-kit';
+import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { type Lease, type LeaseEntry, type LeaserApi, type LeaseTable, leaser } from '@paxakos/leaser';
-import { releaser } from '@paxakos/releaser';
-import { combinedState } from '../state/coordinated.ts';
+import { type CoordinatedState, combinedState } from '../state/coordinated.ts';
 
 /** A lock that this process holds until `signal` is aborted. Pass its `token` to the resource that the lock protects. */
 export type Lock = Lease;
@@ -34,7 +34,16 @@ export interface TakeLockOptions {
   readonly value?: unknown;
   /** Called whenever the waiting call's place in line changes. 1 means that the call is next. */
   readonly onPlace?: (place: number) => void;
+  /**
+   * If the node stops, it aborts the lock's signal, and waits up to this many milliseconds for the release before it hands the lock over.
+   * At most 4,000.
+   * @defaultValue 2,000 for `using`, and 0 for `take`
+   */
+  readonly graceMs?: number;
 }
+
+/** The time that a stopping node waits for a function that holds a lock, in milliseconds. */
+export const jobGraceMs = 2_000;
 
 /** The holder of a lock. */
 export interface LockHolder {
@@ -90,16 +99,17 @@ export interface LocksOptions {
  * await node.locks.using('report', async (lock) => write(lock.token));
  * ```
  */
-// biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
-export function locks(options: LocksOptions = {}): Decoration<'locks', Locks, {}, LeaseEntry> {
+export function locks(
+  options: LocksOptions = {},
+  // biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
+): Decoration<'locks', Locks, {}, LeaseEntry> & ReadsState<CoordinatedState<unknown>> {
   checkNames('locks', options, ['durationMs']);
+  if (options.durationMs !== undefined) checkedMs('locks.durationMs', options.durationMs);
   const table = (state: unknown): LeaseTable => combinedState(state).leases;
   const taking = leaser({ ...options, table });
-  const clearing = releaser({ table });
   return defineDecoration<LeaseEntry>()({
     name: 'locks',
     install: async (host): Promise<Locks> => {
-      await clearing.install(host);
       return new NodeLocks(host, await taking.install(host));
     },
   });
@@ -126,7 +136,7 @@ class NodeLocks implements Locks {
     options?: TakeLockOptions,
   ): Promise<Result> {
     if (typeof fn !== 'function') throw new InvalidError('using', fn, 'pass a function that receives the lock');
-    const lock = await this.take(name, options);
+    const lock = await this.take(name, { graceMs: jobGraceMs, ...options });
     try {
       const result = await fn(lock);
       lock.check();
@@ -141,7 +151,7 @@ class NodeLocks implements Locks {
   }
 
   async take(name: string | readonly string[], options: TakeLockOptions = {}): Promise<Lock> {
-    checkNames('take', options, ['waitMs', 'signal', 'shared', 'limit', 'value', 'onPlace']);
+    checkNames('take', options, ['waitMs', 'signal', 'shared', 'limit', 'value', 'onPlace', 'graceMs']);
     const { shared = false, ...others } = options;
     if (shared && others.limit !== undefined)
       throw new InvalidError('take.limit', others.limit, 'leave it out if the lock is shared');

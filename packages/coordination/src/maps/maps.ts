@@ -1,4 +1,11 @@
-import { type Decoration, defineDecoration, InvalidError } from '@paxakos/core/contracts';
+import {
+  type Decoration,
+  defineDecoration,
+  InvalidError,
+  isPaxakosError,
+  type ReadsState,
+} from '@paxakos/core/contracts';
+import { type CoordinatedState, combinedState } from '../state/coordinated.ts';
 import { disabledCall, disabledWatch } from '../state/disabled-watch.ts';
 import { KeyExpirer } from './key-expirer.ts';
 import type { MapEntry } from './map-entry.ts';
@@ -48,12 +55,16 @@ export type Maps<Values> = { readonly [Name in keyof Values]: VersionedMap<Value
 export function maps<Values extends object>(
   options: MapsOptions<Values>,
   // biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
-): Decoration<'maps', Maps<Values>, {}, MapEntry> {
+): Decoration<'maps', Maps<Values>, {}, MapEntry> & ReadsState<CoordinatedState<unknown>> {
   const schemas = checkedSchemas(options);
   const decoration = defineDecoration<MapEntry>()({
     name: 'maps',
     inert: Object.fromEntries(schemas.map(([name]) => [name, inertMap])),
-    install: (host): object => {
+    install: async (host): Promise<object> => {
+      // A node that has no state yet cannot be checked.
+      await host.node.read(combinedState, { consistency: 'stale' }).catch((error: unknown) => {
+        if (isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+      });
       const store = new MapStore(host);
       const formats = schemas.map(([name, schema]) => new MapFormat(name, host.codec, schema));
       const transactions = new TransactionRunner(store, formats);

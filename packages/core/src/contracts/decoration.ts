@@ -310,6 +310,12 @@ export interface Decoration<
   readonly appends?: (() => E) | undefined;
 }
 
+/** Marks a decoration that reads a state of the type `S`. The compiler refuses to add the decoration to a node with another state. */
+export interface ReadsState<S> {
+  /** Exists for the compiler only. */
+  readonly reads?: ((state: S) => void) | undefined;
+}
+
 /** The properties of an API, except functions that return a promise. */
 type Immediate<Api> = {
   [K in keyof Api]: Api[K] extends (...args: never) => PromiseLike<unknown> ? never : K;

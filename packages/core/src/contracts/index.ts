@@ -18,6 +18,7 @@ export type {
   OfState,
   OpenRounds,
   ReadFunction,
+  ReadsState,
   Stability,
   Uses,
   VoteSeen,

@@ -1,4 +1,4 @@
-import type { AnyLogEntry, Decoration, Later, Need, Needs, PaxakosNode } from '../contracts/index.ts';
+import type { AnyLogEntry, Decoration, Later, Need, Needs, PaxakosNode, ReadsState } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import type { AnyState } from './any-state.ts';
 import { type AnyDecoration, checkDecorations, installDecorations } from './install-decorations.ts';
@@ -43,7 +43,7 @@ type Named<Name extends string, Api> = { readonly [K in Name as string extends K
 export interface NodeBuilder<S extends AnyState, Apis extends object> {
   /** Returns a builder with one more decoration. The decoration is a layer above those that were added before. */
   with<Name extends string, Api extends object, N extends Needs, A extends AnyLogEntry>(
-    decoration: Decoration<Name, Api, N, A> & Fits<Name, N, A, EntryOf<S>, Apis>,
+    decoration: Decoration<Name, Api, N, A> & ReadsState<S> & Fits<Name, N, A, EntryOf<S>, Apis>,
   ): NodeBuilder<S, Apis & Named<Name, Api>>;
   /**
    * Starts the node. Can be called only once. If startup fails, nothing is left open.

@@ -1,3 +1,4 @@
+export type { ClearerOptions } from './clearer-options.ts';
 export type { Lease } from './lease.ts';
 export type {
   ClaimRequest,
@@ -15,3 +16,4 @@ export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError } from './lease-
 export { type FrozenLeases, LeaseTable } from './lease-table.ts';
 export { type LeaserApi, leaser } from './leaser.ts';
 export type { LeaserOptions, TakeLeaseOptions } from './leaser-options.ts';
+export { sessionClearer } from './session-clearer.ts';

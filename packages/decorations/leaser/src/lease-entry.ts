@@ -39,8 +39,15 @@ export interface ClaimRequest extends Pick<LeaseClaim, 'names' | 'claim' | 'limi
 /** The outcome for one claim: the claim itself, or the reason why it was refused. */
 export type TakeResult = LeaseClaim | 'busy' | 'full';
 
+/** A lease entry. `version` is the version of its format, by default 1. A node becomes outdated at a version that it does not know. */
+type VersionedEntry<Type extends string, Fields extends object, Outcome> = LogEntry<
+  Type,
+  Fields & { readonly version?: 1 },
+  Outcome
+>;
+
 /** Makes claims, in order, and renews their session. The outcome has one result for each claim. Existing claims are left unchanged. */
-export type TakeEntry = LogEntry<
+export type TakeEntry = VersionedEntry<
   'lease/take',
   {
     readonly session: string;
@@ -52,19 +59,19 @@ export type TakeEntry = LogEntry<
 >;
 
 /** Renews a session, and so all its claims. The outcome is false if the session is not in the table. */
-export type ExtendEntry = LogEntry<'lease/extend', { readonly session: string }, boolean>;
+export type ExtendEntry = VersionedEntry<'lease/extend', { readonly session: string }, boolean>;
 
 /** Removes claims, whether they hold their leases or are still waiting. The outcome is the number of claims actually removed. */
-export type ReleaseEntry = LogEntry<'lease/release', { readonly claims: readonly string[] }, number>;
+export type ReleaseEntry = VersionedEntry<'lease/release', { readonly claims: readonly string[] }, number>;
 
 /** Removes all claims of a session whose node has stopped. The outcome is false if the session is not in the table. */
-export type EndEntry = LogEntry<'lease/end', { readonly session: string }, boolean>;
+export type EndEntry = VersionedEntry<'lease/end', { readonly session: string }, boolean>;
 
 /**
  * Removes all claims of a session that was not renewed in time. If the session has been renewed again after the given `renewal`, nothing
  * changes, and the outcome is false.
  */
-export type ClearEntry = LogEntry<'lease/clear', { readonly session: string; readonly renewal: number }, boolean>;
+export type ClearEntry = VersionedEntry<'lease/clear', { readonly session: string; readonly renewal: number }, boolean>;
 
 /** The entries that a lease table applies. The application's log entry type must include them. */
 export type LeaseEntry = TakeEntry | ExtendEntry | ReleaseEntry | EndEntry | ClearEntry;

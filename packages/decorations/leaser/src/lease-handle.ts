@@ -1,4 +1,4 @@
-import type { NodeId } from '@paxakos/core/contracts';
+import type { Clock, NodeId } from '@paxakos/core/contracts';
 import type { Lease } from './lease.ts';
 import type { ClaimRequest } from './lease-entry.ts';
 import { LeaseLostError } from './lease-errors.ts';
@@ -17,6 +17,7 @@ export interface HandleSession {
 
 /** A call to `takeLease`. */
 export interface TakeLeaseCall {
+  readonly graceMs: number;
   resolve(lease: Lease): void;
   reject(error: unknown): void;
   /** Cancels the timer of the call, and removes its listeners. */
@@ -34,6 +35,7 @@ export class LeaseHandle implements Lease {
   /** The reason why the lease is no longer held, and the time at which it would have expired. */
   #end: { readonly error: LeaseLostError; readonly expiresAt: number } | undefined;
   #released: Promise<void> | undefined;
+  #onOver: (() => void) | undefined;
 
   constructor(session: HandleSession, request: ClaimRequest, call: TakeLeaseCall) {
     this.#session = session;
@@ -69,7 +71,7 @@ export class LeaseHandle implements Lease {
 
   get isHeld(): boolean {
     this.#session.lookAtClock();
-    return this.#phase === 'held';
+    return this.#phase === 'held' && this.#end === undefined;
   }
 
   get expiresAt(): number {
@@ -91,7 +93,8 @@ export class LeaseHandle implements Lease {
 
   release(): Promise<void> {
     if (this.#released === undefined) {
-      const wasHeld = this.isHeld;
+      this.#session.lookAtClock();
+      const wasHeld = this.#phase === 'held';
       this.lose('it was released');
       this.reportLoss();
       this.#released = wasHeld ? this.#session.onReleased(this) : Promise.resolve();
@@ -122,10 +125,31 @@ export class LeaseHandle implements Lease {
   /** Ends the lease if it is held. Call `reportLoss` once all leases that are lost together have ended. */
   lose(why: string, cause?: unknown): void {
     if (this.#phase !== 'held') return;
-    const { names, token } = this;
-    const error = new LeaseLostError(names, token, why, cause === undefined ? {} : { cause });
-    this.#end = { error, expiresAt: this.#session.expiresAt };
+    this.#noteEnd(why, cause);
     this.#phase = 'over';
+    this.#onOver?.();
+  }
+
+  /**
+   * If the call has a `graceMs`, ends the lease for its holder, but keeps the claim, so that nobody else gets the lease yet. Resolves once
+   * the lease is released or lost, or after `graceMs`.
+   */
+  async windDown(clock: Clock): Promise<void> {
+    if (this.#call.graceMs === 0 || this.#phase !== 'held') return;
+    await new Promise<void>((resolve) => {
+      const cancel = clock.after(this.#call.graceMs, resolve);
+      this.#onOver = () => {
+        cancel();
+        resolve();
+      };
+      this.#noteEnd('the node is stopping');
+      this.reportLoss();
+    });
+  }
+
+  #noteEnd(why: string, cause?: unknown): void {
+    const error = new LeaseLostError(this.names, this.token, why, cause === undefined ? {} : { cause });
+    this.#end ??= { error, expiresAt: this.#session.expiresAt };
   }
 
   /** Aborts the signal if the lease has ended. */

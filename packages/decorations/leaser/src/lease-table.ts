@@ -63,17 +63,18 @@ export class LeaseTable {
 
   /** The handlers for all lease entries, for `applyWith({ …, ...leases.handlers })`. */
   readonly handlers: ApplyHandlers<LeaseEntry> = {
-    'lease/take': (entry) => this.#begin().#take(entry),
-    'lease/extend': ({ session }) => this.#begin().#extend(session),
-    'lease/release': ({ claims }) => this.#begin().#release(claims),
-    'lease/end': ({ session }) => this.#begin().#remove(this.claimsOf(session)) > 0,
-    'lease/clear': ({ session, renewal }) => this.#begin().#clear(session, renewal),
+    'lease/take': (entry) => this.#begin(entry).#take(entry),
+    'lease/extend': (entry) => this.#begin(entry).#extend(entry.session),
+    'lease/release': (entry) => this.#begin(entry).#release(entry.claims),
+    'lease/end': (entry) => this.#begin(entry).#remove(this.claimsOf(entry.session)) > 0,
+    'lease/clear': (entry) => this.#begin(entry).#clear(entry.session, entry.renewal),
   };
 
   /**
    * Applies an entry and returns its outcome.
    *
-   * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the entry is not a lease entry. The node then keeps its state.
+   * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the entry is not a lease entry, or has an unknown version. The node then keeps
+   * its state.
    */
   apply<const E extends LeaseEntry>(entry: E): OutcomeOf<EntryOfType<LeaseEntry, E['type']>> {
     if (!Object.hasOwn(this.handlers, entry.type)) throw new UnknownEntryError(entry.type, Object.keys(this.handlers));
@@ -141,7 +142,9 @@ export class LeaseTable {
     return Array.from(claims, (claim) => this.#claims.get(claim) as LeaseClaim);
   }
 
-  #begin(): this {
+  #begin({ type, version = 1 }: LeaseEntry): this {
+    // If this node ignored an entry that newer nodes apply, their tables would differ.
+    if (version !== 1) throw new UnknownEntryError(`${type}, version ${String(version)}`);
     this.#changed = [];
     return this;
   }

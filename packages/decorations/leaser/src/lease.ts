@@ -46,7 +46,7 @@ export interface Lease extends AsyncDisposable {
   check(): void;
   /**
    * Ends the lease immediately. Resolves when the release is committed. If the release cannot be committed in time, the call resolves
-   * anyway, and a releaser clears the claim later. Never rejects. Idempotent. `await using` calls this method.
+   * anyway, and the claim is cleared later. Never rejects. Idempotent. `await using` calls this method.
    */
   release(): Promise<void>;
 }

@@ -18,6 +18,11 @@ export interface LeaserOptions<S> {
    * @defaultValue 0.01
    */
   readonly driftMax?: number;
+  /**
+   * If false, this leaser does not clear expired leases. Another node or a releaser must do it, or the leases of a dead node last forever.
+   * @defaultValue true
+   */
+  readonly clearExpired?: boolean;
 }
 
 /** The options of `takeLease`. */
@@ -52,6 +57,12 @@ export interface TakeLeaseOptions {
    * leases, the place furthest back is reported.
    */
   readonly onPlace?: (place: number) => void;
+  /**
+   * If the node stops, it aborts the lease's signal, and waits up to this many milliseconds for `release` before it hands the lease over.
+   * At most 4,000.
+   * @defaultValue 0
+   */
+  readonly graceMs?: number;
 }
 
 /** The options with every default filled in. */
@@ -59,23 +70,33 @@ export interface CheckedLeaserOptions {
   readonly table: (state: unknown) => LeaseTable;
   readonly durationMs: OfState<unknown>;
   readonly driftMax: number;
+  readonly clearExpired: boolean;
 }
 
 export const durationMsDefault = 10_000;
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
 export function checkedLeaser<S>(options: LeaserOptions<S>): CheckedLeaserOptions {
-  checkNames('leaser', options, ['table', 'durationMs', 'driftMax']);
-  const { table, durationMs = durationMsDefault, driftMax = 0.01 } = options;
+  checkNames('leaser', options, ['table', 'durationMs', 'driftMax', 'clearExpired']);
+  const { table, durationMs = durationMsDefault, driftMax = 0.01, clearExpired = true } = options;
   if (typeof table !== 'function')
     throw new InvalidError('leaser.table', table, 'pass a function that returns the LeaseTable of the state');
   checkedMsSetting<S>('leaser.durationMs', durationMs);
   if (!(typeof driftMax === 'number' && driftMax >= 0 && driftMax < 0.5))
     throw new InvalidError('leaser.driftMax', driftMax, 'pass a number of at least 0 and less than 0.5');
-  return { table: table as CheckedLeaserOptions['table'], durationMs: durationMs as OfState<unknown>, driftMax };
+  if (typeof clearExpired !== 'boolean')
+    throw new InvalidError('leaser.clearExpired', clearExpired, 'pass true or false');
+  return {
+    table: table as CheckedLeaserOptions['table'],
+    durationMs: durationMs as OfState<unknown>,
+    driftMax,
+    clearExpired,
+  };
 }
 
-const takeLeaseNames: readonly string[] = ['durationMs', 'waitMs', 'signal', 'limit', 'value', 'onPlace'];
+const takeLeaseNames: readonly string[] = ['durationMs', 'waitMs', 'signal', 'limit', 'value', 'onPlace', 'graceMs'];
+/** A node waits for 5 s at most before it stops, and a leader needs some of that time to hand its leadership over. */
+const graceMsMax = 4_000;
 
 /** Returns the names as a list. Throws an `InvalidError` if an argument of `takeLease` is invalid. */
 export function checkedNames(name: unknown, options: TakeLeaseOptions): readonly string[] {
@@ -87,7 +108,8 @@ export function checkedNames(name: unknown, options: TakeLeaseOptions): readonly
       'pass a string of 1 to 1,024 characters, or a list of 1 to 64 different strings',
     );
   checkNames('takeLease', options, takeLeaseNames);
-  const { durationMs, waitMs, signal, limit, value, onPlace } = options;
+  const { durationMs, waitMs, signal, limit, value, onPlace, graceMs } = options;
+  if (graceMs !== undefined) checkedMs('takeLease.graceMs', graceMs, 0, graceMsMax);
   if (durationMs !== undefined) checkedMs('takeLease.durationMs', durationMs);
   if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs('takeLease.waitMs', waitMs, 0);
   if (signal !== undefined && !(signal instanceof AbortSignal))

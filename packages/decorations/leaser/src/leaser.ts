@@ -4,11 +4,13 @@ import {
   type Decoration,
   type DecorationHost,
   defineDecoration,
-  InvalidError,
   type PaxakosEvent,
+  type ReadsState,
   StoppedError,
 } from '@paxakos/core/contracts';
 import { checkedMs } from '@paxakos/core/plugin-kit';
+import { checkedTable, checkState, withState } from './checked-table.ts';
+import { checkedClearer } from './clearer-options.ts';
 import type { Lease } from './lease.ts';
 import type { LeaseEntry } from './lease-entry.ts';
 import type { LeaseTable } from './lease-table.ts';
@@ -22,6 +24,7 @@ import {
 } from './leaser-options.ts';
 import { PlaceWatch } from './place-watch.ts';
 import { plainCopy } from './plain-copy.ts';
+import { SessionClearer } from './session-clearer.ts';
 import { SessionHandOver } from './session-hand-over.ts';
 import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
 
@@ -44,15 +47,15 @@ export interface LeaserApi {
 
 /**
  * Creates a decoration that lets a node take leases. A table in the state records them. By default, each lease has one holder at a
- * time. Other calls wait for it in line. Each holder has a fencing token, and tokens always increase. Also add a releaser to every
- * node. Otherwise, the leases of a dead node are never cleared.
+ * time. Other calls wait for it in line. Each holder has a fencing token, and tokens always increase. The leaser also clears the leases
+ * of nodes that have died.
  *
  * @returns The decoration. Its API is `node.leaser`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  * @example
  * ```ts
  * const table = (state: Locks) => state.leases; // a LeaseTable
- * const node = await createNode(options).with(leaser({ table })).with(releaser({ table })).start();
+ * const node = await createNode(options).with(leaser({ table })).start();
  * const lease = await node.leaser.takeLease('report');
  * await lease.release();
  * ```
@@ -60,12 +63,17 @@ export interface LeaserApi {
 export function leaser<S>(
   options: LeaserOptions<S>,
   // biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
-): Decoration<'leaser', LeaserApi, {}, LeaseEntry> {
+): Decoration<'leaser', LeaserApi, {}, LeaseEntry> & ReadsState<S> {
   const checked = checkedLeaser(options);
+  const { table, driftMax, clearExpired } = checked;
   return defineDecoration<LeaseEntry>()({
     name: 'leaser',
     inert: { held: [] },
-    install: (host): LeaserApi => new Leaser(host, checked),
+    install: (host): LeaserApi => {
+      checkState('leaser', table, host);
+      if (clearExpired) new SessionClearer('leaser', host, checkedClearer({ table, driftMax }));
+      return new Leaser(host, checked);
+    },
   });
 }
 
@@ -84,6 +92,7 @@ class Leaser implements LeaserApi {
   readonly #places = new PlaceWatch();
   readonly #handOver: SessionHandOver;
   #ids = 0;
+  #isStopping = false;
   #lookedAt = Number.NEGATIVE_INFINITY;
   #unlisten: (() => void) | undefined;
 
@@ -117,12 +126,14 @@ class Leaser implements LeaserApi {
         this.#ending.add(entry.session);
         return commit.finally(() => this.#ending.delete(entry.session));
       },
+      isStopping: () => this.#isStopping,
       onEnd: (session) => this.#remove(session),
     };
     this.#handOver = new SessionHandOver(host, this.#parts.table, this.#parts.nextId);
     onEvent('eject', ({ reason }) => this.#each((session) => session.onEject(reason)));
     onEvent('install', () => this.#onInstall());
     onEvent('failure', ({ error }) => this.#close('the node has failed', error));
+    host.beforeStop(() => this.#windDown());
     signal.addEventListener('abort', () => this.#close('the node is stopping'), { once: true });
   }
 
@@ -142,7 +153,7 @@ class Leaser implements LeaserApi {
     const request = { names, claim, limit, queue: waitMs > 0, ...(value !== undefined && { value: plainCopy(value) }) };
     const unwatch = this.#watchPlace(claim, names, options.onPlace);
     try {
-      return await this.#sessionFor(durationMs).take(request, waitMs, signal);
+      return await this.#sessionFor(durationMs).take(request, waitMs, signal, options.graceMs);
     } finally {
       unwatch();
     }
@@ -181,26 +192,10 @@ class Leaser implements LeaserApi {
   /** Returns the current table, or `undefined` if there is no state. */
   #table(): LeaseTable | undefined {
     let table: LeaseTable | undefined;
-    this.#read((state) => {
-      table = this.#options.table(state);
-      if (typeof table?.claimsOf !== 'function')
-        throw new InvalidError('leaser.table()', table, 'it must return the LeaseTable of the state');
+    withState(this.#host, (state) => {
+      table = checkedTable('leaser', this.#options.table, state);
     });
     return table;
-  }
-
-  /** If there is a state, calls `fn` immediately and lets its errors propagate. */
-  #read(fn: (state: unknown) => void): void {
-    let failure: { readonly error: unknown } | undefined;
-    const guarded = (state: unknown): void => {
-      try {
-        fn(state);
-      } catch (error) {
-        failure = { error };
-      }
-    };
-    this.#host.node.read(guarded, { consistency: 'stale' }).catch(() => {});
-    if (failure !== undefined) throw failure.error;
   }
 
   /** Checks for expired leases, but at most once every `lookEveryMs`, because there may be many entries. */
@@ -235,6 +230,12 @@ class Leaser implements LeaserApi {
     if (table === undefined) return;
     this.#each((session) => session.onInstall(table));
     this.#places.look(table);
+  }
+
+  /** Lets the holders that have a `graceMs` end their work while the claims are still in the table. */
+  async #windDown(): Promise<void> {
+    this.#isStopping = true;
+    await Promise.all([...this.#sessions.values()].map((session) => session.windDown()));
   }
 
   /** Ends all leases, and then tells the other nodes, so that the next waiters get the leases immediately. */

@@ -11,8 +11,8 @@ const retry = backoff({ elapsedMsMax: 1_000 });
 
 /**
  * Frees the leases of a node that stops. That node can no longer append anything, so it sends its session ids to the other members. The
- * leader then ends those sessions. Failing that, the other members try in turn. If all messages are lost, a releaser clears the sessions
- * later.
+ * leader then ends those sessions. Failing that, the other members try in turn. If all messages are lost, the sessions are cleared
+ * after they have expired.
  */
 export class SessionHandOver {
   readonly #host: DecorationHost;
@@ -69,7 +69,7 @@ export class SessionHandOver {
   async #end(session: string, holder: NodeId): Promise<void> {
     const { appendNoop, node } = this.#host;
     const isLeading = node.status === 'leading';
-    const entry: EndEntry = { id: this.#nextId(), type: 'lease/end', session };
+    const entry: EndEntry = { id: this.#nextId(), type: 'lease/end', version: 1, session };
     try {
       if (!isLeading && node.leader === holder) {
         // This node must lead before it appends the entry. Otherwise, `delegation` would send the entry to the stopped leader.
@@ -80,7 +80,7 @@ export class SessionHandOver {
       }
       await node.append(entry, isLeading ? { leadership: 'require', retry: never } : { retry });
     } catch {
-      // Another member or a releaser ends the session.
+      // Another member ends the session, or the session expires.
     }
   }
 }

@@ -23,6 +23,8 @@ export interface SessionKeeperParts {
     entry: LeaseEntry,
     options: { readonly retry: RetryPolicy; readonly signal: AbortSignal },
   ): Promise<Commit<unknown>>;
+  /** Returns true once the node has begun to stop. From then on, no call gets a lease. */
+  isStopping(this: void): boolean;
   /** Called when the session has no holding or waiting claims left. */
   onEnd(this: void, keeper: SessionKeeper): void;
 }
@@ -95,7 +97,7 @@ export class SessionKeeper implements HandleSession {
   }
 
   /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until its entry is applied. */
-  take(request: ClaimRequest, waitMs: number, signal: AbortSignal | undefined): Promise<Lease> {
+  take(request: ClaimRequest, waitMs: number, signal: AbortSignal | undefined, graceMs = 0): Promise<Lease> {
     return new Promise((resolve, reject) => {
       const onTimeout = (): void => this.#refuse(handle, this.#timeout(request.names, waitMs));
       const limitMs = request.queue ? waitMs : this.durationMs;
@@ -105,7 +107,7 @@ export class SessionKeeper implements HandleSession {
         cancel();
         unwatch();
       };
-      const handle = new LeaseHandle(this, request, { resolve, reject, stop });
+      const handle = new LeaseHandle(this, request, { resolve, reject, stop, graceMs });
       this.#handles.set(request.claim, handle);
       this.#queue.add(handle);
       // Deferred, so that all calls of this turn share an entry.
@@ -123,7 +125,7 @@ export class SessionKeeper implements HandleSession {
     const { durationMs, holder, session } = this;
     const id = this.#parts.nextId();
     this.#taking = id;
-    this.#append({ id, type: 'lease/take', session, holder, durationMs, claims }, (error) => {
+    this.#append({ id, type: 'lease/take', version: 1, session, holder, durationMs, claims }, (error) => {
       if (this.#taking !== id) return;
       this.#taking = undefined;
       if (!isPermanent(error)) return;
@@ -136,7 +138,7 @@ export class SessionKeeper implements HandleSession {
   }
 
   #extend(): void {
-    this.#append({ id: this.#parts.nextId(), type: 'lease/extend', session: this.session }, (error) => {
+    this.#append({ id: this.#parts.nextId(), type: 'lease/extend', version: 1, session: this.session }, (error) => {
       if (isPermanent(error)) for (const handle of this.#handles.values()) this.#refuse(handle, error);
     });
   }
@@ -219,7 +221,7 @@ export class SessionKeeper implements HandleSession {
     } else if (handle.phase === 'waiting' && found.token !== undefined) {
       this.lookAtClock();
       // If the session has expired, the claim holds its leases only after the next renewal.
-      if (this.#isGood) handle.grant(found.token);
+      if (this.#isGood && !this.#parts.isStopping()) handle.grant(found.token);
     }
   }
 
@@ -240,6 +242,11 @@ export class SessionKeeper implements HandleSession {
     this.#lose(this.#holding, 'the node ejected its state', reason);
     this.#isGood = false;
     this.#validity.forget();
+  }
+
+  /** Asks the holders to end their work. Resolves once each of them has released its lease, or has used up its `graceMs`. */
+  async windDown(): Promise<void> {
+    await Promise.all(this.#holding.map((handle) => handle.windDown(this.#parts.clock)));
   }
 
   /** Ends all leases and all waiting calls, because the node is stopping or has failed. */
@@ -318,10 +325,15 @@ export class SessionKeeper implements HandleSession {
   async #release(claims: readonly string[]): Promise<void> {
     const { clock, nextId, append } = this.#parts;
     const entries: LeaseEntry[] = [];
-    if (this.#handles.size === 0) entries.push({ id: nextId(), type: 'lease/end', session: this.session });
+    if (this.#handles.size === 0) entries.push({ id: nextId(), type: 'lease/end', version: 1, session: this.session });
     else
       for (let from = 0; from < claims.length; from += releasedMax)
-        entries.push({ id: nextId(), type: 'lease/release', claims: claims.slice(from, from + releasedMax) });
+        entries.push({
+          id: nextId(),
+          type: 'lease/release',
+          version: 1,
+          claims: claims.slice(from, from + releasedMax),
+        });
     const limit = new AbortController();
     const cancel = clock.after(this.durationMs, () => limit.abort());
     // If an append fails, the claims are released at the next renewal, or cleared after the session has expired.

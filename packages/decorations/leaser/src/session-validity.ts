@@ -17,8 +17,8 @@ const sentMax = 4;
  * The time until which the leases of a session are valid.
  *
  * Each applied renewal is valid for the duration of the session. The holder counts this time from just before it sent the renewal, and
- * subtracts the possible clock drift. A releaser counts it from the moment when it applies the renewal, and adds the possible drift. So no
- * releaser clears the session too early.
+ * subtracts the possible clock drift. Each node counts it from the moment when it applies the renewal, and adds the possible drift. So no
+ * node clears the session too early.
  */
 export class SessionValidity {
   readonly #clock: Clock;

@@ -373,7 +373,7 @@ test('leaser: a waiter gets its lease even if a snapshot skips the round in whic
 });
 
 test("leaser: if a waiter's last extension is too old, it does not get the lease until the next extension", async (t) => {
-  const cluster = await startedCluster();
+  const cluster = await startedCluster({ leasing: { clearExpired: false } });
   const first = await taken(cluster, 'a');
   let lease: Lease | undefined;
   const waiting = cluster.node('b').leaser.takeLease('x', duration);
@@ -448,7 +448,7 @@ test('leaser: durationMs can depend on the state, and an invalid value leaves th
   await cluster.stopAll();
 });
 
-test('leaser: sets no timer while its node neither holds nor waits for a lease', async (t) => {
+test('leaser: sets no timer for renewals while its node neither holds nor waits for a lease', async (t) => {
   const cluster = await startedCluster();
   await cluster.clock.pass(5_000);
   const idle = cluster.pending('a');
@@ -493,6 +493,7 @@ test('leaser: throws an error that names the invalid option or argument', async 
     [{ table, durationMs: 0 }, /leaser\.durationMs is 0: pass a number of milliseconds/],
     [{ table, durationMs: Number.NaN }, /leaser\.durationMs/],
     [{ table, durationMs: 2 ** 31 }, /leaser\.durationMs/],
+    [{ table, clearExpired: 'no' }, /leaser\.clearExpired is "no": pass true or false/],
     [{ table, driftMax: 0.5 }, /leaser\.driftMax is 0\.5/],
     [{ table, driftMax: -1 }, /leaser\.driftMax/],
     [{ table, duration: 5 }, /leaser\.duration is 5: this option does not exist; the options are table, durationMs/],
@@ -515,12 +516,10 @@ test('leaser: throws an error that names the invalid option or argument', async 
   t.regex(await refused('x', { onPlace: 5 }), /takeLease\.onPlace is 5/);
   t.regex(await refused('x', { durationMs: 0 }), /takeLease\.durationMs is 0/);
   t.regex(await refused('x', { waitMs: -1 }), /takeLease\.waitMs is -1/);
+  t.regex(await refused('x', { graceMs: 4_001 }), /takeLease\.graceMs is 4001/);
   t.regex(await refused('x', { signal: 5 }), /takeLease\.signal is 5/);
   t.regex(await refused('x', { wait: 5 }), /takeLease\.wait is 5: this option does not exist/);
   await cluster.stopAll();
-  const lost = await startedCluster({ leasing: { table } });
-  t.regex(String(await lost.failure(lost.node('a').leaser.takeLease('x'))), /leaser\.table\(\) is null/);
-  await lost.stopAll();
 });
 
 test('leaser: a waiter does not get a lease just because an older snapshot names its claim as the holder', async (t) => {

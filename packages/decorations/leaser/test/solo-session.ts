@@ -41,6 +41,7 @@ export class SoloSession {
         if (error !== undefined) throw error;
         return { round: this.appended.length, applied: async () => undefined };
       },
+      isStopping: () => false,
       onEnd: () => {},
     };
     this.keeper = new SessionKeeper(parts, 3_000);

@@ -1,2 +1,1 @@
-export { type ReleaserApi, releaser } from './releaser.ts';
-export type { ReleaserOptions } from './releaser-options.ts';
+export { type ReleaserApi, type ReleaserOptions, releaser } from './releaser.ts';

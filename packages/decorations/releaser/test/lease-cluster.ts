@@ -16,6 +16,7 @@ export type LeaseNode = PaxakosNode<LeasingEntry, LeasingState> & Apis;
 export interface StartOptions extends Partial<NodeOptions<LeasingState>> {
   readonly rate?: number;
   readonly driftMax?: number;
+  readonly clearExpired?: boolean;
   readonly releasing?: Partial<ReleaserOptions<LeasingState>>;
 }
 
@@ -29,7 +30,7 @@ export class LeaseCluster extends RunningCluster<LeasingState, Apis, StartOption
 
   override async start(
     id: string,
-    { rate, driftMax = 0, releasing, ...options }: StartOptions = {},
+    { rate, driftMax = 0, clearExpired = true, releasing, ...options }: StartOptions = {},
   ): Promise<LeaseNode> {
     const clock = this.clock.view(rate);
     const transport = this.network.transport(id);
@@ -37,7 +38,7 @@ export class LeaseCluster extends RunningCluster<LeasingState, Apis, StartOption
     const { founders: members, random } = this;
     const all = { id, members, state: leasingStates, transport, storage, clock, random, ...options };
     const starting = createNode(all)
-      .with(leaser({ table, driftMax }))
+      .with(leaser({ table, driftMax, clearExpired }))
       .with(releaser({ table, driftMax, ...releasing }))
       .start();
     const node = await this.clock.run(starting);

@@ -375,9 +375,28 @@ test('releaser: a node without a state clears nothing, and begins to clear sessi
   await cluster.stopAll();
 });
 
+test("releaser: replaces the clearing of its node's leaser, so that only the releaser's times apply", async (t) => {
+  const cluster = await startedCluster({ releasing: { marginMs: 20_000 } });
+  await cluster.lead('a');
+  await cluster.taken('c');
+  cluster.kill('c');
+  await cluster.clock.pass(19_000);
+  t.deepEqual(cluster.clears('a'), []);
+  await cluster.clock.pass(20_000);
+  t.deepEqual(cluster.clears('a'), [true]);
+  await cluster.stopAll();
+});
+
+test('releaser: a node does not start if its state lacks the table', async (t) => {
+  await t.throwsAsync(startedCluster({ releasing: { table: () => null as never } }, ['a']), {
+    code: 'PAXAKOS_INVALID',
+    message: /^releaser\.table\(\) is null/,
+  });
+});
+
 test('releaser: clears nothing if the flag is off', async (t) => {
   const flags = flagsFromEnvironment({ PAXAKOS_FLAG_RELEASER: 'off' });
-  const cluster = await startedCluster({ flags });
+  const cluster = await startedCluster({ flags, clearExpired: false });
   await cluster.lead('a');
   await cluster.taken('c');
   const claim = claimOf(cluster, 'a');

@@ -43,6 +43,8 @@ export function misuse(): void {
   plain.with(leaser({ table: () => new LeaseTable() }));
   // @ts-expect-error: this decoration is installed already: leaser
   builder.with(leaser({ table })).with(leaser({ table }));
+  // @ts-expect-error: the state of the node has no table `locks`
+  builder.with(leaser({ table: (state: { readonly locks: LeaseTable }) => state.locks }));
   // @ts-expect-error: `table` is required
   leaser({});
   // @ts-expect-error: the function must return a lease table

@@ -35,6 +35,8 @@ export function misuse(): void {
   plain.with(releaser({ table: () => new LeaseTable() }));
   // @ts-expect-error: this decoration is installed already: releaser
   builder.with(releaser({ table })).with(releaser({ table }));
+  // @ts-expect-error: the state of the node has no table `locks`
+  builder.with(releaser({ table: (state: { readonly locks: LeaseTable }) => state.locks }));
   // @ts-expect-error: `table` is required
   releaser({});
   // @ts-expect-error: the function must return a lease table

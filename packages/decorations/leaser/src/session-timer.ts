@@ -1,4 +1,4 @@
-import type { LeaseSession } from '@paxakos/leaser';
+import type { LeaseSession } from './lease-entry.ts';
 
 /**
  * The tolerance for late steps, in milliseconds. A step is too late if it takes more than twice the planned time plus this

@@ -1,12 +1,12 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
-import type { LeaseTable } from '@paxakos/leaser';
+import type { LeaseTable } from './lease-table.ts';
 
 /**
- * The options of `releaser`. All times are in milliseconds. Each can also be a function of the state, in which case it is evaluated at
+ * The options of `releaser` in `@paxakos/releaser`. All times are in milliseconds. Each can also be a function of the state, in which case it is evaluated at
  * every check.
  */
-export interface ReleaserOptions<S> {
+export interface ClearerOptions<S> {
   /** Returns the lease table of the state. */
   readonly table: (state: S) => LeaseTable;
   /**
@@ -36,7 +36,7 @@ export interface ReleaserOptions<S> {
 export type SettingName = 'marginMs' | 'checkMs' | 'staggerMs';
 
 /** The options with every default filled in. */
-export interface CheckedReleaserOptions {
+export interface CheckedClearerOptions {
   readonly table: (state: unknown) => LeaseTable;
   readonly driftMax: number;
   readonly settings: Readonly<Record<SettingName, OfState<unknown>>>;
@@ -48,7 +48,7 @@ export const settingDefaults: Readonly<Record<SettingName, number>> = { marginMs
 const optionNames: readonly string[] = ['table', 'driftMax', ...Object.keys(settingDefaults)];
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
-export function checkedReleaser<S>(options: ReleaserOptions<S>): CheckedReleaserOptions {
+export function checkedClearer<S>(options: ClearerOptions<S>): CheckedClearerOptions {
   checkNames('releaser', options, optionNames);
   const { table, driftMax = 0.01 } = options;
   if (typeof table !== 'function')
@@ -61,7 +61,7 @@ export function checkedReleaser<S>(options: ReleaserOptions<S>): CheckedReleaser
     if (typeof setting !== 'function') checkedSetting(name, setting);
     settings[name] = setting;
   }
-  return { table: table as CheckedReleaserOptions['table'], driftMax, settings: settings as never };
+  return { table: table as CheckedClearerOptions['table'], driftMax, settings: settings as never };
 }
 
 /** Returns the setting unchanged. Throws an `InvalidError` if it is invalid. */

@@ -1,0 +1,45 @@
+// Goal: a leaser needs no other decoration, and refuses a state or an entry that it cannot work with. Method: nodes on a virtual clock.
+import { applyWith } from '@paxakos/core';
+import test from 'ava';
+import { LeaseTable } from '../src/index.ts';
+import { LeaseCluster, startedCluster } from './lease-cluster.ts';
+import { take } from './lease-entries.ts';
+import { LeasingState, leasingStates } from './leasing-state.ts';
+
+for (const clearExpired of [undefined, false])
+  test(`leaser: ${clearExpired === false ? 'keeps' : 'clears'} the lease of a dead node if clearExpired is ${clearExpired}`, async (t) => {
+    const cluster = await startedCluster({ leasing: clearExpired === undefined ? {} : { clearExpired } });
+    await cluster.clock.run(cluster.node('a').leaser.takeLease('x', { durationMs: 3_000 }));
+    await cluster.level();
+    cluster.kill('a');
+    await cluster.clock.pass(3_000);
+    t.is(cluster.table('b').size, 1);
+    await cluster.clock.pass(10_000);
+    t.is(cluster.table('b').size, clearExpired === false ? 1 : 0);
+    await cluster.stopAll();
+  });
+
+test('leaser: a node does not start if its state lacks the table or a handler', async (t) => {
+  await t.throwsAsync(new LeaseCluster().start('a', { leasing: { table: () => null as never } }), {
+    code: 'PAXAKOS_INVALID',
+    message: /^leaser\.table\(\) is null: it must return the LeaseTable/,
+  });
+  const { 'lease/clear': _, ...others } = new LeaseTable().handlers;
+  const create = (): LeasingState => Object.assign(new LeasingState(), { apply: applyWith(others as never) });
+  await t.throwsAsync(new LeaseCluster().start('a', { state: { ...leasingStates, create } }), {
+    code: 'PAXAKOS_INVALID',
+    message: /^state has no handlers for lease\/clear: leaser needs them; add/,
+  });
+});
+
+test('leaser: entries carry a version, and a node keeps its state but becomes outdated at an unknown one', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.clock.run(cluster.node('a').leaser.takeLease('x'));
+  t.is(cluster.applied('a', 'lease/take')[0]?.version, 1);
+  const table = cluster.table('a');
+  await cluster.clock.run(cluster.node('a').append({ ...take([{ claim: 'new' }]), version: 2 as never }));
+  await cluster.clock.until(() => cluster.node('a').status === 'outdated');
+  t.is(table.size, 1);
+  t.deepEqual(cluster.events('a', 'eject'), []);
+  await cluster.stopAll();
+});
