@@ -8,8 +8,8 @@ const node = await startNode({
   transport: 'zmq+tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203',
   storage: `job-data/${id}`,
   elections: true,
+  stopOnSignals: true,
 });
-process.once('SIGINT', () => void node.stop());
 
 // Only one of the three nodes runs this job. If it stops or fails, another one takes over.
 await node.elections.run('report', async ({ signal }) => {

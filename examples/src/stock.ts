@@ -53,6 +53,7 @@ async function put(item: string, count: number) {
   return await commit.applied();
 }
 
-// A prompt at which you can call `put`. Ctrl-D stops the node.
+// A prompt at which you can call `put`. Ctrl-D or SIGTERM stops the node.
 const prompt = start(`${id}> `).once('exit', () => void node.stop());
+process.once('SIGTERM', () => prompt.close());
 Object.assign(prompt.context, { node, put });

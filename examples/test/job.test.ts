@@ -35,7 +35,7 @@ test('job sample: one of three nodes runs the job, and another one takes over wh
   const [line] = (await once(output, 'line')) as [string];
   t.regex(line, /^[abc] writes the report$/);
   const writer = nodes.get(line.charAt(0));
-  writer?.kill('SIGINT');
+  writer?.kill('SIGTERM');
   t.deepEqual(await once(writer as EventEmitter, 'close'), [0, null]);
   const [next] = (await once(output, 'line')) as [string];
   t.regex(next, /^[abc] writes the report$/);

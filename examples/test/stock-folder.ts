@@ -152,6 +152,13 @@ export class StockNode {
     return code;
   }
 
+  /** Sends SIGTERM. Resolves to the exit code. */
+  async terminate(): Promise<unknown> {
+    this.#child.kill('SIGTERM');
+    const [code] = await this.#exited;
+    return code;
+  }
+
   async kill(): Promise<void> {
     this.#child.kill('SIGKILL');
     await this.#exited;

@@ -24,5 +24,5 @@ test('README program: runs on three nodes, survives a kill, and accepts a fourth
   t.is(await d.putApples(3), 18);
   await b.kill();
   t.is(await c.putApples(3), 21, 'b is dead, so the other three of four members must vote, including the new one');
-  t.deepEqual(await Promise.all([again, c, d].map((node) => node.end())), [0, 0, 0]);
+  t.deepEqual(await Promise.all([again.end(), c.end(), d.terminate()]), [0, 0, 0]);
 });

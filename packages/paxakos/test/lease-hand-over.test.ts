@@ -1,5 +1,5 @@
 // Goal: with the default features, the leases of a stopped node go to the next waiter immediately, even if that node was the leader.
-// Method: run complete nodes on a virtual clock and an in-memory network.
+// Many locks cost few entries. Method: run complete nodes on a virtual clock and an in-memory network.
 import { type CoordinatedState, coordinated, type Locks, locks } from '@paxakos/coordination';
 import { createNode, type NodeBuilder } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
@@ -51,3 +51,24 @@ for (const isLeader of [true, false])
       await cluster.stopAll();
     }
   });
+
+test('locks: with the default features, 10,000 held locks and 3,000 waiters cost under 30 log entries a second', async (t) => {
+  const cluster = new LockCluster({ ids: ['a', 'b', 'c'], seed: 1 });
+  const { clock } = await cluster.startAll();
+  const locksAt = (at: number): Locks => cluster.node(cluster.ids[at % 3] as string).locks;
+  const held = await clock.run(Promise.all(Array.from({ length: 10_000 }, (_, at) => locksAt(at).take(`n${at}`))));
+  let queued = 0;
+  const onPlace = (): number => ++queued;
+  const waiting = Promise.allSettled(
+    Array.from({ length: 3_000 }, (_, at) => locksAt(at + 1).take(`n${at}`, { onPlace })),
+  );
+  await clock.until(() => queued === 3_000);
+  const { round } = cluster.node('a');
+  await clock.pass(30_000);
+  const perSecond = (cluster.node('a').round - round) / 30;
+  t.log(`${perSecond.toFixed(2)} entries per second`);
+  t.true(perSecond < 30);
+  t.true(held.every(({ isHeld }) => isHeld));
+  await cluster.stopAll();
+  await waiting;
+});

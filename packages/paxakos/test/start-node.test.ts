@@ -1,4 +1,5 @@
 // Goal: nodes from `startNode` elect a leader, all accept appends, and load only the packages of features that are on.
+import { locks, maps } from '@paxakos/coordination';
 import {
   applyWith,
   createNode,
@@ -8,6 +9,7 @@ import {
   required,
   type State,
 } from '@paxakos/core';
+import { LeaseTable, leaser } from '@paxakos/leaser';
 import type { MasterLeases } from '@paxakos/master-leases';
 import { ApplicationFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -99,6 +101,7 @@ test('startNode: installs additional decorations last, in the given order, so th
   await lock.release();
   t.is(node.last.order, 2);
   await node.stop();
+  // @ts-expect-error: a decoration requires these decorations, which are off or missing: locks
   const withoutLocks = startNode({ ...options, state, decorations: [lister] });
   await t.throwsAsync(withoutLocks, { code: 'PAXAKOS_DECORATION_MISSING', message: /"lister" needs "locks"/ });
   const twice = startNode({ ...options, locks: true, decorations: [lister, lister] });
@@ -124,6 +127,22 @@ test('startNode: rejects unknown features, invalid values and missing options', 
     { features: { trackLeadership: false, delegation: true } },
     /^features\.trackLeadership is false: delegation needs this feature; enable it/,
   );
+  await refused(t, { flags: { leasr: false } }, /^flags\.leasr is false: no decoration has this name; .* heartbeats, /);
+  await refused(
+    t,
+    { flags: { masterLeases: true } },
+    /^flags\.masterLeases is true: .* set the option features\.masterLeases$/,
+  );
+  await refused(t, { flags: 5 }, /^flags is 5/);
+  await refused(t, { stopOnSignals: 'yes' }, /^stopOnSignals is "yes": pass true or false/);
+  await refused(t, { decorations: [locks()] }, /^state is an object: pass coordinated\(\)/);
+  await refused(t, { decorations: [maps({ config: true })] }, /^state is an object: pass coordinated\(\)/);
+  await refused(
+    t,
+    { decorations: [leaser({ table: () => new LeaseTable() })] },
+    /^state has no handlers for lease\/take, /,
+  );
+  await refused(t, { locks: { durationMs: 0 } }, /^locks\.durationMs is 0: /);
   await refused(t, { features: null }, /^features is null: pass an object/);
   await refused(t, { lock: true }, /^options\.lock is true: this option does not exist/);
   await refused(t, { locks: 'on' }, /^locks is "on": pass an object/);
@@ -147,6 +166,7 @@ test("startNode: an error about a decoration's option names the decoration", asy
     catchUp: { checkMs: 0 },
     verify: { intervalMs: 0 },
     masterLeases: { leaseMs: 0 },
+    leadership: { stepMs: 0 },
     delegation: { answerMs: 0 },
   };
   for (const [name, options] of Object.entries<object>(invalid satisfies Required<Features>)) {
@@ -159,6 +179,12 @@ test("startNode: an error about a decoration's option names the decoration", asy
     );
   }
   await refused(t, { locks: { extra: 5 } }, /^locks\.extra is 5: this option does not exist/);
+});
+
+test('startNode: a start that fails leaves no signal listener behind', async (t) => {
+  const before = process.listeners('SIGTERM');
+  await refused(t, { stopOnSignals: true, features: null }, /^features is null/);
+  t.deepEqual(process.listeners('SIGTERM'), before);
 });
 
 test('startNode: does not load the package of a decoration that is off', (t) => {

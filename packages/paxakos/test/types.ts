@@ -1,8 +1,11 @@
 // This file is only compiled. It checks which options `startNode` accepts, and which it refuses with a compile error.
 import { locks } from '@paxakos/coordination';
 import type { Delegation } from '@paxakos/delegation';
+import { type LeaseEntry, type LeaseTable, leaser } from '@paxakos/leaser';
+import { releaser } from '@paxakos/releaser';
 import {
   defineDecoration,
+  flagsFromEnvironment,
   type LockHolder,
   type Locks,
   type LogEntry,
@@ -112,6 +115,40 @@ export async function decorated(): Promise<void> {
   void greeting;
   // @ts-expect-error: this decoration appends entries that the state does not handle
   await startNode({ id: 'a', members, state, transport: 'memory:', decorations: [locks()] });
+}
+
+/** The names of options and flags are checked, even beside a correct name. */
+export async function strict(): Promise<void> {
+  const common = { id: 'a', members, state, transport: 'memory:' };
+  const greeter = defineDecoration()({ name: 'greeter', install: () => ({}) });
+  await startNode({ ...common, decorations: [greeter], flags: { greeter: false, verify: false, locks: false } });
+  await startNode({ ...common, flags: flagsFromEnvironment({}), locks: { durationMs: 5 }, stopOnSignals: true });
+  // @ts-expect-error: no decoration has this name
+  await startNode({ ...common, flags: { verify: false, leasr: false } });
+  // @ts-expect-error: the option is called `leaseMs`
+  await startNode({ ...common, features: { masterLeases: { leaseMs: 5, leaseMS: 5 } } });
+  // @ts-expect-error: the option is called `durationMs`
+  await startNode({ ...common, locks: { durationMs: 5, durationMS: 5 } });
+  // @ts-expect-error: elections need locks
+  await startNode({ ...common, elections: true, locks: false });
+}
+
+/** A leaser and a releaser need a state with the table and its handlers. */
+export async function leasing(
+  leased: StateFactory<{ apply(entry: LeaseEntry): never; leases: LeaseTable; freeze(): number }, number>,
+): Promise<void> {
+  const common = { id: 'a', members, transport: 'memory:' };
+  const table = ({ leases }: { leases: LeaseTable }): LeaseTable => leases;
+  const node = await startNode({ ...common, state: leased, decorations: [leaser({ table }), releaser({ table })] });
+  const cleared: number = node.releaser.cleared;
+  void cleared;
+  // @ts-expect-error: the state has no handlers for leases
+  await startNode({ ...common, state, decorations: [leaser({ table })] });
+  const other = ({ table: leases }: { table: LeaseTable }): LeaseTable => leases;
+  // @ts-expect-error: the state has no such table
+  await startNode({ ...common, state: leased, decorations: [leaser({ table: other })] });
+  // @ts-expect-error: the state is not `coordinated()`
+  await startNode({ ...common, state: leased, decorations: [locks()] });
 }
 
 export async function refused(): Promise<void> {

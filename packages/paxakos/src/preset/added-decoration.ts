@@ -1,7 +1,9 @@
-import type { AnyLogEntry, Decoration, Needs } from '@paxakos/core';
+import type { AnyState, Decoration, EntryOf, Needs, ReadsState } from '@paxakos/core';
 
-/** A decoration with any API and any needs. It appends only entries of the type `E`. */
-export interface AddedDecoration<E extends AnyLogEntry> extends Omit<Decoration<string, object, Needs, E>, 'install'> {
+/** A decoration with any API and any needs. It works with the state `S`. */
+export interface AddedDecoration<S extends AnyState>
+  extends Omit<Decoration<string, object, Needs, EntryOf<S>>, 'install'>,
+    ReadsState<S> {
   readonly install: (host: never) => object | Promise<object>;
 }
 
@@ -13,6 +15,24 @@ export type AddedApis<D extends readonly object[]> = {
     ? Api
     : never;
 };
+
+/**
+ * `unknown` if `Apis` and `D` contain every decoration that those in `D` require. Otherwise, a type that makes the compiler's message name
+ * the missing ones.
+ */
+export type NeedsMet<D extends readonly object[], Apis> = [
+  Exclude<RequiredBy<D[number]>, keyof Apis | NamesOf<D[number]>>,
+] extends [infer Missing extends string]
+  ? [Missing] extends [never]
+    ? unknown
+    : { readonly problem: `a decoration requires these decorations, which are off or missing: ${Missing}` }
+  : unknown;
+
+type NamesOf<Added> = Added extends { readonly name: infer Name } ? Name : never;
+
+type RequiredBy<Added> = Added extends { readonly needs: infer N }
+  ? { [Name in keyof N]: N[Name] extends { readonly optional: false } ? Name : never }[keyof N]
+  : never;
 
 type NameOf<Added> = Added extends { readonly name: infer Name extends string }
   ? string extends Name

@@ -5,6 +5,13 @@ import type { OffByDefault } from './features.ts';
 /** The effective `locks` setting. Enabling `elections` also enables `locks`. */
 type LocksSetting<L, E> = [E] extends [true] ? true : [L] extends [true | LocksOptions] ? true : L | E;
 
+/** Refuses unknown options in the setting `L` of `locks`. Also refuses `false` if the setting `E` of `elections` is `true`. */
+export type LocksOption<L, E> = L extends object
+  ? { readonly [Name in Exclude<keyof L, keyof LocksOptions>]: never }
+  : [E] extends [true]
+    ? true
+    : unknown;
+
 /** A node's state type, depending on whether `Setting` enables locks. If the compiler cannot tell, either type is possible. */
 type StateWith<Setting, S> = Setting extends false | undefined
   ? S

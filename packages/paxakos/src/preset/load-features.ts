@@ -25,18 +25,16 @@ const loaders: Readonly<Record<keyof Features, Loader>> = {
   delegation: async () => (await import('@paxakos/delegation')).delegation,
 };
 
+export const featureNames: readonly string[] = Object.keys(loaders);
+
 /** Returns the features with all defaults filled in. Throws an `InvalidError` if a feature is unknown or its value is invalid. */
 function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S> {
-  const names = Object.keys(loaders);
+  const names = featureNames.join(', ');
   if (typeof features !== 'object' || features === null)
-    throw new InvalidError('features', features, `pass an object with any of ${names.join(', ')}`);
+    throw new InvalidError('features', features, `pass an object with any of ${names}`);
   for (const [name, value] of Object.entries(features)) {
     if (!Object.hasOwn(loaders, name))
-      throw new InvalidError(
-        `features.${name}`,
-        value,
-        `this feature does not exist; the features are ${names.join(', ')}`,
-      );
+      throw new InvalidError(`features.${name}`, value, `this feature does not exist; the features are ${names}`);
     const isOptions = typeof value === 'object' && value !== null;
     if (value !== undefined && typeof value !== 'boolean' && !isOptions)
       throw new InvalidError(`features.${name}`, value, 'pass true, false, or its options');

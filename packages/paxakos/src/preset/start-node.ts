@@ -13,11 +13,13 @@ import {
 } from '@paxakos/core';
 import { fsStorage } from '@paxakos/storage-fs';
 import { connectTransport } from '../bus/connect-transport.ts';
-import type { AddedApis, AddedDecoration } from './added-decoration.ts';
-import type { CoordinationApis, StateOf } from './coordination-apis.ts';
+import type { AddedApis, AddedDecoration, NeedsMet } from './added-decoration.ts';
+import { checkedFlags, type FlagsOf } from './checked-flags.ts';
+import type { CoordinationApis, LocksOption, StateOf } from './coordination-apis.ts';
 import type { FeatureApis, Features, FeaturesOf } from './features.ts';
 import { loadCoordination } from './load-coordination.ts';
 import { loadFeatures } from './load-features.ts';
+import { stopOnSignals } from './stop-on-signals.ts';
 
 /**
  * The options of `startNode`. They are the options of `createNode`, with these differences: `transport` can also be an address,
@@ -30,7 +32,7 @@ export interface StartNodeOptions<
   E extends boolean = false,
   V extends object = never,
   D extends readonly object[] = readonly [],
-> extends Omit<NodeOptions<StateOf<S, L, E, V>>, 'transport' | 'storage' | 'state'> {
+> extends Omit<NodeOptions<StateOf<S, L, E, V>>, 'transport' | 'storage' | 'state' | 'flags'> {
   /**
    * Creates the application's state. Optional if `locks`, `elections` or `maps` is on. When one of them is on, functions that receive the
    * node's state find the application's state in its `own` property.
@@ -47,7 +49,7 @@ export interface StartNodeOptions<
    * Provides distributed locks, as `node.locks`.
    * @defaultValue on if `elections` is on
    */
-  readonly locks?: L;
+  readonly locks?: L & NoInfer<LocksOption<L, E>>;
   /**
    * Elects one node for a job, with `node.elections`.
    * @defaultValue off
@@ -64,19 +66,29 @@ export interface StartNodeOptions<
    */
   readonly features?: FeaturesOf<StateOf<NoInfer<S>, L, E, V>, F>;
   /** Additional decorations. They are added after all others, in this order. */
-  readonly decorations?: D & readonly AddedDecoration<EntryOf<StateOf<NoInfer<S>, L, E, V>>>[];
+  readonly decorations?: D & readonly AddedDecoration<StateOf<NoInfer<S>, L, E, V>>[];
+  /**
+   * Switches installed decorations on or off, by name. Unknown names are refused.
+   * @defaultValue `flagsFromEnvironment(process.env)`
+   */
+  readonly flags?: NoInfer<FlagsOf<D>>;
+  /**
+   * Stops the node on SIGTERM and SIGINT, even during startup, and then ends the process. From the signal on, the errors of calls that the
+   * stop interrupts do not crash the process. If the program has its own listener for the signal, the program must end the process itself.
+   * @defaultValue off
+   */
+  readonly stopOnSignals?: boolean;
 }
 
 /**
  * Starts a node with the decorations that most applications need. Loads only the packages of the decorations that are on. If startup fails,
  * no file, socket or timer is left open.
  *
- * By default, `flags` is `flagsFromEnvironment(process.env)`.
- *
  * @returns The running node, with the APIs of its decorations.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  * @throws `TransportError`, `StorageError`, `SnapshotError` or `DecorationError` if the bus, the storage, a snapshot or a
  * decoration cannot be used.
+ * @throws `StoppedError` (`PAXAKOS_STOPPED`) if `stopOnSignals` is on and a signal arrives during startup.
  * @example
  * ```ts
  * const node = await startNode({
@@ -99,7 +111,8 @@ export async function startNode<
   const D extends readonly object[] = readonly [],
 >(
   options: StartNodeOptions<S, F, L, E, V, D> &
-    ([StateOf<S, L, E, V>] extends [S] ? { readonly state: unknown } : unknown),
+    ([StateOf<S, L, E, V>] extends [S] ? { readonly state: unknown } : unknown) &
+    NoInfer<NeedsMet<D, FeatureApis<F> & CoordinationApis<L, E, V>>>,
 ): Promise<
   PaxakosNode<EntryOf<StateOf<S, L, E, V>>, StateOf<S, L, E, V>> &
     FeatureApis<F> &
@@ -108,13 +121,22 @@ export async function startNode<
 > {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with id, state and transport to startNode()');
-  const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...rest } = options;
+  const { stopOnSignals: mustStop = false, ...others } = options as unknown as AnyOptions;
+  if (typeof mustStop !== 'boolean') throw new InvalidError('stopOnSignals', mustStop, 'pass true or false');
+  return (await (mustStop ? stopOnSignals('startNode', () => start(others)) : start(others))) as never;
+}
+
+type AnyOptions = StartNodeOptions<AnyState, Features, boolean, boolean, object, readonly AddedDecoration<AnyState>[]>;
+
+async function start(options: AnyOptions): Promise<{ stop(): Promise<unknown> }> {
+  const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
+  const { flags = flagsFromEnvironment(process.env), ...rest } = others;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   const coordination = await loadCoordination({ state, locks, elections, maps });
   const all = [...(await loadFeatures(features as Features)), ...coordination.decorations, ...decorations];
   const builder = createNode({
-    flags: flagsFromEnvironment(process.env),
     ...(rest as unknown as NodeOptions<AnyState>),
+    flags: checkedFlags(flags, all),
     state: coordination.state as StateFactory<AnyState>,
     ...(transport !== undefined && {
       transport: typeof transport === 'string' ? await connectTransport(transport) : transport,
@@ -123,5 +145,5 @@ export async function startNode<
       storage: typeof storage === 'string' ? fsStorage({ directory: storage }) : storage,
     }),
   });
-  return (await all.reduce((below, decoration) => below.with(decoration as never), builder).start()) as never;
+  return await all.reduce((below, decoration) => below.with(decoration as never), builder).start();
 }

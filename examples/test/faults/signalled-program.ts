@@ -1,0 +1,53 @@
+// A program of the signal test. It sends a signal to itself at the moment that its arguments name.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { defineDecoration, startNode } from 'paxakos';
+
+const [moment = '', signal = '', storage = ''] = process.argv.slice(2);
+const raise = (): void => void process.kill(process.pid, signal);
+
+const witness = defineDecoration()({
+  name: 'witness',
+  async install({ beforeStop }) {
+    beforeStop(async () => {
+      // A second signal must not cut the stop short.
+      raise();
+      await sleep(50);
+      console.log('stops');
+    });
+    if (moment === 'during startup' || moment === 'in a start that hangs') {
+      raise();
+      await sleep(moment === 'during startup' ? 50 : 1e9);
+    }
+    return {};
+  },
+});
+
+if (moment === 'with a listener of its own')
+  process.once(signal, async () => {
+    await sleep(1_500);
+    process.exit(7);
+  });
+
+// The other members never start, so no append can end.
+const starting = startNode({
+  id: 'a',
+  members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
+  transport: `zmq+ipc://${storage}`,
+  storage: `${storage}/a`,
+  locks: true,
+  maps: { config: true },
+  decorations: [witness],
+  stopOnSignals: true,
+});
+if (moment === 'as soon as it has called startNode') raise();
+const node = await starting;
+console.log('runs');
+raise();
+if (moment === 'during the first append') await node.maps.config.set('limit', 10);
+if (moment === 'while it waits for a lock') await node.locks.take('report');
+if (moment === 'before a bug')
+  await node.locks.take('report').catch(() => {
+    throw new Error('a bug');
+  });
+if (moment === 'while it waits forever') await new Promise(() => {});
+await sleep(1e9);

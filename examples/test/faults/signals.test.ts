@@ -1,0 +1,45 @@
+// Goal: with `stopOnSignals`, a signal at any moment stops the node and ends the process cleanly. Method: real processes and real signals.
+// If `unshare` is permitted, each process is PID 1, so the kernel ignores every signal that the process does not handle.
+import { execFile, spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { dataFolder, livenessMs } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+
+const program = fileURLToPath(new URL('./signalled-program.js', import.meta.url));
+const unshare = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
+const launcher = spawnSync('unshare', [...unshare, 'true']).status === 0 ? ['unshare', ...unshare] : [];
+
+function run(t: ExecutionContext, moment: string, signal: string): Promise<object> {
+  const [command = '', ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
+  if (launcher.length === 0) t.log('unshare is not available, so the process is not PID 1');
+  return new Promise((resolve) => {
+    execFile(command, args, { timeout: livenessMs, killSignal: 'SIGKILL' }, (error, stdout, stderr) =>
+      resolve({ code: error === null ? 0 : error.code, stdout, error: stderr.split('\n')[0] }),
+    );
+  });
+}
+
+for (const [moment, signal, stdout] of [
+  ['during startup', 'SIGTERM', 'stops\n'],
+  ['in a start that hangs', 'SIGTERM', ''],
+  ['during the first append', 'SIGINT', 'runs\nstops\n'],
+  ['while it waits for a lock', 'SIGTERM', 'runs\nstops\n'],
+  ['while it waits forever', 'SIGINT', 'runs\nstops\n'],
+  ['while a timer keeps it alive', 'SIGTERM', 'runs\nstops\n'],
+] as const)
+  test(`H99: a process exits cleanly if it receives ${signal} ${moment}`, async (t) => {
+    t.deepEqual(await run(t, moment, signal), { code: 0, stdout, error: '' });
+  });
+
+test('H99: a process exits cleanly if it receives SIGTERM as soon as it has called startNode', async (t) => {
+  // On a slow machine, the process exits before the node has started, so the output can be empty.
+  t.like(await run(t, 'as soon as it has called startNode', 'SIGTERM'), { code: 0, error: '' });
+});
+
+test('stopOnSignals: an error that the stop has not caused is printed, and sets the exit code', async (t) => {
+  t.deepEqual(await run(t, 'before a bug', 'SIGTERM'), { code: 1, stdout: 'runs\nstops\n', error: 'Error: a bug' });
+});
+
+test('stopOnSignals: a program with its own listener ends the process itself', async (t) => {
+  t.like(await run(t, 'with a listener of its own', 'SIGTERM'), { code: 7, error: '' });
+});

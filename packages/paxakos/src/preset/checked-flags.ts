@@ -1,0 +1,33 @@
+import { InvalidError } from '@paxakos/core';
+import type { AddedApis } from './added-decoration.ts';
+import type { Features } from './features.ts';
+import { featureNames } from './load-features.ts';
+
+const coordinationNames = ['locks', 'elections', 'maps'] as const;
+
+/** The type of the `flags` option of a node whose additional decorations are `D`. */
+export type FlagsOf<D extends readonly object[]> = {
+  readonly [Name in keyof Features | (typeof coordinationNames)[number] | keyof AddedApis<D>]?: boolean;
+};
+
+/** Returns the flags. Throws an `InvalidError` if a flag has an unknown name, or switches on a decoration that is not installed. */
+export function checkedFlags(
+  flags: Readonly<Record<string, boolean>>,
+  decorations: readonly ({ readonly name: string } | undefined)[],
+): Readonly<Record<string, boolean>> {
+  // `createNode` refuses flags of the wrong type.
+  if (typeof flags !== 'object' || flags === null) return flags;
+  const installed = decorations.map((decoration) => decoration?.name);
+  const known = new Set([...featureNames, ...coordinationNames, ...installed]);
+  for (const [name, isOn] of Object.entries(flags)) {
+    if (!known.has(name)) {
+      const remedy = `no decoration has this name; in flags, PAXAKOS_FLAGS and PAXAKOS_FLAG_…, use ${[...known].join(', ')}`;
+      throw new InvalidError(`flags.${name}`, isOn, remedy);
+    }
+    if (isOn === true && !installed.includes(name)) {
+      const option = featureNames.includes(name) ? `features.${name}` : name;
+      throw new InvalidError(`flags.${name}`, isOn, `this decoration is not installed; set the option ${option}`);
+    }
+  }
+  return flags;
+}
