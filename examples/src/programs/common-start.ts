@@ -1,0 +1,30 @@
+import { type Elections, type Locks, type LocksOptions, type Maps, type MapsOptions, startNode } from 'paxakos';
+
+/** The parts of a node that the programs use. */
+export interface ProgramNode {
+  readonly id: string;
+  readonly locks: Locks;
+  readonly elections: Elections;
+  readonly maps: Maps<{ config: number }>;
+}
+
+const {
+  PAXAKOS_ID: id = 'a',
+  PAXAKOS_MEMBERS: members = 'a,b,c',
+  PAXAKOS_BUS: bus = 'zmq+tcp://a@127.0.0.1:7301,b@127.0.0.1:7302,c@127.0.0.1:7303',
+  PAXAKOS_DATA: directory = `data/${id}`,
+} = process.env;
+
+/** Starts a node as the environment describes it. The node stops on SIGTERM and on Ctrl-C. */
+export function start(options: { readonly locks?: LocksOptions } = {}): Promise<ProgramNode> {
+  return startNode({
+    id,
+    members: members.split(',').map((member) => ({ id: member })),
+    transport: bus,
+    storage: directory,
+    stopOnSignals: true,
+    elections: true,
+    maps: { config: true } as MapsOptions<{ config: number }>,
+    locks: options.locks ?? true,
+  });
+}
