@@ -1,15 +1,8 @@
 // A process of the lock test: a node, and workers that compete for one lease. It exchanges requests and reports with its parent
 // over the IPC channel.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createNode } from '@paxakos/core';
-import { delegation } from '@paxakos/delegation';
-import { type LeaserApi, type LeaseTable, leaser } from '@paxakos/leaser';
-import { releaser } from '@paxakos/releaser';
-import { fsStorage } from '@paxakos/storage-fs';
-import { trackLeadership } from '@paxakos/track-leadership';
-import { connectTransport } from 'paxakos';
-import type { LockReport, LockRequest } from './lock-process.ts';
-import { type LockState, lockMembers, lockStates } from './lock-state.ts';
+import { type Locks, startNode } from 'paxakos';
+import { type LockReport, type LockRequest, lockMembers } from './lock-process.ts';
 
 const [id = '', data = '', bus = '', workers = ''] = process.argv.slice(2);
 let suspendsNext = false;
@@ -19,10 +12,10 @@ const report = (message: LockReport): void => {
 };
 
 /** Uses the resource each time that the worker holds the lease. `owner` identifies one tenure of the lease. */
-async function work(node: { readonly leaser: LeaserApi }, worker: string): Promise<void> {
+async function work(node: { readonly locks: Locks }, worker: string): Promise<void> {
   for (let tenure = 1; ; tenure += 1) {
     try {
-      await using lease = await node.leaser.takeLease('resource', { durationMs: 2_000 });
+      await using lease = await node.locks.take('resource');
       const owner = `${worker} ${process.pid} ${tenure}`;
       for (let act = 0; act < 4; act += 1) {
         lease.check();
@@ -46,17 +39,6 @@ process.on('message', (request: LockRequest) => {
   suspendsNext = request === 'suspend';
 });
 
-const table = ({ leases }: LockState): LeaseTable => leases;
-const node = await createNode({
-  id,
-  members: lockMembers,
-  state: lockStates,
-  transport: await connectTransport(bus),
-  storage: fsStorage({ directory: data }),
-})
-  .with(trackLeadership())
-  .with(delegation())
-  .with(leaser({ table }))
-  .with(releaser({ table, marginMs: 100, checkMs: 50, staggerMs: 200 }))
-  .start();
+const locks = { durationMs: 2_000 };
+const node = await startNode({ id, members: lockMembers, transport: bus, storage: data, locks });
 for (const worker of workers.split(',')) void work(node, worker);

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ExecutionContext } from 'ava';
 
+export const lockMembers: readonly { readonly id: string }[] = [{ id: 'n1' }, { id: 'n2' }, { id: 'n3' }];
+
 /** A message from a process of the lock test. */
 export type LockReport =
   /** A worker uses the resource. `owner` identifies its tenure of the lease, and `token` is the fencing token of the lease. */

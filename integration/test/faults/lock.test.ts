@@ -1,4 +1,4 @@
-// Goal: a lease is a safe lock (H26). A resource that checks fencing tokens never sees two owners at once, even if holders are
+// Goal: `node.locks` is a safe lock (H26). A resource that checks fencing tokens never sees two owners at once, even if holders are
 // killed, or suspended until their lease has expired. Method: eight workers in three processes over ZeroMQ compete for one lease.
 // Each process is suspended after it has checked its lease, but before it uses the resource. It is resumed once another worker
 // has used the resource. Some holders are killed with SIGKILL. A second resource does not check tokens, and shows that owners
@@ -6,9 +6,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { LockProcess, type LockReport } from './lock-process.ts';
+import { LockProcess, type LockReport, lockMembers } from './lock-process.ts';
 import { LockResource } from './lock-resource.ts';
-import { lockMembers } from './lock-state.ts';
 
 const workers: readonly (readonly string[])[] = [
   ['w1', 'w2', 'w3'],
