@@ -14,9 +14,11 @@ export interface BenchOptions {
   readonly all: boolean;
   /** If true, measures the resources that an idle cluster uses. */
   readonly idle: boolean;
+  /** If true, measures how long a lock takes to reach the next waiter when its holder stops. */
+  readonly handOver: boolean;
 }
 
-const known = '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle';
+const known = '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
@@ -28,6 +30,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         authenticated: { type: 'boolean', default: false },
         volatile: { type: 'boolean', default: false },
         scale: { type: 'string', default: '1' },
+        'hand-over': { type: 'boolean', default: false },
         raw: { type: 'boolean', default: false },
         all: { type: 'boolean', default: false },
         idle: { type: 'boolean', default: false },
@@ -48,8 +51,20 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       throw new Error('--all measures every bus, plain and authenticated: leave out --bus, --authenticated and --raw');
     }
     if (idle && (all || raw)) throw new Error('--idle cannot be combined with --raw or --all: pass only one of them');
+    const handOver = values['hand-over'];
+    if (handOver && (all || raw || idle || isAuthenticated || values.volatile))
+      throw new Error('--hand-over can be combined only with --bus and --scale: leave out the other options');
     const clients = values.bus === undefined || name === undefined ? busNames : [name];
-    return { bus, isAuthenticated, isDurable: !values.volatile, scale, raw: raw ? clients : undefined, all, idle };
+    return {
+      bus,
+      isAuthenticated,
+      isDurable: !values.volatile,
+      scale,
+      raw: raw ? clients : undefined,
+      all,
+      idle,
+      handOver,
+    };
   } catch (error) {
     throw new Error(`${(error as Error).message.replaceAll('\n', ' ')} (options: ${known})`, { cause: error });
   }

@@ -2,6 +2,7 @@ import { busNames } from './bench-bus.ts';
 import { measure, measureIdle } from './bench-cluster.ts';
 import type { BenchLoad, BenchResult } from './bench-node.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
+import { printHandOver } from './print-hand-over.ts';
 import { rawRate } from './raw-rate.ts';
 import type { NodeUsage } from './usage-meter.ts';
 
@@ -67,6 +68,7 @@ async function printTable({ isDurable, scale }: BenchOptions): Promise<void> {
 
 async function main(options: BenchOptions): Promise<void> {
   if (options.idle) await printIdle(options);
+  else if (options.handOver) await printHandOver(options);
   else if (options.all) await printTable(options);
   else if (options.raw === undefined) await printAppends(options);
   else
