@@ -185,9 +185,6 @@ importers:
       '@paxakos/catch-up':
         specifier: workspace:^
         version: link:../packages/decorations/catch-up
-      '@paxakos/delegation':
-        specifier: workspace:^
-        version: link:../packages/decorations/delegation
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../servers
@@ -197,9 +194,6 @@ importers:
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../testing
-      '@paxakos/track-leadership':
-        specifier: workspace:^
-        version: link:../packages/decorations/track-leadership
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

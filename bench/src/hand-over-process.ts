@@ -1,5 +1,4 @@
 // A node of the hand-over benchmark. It holds the lock from the request 'take' until the request 'release' or until SIGTERM.
-import { once } from 'node:events';
 import { startNode } from 'paxakos';
 
 const [id = '', bus = '', storage = ''] = process.argv.slice(2);
@@ -11,16 +10,18 @@ function hold({ signal }: { readonly signal: AbortSignal }): Promise<unknown> {
   process.send?.('holds');
   return new Promise((resolve) => {
     release = () => resolve(undefined);
-    once(signal, 'abort').then(resolve);
+    signal.addEventListener('abort', resolve);
   });
 }
 
-process.on('disconnect', () => process.exit());
-process.on('message', async (request) => {
+async function handle(request: unknown): Promise<void> {
   if (request === 'release') release();
   if (request === 'take') await node.locks.using('job', hold, { onPlace: () => process.send?.('waits') });
   if (request !== 'status') return;
   await node.locks.holdersOf('job');
   process.send?.(node.status);
-});
+}
+
+process.on('disconnect', () => process.exit());
+process.on('message', (request) => void handle(request));
 process.send?.('runs');

@@ -22,11 +22,7 @@ const witness = defineDecoration()({
   },
 });
 
-if (moment === 'with a listener of its own')
-  process.once(signal, async () => {
-    await sleep(1_500);
-    process.exit(7);
-  });
+if (moment === 'with a listener of its own') process.once(signal, () => void setTimeout(() => process.exit(7), 1_500));
 
 // The other members never start, so no append can end.
 const starting = startNode({

@@ -10,7 +10,7 @@ const unshare = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child']
 const launcher = spawnSync('unshare', [...unshare, 'true']).status === 0 ? ['unshare', ...unshare] : [];
 
 function run(t: ExecutionContext, moment: string, signal: string): Promise<object> {
-  const [command = '', ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
+  const [command, ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
   if (launcher.length === 0) t.log('unshare is not available, so the process is not PID 1');
   return new Promise((resolve) => {
     execFile(command, args, { timeout: livenessMs, killSignal: 'SIGKILL' }, (error, stdout, stderr) =>

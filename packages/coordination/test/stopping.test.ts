@@ -39,3 +39,17 @@ for (const [name, call] of Object.entries(calls))
       await cluster.stopAll();
       t.is(cluster.pending('a'), 0);
     });
+
+test('stop: a node starts no new job while it waits for another job to end', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const { locks } = cluster.node('a');
+  await clock.run(locks.take('slow', { graceMs: 1_000 }));
+  const other = await clock.run(cluster.node('b').locks.take('report'));
+  const waiting = locks.using('report', () => 'started').catch((error) => error.code);
+  await clock.pass(100);
+  const stopping = cluster.node('a').stop();
+  await clock.run(Promise.all([other.release(), stopping]));
+  t.is(await waiting, 'PAXAKOS_STOPPED');
+  await cluster.stopAll();
+});
