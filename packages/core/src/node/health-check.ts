@@ -1,9 +1,36 @@
-import type { AppendError, Health, HealthOptions, IncarnationId, NodeId, RoundNum } from '../contracts/index.ts';
+import type {
+  AppendError,
+  Health,
+  HealthOptions,
+  IncarnationId,
+  NodeId,
+  RoundNum,
+  Status,
+} from '../contracts/index.ts';
 import { NoQuorumError } from '../contracts/index.ts';
 import { checkedMs, checkNames } from '../plugin-kit/index.ts';
-import { majorityOf } from '../protocol/index.ts';
+import { majorityOf, type Replica } from '../protocol/index.ts';
+import type { AnyState } from './any-state.ts';
 import { appendErrorOf } from './append-error-of.ts';
-import type { NodeCore } from './node-core.ts';
+import type { AppendQueue } from './append-queue.ts';
+import type { Applier } from './applier.ts';
+import type { Contacts } from './contacts.ts';
+import type { Driver } from './driver.ts';
+import type { CheckedOptions } from './node-options.ts';
+import type { StopHooks } from './stop-hooks.ts';
+
+/** The parts of a node that a health check reads. */
+export interface HealthCheckParts {
+  readonly options: CheckedOptions<AnyState>;
+  readonly status: Status;
+  readonly failure: unknown;
+  readonly appendQueue: AppendQueue;
+  readonly applier: Applier;
+  readonly contacts: Contacts;
+  readonly driver: Driver;
+  readonly replica: Replica;
+  readonly stopHooks: StopHooks;
+}
 
 /** Errors with these codes occur in normal operation. */
 const ordinary: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED', 'PAXAKOS_RAILROADED']);
@@ -15,11 +42,11 @@ type Answers = ReadonlyMap<NodeId, IncarnationId>;
 
 /** Describes the condition of a node: for `node.health`, and in the errors of its appends. */
 export class HealthCheck {
-  readonly #core: NodeCore;
+  readonly #core: HealthCheckParts;
   /** The last error with each code, the oldest first. */
   readonly #errors = new Map<string, { readonly error: AppendError; readonly at: number; readonly round: RoundNum }>();
 
-  constructor(core: NodeCore) {
+  constructor(core: HealthCheckParts) {
     this.#core = core;
   }
 

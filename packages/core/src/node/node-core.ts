@@ -90,22 +90,7 @@ export class NodeCore {
     const retained = (): RoundNum => Math.max(storage.retainedFrom, this.driver.readableFrom);
     this.replica = new Replica(settings, retained, () => this.snapshots.isStorageWhole);
     this.contacts = new Contacts(clock, this.replica);
-    this.driver = new Driver({
-      replica: this.replica,
-      storage,
-      communicator,
-      clock,
-      messageEntryBytesMax: tuning.messageEntryBytesMax,
-      onApply: (proposals) => this.#apply(proposals),
-      onSettle: (key, settlement) => this.appendQueue.settled(key, settlement),
-      onReadable: (key, failure) => this.readQueue.settled(key, failure),
-      onEvent: (event) => this.#onReplicaEvent(event),
-      channels: this.channels,
-      clientChannels: this.clientChannels,
-      onIdle: () => this.#onIdle(),
-      onDamage: (reason) => this.#onDamage(reason),
-      onFailure: (error) => this.#fail(error),
-    });
+    this.driver = this.#createDriver();
     this.versions = new MemberVersions(options, this.replica.view, (input) => this.driver.feed(input));
     this.applier = new Applier({
       clock,
@@ -147,6 +132,26 @@ export class NodeCore {
       driver: this.driver,
       isStopping: () => this.#stopped !== undefined,
       emit: (event) => this.emit(event),
+      onFailure: (error) => this.#fail(error),
+    });
+  }
+
+  #createDriver(): Driver {
+    const { clock, storage, tuning } = this.options;
+    return new Driver({
+      replica: this.replica,
+      storage,
+      communicator: this.communicator,
+      clock,
+      messageEntryBytesMax: tuning.messageEntryBytesMax,
+      onApply: (proposals) => this.#apply(proposals),
+      onSettle: (key, settlement) => this.appendQueue.settled(key, settlement),
+      onReadable: (key, failure) => this.readQueue.settled(key, failure),
+      onEvent: (event) => this.#onReplicaEvent(event),
+      channels: this.channels,
+      clientChannels: this.clientChannels,
+      onIdle: () => this.#onIdle(),
+      onDamage: (reason) => this.#onDamage(reason),
       onFailure: (error) => this.#fail(error),
     });
   }

@@ -58,7 +58,7 @@ export class SessionTable {
     }
   }
 
-  /** Returns the append that has taken effect under this ticket; `undefined` if there is none, or if the table has forgotten it. */
+  /** Returns the append that has taken effect under this ticket; `undefined` if the table knows of no such append. */
   find({ session, since, number }: SessionTicket): AppliedAppend | undefined {
     const record = this.#sessions.get(session);
     return record?.since === since ? record.appends.get(number) : undefined;

@@ -80,7 +80,12 @@ test('append: an aborted append says what it waited for', async (t) => {
   await cluster.append('a', add());
   cluster.network.partition(['a'], ['b'], ['c']);
   const controller = new AbortController();
-  const errors = ['a', 'b'].map((id) => cluster.node(id).append(add(), { signal: controller.signal }).catch(String));
+  const errors = ['a', 'b'].map((id) =>
+    cluster
+      .node(id)
+      .append(add(), { signal: controller.signal })
+      .then(() => '', String),
+  );
   await cluster.clock.pass(100);
   controller.abort();
   const [leader, follower] = await cluster.clock.run(Promise.all(errors));

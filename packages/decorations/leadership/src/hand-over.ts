@@ -11,7 +11,7 @@ export class HandOver {
   readonly #successors: Successors;
   readonly #stepMs: number;
   readonly #gate: AppendGate;
-  /** Resolves when the current transfer has succeeded or failed; `undefined` if there is none. */
+  /** Resolves when the current transfer has succeeded or failed; `undefined` between transfers. */
   running: Promise<void> | undefined;
 
   constructor(host: DecorationHost, successors: Successors, stepMs: number) {

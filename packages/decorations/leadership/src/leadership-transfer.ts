@@ -30,7 +30,7 @@ export interface Leadership {
    * @throws `TransferError` (`PAXAKOS_TRANSFER`) if the successor is not ready or is not elected in time, or if a transfer is in progress.
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if `to` is not a voter.
    */
-  transfer(to?: NodeId): Promise<NodeId>;
+  transfer(this: void, to?: NodeId): Promise<NodeId>;
 }
 
 /** The time that a stopping leader waits for a successor to answer, in milliseconds. The other nodes may have stopped, too. */
