@@ -9,6 +9,15 @@ export { OutcomeSlot } from './outcome-slot.ts';
 export { randomId } from './random-id.ts';
 export { readTicket, writeTicket } from './read-ticket.ts';
 export {
+  errorCodes,
+  readCodeUnits,
+  readWireError,
+  type WireError,
+  type WireRefusal,
+  writeCodeUnits,
+  writeWireError,
+} from './read-wire-error.ts';
+export {
   type DecodedMulticast,
   messageToNobody,
   ReceiverLists,
@@ -16,6 +25,8 @@ export {
   receiverListBytesMax,
 } from './receiver-lists.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
+export { TicketQueue } from './ticket-queue.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
 export { whenAborted } from './when-aborted.ts';
+export { errorOfWire, isAppendError, wireErrorOf } from './wire-error.ts';
 export { WorkPauses, WorkSlices } from './work-slices.ts';

@@ -1,9 +1,8 @@
 import type { SessionTicket } from '@paxakos/core/contracts';
-import { ByteReader, MalformedError, readTicket } from '@paxakos/core/plugin-kit';
-import type { AnswerItem, DelegationMessage, RequestItem, WireError, WireRefusal } from './delegation-message.ts';
+import { ByteReader, MalformedError, readCodeUnits, readTicket, readWireError } from '@paxakos/core/plugin-kit';
+import type { AnswerItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import {
   answerTypes,
-  errorCodes,
   leaderships,
   messageTypes,
   requestTypes,
@@ -11,9 +10,6 @@ import {
   wireVersion,
 } from './encode-delegation-message.ts';
 
-/** The maximum length of an id or an error message, in code units. No node sends longer strings. */
-const textMax = 4_096;
-const refusalsMax = 256;
 /** The maximum number of items in one message. No node sends more. */
 const itemsMax = 32_768;
 
@@ -76,7 +72,7 @@ function readRequest(reader: ByteReader, previous: RequestItem | undefined): Req
   const from = orNone(reader.varint());
   const to = orNone(reader.varint());
   const ticket = readOptionalTicket(reader, previous?.type === 'append' ? previous.ticket : undefined);
-  return { type, id, leadership, mustLead, from, to, ticket, entryId: readText(reader), payload: reader.block() };
+  return { type, id, leadership, mustLead, from, to, ticket, entryId: readCodeUnits(reader), payload: reader.block() };
 }
 
 function readOptionalTicket(reader: ByteReader, previous: SessionTicket | undefined): SessionTicket | undefined {
@@ -90,58 +86,8 @@ function readAnswer(reader: ByteReader): AnswerItem {
   const type = oneOf(answerTypes, reader.u8());
   const id = reader.varint();
   if (type === 'committed') return { type, id, round: reader.varint() };
-  if (type === 'failed') return { type, id, error: readError(reader) };
+  if (type === 'failed') return { type, id, error: readWireError(reader) };
   return { type, id };
-}
-
-function readError(reader: ByteReader): WireError {
-  const code = oneOf(errorCodes, reader.u8());
-  const effect = reader.boolean() ? 'unknown' : 'none';
-  const message = readText(reader);
-  const leader = readText(reader);
-  const round = reader.varint();
-  const entryType = readText(reader);
-  const isCaughtUp = reader.boolean();
-  const data = readData(reader);
-  const refusals: (readonly WireRefusal[])[] = [];
-  const lists = reader.varint();
-  if (lists > 4) throw new MalformedError('too many lists');
-  while (refusals.length < lists) refusals.push(readRefusals(reader));
-  return {
-    code,
-    effect,
-    message,
-    round,
-    isCaughtUp,
-    refusals,
-    ...(leader !== '' && { leader }),
-    ...(entryType !== '' && { entryType }),
-    ...(data !== undefined && { data }),
-  };
-}
-
-function readRefusals(reader: ByteReader): readonly WireRefusal[] {
-  const count = reader.varint();
-  if (count > refusalsMax) throw new MalformedError('too many refusals');
-  const list: WireRefusal[] = [];
-  while (list.length < count) list.push({ node: readText(reader), data: readData(reader) });
-  return list;
-}
-
-function readData(reader: ByteReader): Uint8Array | undefined {
-  return reader.boolean() ? reader.block() : undefined;
-}
-
-function readText(reader: ByteReader): string {
-  const length = reader.varint();
-  if (length > textMax || length > reader.remaining) throw new MalformedError('a string is too long');
-  const units: number[] = [];
-  while (units.length < length) {
-    const unit = reader.varint();
-    if (unit > 0xffff) throw new MalformedError('an integer is not a code unit');
-    units.push(unit);
-  }
-  return String.fromCharCode(...units);
 }
 
 function orNone(round: number): number | undefined {

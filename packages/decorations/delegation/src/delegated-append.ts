@@ -15,11 +15,10 @@ import {
   type SessionTicket,
   ShutDownError,
 } from '@paxakos/core/contracts';
-import { backoff, whenAborted } from '@paxakos/core/plugin-kit';
+import { backoff, isAppendError, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AppendRouter, Destination } from './append-router.ts';
 import type { AppendItem } from './delegation-message.ts';
 import type { RequestResult } from './request.ts';
-import { isAppendError } from './wire-error.ts';
 
 /** An append in encoded form, and the signal that cancels it. */
 export interface EncodedAppend {

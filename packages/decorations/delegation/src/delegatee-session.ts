@@ -8,12 +8,11 @@ import {
   type NodeInfo,
   type Random,
 } from '@paxakos/core/contracts';
-import { randomId } from '@paxakos/core/plugin-kit';
-import type { AnswerItem, DelegationMessage, RequestItem, WireError } from './delegation-message.ts';
+import { errorOfWire, randomId, type WireError } from '@paxakos/core/plugin-kit';
+import type { AnswerItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import { NoAnswerError } from './no-answer-error.ts';
 import type { Request, RequestResult } from './request.ts';
-import { errorOfWire } from './wire-error.ts';
 
 /** The durations that a session uses, in milliseconds. They can change, so the session reads them whenever it needs them. */
 export interface DelegateeSessionTimes {

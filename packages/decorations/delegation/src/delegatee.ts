@@ -10,11 +10,10 @@ import {
   type NodeId,
   type NodeInfo,
 } from '@paxakos/core/contracts';
-import { randomId } from '@paxakos/core/plugin-kit';
-import type { AnswerItem, AppendItem, DelegationMessage, RequestItem, WireError } from './delegation-message.ts';
+import { isAppendError, randomId, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import { RequestTable } from './request-table.ts';
-import { isAppendError, wireErrorOf } from './wire-error.ts';
 
 /** Limits on how much this node remembers for its peers. */
 const requestsMax = 16_384;

@@ -1,30 +1,5 @@
-import type {
-  AppendEffect,
-  AppendErrorCode,
-  AppendLeadership,
-  NodeId,
-  RoundNum,
-  SessionTicket,
-} from '@paxakos/core/contracts';
-
-/** An append error in its wire format. The codec encodes its data. */
-export interface WireError {
-  readonly code: AppendErrorCode | 'PAXAKOS_INVALID';
-  readonly effect: AppendEffect;
-  readonly message: string;
-  readonly leader?: NodeId;
-  readonly round?: RoundNum;
-  readonly entryType?: string;
-  readonly isCaughtUp?: boolean;
-  readonly data?: Uint8Array;
-  /** Abstentions, rejections, discards and communication errors, in this order. */
-  readonly refusals?: readonly (readonly WireRefusal[])[];
-}
-
-export interface WireRefusal {
-  readonly node: NodeId;
-  readonly data: Uint8Array | undefined;
-}
+import type { AppendLeadership, RoundNum, SessionTicket } from '@paxakos/core/contracts';
+import type { WireError } from '@paxakos/core/plugin-kit';
 
 /** The entry to append, and the options of the append. */
 export interface AppendItem {

@@ -33,13 +33,14 @@ export interface Delegation {
 }
 
 /**
- * Delegation uses `trackLeadership` to find the leader. `leaser`, `releaser`, `locks` and `maps` must be added after `delegation`,
- * so that their entries go to the leader.
+ * Delegation uses `trackLeadership` to find the leader. `leaser`, `releaser`, `clients`, `locks` and `maps` must be added after
+ * `delegation`, so that their entries go to the leader.
  */
 export type DelegationNeeds = {
   readonly trackLeadership: Need<TrackLeadership, false>;
   readonly leaser: Later;
   readonly releaser: Later;
+  readonly clients: Later;
   readonly locks: Later;
   readonly maps: Later;
 };
@@ -66,6 +67,7 @@ export function delegation<S = unknown>(
       trackLeadership: required<TrackLeadership>(),
       leaser: later(),
       releaser: later(),
+      clients: later(),
       locks: later(),
       maps: later(),
     },

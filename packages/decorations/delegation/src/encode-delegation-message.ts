@@ -1,13 +1,6 @@
-import type { AppendErrorCode, SessionTicket } from '@paxakos/core/contracts';
-import { ByteWriter, writeTicket } from '@paxakos/core/plugin-kit';
-import type {
-  AnswerItem,
-  AppendItem,
-  DelegationMessage,
-  RequestItem,
-  WireError,
-  WireRefusal,
-} from './delegation-message.ts';
+import type { SessionTicket } from '@paxakos/core/contracts';
+import { ByteWriter, writeCodeUnits, writeTicket, writeWireError } from '@paxakos/core/plugin-kit';
+import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 
 /** The version of the message format. Every message begins with it. */
 export const wireVersion = 1;
@@ -19,26 +12,6 @@ export const answerTypes = ['committed', 'failed', 'missing', 'forgotten'] as co
 export const leaderships = ['acquire', 'require', 'check'] as const;
 /** `next` stands for the ticket of the previous item, with the next number. */
 export const ticketForms = ['none', 'whole', 'next'] as const;
-export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = [
-  'PAXAKOS_CONVERGED',
-  'PAXAKOS_LOST',
-  'PAXAKOS_RAILROADED',
-  'PAXAKOS_NO_QUORUM',
-  'PAXAKOS_UNACCEPTABLE',
-  'PAXAKOS_PASSIVE',
-  'PAXAKOS_DISORIENTED',
-  'PAXAKOS_EXILED',
-  'PAXAKOS_OVERLOADED',
-  'PAXAKOS_ABORTED',
-  'PAXAKOS_DECORATION',
-  'PAXAKOS_SHUT_DOWN',
-  'PAXAKOS_UNFOUNDED',
-  'PAXAKOS_INVALID',
-  'PAXAKOS_OUTDATED',
-  'PAXAKOS_UNKNOWN_ENTRY',
-  'PAXAKOS_UPGRADE',
-  'PAXAKOS_SESSION_EXPIRED',
-];
 
 export function encodeDelegationMessage(message: DelegationMessage): Uint8Array {
   const writer = new ByteWriter();
@@ -85,7 +58,7 @@ function writeAppend(writer: ByteWriter, item: AppendItem, previous: SessionTick
   const form = formOf(item.ticket, previous);
   writer.u8(ticketForms.indexOf(form));
   if (form === 'whole') writeTicket(writer, item.ticket as SessionTicket);
-  writeText(writer, item.entryId);
+  writeCodeUnits(writer, item.entryId);
   writer.block(item.payload);
 }
 
@@ -101,38 +74,5 @@ function writeAnswer(writer: ByteWriter, item: AnswerItem): void {
   writer.u8(answerTypes.indexOf(item.type));
   writer.varint(item.id);
   if (item.type === 'committed') writer.varint(item.round);
-  if (item.type === 'failed') writeError(writer, item.error);
-}
-
-function writeError(writer: ByteWriter, error: WireError): void {
-  writer.u8(errorCodes.indexOf(error.code));
-  writer.u8(error.effect === 'none' ? 0 : 1);
-  writeText(writer, error.message);
-  writeText(writer, error.leader ?? '');
-  writer.varint(error.round ?? 0);
-  writeText(writer, error.entryType ?? '');
-  writer.u8(error.isCaughtUp === true ? 1 : 0);
-  writeData(writer, error.data);
-  const lists = error.refusals ?? [];
-  writer.varint(lists.length);
-  for (const list of lists) writeRefusals(writer, list);
-}
-
-function writeRefusals(writer: ByteWriter, list: readonly WireRefusal[]): void {
-  writer.varint(list.length);
-  for (const { node, data } of list) {
-    writeText(writer, node);
-    writeData(writer, data);
-  }
-}
-
-/** Writes the code units of a string, so that every string is preserved exactly. */
-function writeText(writer: ByteWriter, text: string): void {
-  writer.varint(text.length);
-  for (let at = 0; at < text.length; at += 1) writer.varint(text.charCodeAt(at));
-}
-
-function writeData(writer: ByteWriter, data: Uint8Array | undefined): void {
-  writer.u8(data === undefined ? 0 : 1);
-  if (data !== undefined) writer.block(data);
+  if (item.type === 'failed') writeWireError(writer, item.error);
 }

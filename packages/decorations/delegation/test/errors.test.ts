@@ -1,5 +1,6 @@
 // Goal: errors of the delegatee keep their class, code, effect and data, and an append that cannot be sent fails locally. Method:
 // errors that are encoded and decoded, and clusters on a virtual clock.
+
 import {
   AbortedError,
   type AppendError,
@@ -22,10 +23,10 @@ import {
   UnknownEntryError,
   UpgradeError,
 } from '@paxakos/core';
+import { errorOfWire, wireErrorOf } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
 import { encodeDelegationMessage } from '../src/encode-delegation-message.ts';
-import { errorOfWire, wireErrorOf } from '../src/wire-error.ts';
 import { ledCluster, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 

@@ -1,10 +1,11 @@
 // Goal: encoding and decoding a message does not change it. Malformed bytes decode to `undefined`, and nothing throws.
 // Method: all types of messages, and random bytes.
+import { errorCodes, type WireError } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import fc from 'fast-check';
 import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
-import type { AnswerItem, DelegationMessage, RequestItem, WireError } from '../src/delegation-message.ts';
-import { encodeDelegationMessage, errorCodes, leaderships } from '../src/encode-delegation-message.ts';
+import type { AnswerItem, DelegationMessage, RequestItem } from '../src/delegation-message.ts';
+import { encodeDelegationMessage, leaderships } from '../src/encode-delegation-message.ts';
 
 const id = fc.maxSafeNat();
 const round = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });

@@ -22,9 +22,8 @@ import {
   UnfoundedError,
   UnknownEntryError,
   UpgradeError,
-} from '@paxakos/core/contracts';
-import type { WireError, WireRefusal } from './delegation-message.ts';
-import { errorCodes } from './encode-delegation-message.ts';
+} from '../contracts/index.ts';
+import { errorCodes, type WireError, type WireRefusal } from './read-wire-error.ts';
 
 /** Per-error limits that keep answers small. Overlong messages are truncated, and oversized data and excess refusals are omitted. */
 const messageMax = 1_000;
@@ -69,10 +68,10 @@ export function isAppendError(error: unknown): error is AppendError {
   return isPaxakosError(error) && 'effect' in error;
 }
 
-/** Restores the error that occurred on the delegatee. The message names the delegatee. */
-export function errorOfWire(wire: WireError, delegatee: string, codec: Codec): AppendError | InvalidError {
+/** Restores the error that occurred on another node. The message names that node. */
+export function errorOfWire(wire: WireError, node: string, codec: Codec): AppendError | InvalidError {
   const error = rebuilt(wire, codec);
-  error.message = `on node "${delegatee}": ${wire.message}`;
+  error.message = `on node "${node}": ${wire.message}`;
   return error;
 }
 
@@ -106,7 +105,7 @@ function rebuilt(wire: WireError, codec: Codec): AppendError | InvalidError {
     case 'PAXAKOS_SHUT_DOWN':
       return new ShutDownError(effect);
     case 'PAXAKOS_UNFOUNDED':
-      // The delegatee's error message already names the missing founders.
+      // The original error message already names the missing founders.
       return new UnfoundedError([]);
     case 'PAXAKOS_OUTDATED':
       return new OutdatedError(effect, wire.round ?? 0, wire.entryType ?? '');

@@ -1,0 +1,122 @@
+import type { Clock, Session, SessionTicket } from '../contracts/index.ts';
+import { AbortedError, AppendError, isPaxakosError } from '../contracts/index.ts';
+import { whenAborted } from './when-aborted.ts';
+
+/** The maximum number of open tickets. The nodes must remember every outcome that the caller may still ask for. */
+const openMax = 1_024;
+/** The limits on waiting appends: how many may wait, and for how many milliseconds. */
+const waitingMax = 65_536;
+const waitMsMax = 30_000;
+/** A session is replaced after this much idle time, in milliseconds, because the nodes may have forgotten it. */
+const idleMsMax = 10_000;
+
+interface OpenSession {
+  readonly tickets: Session;
+  /** The numbers of the tickets that have no result yet, in ascending order. */
+  readonly open: Set<number>;
+  last: number;
+  usedAt: number;
+}
+
+interface Waiting {
+  readonly since: number;
+  readonly begin: (session: OpenSession) => void;
+  readonly refuse: (error: unknown) => void;
+}
+
+/** Provides appends with tickets, in order, and begins sessions as needed. If 1,024 tickets are open, the next appends wait. */
+export class TicketQueue {
+  readonly #clock: Clock;
+  readonly #beginSession: () => Promise<Session>;
+  readonly #waiting = new Set<Waiting>();
+  #session: OpenSession | undefined;
+  #isBeginning = false;
+
+  constructor(clock: Clock, beginSession: () => Promise<Session>) {
+    this.#clock = clock;
+    this.#beginSession = beginSession;
+  }
+
+  /**
+   * Calls the async function `append` with a new ticket, and acknowledges the ticket once `append` has settled. `signal` ends the wait for
+   * the ticket.
+   *
+   * @throws `AppendError` (`PAXAKOS_OVERLOADED`) if too many appends wait, and any error from `append` or from beginning a session.
+   */
+  run<Result>(append: (ticket: SessionTicket) => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      if (signal?.aborted) return reject(new AbortedError('none', signal.reason));
+      if (this.#waiting.size >= waitingMax) return reject(overloaded());
+      const leave = (): void => {
+        this.#waiting.delete(waiting);
+        unwatch();
+      };
+      const waiting: Waiting = {
+        since: this.#clock.now(),
+        begin: (session) => {
+          leave();
+          resolve(this.#use(session, append));
+        },
+        refuse: (error) => {
+          leave();
+          reject(error);
+        },
+      };
+      const unwatch = whenAborted(signal, () => waiting.refuse(new AbortedError('none', signal?.reason)));
+      this.#waiting.add(waiting);
+      this.#admit();
+    });
+  }
+
+  async #use<Result>(session: OpenSession, append: (ticket: SessionTicket) => Promise<Result>): Promise<Result> {
+    const ticket = session.tickets.next();
+    session.last = ticket.number;
+    session.open.add(ticket.number);
+    try {
+      return await append(ticket);
+    } catch (error) {
+      if (isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && this.#session === session) this.#session = undefined;
+      throw error;
+    } finally {
+      session.tickets.acknowledge(ticket);
+      session.open.delete(ticket.number);
+      session.usedAt = this.#clock.now();
+      this.#admit();
+    }
+  }
+
+  #admit(): void {
+    for (const next of this.#waiting) {
+      const now = this.#clock.now();
+      const session = this.#session;
+      if (session === undefined || (session.open.size === 0 && now - session.usedAt > idleMsMax)) return this.#renew();
+      // Counts from the first open ticket, because the nodes forget outcomes in the order of their numbers.
+      const [first = session.last + 1] = session.open;
+      if (session.last + 1 - first >= openMax) return;
+      if (now - next.since >= waitMsMax) next.refuse(overloaded());
+      else next.begin(session);
+    }
+  }
+
+  #renew(): void {
+    if (this.#isBeginning) return;
+    this.#isBeginning = true;
+    this.#beginSession().then(
+      (tickets) => {
+        this.#isBeginning = false;
+        this.#session = { tickets, open: new Set(), last: 0, usedAt: this.#clock.now() };
+        this.#admit();
+      },
+      (error: unknown) => {
+        this.#isBeginning = false;
+        for (const waiting of this.#waiting) waiting.refuse(error);
+      },
+    );
+  }
+}
+
+function overloaded(): AppendError {
+  const text =
+    'too many changes are waiting for earlier ones: make fewer changes at once, and check that a majority is running';
+  return new AppendError('PAXAKOS_OVERLOADED', 'none', text);
+}
