@@ -16,4 +16,7 @@ export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError } from './lease-
 export { type FrozenLeases, LeaseTable } from './lease-table.ts';
 export { type LeaserApi, leaser } from './leaser.ts';
 export type { LeaserOptions, TakeLeaseOptions } from './leaser-options.ts';
+export { RemoteLeaser } from './remote-leaser.ts';
+export type { RemoteTable } from './remote-session.ts';
 export { sessionClearer } from './session-clearer.ts';
+export { type SessionReport, type SessionRequest, sessionReport } from './session-report.ts';

@@ -74,11 +74,12 @@ export interface CheckedLeaserOptions {
 }
 
 export const durationMsDefault = 10_000;
+export const driftMaxDefault = 0.01;
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
 export function checkedLeaser<S>(options: LeaserOptions<S>): CheckedLeaserOptions {
   checkNames('leaser', options, ['table', 'durationMs', 'driftMax', 'clearExpired']);
-  const { table, durationMs = durationMsDefault, driftMax = 0.01, clearExpired = true } = options;
+  const { table, durationMs = durationMsDefault, driftMax = driftMaxDefault, clearExpired = true } = options;
   if (typeof table !== 'function')
     throw new InvalidError('leaser.table', table, 'pass a function that returns the LeaseTable of the state');
   checkedMsSetting<S>('leaser.durationMs', durationMs);

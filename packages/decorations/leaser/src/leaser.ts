@@ -10,6 +10,7 @@ import {
 } from '@paxakos/core/contracts';
 import { checkedMs } from '@paxakos/core/plugin-kit';
 import { checkedTable, checkState, withState } from './checked-table.ts';
+import { claimRequest } from './claim-request.ts';
 import { checkedClearer } from './clearer-options.ts';
 import type { Lease } from './lease.ts';
 import type { LeaseEntry } from './lease-entry.ts';
@@ -23,7 +24,6 @@ import {
   type TakeLeaseOptions,
 } from './leaser-options.ts';
 import { PlaceWatch } from './place-watch.ts';
-import { plainCopy } from './plain-copy.ts';
 import { SessionClearer } from './session-clearer.ts';
 import { SessionHandOver } from './session-hand-over.ts';
 import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
@@ -83,7 +83,7 @@ class Leaser implements LeaserApi {
   readonly #host: DecorationHost<AnyLogEntry>;
   readonly #options: CheckedLeaserOptions;
   readonly #durationMs: () => number;
-  readonly #parts: SessionKeeperParts;
+  readonly #parts: { table(this: void): LeaseTable | undefined } & SessionKeeperParts;
   /** This node's sessions, indexed by id and by duration. */
   readonly #sessions = new Map<string, SessionKeeper>();
   readonly #byDuration = new Map<number, SessionKeeper>();
@@ -147,10 +147,10 @@ class Leaser implements LeaserApi {
     // This throws immediately if the `table` option is invalid. If there is no state yet, a `hookError` event reports the error
     // later.
     this.#table();
-    const { durationMs = this.#durationMs(), waitMs = Number.POSITIVE_INFINITY, signal, limit = 1, value } = options;
+    const { durationMs = this.#durationMs(), waitMs = Number.POSITIVE_INFINITY, signal } = options;
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
     const claim = this.#parts.nextId();
-    const request = { names, claim, limit, queue: waitMs > 0, ...(value !== undefined && { value: plainCopy(value) }) };
+    const request = claimRequest(names, claim, options);
     const unwatch = this.#watchPlace(claim, names, options.onPlace);
     try {
       return await this.#sessionFor(durationMs).take(request, waitMs, signal, options.graceMs);

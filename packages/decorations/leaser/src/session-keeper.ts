@@ -6,8 +6,8 @@ import type { Lease } from './lease.ts';
 import type { ClaimRequest, LeaseEntry, TakeEntry, TakeResult } from './lease-entry.ts';
 import { LeaseTableFullError, LeaseTimeoutError } from './lease-errors.ts';
 import { type HandleSession, LeaseHandle } from './lease-handle.ts';
-import type { LeaseTable } from './lease-table.ts';
 import { SessionValidity } from './session-validity.ts';
+import type { SessionView } from './session-view.ts';
 
 /** The parts of the node that a session keeper uses. */
 export interface SessionKeeperParts {
@@ -17,7 +17,7 @@ export interface SessionKeeperParts {
   /** Returns an id that no other entry, claim or session has. */
   nextId(this: void): string;
   /** Returns the current table, or `undefined` if the node has no state. */
-  table(this: void): LeaseTable | undefined;
+  table(this: void): SessionView | undefined;
   append(
     this: void,
     entry: LeaseEntry,
@@ -177,7 +177,7 @@ export class SessionKeeper implements HandleSession {
   }
 
   /** Called when the node has applied an entry of this session. */
-  onOwnEntry(entry: LeaseEntry, outcome: unknown, table: LeaseTable): void {
+  onOwnEntry(entry: LeaseEntry, outcome: unknown, table: SessionView): void {
     this.lookAtClock();
     // A malformed entry has no results. It does not renew the session in the table, so it must not extend the leases.
     const isIgnored = Array.isArray(outcome) && outcome.length === 0;
@@ -189,7 +189,7 @@ export class SessionKeeper implements HandleSession {
     if (entry.type === 'lease/take') this.#onTaken(entry, outcome as readonly TakeResult[], table);
   }
 
-  #onTaken({ id, claims }: TakeEntry, results: readonly TakeResult[], table: LeaseTable): void {
+  #onTaken({ id, claims }: TakeEntry, results: readonly TakeResult[], table: SessionView): void {
     if (this.#taking === id) this.#taking = undefined;
     const unused: string[] = [];
     for (const [index, { claim, names }] of claims.entries()) {
@@ -199,14 +199,16 @@ export class SessionKeeper implements HandleSession {
       if (handle === undefined && found !== undefined) unused.push(claim);
       if (handle === undefined) continue;
       if (found !== undefined) this.onChange(claim, table);
-      else this.#refuse(handle, results[index] === 'full' ? new LeaseTableFullError(names) : this.#timeout(names, 0));
+      // A client's view may be later than the entry. If the claim was made and has been cleared since, it is sent again.
+      else if (typeof results[index] !== 'object')
+        this.#refuse(handle, results[index] === 'full' ? new LeaseTableFullError(names) : this.#timeout(names, 0));
     }
     if (unused.length > 0) void this.#release(unused);
     this.#sendClaims();
   }
 
   /** Called when a claim of this session may have changed. */
-  onChange(claim: string, table: LeaseTable): void {
+  onChange(claim: string, table: SessionView): void {
     const handle = this.#handles.get(claim);
     if (handle === undefined) return;
     const found = table.find(claim);
@@ -226,12 +228,12 @@ export class SessionKeeper implements HandleSession {
   }
 
   /** Compares all claims with the table, for example after entries were skipped. */
-  #compare(table: LeaseTable): void {
+  #compare(table: SessionView): void {
     for (const claim of this.#handles.keys()) this.onChange(claim, table);
   }
 
   /** Called after a snapshot has been installed. The node may have skipped entries that affect this session. */
-  onInstall(table: LeaseTable): void {
+  onInstall(table: SessionView): void {
     this.lookAtClock();
     this.#compare(table);
     this.renew();

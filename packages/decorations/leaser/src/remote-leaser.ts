@@ -1,0 +1,80 @@
+import { AbortedError, type Commit, type Random, StoppedError } from '@paxakos/core/contracts';
+import { checkedMs, randomId } from '@paxakos/core/plugin-kit';
+import { claimRequest } from './claim-request.ts';
+import type { Lease } from './lease.ts';
+import type { LeaseEntry } from './lease-entry.ts';
+import { checkedNames, driftMaxDefault, durationMsDefault, type TakeLeaseOptions } from './leaser-options.ts';
+import { RemoteSession, type RemoteTable } from './remote-session.ts';
+
+/** The longest time that `close` waits until the leases are handed over, in milliseconds. */
+const closeMsMax = 5_000;
+
+/** Takes leases for a process that is not a member and has no lease table. The members must use the default `driftMax`. */
+export class RemoteLeaser {
+  readonly #table: RemoteTable;
+  readonly #durationMs: number;
+  readonly #life: string;
+  /** The appends that end sessions and have no result yet. */
+  readonly #ending = new Set<Promise<unknown>>();
+  #session: RemoteSession | undefined;
+  #ids = 0;
+  #isClosed = false;
+
+  /** @throws `InvalidError` (`PAXAKOS_INVALID`) if `durationMs` is invalid. */
+  constructor(table: RemoteTable, random: Random, durationMs: number = durationMsDefault) {
+    this.#table = { ...table, append: (entry, signal) => this.#noted(entry, table.append(entry, signal)) };
+    this.#durationMs = checkedMs('locks.durationMs', durationMs);
+    this.#life = randomId(random);
+  }
+
+  /** Takes a lease as `node.leaser.takeLease` does. All leases have the same duration. */
+  async takeLease(
+    name: string | readonly string[],
+    options: Omit<TakeLeaseOptions, 'durationMs'> = {},
+  ): Promise<Lease> {
+    const names = checkedNames(name, options);
+    if (this.#isClosed) throw new StoppedError('takeLease');
+    if (options.signal?.aborted) throw new AbortedError('none', options.signal.reason);
+    this.#session ??= new RemoteSession(this.#table, this.#durationMs, {
+      driftMax: driftMaxDefault,
+      isStopping: () => this.#isClosed,
+      nextId: () => this.#nextId(),
+      onEnd: () => {
+        this.#session = undefined;
+      },
+    });
+    return this.#session.take(claimRequest(names, this.#nextId(), options), options);
+  }
+
+  /** Ends all leases and waiting calls. Waits for holders with a `graceMs`, and then for up to 5 s until the claims are removed. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#session?.keeper.windDown();
+    const limit = new AbortController();
+    const keeper = this.#session?.keeper;
+    keeper?.close('the client is stopping', new StoppedError('takeLease'));
+    if (keeper !== undefined)
+      void this.#table.append(
+        { id: this.#nextId(), type: 'lease/end', version: 1, session: keeper.session },
+        limit.signal,
+      );
+    await new Promise<void>((resolve) => {
+      const cancel = this.#table.clock.after(closeMsMax, resolve);
+      void Promise.allSettled(this.#ending).then(cancel).then(resolve);
+    });
+    limit.abort();
+  }
+
+  #noted(entry: LeaseEntry, commit: Promise<Commit<unknown>>): Promise<Commit<unknown>> {
+    if (entry.type !== 'lease/end') return commit;
+    const forget = (): void => void this.#ending.delete(commit);
+    this.#ending.add(commit);
+    commit.then(forget, forget);
+    return commit;
+  }
+
+  #nextId(): string {
+    this.#ids += 1;
+    return `${this.#life}/${this.#ids}`;
+  }
+}
