@@ -1,4 +1,7 @@
 export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError } from '@paxakos/leaser';
+export { type ClientCoordination, clientCoordination } from './clients/client-coordination.ts';
+export type { ClientService, ClientServices, ClientsNeeds } from './clients/client-service.ts';
+export type { ClusterLink, QueryOptions } from './clients/cluster-link.ts';
 export {
   type ElectionOptions,
   type Elections,

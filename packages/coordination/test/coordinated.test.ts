@@ -39,7 +39,7 @@ const stock: StateFactory<Stock, { readonly counts: StateMap<number> }> = {
 const context = { round: 1, change: () => {}, setMembers: () => {}, setConcurrency: () => {} };
 const set = (number: number): TransactEntry => {
   const operations = [{ map: 'config', key: 'k', value: new Uint8Array([number]) }];
-  return { id: `${number}`, type: 'map/transact', caller: 'a', number, settled: 0, conditions: [], operations };
+  return { id: `${number}`, type: 'map/transact', conditions: [], operations };
 };
 const copyOf = (frozen: unknown): unknown => jsonCodec.decode(jsonCodec.encode(frozen));
 

@@ -26,20 +26,24 @@ interface Apis {
   readonly locks: Locks;
   readonly elections: Elections;
   readonly maps: Maps<{ readonly config: unknown; readonly stock: number }>;
-  /** `afterCommit` runs after each commit of an entry. If it throws, the append fails. */
-  readonly interference: { afterCommit: (() => unknown) | undefined };
+  /** These functions run before and after each append. If one throws, the append fails. `repeat` appends a copy of the entry. */
+  readonly interference: {
+    beforeAppend: (() => void) | undefined;
+    afterCommit: ((repeat: () => Promise<unknown>) => unknown) | undefined;
+  };
 }
 
 export type CoordinationNode = PaxakosNode<Entry, CoordinatedState> & Apis;
 
 const interference = defineDecoration()({
   name: 'interference',
-  inert: { afterCommit: undefined },
+  inert: { beforeAppend: undefined, afterCommit: undefined },
   install: ({ aroundAppend }): Apis['interference'] => {
-    const api: Apis['interference'] = { afterCommit: undefined };
+    const api: Apis['interference'] = { beforeAppend: undefined, afterCommit: undefined };
     aroundAppend((next) => async (entry, options) => {
+      api.beforeAppend?.();
       const commit = await next(entry, options);
-      await api.afterCommit?.();
+      await api.afterCommit?.(() => next(entry, options));
       return commit;
     });
     return api;

@@ -130,3 +130,18 @@ test('elections: watch() yields the elected node after each change', async (t) =
   await cluster.stopAll();
   await watching;
 });
+
+test('elections: every call refuses a name that is not a string of 1 to 1,000 characters', async (t) => {
+  const cluster = await startedCluster();
+  const { elections } = cluster.node('a');
+  const invalid = { code: 'PAXAKOS_INVALID', message: /name of the election/ };
+  for (const name of ['', 'x'.repeat(1_001), undefined, 7] as string[]) {
+    await t.throwsAsync(
+      elections.run(name, () => {}),
+      invalid,
+    );
+    await t.throwsAsync(elections.leaderOf(name), invalid);
+    t.throws(() => elections.watch(name), invalid);
+  }
+  await cluster.stopAll();
+});

@@ -1,5 +1,5 @@
-// Goal: a change takes effect once, even if its node cannot tell at first whether it was committed. Method: let the append fail after the
-// commit, so that the node repeats it.
+// Goal: a change takes effect once, even if its node cannot tell at first whether it was committed. Method: commit a second copy of the
+// entry, and let the append fail.
 import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { delegation } from '@paxakos/delegation';
@@ -9,19 +9,21 @@ import test from 'ava';
 import { coordinated, maps } from '../src/index.ts';
 import { type CoordinationCluster, startedCluster } from './coordination-cluster.ts';
 
-/** Makes the next append of node a fail after its entry was committed. `meanwhile` runs before the node repeats the append. */
+/** Makes the next append of node a fail after its entry was committed. `meanwhile` runs before a copy is committed. */
 function failOnce(cluster: CoordinationCluster, meanwhile: () => Promise<unknown> = async () => {}): void {
   const { interference } = cluster.node('a');
-  interference.afterCommit = async () => {
+  interference.afterCommit = async (repeat) => {
     interference.afterCommit = undefined;
     await meanwhile();
+    await repeat();
     throw new Error('no answer');
   };
 }
 
+/** Returns the number of rounds after the first change that have not reached the state. */
 const copies = (cluster: CoordinationCluster): number => {
-  const entries = cluster.events('a', 'apply').map(({ entry }) => entry?.id);
-  return entries.length - new Set(entries).size;
+  const entries = cluster.events('a', 'apply').map(({ entry }) => entry);
+  return entries.slice(entries.findIndex(Boolean)).filter((entry) => entry === undefined).length;
 };
 
 test('maps: a repeated change does not overwrite a later one, and returns its own version', async (t) => {
@@ -79,10 +81,16 @@ test('maps: if the result stays unknown, the call fails after 30 s and reports a
   const cluster = await startedCluster();
   const { clock } = cluster;
   const { interference, maps } = cluster.node('a');
-  interference.afterCommit = () => {
+  const fail = (): never => {
     throw new Error('no answer');
   };
+  interference.beforeAppend = fail;
+  const before = clock.now;
   t.like(await clock.failure(maps.config.set('limit', 1)), { code: 'PAXAKOS_DECORATION', effect: 'unknown' });
+  t.true(clock.now - before >= 30_000);
+  // If the node has applied the entry, it finds the result by the ticket.
+  Object.assign(interference, { beforeAppend: undefined, afterCommit: fail });
+  t.deepEqual(await clock.run(maps.config.set('limit', 1)), { version: 1 });
   t.is((await clock.run(maps.config.get('limit')))?.version, 1);
   await cluster.stopAll();
   t.is(cluster.pending('a'), 0);

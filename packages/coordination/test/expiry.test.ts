@@ -16,7 +16,7 @@ async function setMany(cluster: CoordinationCluster): Promise<void> {
       ttlMs: 5_000,
     });
     const operations = Array.from({ length: 1_024 }, setKey);
-    const entry = { type: 'map/transact', caller: 'test', number, settled: 0, conditions: [], operations } as const;
+    const entry = { type: 'map/transact', conditions: [], operations } as const;
     await cluster.clock.run(cluster.node('b').append({ id: `${number}`, ...entry }));
   }
 }

@@ -19,10 +19,9 @@ function restored(table: MapTable): MapTable {
   return new MapTable(jsonCodec.decode(jsonCodec.encode(table.freeze())) as FrozenMaps);
 }
 
-/** Remembers all changes and all outcomes. Every answer is derived from them. */
+/** Remembers all changes. Every answer is derived from them. */
 class Model {
   readonly changes: MapChange[] = [];
-  readonly outcomes = new Map<string, MapOutcome>();
 
   versionOf(map: string, key: string): number {
     const last = this.changes.findLast((change) => change.map === map && change.key === key);
@@ -40,18 +39,13 @@ class Model {
       for (const { map, key, version } of entry.keys) if (this.versionOf(map, key) === version) this.change(map, key);
       return this.changes.length - before;
     }
-    const { id, conditions, operations } = entry;
-    const known = this.outcomes.get(id);
-    if (known !== undefined) return known;
+    const { conditions, operations } = entry;
     const condition = conditions.findIndex(({ map, key, version }) => this.versionOf(map, key) !== version);
     if (condition < 0) for (const { map, key, value } of operations) this.change(map, key, value);
     const failed = conditions[condition];
-    const outcome: MapOutcome =
-      failed === undefined
-        ? { type: 'committed', version: this.changes.length }
-        : { type: 'conflict', condition, version: this.versionOf(failed.map, failed.key) };
-    this.outcomes.set(id, outcome);
-    return outcome;
+    return failed === undefined
+      ? { type: 'committed', version: this.changes.length }
+      : { type: 'conflict', condition, version: this.versionOf(failed.map, failed.key) };
   }
 }
 
@@ -59,9 +53,6 @@ const address = { map: fc.constantFrom(...maps), key: fc.constantFrom(...keys) }
 const version = fc.nat(12);
 const transaction = fc.record({
   type: fc.constant('map/transact' as const),
-  caller: fc.constantFrom('a', 'b'),
-  number: fc.integer({ min: 1, max: 30 }),
-  settled: fc.constant(0),
   conditions: fc.array(fc.record({ ...address, version }), { maxLength: 2 }),
   operations: fc.uniqueArray(
     fc.record({ ...address, value: fc.uint8Array({ maxLength: 3 }) }, { requiredKeys: ['map', 'key'] }),
@@ -76,8 +67,7 @@ const many = (length: number): readonly object[] => Array.from({ length }, (_, k
 const malformed = fc.oneof(
   fc.record({ type: fc.constantFrom('map/transact', 'map/expire') }),
   transaction.map((entry) => ({ ...entry, conditions: [null] })),
-  transaction.map((entry) => ({ ...entry, number: 1.5 })),
-  transaction.map((entry) => ({ ...entry, settled: entry.number })),
+  transaction.map((entry) => ({ ...entry, conditions: [{ map: 'm', key: 'k', version: 1.5 }] })),
   transaction.map((entry) => ({ ...entry, operations: [{ map: 'm', key: 'k', value: 'text' }] })),
   transaction.map((entry) => ({ ...entry, operations: [{ map: 'm', key: '', value: new Uint8Array(1) }] })),
   transaction.map((entry) => ({ ...entry, operations: [...many(2), ...many(1)] })),
@@ -86,25 +76,13 @@ const malformed = fc.oneof(
   fc.constant({ type: 'map/expire', keys: Array(1_025).fill({ map: 'm', key: 'k', version: 1 }) }),
 );
 
-/** Two entries with the same caller and number are copies of each other. */
-function withIds(entries: readonly object[]): readonly object[] {
-  const first = new Map<string, object>();
-  return entries.map((entry) => {
-    if (!('caller' in entry) || !('number' in entry)) return { id: 'x', ...entry };
-    const id = `${String(entry.caller)}/${String(entry.number)}`;
-    const copy = first.get(id) ?? { ...entry, id };
-    first.set(id, copy);
-    return copy;
-  });
-}
-
 test('MapTable: behaves like the model, no matter when it is frozen and restored', (t) => {
   const step = fc.record({ entry: fc.oneof({ weight: 5, arbitrary: transaction }, expiry), isRestored: fc.boolean() });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const model = new Model();
       let table = new MapTable();
-      const entries = withIds(steps.map(({ entry }) => entry));
+      const entries = steps.map(({ entry }) => ({ id: 'x', ...entry }));
       for (const [at, entry] of entries.entries()) {
         t.deepEqual(apply(table, entry), model.apply(entry as MapEntry));
         if (steps[at]?.isRestored) {
@@ -127,7 +105,7 @@ test('MapTable: malformed entries change nothing', (t) => {
   fc.assert(
     fc.property(fc.array(transaction, { maxLength: 10 }), malformed, (transactions, entry) => {
       const table = new MapTable();
-      for (const each of withIds(transactions)) apply(table, each);
+      for (const each of transactions) apply(table, each);
       const before = table.freeze();
       const outcome = apply(table, { id: 'x', ...entry });
       t.true(outcome === 0 || (outcome as MapOutcome).type === 'void');
@@ -136,43 +114,16 @@ test('MapTable: malformed entries change nothing', (t) => {
   );
 });
 
-/** Creates entries of one caller, with consecutive numbers. */
-function callerOf(table: MapTable): (operations: readonly object[], settled?: number, number?: number) => MapOutcome {
-  let last = 0;
-  return (operations, settled = last, number = last + 1) => {
-    last = Math.max(last, number);
-    const entry = { id: 'x', type: 'map/transact', caller: 'a', number, settled, conditions: [], operations };
-    return apply(table, entry) as MapOutcome;
-  };
+/** Returns a function that applies a transaction without conditions. */
+function setterOf(table: MapTable): (operations: readonly object[]) => MapOutcome {
+  return (operations) => apply(table, { id: 'x', type: 'map/transact', conditions: [], operations }) as MapOutcome;
 }
 
 const bytes = (length: number): Uint8Array => new Uint8Array(length);
 
-test('MapTable: a copy that arrives after its caller has received the outcome changes nothing', (t) => {
-  const table = new MapTable();
-  const set = callerOf(table);
-  set([{ map: 'm', key: 'k', value: bytes(1) }]);
-  set([{ map: 'm', key: 'k', value: bytes(2) }], 1);
-  t.deepEqual(set([{ map: 'm', key: 'k', value: bytes(1) }], 0, 1), { type: 'void' });
-  t.is(table.get('m', 'k')?.value.length, 2);
-  t.is(table.version, 2);
-});
-
-test('MapTable: remembers 4,096 outcomes per caller for up to 256 callers, and ignores copies of older entries', (t) => {
-  const table = new MapTable();
-  const set = callerOf(table);
-  const operations = [{ map: 'm', key: 'k', value: bytes(1) }];
-  for (let count = 0; count < 4_097; count += 1) set(operations, 0);
-  t.deepEqual(set(operations, 0, 1), { type: 'void' });
-  t.deepEqual(set(operations, 0, 2), { type: 'committed', version: 2 });
-  for (let count = 0; count < 256; count += 1)
-    apply(table, { type: 'map/transact', caller: `b${count}`, number: 1, settled: 0, conditions: [], operations });
-  t.is(table.freeze().callers.length, 256);
-});
-
 test('MapTable: refuses a new key at the key limit, but still updates and deletes existing keys', (t) => {
   const table = new MapTable();
-  const set = callerOf(table);
+  const set = setterOf(table);
   const put = (key: number, length = 1): string => set([{ map: 'm', key: `${key}`, value: bytes(length) }]).type;
   for (let key = 0; key < 65_536; key += 1) put(key);
   t.is(put(65_536), 'full');
@@ -188,7 +139,7 @@ test('MapTable: refuses a new key at the key limit, but still updates and delete
 
 test('MapTable: refuses values beyond 64 MiB, and remembers at most 4 MiB of changes', (t) => {
   const table = new MapTable();
-  const set = callerOf(table);
+  const set = setterOf(table);
   const put = (key: number, length: number): string => set([{ map: 'm', key: `${key}`, value: bytes(length) }]).type;
   for (let key = 0; key < 63; key += 1) t.is(put(key, 2 ** 20), 'committed');
   t.is(put(63, 2 ** 20), 'full');
@@ -201,7 +152,7 @@ test('MapTable: refuses values beyond 64 MiB, and remembers at most 4 MiB of cha
 
 test('MapTable: remembers 4,096 changes', (t) => {
   const table = new MapTable();
-  const set = callerOf(table);
+  const set = setterOf(table);
   for (let count = 0; count < 5_000; count += 1) set([{ map: 'm', key: 'k', value: bytes(1) }]);
   t.is(table.changesAfter(904)?.[0]?.version, 905);
   t.is(table.changesAfter(903), undefined);

@@ -1,5 +1,4 @@
 import {
-  type AnyLogEntry,
   type Decoration,
   type DecorationHost,
   defineDecoration,
@@ -64,27 +63,54 @@ export function elections(): Decoration<'elections', Elections, ElectionsNeeds> 
     name: 'elections',
     needs: { locks: required<Locks>() },
     inert: { watch: disabledWatch('elections') },
-    install: (host): Elections => new NodeElections(host as never, host.uses.locks),
+    install: (host): Elections => new LockElections(host.uses.locks, host.signal, holderWatch(host)),
   });
 }
 
-/** Returns the name of the lock that the elected node holds. */
-const lockOf = (name: string): string => `election/${name}`;
+/** Yields the holder of a lock, and yields again after each change. */
+export type HolderWatch = (
+  lock: string,
+  signal: AbortSignal | undefined,
+) => AsyncIterableIterator<LockHolder | undefined>;
 
-class NodeElections implements Elections {
-  readonly #host: DecorationHost<AnyLogEntry>;
+function holderWatch(host: DecorationHost): HolderWatch {
+  return (lock, signal) => {
+    let seen: number | undefined;
+    const look = ({ leases }: CombinedState): readonly (LockHolder | undefined)[] => {
+      const token = leases.holderOf(lock)?.token ?? 0;
+      if (token === seen) return [];
+      seen = token;
+      return [holdersIn(leases, lock)[0]];
+    };
+    return followState(host, 'lease/', look, signal);
+  };
+}
+
+const nameLengthMax = 1_000;
+
+/** Returns the name of the lock that the elected node holds. Throws an `InvalidError` if the name of the election is invalid. */
+function lockOf(name: unknown): string {
+  if (typeof name === 'string' && name !== '' && name.length <= nameLengthMax) return `election/${name}`;
+  throw new InvalidError('name of the election', name, 'pass a string of 1 to 1,000 characters');
+}
+
+/** The elections of a member or a client. `stopping` is aborted when that process stops. */
+export class LockElections implements Elections {
   readonly #locks: Locks;
+  readonly #stopping: AbortSignal;
+  readonly #watchHolder: HolderWatch;
 
-  constructor(host: DecorationHost<AnyLogEntry>, nodeLocks: Locks) {
-    this.#host = host;
-    this.#locks = nodeLocks;
+  constructor(locks: Locks, stopping: AbortSignal, watchHolder: HolderWatch) {
+    this.#locks = locks;
+    this.#stopping = stopping;
+    this.#watchHolder = watchHolder;
   }
 
   async run(name: string, job: (term: Term) => unknown, options: ElectionOptions = {}): Promise<void> {
     checkNames('run', options, ['value', 'signal']);
     if (typeof job !== 'function') throw new InvalidError('run', job, 'pass a function that receives the term');
     const { signal } = options;
-    const isOver = (): boolean => this.#host.signal.aborted || signal?.aborted === true;
+    const isOver = (): boolean => this.#stopping.aborted || signal?.aborted === true;
     while (!isOver()) {
       const term = await this.#locks.take(lockOf(name), { ...options, graceMs: jobGraceMs }).catch((error: unknown) => {
         if (!isOver()) throw error;
@@ -110,14 +136,7 @@ class NodeElections implements Elections {
 
   watch(name: string, options: { readonly signal?: AbortSignal } = {}): AsyncIterableIterator<LockHolder | undefined> {
     checkNames('watch', options, ['signal']);
-    let seen: number | undefined;
-    const look = ({ leases }: CombinedState): readonly (LockHolder | undefined)[] => {
-      const token = leases.holderOf(lockOf(name))?.token ?? 0;
-      if (token === seen) return [];
-      seen = token;
-      return [holdersIn(leases, lockOf(name))[0]];
-    };
-    return followState(this.#host, 'lease/', look, options.signal);
+    return this.#watchHolder(lockOf(name), options.signal);
   }
 }
 

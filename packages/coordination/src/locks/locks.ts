@@ -1,14 +1,15 @@
 import {
-  type AnyLogEntry,
   type Decoration,
-  type DecorationHost,
   defineDecoration,
   InvalidError,
   type NodeId,
+  optional,
   type ReadsState,
 } from '@paxakos/core/contracts';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { type Lease, type LeaseEntry, type LeaserApi, type LeaseTable, leaser } from '@paxakos/leaser';
+import type { ClientServices, ClientsNeeds } from '../clients/client-service.ts';
+import { serveLocks } from '../clients/serve-locks.ts';
 import { type CoordinatedState, combinedState } from '../state/coordinated.ts';
 
 /** A lock that this process holds until `signal` is aborted. Pass its `token` to the resource that the lock protects. */
@@ -101,16 +102,19 @@ export interface LocksOptions {
  */
 export function locks(
   options: LocksOptions = {},
-  // biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
-): Decoration<'locks', Locks, {}, LeaseEntry> & ReadsState<CoordinatedState<unknown>> {
+): Decoration<'locks', Locks, ClientsNeeds, LeaseEntry> & ReadsState<CoordinatedState<unknown>> {
   checkNames('locks', options, ['durationMs']);
   if (options.durationMs !== undefined) checkedMs('locks.durationMs', options.durationMs);
   const table = (state: unknown): LeaseTable => combinedState(state).leases;
   const taking = leaser({ ...options, table });
   return defineDecoration<LeaseEntry>()({
     name: 'locks',
+    needs: { clients: optional<ClientServices>() },
     install: async (host): Promise<Locks> => {
-      return new NodeLocks(host, await taking.install(host));
+      const holdersOf: Locks['holdersOf'] = (name) =>
+        host.node.read((state) => holdersIn(table(state), name), { consistency: 'linearizable' });
+      if (host.uses.clients !== undefined) serveLocks(host.uses.clients);
+      return new LeaseLocks(await taking.install(host), holdersOf);
     },
   });
 }
@@ -121,13 +125,14 @@ export function holdersIn(table: LeaseTable, name: string): readonly LockHolder[
   return holders.map(({ holder, token = 0, value }) => ({ node: holder, token, value: structuredClone(value) }));
 }
 
-class NodeLocks implements Locks {
-  readonly #host: DecorationHost<AnyLogEntry>;
-  readonly #leaser: LeaserApi;
+/** The locks of a member or a client. */
+export class LeaseLocks implements Locks {
+  readonly #leaser: Pick<LeaserApi, 'takeLease'>;
+  readonly holdersOf: Locks['holdersOf'];
 
-  constructor(host: DecorationHost<AnyLogEntry>, leaserApi: LeaserApi) {
-    this.#host = host;
+  constructor(leaserApi: Pick<LeaserApi, 'takeLease'>, holdersOf: Locks['holdersOf']) {
     this.#leaser = leaserApi;
+    this.holdersOf = holdersOf;
   }
 
   async using<Result>(
@@ -156,11 +161,5 @@ class NodeLocks implements Locks {
     if (shared && others.limit !== undefined)
       throw new InvalidError('take.limit', others.limit, 'leave it out if the lock is shared');
     return this.#leaser.takeLease(name, shared ? { ...others, limit: Number.MAX_SAFE_INTEGER } : others);
-  }
-
-  holdersOf(name: string): Promise<readonly LockHolder[]> {
-    return this.#host.node.read((state) => holdersIn(combinedState(state).leases, name), {
-      consistency: 'linearizable',
-    });
   }
 }

@@ -30,25 +30,16 @@ export type MapOutcome =
   | { readonly type: 'conflict'; readonly condition: number; readonly version: number }
   /** Nothing changed, because the table has no room for the new values. */
   | { readonly type: 'full' }
-  /** Nothing changed, because the entry is malformed, or its caller no longer waits for it. */
+  /** Nothing changed, because the entry is malformed. */
   | { readonly type: 'void' };
 
 /**
  * Applies all operations if every condition is met, and none otherwise. An entry can contain up to 1,024 operations totalling 2 MiB, each
  * on a different key.
- *
- * The log can contain copies of an entry, because a caller that does not know the result appends the entry again. Only the first copy takes
- * effect, and later copies return the same outcome.
  */
 export type TransactEntry = LogEntry<
   'map/transact',
   {
-    /** Identifies the caller, which is one run of a node. */
-    readonly caller: string;
-    /** The number of the transaction. A caller counts its transactions from 1. */
-    readonly number: number;
-    /** The caller no longer waits for its transactions up to this number, and does not repeat them. */
-    readonly settled: number;
     readonly conditions: readonly MapCondition[];
     readonly operations: readonly MapOperation[];
   },

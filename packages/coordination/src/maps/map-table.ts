@@ -1,5 +1,4 @@
 import { type ApplyHandlers, InvalidError } from '@paxakos/core/contracts';
-import { CallerOutcomes, type FrozenCaller } from './caller-outcomes.ts';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
 import type { ExpireEntry, MapChange, MapEntry, MapOperation, MapOutcome, TransactEntry } from './map-entry.ts';
 
@@ -23,10 +22,9 @@ export interface FrozenMaps {
   readonly version: number;
   readonly items: readonly MapItem[];
   readonly history: readonly MapChange[];
-  readonly callers: readonly FrozenCaller[];
 }
 
-const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [], callers: [] };
+const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
 
 /**
  * The maps of a cluster, as a part of its state. A map exists as long as it contains a key.
@@ -40,7 +38,6 @@ export class MapTable {
   #bytes = 0;
   readonly #maps = new Map<string, Map<string, MapItem>>();
   readonly #history: ChangeHistory;
-  readonly #outcomes: CallerOutcomes;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = nothing) {
@@ -53,17 +50,12 @@ export class MapTable {
     this.#version = frozen.version;
     for (const item of frozen.items) this.#put(item);
     this.#history = new ChangeHistory(frozen.history);
-    this.#outcomes = new CallerOutcomes(frozen.callers);
   }
 
   /** The handlers for map entries. */
   readonly handlers: ApplyHandlers<MapEntry> = {
     'map/expire': (entry) => this.#expire(entry),
-    'map/transact': (entry) => {
-      if (!isValid(entry)) return { type: 'void' };
-      const { caller, number, settled } = entry;
-      return this.#outcomes.once(caller, number, settled, () => this.#transact(entry));
-    },
+    'map/transact': (entry) => (isValid(entry) ? this.#transact(entry) : { type: 'void' }),
   };
 
   /** The version of the last change; 0 before the first one. */
@@ -93,7 +85,6 @@ export class MapTable {
       version: this.#version,
       items: [...this.items()],
       history: this.#history.freeze(),
-      callers: this.#outcomes.freeze(),
     };
   }
 
@@ -163,12 +154,8 @@ export class MapTable {
   }
 }
 
-function isValid({ caller, number, settled, conditions, operations }: TransactEntry): boolean {
+function isValid({ conditions, operations }: TransactEntry): boolean {
   return (
-    isKey(caller) &&
-    isCount(number) &&
-    isCount(settled) &&
-    settled < number &&
     Array.isArray(conditions) &&
     conditions.every((each) => isAddress(each) && isCount(each.version)) &&
     Array.isArray(operations) &&

@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import type { MapCondition, MapOperation } from './map-entry.ts';
 import type { MapFormat } from './map-format.ts';
-import type { MapTable } from './map-table.ts';
+import type { ItemSource } from './map-store.ts';
 
 /** A map inside a transaction. */
 export interface TransactionMap<Value = unknown> {
@@ -16,9 +16,9 @@ export class MapTransaction {
   /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
   readonly #conditions = new Map<string, MapCondition>();
   readonly #operations = new Map<string, MapOperation>();
-  readonly #table: MapTable;
+  readonly #table: ItemSource;
 
-  constructor(table: MapTable) {
+  constructor(table: ItemSource) {
     this.#table = table;
   }
 

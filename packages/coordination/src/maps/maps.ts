@@ -1,16 +1,21 @@
 import {
+  type Codec,
   type Decoration,
   defineDecoration,
   InvalidError,
   isPaxakosError,
+  optional,
   type ReadsState,
 } from '@paxakos/core/contracts';
+import type { ClientServices, ClientsNeeds } from '../clients/client-service.ts';
+import { serveMaps } from '../clients/serve-maps.ts';
 import { type CoordinatedState, combinedState } from '../state/coordinated.ts';
 import { disabledCall, disabledWatch } from '../state/disabled-watch.ts';
 import { KeyExpirer } from './key-expirer.ts';
+import { LocalMapStore } from './local-map-store.ts';
 import type { MapEntry } from './map-entry.ts';
 import { MapFormat } from './map-format.ts';
-import { MapStore } from './map-store.ts';
+import type { MapStore } from './map-store.ts';
 import { ReplicatedMap } from './replicated-map.ts';
 import { type TransactionFunction, TransactionRunner } from './transaction-runner.ts';
 import type { ValueSchema } from './value-schema.ts';
@@ -54,31 +59,39 @@ export type Maps<Values> = { readonly [Name in keyof Values]: VersionedMap<Value
  */
 export function maps<Values extends object>(
   options: MapsOptions<Values>,
-  // biome-ignore lint/complexity/noBannedTypes: this decoration has no needs
-): Decoration<'maps', Maps<Values>, {}, MapEntry> & ReadsState<CoordinatedState<unknown>> {
+): Decoration<'maps', Maps<Values>, ClientsNeeds, MapEntry> & ReadsState<CoordinatedState<unknown>> {
   const schemas = checkedSchemas(options);
   const decoration = defineDecoration<MapEntry>()({
     name: 'maps',
+    needs: { clients: optional<ClientServices>() },
     inert: Object.fromEntries(schemas.map(([name]) => [name, inertMap])),
     install: async (host): Promise<object> => {
       // A node that has no state yet cannot be checked.
       await host.node.read(combinedState, { consistency: 'stale' }).catch((error: unknown) => {
         if (isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
       });
-      const store = new MapStore(host);
-      const formats = schemas.map(([name, schema]) => new MapFormat(name, host.codec, schema));
-      const transactions = new TransactionRunner(store, formats);
       new KeyExpirer(host);
-      return {
-        ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, store)])),
-        transaction: (fn: TransactionFunction<unknown, unknown>) => transactions.run(fn),
-      };
+      if (host.uses.clients !== undefined) serveMaps(host.uses.clients);
+      return mapsOver(new LocalMapStore(host), schemas, host.codec);
     },
   });
   return decoration as never;
 }
 
-function checkedSchemas(options: object): [name: string, schema: ValueSchema | undefined][] {
+/** The names of the maps, each with its schema. */
+export type MapSchemas = readonly (readonly [name: string, schema: ValueSchema | undefined])[];
+
+/** Returns the `maps` API of a member or a client. */
+export function mapsOver(store: MapStore, schemas: MapSchemas, codec: Codec): object {
+  const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema));
+  const transactions = new TransactionRunner(store, formats);
+  return {
+    ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, store)])),
+    transaction: (fn: TransactionFunction<unknown, unknown>) => transactions.run(fn),
+  };
+}
+
+export function checkedSchemas(options: object): MapSchemas {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('maps', options, 'pass the names of the maps, such as { config: true }');
   return Object.entries(options).map(([name, schema]: [string, true | Partial<ValueSchema> | undefined]) => {

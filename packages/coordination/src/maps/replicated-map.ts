@@ -1,10 +1,8 @@
-import { InvalidError } from '@paxakos/core/contracts';
+import { type Consistency, InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
-import type { MapChange, MapCondition } from './map-entry.ts';
-import { MapCompactedError } from './map-errors.ts';
+import type { MapCondition } from './map-entry.ts';
 import type { MapFormat } from './map-format.ts';
-import type { MapStore } from './map-store.ts';
-import type { MapTable } from './map-table.ts';
+import { commitTo, type MapStore } from './map-store.ts';
 import type { KeyChange, KeyValue, MapReadOptions, SetOptions, VersionedMap, WatchOptions } from './versioned-map.ts';
 
 /** One of the maps in the state of the cluster. */
@@ -19,18 +17,13 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
 
   async get(key: string, options: MapReadOptions = {}): Promise<KeyValue<Value> | undefined> {
     this.#format.checkKey(key);
-    const item = await this.#read('get', options, (table) => table.get(this.#format.name, key));
+    const item = await this.#store.lookUp((items) => items.get(this.#format.name, key), consistencyOf('get', options));
     return item && (this.#format.decoded(item) as KeyValue<Value>);
   }
 
   async entries(options: MapReadOptions = {}): Promise<readonly KeyValue<Value>[]> {
-    const items = await this.#read('entries', options, (table) => [...table.items(this.#format.name)]);
+    const items = await this.#store.items(this.#format.name, consistencyOf('entries', options));
     return items.map((item) => this.#format.decoded(item) as KeyValue<Value>);
-  }
-
-  #read<Result>(call: string, options: MapReadOptions, fn: (table: MapTable) => Result): Promise<Result> {
-    checkNames(call, options, ['consistency']);
-    return this.#store.read(fn, options.consistency ?? 'linearizable');
   }
 
   async set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
@@ -44,13 +37,13 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
       ...(encoded instanceof Promise ? await encoded : encoded),
       ...(ttlMs !== undefined && { ttlMs }),
     };
-    return { version: await this.#store.commit(conditions, [operation]) };
+    return { version: await commitTo(this.#store, conditions, [operation]) };
   }
 
   async delete(key: string, options: { readonly if?: number | undefined } = {}): Promise<void> {
     checkNames('delete', options, ['if']);
     this.#format.checkKey(key);
-    await this.#store.commit(this.#conditions('delete', key, options), [{ map: this.#format.name, key }]);
+    await commitTo(this.#store, this.#conditions('delete', key, options), [{ map: this.#format.name, key }]);
   }
 
   #conditions(call: string, key: string, options: Pick<SetOptions, 'if'>): readonly MapCondition[] {
@@ -67,7 +60,6 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
     keys: string | { readonly prefix: string } = { prefix: '' },
     options: WatchOptions = {},
   ): AsyncIterableIterator<KeyChange<Value>> {
-    const { name } = this.#format;
     if (typeof keys === 'string') this.#format.checkKey(keys);
     else checkNames('watch', keys, ['prefix']);
     if (typeof keys !== 'string' && typeof keys.prefix !== 'string')
@@ -75,19 +67,13 @@ export class ReplicatedMap<Value> implements VersionedMap<Value> {
     checkNames('watch', options, ['after', 'signal']);
     const { after, signal } = options;
     if (after !== undefined) checkedInteger('watch.after', after, 0, Number.MAX_SAFE_INTEGER);
-    const isWatched = ({ map, key }: MapChange): boolean =>
-      map === name && (typeof keys === 'string' ? key === keys : key.startsWith(keys.prefix));
-    let seen = after;
-    const look = (table: MapTable): readonly KeyChange<Value>[] => {
-      const from = seen;
-      seen = Math.max(from ?? 0, table.version);
-      const changes = from === undefined ? [...table.items(name)] : table.changesAfter(from);
-      if (changes !== undefined) return changes.filter(isWatched).map((change) => this.#format.decoded(change));
-      // The history has overflowed, but a single-key watch has missed nothing if it has already seen that key's current version.
-      const current = typeof keys === 'string' ? table.get(name, keys) : undefined;
-      if (from !== undefined && current !== undefined && current.version <= from) return [];
-      throw new MapCompactedError(name, from ?? 0);
-    };
-    return this.#store.follow(look, signal);
+    const isPrefix = typeof keys !== 'string';
+    const selection = { map: this.#format.name, key: isPrefix ? keys.prefix : keys, isPrefix };
+    return this.#store.watch({ selection, after, signal }, (change) => this.#format.decoded(change));
   }
+}
+
+function consistencyOf(call: string, options: MapReadOptions): Consistency {
+  checkNames(call, options, ['consistency']);
+  return options.consistency ?? 'linearizable';
 }

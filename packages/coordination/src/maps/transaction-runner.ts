@@ -1,6 +1,6 @@
 import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import type { MapFormat } from './map-format.ts';
-import type { MapStore } from './map-store.ts';
+import { commitTo, type MapStore } from './map-store.ts';
 import { MapTransaction, type TransactionMap } from './map-transaction.ts';
 
 /** The number of attempts after which a transaction fails if other changes interfere each time. */
@@ -13,7 +13,7 @@ export type TransactionFunction<Values, Result> = (
   },
 ) => Result;
 
-/** Runs the transactions of one node. */
+/** Runs the transactions of one node or client. */
 export class TransactionRunner<Values> {
   readonly #store: MapStore;
   readonly #formats: readonly MapFormat<unknown>[];
@@ -48,17 +48,16 @@ export class TransactionRunner<Values> {
   }
 
   async #attempt<Result>(fn: TransactionFunction<Values, Result>): Promise<Result> {
-    const { transaction, result } = await this.#store.read((table) => {
+    const { transaction, result } = await this.#store.lookUp((table) => {
       const transaction = new MapTransaction(table);
       const maps = Object.fromEntries(this.#formats.map((format) => [format.name, transaction.map(format)]));
-      return { transaction, result: fn(maps as never) };
-    }, 'linearizable');
-    if (result instanceof Promise) {
-      result.catch(() => {});
+      const returned = fn(maps as never);
+      if (!(returned instanceof Promise)) return { transaction, result: returned };
+      returned.catch(() => {});
       throw new InvalidError('transaction', fn, 'pass a function that returns its result, not a promise');
-    }
+    }, 'linearizable');
     const { conditions, operations } = transaction;
-    if (operations.length > 0) await this.#store.commit(conditions, operations);
+    if (operations.length > 0) await commitTo(this.#store, conditions, operations);
     return result;
   }
 }

@@ -64,7 +64,7 @@ export class CombinedState {
     const frozen: FrozenCombination = { 'paxakos/coordination': 1, leases, maps };
     if (!this.#isOwnUsed) return frozen;
     const own = this.own?.freeze();
-    return leases.last === 0 && maps.callers.length === 0 ? own : { ...frozen, own };
+    return leases.last === 0 && maps.version === 0 ? own : { ...frozen, own };
   }
 }
 

@@ -2,6 +2,7 @@ import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { CombinedState } from './combined-state.ts';
 import { combinedState } from './coordinated.ts';
+import { interruptible } from './interruptible.ts';
 
 /**
  * Yields the items that `look` returns. Calls `look` initially, and again whenever the state is changed by a snapshot or by an entry whose
@@ -51,17 +52,8 @@ export function followState<Item>(
       for (const end of ends) end();
     }
   };
-  const changes = follow();
-  return {
-    next: () => changes.next(),
-    return: () => {
-      // A generator handles `return` only after the pending `next` call, which may be waiting for a change. So end that wait first.
-      isReturned = true;
-      wake();
-      return changes.return();
-    },
-    [Symbol.asyncIterator]() {
-      return this;
-    },
-  };
+  return interruptible(follow(), () => {
+    isReturned = true;
+    wake();
+  });
 }

@@ -1,0 +1,83 @@
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { RemoteLeaser, type RemoteTable, type SessionReport } from '@paxakos/leaser';
+import { type Elections, LockElections } from '../elections/elections.ts';
+import { LeaseLocks, type LockHolder, type Locks, type LocksOptions } from '../locks/locks.ts';
+import { checkedSchemas, type Maps, type MapsOptions, mapsOver } from '../maps/maps.ts';
+import type { ClusterLink, QueryOptions } from './cluster-link.ts';
+import { followRemote } from './follow-remote.ts';
+import { RemoteMapStore } from './remote-map-store.ts';
+import type { HoldersRequest } from './serve-locks.ts';
+
+/** The locks, elections and maps of a client. */
+export interface ClientCoordination<Values> {
+  readonly locks: Locks;
+  readonly elections: Elections;
+  readonly maps: Maps<Values>;
+  /** Ends all locks and terms, and waits for a limited time until the members have removed them. Never rejects. */
+  handOver(): Promise<void>;
+}
+
+/**
+ * Creates the APIs of a client. `connect` from `@paxakos/client` calls this function, so applications do not need it.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ */
+export function clientCoordination<Values extends object>(
+  link: ClusterLink,
+  locks: LocksOptions,
+  maps: MapsOptions<Values>,
+): ClientCoordination<Values> {
+  checkNames('locks', locks, ['durationMs']);
+  const leaser = new RemoteLeaser(remoteTable(link), link.random, locks.durationMs);
+  const leaseLocks = new LeaseLocks(leaser, (name) => holdersOf(link, { name }, { mode: 'linearizable' }));
+  return {
+    locks: leaseLocks,
+    elections: new LockElections(leaseLocks, link.signal, (name, signal) => watchHolder(link, name, signal)),
+    maps: mapsOver(new RemoteMapStore(link), checkedSchemas(maps), link.codec) as Maps<Values>,
+    handOver: () => leaser.close(),
+  };
+}
+
+function remoteTable(link: ClusterLink): RemoteTable {
+  const append = link.createAppender();
+  const report: RemoteTable['report'] = (request, signal) =>
+    link.query<SessionReport>('locks/session', request, {
+      mode: request.seen === undefined ? 'stale' : 'waiting',
+      signal,
+    });
+  let isServed = false;
+  return {
+    id: link.id,
+    clock: link.clock,
+    report,
+    append: async (entry, signal) => {
+      // Members with maps but without locks would apply the claim, and would never clear it. This query fails on such members.
+      if (!isServed) await report({ session: '', withPlaces: false }, signal);
+      isServed = true;
+      return append(entry, signal);
+    },
+  };
+}
+
+async function holdersOf(
+  link: ClusterLink,
+  request: HoldersRequest,
+  options: QueryOptions,
+): Promise<readonly LockHolder[]> {
+  const answer = await link.query<readonly LockHolder[]>('locks/holders', request, options);
+  return answer.value.map(({ node, token, value }) => ({ node, token, value }));
+}
+
+function watchHolder(
+  link: ClusterLink,
+  name: string,
+  signal: AbortSignal | undefined,
+): AsyncIterableIterator<LockHolder | undefined> {
+  let seen = -1;
+  const fetch = async (end: AbortSignal): Promise<readonly (LockHolder | undefined)[]> => {
+    const [holder] = await holdersOf(link, { name, seen }, { mode: 'waiting', signal: end });
+    seen = holder?.token ?? 0;
+    return [holder];
+  };
+  return followRemote(fetch, [signal, link.signal]);
+}

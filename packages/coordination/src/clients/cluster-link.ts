@@ -1,0 +1,29 @@
+import type { AnyLogEntry, Clock, Codec, Commit, NodeId, Random, RoundNum } from '@paxakos/core/contracts';
+
+/** The options of a query. */
+export interface QueryOptions {
+  /**
+   * Every query sees all rounds that the client has seen. A `'linearizable'` query also sees every other committed entry. A `'waiting'`
+   * query has no time limit, because its service may wait for a change.
+   */
+  readonly mode: 'stale' | 'linearizable' | 'waiting';
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The connection of a client to the members of a cluster. */
+export interface ClusterLink {
+  readonly id: NodeId;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly codec: Codec;
+  /** Aborted when the client begins to stop. */
+  readonly signal: AbortSignal;
+  /** Returns a function whose appends take effect at most once. They do not wait for the appends of other such functions. */
+  createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>>;
+  /** Resolves to the answer of a service, and to the round of the state from which the answer was read. */
+  query<Value>(
+    service: string,
+    request: unknown,
+    options: QueryOptions,
+  ): Promise<{ readonly round: RoundNum; readonly value: Value }>;
+}
