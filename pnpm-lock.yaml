@@ -106,6 +106,9 @@ importers:
       '@paxakos/cli':
         specifier: workspace:^
         version: link:../packages/cli
+      '@paxakos/client':
+        specifier: workspace:^
+        version: link:../packages/client
       '@paxakos/conformance':
         specifier: workspace:^
         version: link:../packages/conformance
@@ -255,6 +258,49 @@ importers:
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../../testing
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  packages/client:
+    dependencies:
+      '@paxakos/coordination':
+        specifier: workspace:^
+        version: link:../coordination
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/autofill':
+        specifier: workspace:^
+        version: link:../decorations/autofill
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../core
+      '@paxakos/delegation':
+        specifier: workspace:^
+        version: link:../decorations/delegation
+      '@paxakos/ensure-leadership':
+        specifier: workspace:^
+        version: link:../decorations/ensure-leadership
+      '@paxakos/heartbeats':
+        specifier: workspace:^
+        version: link:../decorations/heartbeats
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../testing
+      '@paxakos/track-leadership':
+        specifier: workspace:^
+        version: link:../decorations/track-leadership
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -653,6 +699,9 @@ importers:
       '@paxakos/catch-up':
         specifier: workspace:^
         version: link:../decorations/catch-up
+      '@paxakos/client':
+        specifier: workspace:^
+        version: link:../client
       '@paxakos/coordination':
         specifier: workspace:^
         version: link:../coordination
@@ -696,6 +745,9 @@ importers:
       '@paxakos/releaser':
         specifier: workspace:^
         version: link:../decorations/releaser
+      '@paxakos/servers':
+        specifier: workspace:^
+        version: link:../../servers
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../../testing

@@ -194,6 +194,17 @@ export const importRules = [
     good: [['packages/coordination/src/a.ts', "import { a } from '@paxakos/leaser';"]],
   }),
   importRule({
+    title: 'client imports only core, core/contracts, core/plugin-kit and coordination, and no module of Node.js',
+    where: isOf('client'),
+    refuses: ({ specifier }) =>
+      !isRelative(specifier) && ![...pluginEntryPoints, '@paxakos/core', '@paxakos/coordination'].includes(specifier),
+    bad: [
+      ['packages/client/src/a.ts', "import { a } from 'node:crypto';"],
+      ['packages/client/src/a.ts', "import { a } from '@paxakos/core/protocol';"],
+    ],
+    good: [['packages/client/src/a.ts', "import { a } from '@paxakos/core';"]],
+  }),
+  importRule({
     title: 'conformance imports no test runner, and no package of the project except core',
     where: isOf('conformance'),
     refuses: ({ specifier }) =>

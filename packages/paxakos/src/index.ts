@@ -1,3 +1,4 @@
+export type { Client, Clients } from '@paxakos/client';
 export type * from '@paxakos/coordination';
 export * from '@paxakos/core';
 export * from '@paxakos/storage-fs';
@@ -10,6 +11,7 @@ export {
   zmqTransport,
 } from '@paxakos/transport-zmq';
 export { connectTransport } from './bus/connect-transport.ts';
+export { type ClientOptions, connect } from './client/connect.ts';
 export type { FeatureApis, Features } from './preset/features.ts';
 export { loadFeatures } from './preset/load-features.ts';
 export { type StartNodeOptions, startNode } from './preset/start-node.ts';

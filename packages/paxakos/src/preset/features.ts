@@ -1,5 +1,6 @@
 import type { Autofill, AutofillOptions } from '@paxakos/autofill';
 import type { CatchUp, CatchUpOptions } from '@paxakos/catch-up';
+import type { Clients } from '@paxakos/client';
 import type { AnyState } from '@paxakos/core';
 import type { Delegation, DelegationOptions } from '@paxakos/delegation';
 import type { EnsureLeadership, EnsureLeadershipOptions } from '@paxakos/ensure-leadership';
@@ -57,6 +58,11 @@ export interface Features<S extends AnyState = AnyState> {
    * @defaultValue on if `trackLeadership` is on
    */
   readonly delegation?: boolean | DelegationOptions<S>;
+  /**
+   * Serves processes that are not members, and that use `connect`.
+   * @defaultValue on
+   */
+  readonly clients?: boolean;
 }
 
 /** The type of the value that is set for a feature; `undefined` if none is set. */
@@ -92,6 +98,7 @@ export type FeatureApis<F> = OnByDefault<F, 'trackLeadership', TrackLeadership> 
   OnByDefault<F, 'verify', Verify> &
   OffByDefault<F, 'masterLeases', MasterLeases> &
   OnByDefault<F, 'leadership', Leadership> &
+  OnByDefault<F, 'clients', Clients> &
   WithTracking<F, OnByDefault<F, 'delegation', Delegation>>;
 
 /**

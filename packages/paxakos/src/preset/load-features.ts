@@ -23,6 +23,7 @@ const loaders: Readonly<Record<keyof Features, Loader>> = {
   masterLeases: async () => (await import('@paxakos/master-leases')).masterLeases,
   leadership: async () => (await import('@paxakos/leadership')).leadership,
   delegation: async () => (await import('@paxakos/delegation')).delegation,
+  clients: async () => (await import('@paxakos/client')).clients,
 };
 
 export const featureNames: readonly string[] = Object.keys(loaders);
@@ -56,6 +57,7 @@ function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S>
     masterLeases: features.masterLeases ?? false,
     leadership: features.leadership ?? true,
     delegation: features.delegation ?? Boolean(trackLeadership),
+    clients: features.clients ?? true,
   };
 }
 

@@ -1,0 +1,105 @@
+/// <reference lib="esnext.disposable" preserve="true" />
+import type { Elections, Locks, Maps } from '@paxakos/coordination';
+import {
+  type AnyLogEntry,
+  type ClusterId,
+  type Commit,
+  InvalidError,
+  type NodeId,
+  type OutcomeOf,
+} from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { ClusterConnection } from './cluster-connection.ts';
+import { type ConnectOptions, checkedConnectOptions } from './connect-options.ts';
+import { MemberBus } from './member-bus.ts';
+
+/** A process that uses a cluster without being a member. `Values` contains the types of its maps, and `E` is the type of the entries. */
+export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry> {
+  readonly id: NodeId;
+  readonly clusterId: ClusterId;
+  /** The member that the client uses at the moment. */
+  readonly member: NodeId;
+  /** The same API as `node.locks`. The members must have locks switched on. */
+  readonly locks: Locks;
+  /** The same API as `node.elections`. The members must have locks switched on. */
+  readonly elections: Elections;
+  /** The same API as `node.maps`. The members must have maps switched on. */
+  readonly maps: Maps<Values>;
+  /**
+   * Appends an entry to the log. The entry takes effect at most once, even if members fail meanwhile. Resolves once a member has applied it,
+   * so `applied()` does not wait.
+   *
+   * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no member completes the append within 30 s, and the other errors of `node.append`.
+   */
+  append<const A extends E>(
+    entry: A,
+    options?: { readonly signal?: AbortSignal },
+  ): Promise<Commit<OutcomeOf<Extract<E, { readonly type: A['type'] }>>>>;
+  /**
+   * Ends all watches, hands over all locks and terms, and closes the bus. Calls that are still open reject with `PAXAKOS_SHUT_DOWN` or
+   * `PAXAKOS_STOPPED`. Further calls return the same promise.
+   */
+  stop(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
+}
+
+/**
+ * Connects to a cluster as a client. A client has no state and no storage, and does not vote. The members need the `clients` decoration.
+ *
+ * @returns The client, as soon as a member has answered.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened, or if no member is ready within 30 s.
+ * @example
+ * ```ts
+ * await using client = await connect({ transport, members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }] });
+ * await client.locks.using('report', async (lock) => write(lock.token));
+ * ```
+ */
+export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry>(
+  options: ConnectOptions<Values>,
+): Promise<Client<Values, E>> {
+  const checked = checkedConnectOptions(options as ConnectOptions);
+  // Loaded on demand, because a member without locks and maps needs only the decoration from this package.
+  const { clientCoordination } = await import('@paxakos/coordination');
+  const bus = new MemberBus(checked);
+  const stopping = new AbortController();
+  const connection = new ClusterConnection(checked, bus, stopping.signal);
+  const { locks, elections, maps, handOver } = clientCoordination(connection, checked.locks, checked.maps);
+  try {
+    await bus.open();
+    if (bus.choice.ids.includes(checked.id)) throw new InvalidError('id', checked.id, 'pass an id that no member has');
+  } catch (error) {
+    await bus.close().catch(() => {});
+    throw error;
+  }
+  const append = connection.createAppender();
+  let stopped: Promise<void> | undefined;
+  const stop = (): Promise<void> => {
+    // Deferred, because the listeners of aborted signals may call `stop` again.
+    stopped ??= Promise.resolve().then(async () => {
+      stopping.abort();
+      await handOver();
+      await bus.close();
+    });
+    return stopped;
+  };
+  return {
+    id: checked.id,
+    clusterId: bus.clusterId as ClusterId,
+    get member() {
+      return bus.choice.current?.id as NodeId;
+    },
+    locks,
+    elections,
+    maps: maps as Maps<Values>,
+    async append(entry, appendOptions = {}) {
+      checkNames('append', appendOptions, ['signal']);
+      const { signal } = appendOptions;
+      if (signal !== undefined && !(signal instanceof AbortSignal))
+        throw new InvalidError('signal', signal, 'pass an AbortSignal');
+      return (await append(entry, signal)) as Commit<never>;
+    },
+    stop,
+    [Symbol.asyncDispose]: stop,
+  };
+}

@@ -1,0 +1,174 @@
+import type { ClusterLink, QueryOptions } from '@paxakos/coordination';
+import { jsonCodec } from '@paxakos/core';
+import {
+  AbortedError,
+  type AnyLogEntry,
+  type AppendEffect,
+  type AppendError,
+  type Clock,
+  type Codec,
+  type Commit,
+  DecorationAppendError,
+  InvalidError,
+  type NodeId,
+  NoQuorumError,
+  OverloadedError,
+  type Random,
+  type RoundNum,
+  ShutDownError,
+} from '@paxakos/core/contracts';
+import {
+  errorOfWire,
+  isAppendError,
+  OutcomeSlot,
+  TicketIssuer,
+  TicketQueue,
+  whenAborted,
+} from '@paxakos/core/plugin-kit';
+import { type AppendRequest, entryBytesMax, type QueryRequest, queryBytesMax } from '../wire/client-message.ts';
+import type { Answer } from '../wire/member-message.ts';
+import type { CheckedConnectOptions } from './connect-options.ts';
+import type { MemberBus } from './member-bus.ts';
+
+/** The time after which a call fails if no member has completed it, in milliseconds. */
+const callMsMax = 30_000;
+/** The maximum length of an entry's id that fits into a request. The members enforce the exact limit. */
+const entryIdLengthMax = 1_024;
+
+interface Completion {
+  readonly answer: Exclude<Answer, { type: 'failure' }>;
+  readonly member: NodeId;
+}
+
+/** Turns appends and queries into requests, and their answers into results and errors. */
+export class ClusterConnection implements ClusterLink {
+  readonly id: NodeId;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly codec: Codec;
+  readonly signal: AbortSignal;
+  readonly #bus: MemberBus;
+
+  /** `stopping` is aborted when the client begins to stop. Calls still work until the bus is closed. */
+  constructor({ id, clock, random, codec }: CheckedConnectOptions, bus: MemberBus, stopping: AbortSignal) {
+    this.id = id;
+    this.clock = clock;
+    this.random = random;
+    this.codec = codec;
+    this.signal = stopping;
+    this.#bus = bus;
+  }
+
+  createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>> {
+    const tickets = new TicketQueue(this.clock, async () => {
+      // A session that began at an old round could count as expired from the start.
+      const { round } = await this.query('round', null, { mode: 'linearizable' });
+      return new TicketIssuer(this.random, round, true);
+    });
+    return async (entry, signal) => {
+      const encoded = this.#encoded(entry);
+      const { answer, member } = await tickets.run(
+        (ticket) => this.#call({ type: 'append', ticket, ...encoded }, false, signal),
+        signal,
+      );
+      const commit = new OutcomeSlot(answer.round);
+      try {
+        if (answer.type === 'noOutcome') commit.fail(errorOfWire(answer.error, member, this.codec));
+        else commit.fill(answer.value && this.codec.decode(answer.value.slice()));
+      } catch (error) {
+        commit.fail(error);
+      }
+      return commit;
+    };
+  }
+
+  #encoded(entry: AnyLogEntry): Pick<AppendRequest, 'entryId' | 'payload'> {
+    if (typeof entry?.id !== 'string' || entry.id.length > entryIdLengthMax)
+      throw new InvalidError(
+        'entry.id',
+        entry?.id,
+        'pass a short string that no other entry has, such as crypto.randomUUID()',
+      );
+    const { id, ...rest } = entry;
+    // Keeps a copy, because some codecs reuse their output buffer.
+    const payload = new Uint8Array(this.codec.encode(rest));
+    if (payload.length <= entryBytesMax) return { entryId: id, payload };
+    throw new InvalidError('entry', entry, 'a client can append up to 16 MiB at once', `has ${payload.length} bytes`);
+  }
+
+  async query<Value>(
+    service: string,
+    request: unknown,
+    { mode, signal }: QueryOptions,
+  ): Promise<{ readonly round: RoundNum; readonly value: Value }> {
+    const payload = jsonCodec.encode(request);
+    if (payload.length > queryBytesMax)
+      throw new InvalidError(
+        'request',
+        request,
+        'a client can ask for up to 1 MiB of keys at once',
+        `has ${payload.length} bytes`,
+      );
+    const minRound = this.#bus.choice.round;
+    const body: QueryRequest = { type: 'query', service, minRound, isLinearizable: mode === 'linearizable', payload };
+    const { answer } = await this.#call(body, mode === 'waiting', signal);
+    const value = answer.type === 'value' && answer.value !== undefined ? jsonCodec.decode(answer.value) : undefined;
+    return { round: answer.round, value: value as Value };
+  }
+
+  #call(body: AppendRequest | QueryRequest, isWaiting: boolean, signal: AbortSignal | undefined): Promise<Completion> {
+    const { sender, closed } = this.#bus;
+    if (closed.aborted) return Promise.reject(new ShutDownError('none'));
+    if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
+    if (sender.isFull) return Promise.reject(overloaded());
+    const effect = body.type === 'append' ? 'unknown' : 'none';
+    let setback: AppendError | undefined;
+    const ends: (() => void)[] = [];
+    return new Promise<Completion>((resolve, reject) => {
+      const withdraw = sender.add({
+        body,
+        isWaiting,
+        onAnswer: (answer, member, isInDoubt) => {
+          if (answer.type !== 'failure') return resolve({ answer, member });
+          const error = errorOfWire(answer.error, member, this.codec);
+          reject(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
+        },
+        onSetback: ({ error }, member) => {
+          setback = errorOfWire(error, member, this.codec) as AppendError;
+        },
+      });
+      const fail = (error: AppendError): void => {
+        withdraw();
+        reject(error);
+      };
+      ends.push(whenAborted(closed, () => fail(new ShutDownError(effect))));
+      ends.push(
+        whenAborted(signal, () => fail(new AbortedError(effect, signal?.reason, setback, 'an answer from a member'))),
+      );
+      if (!isWaiting) ends.push(this.clock.after(callMsMax, () => fail(this.#timeout(effect, setback))));
+    }).finally(() => {
+      for (const end of ends) end();
+    });
+  }
+
+  #timeout(effect: AppendEffect, setback: AppendError | undefined): NoQuorumError {
+    const { ids } = this.#bus.choice;
+    const communicationErrors = ids.map((node) => ({ node, data: 'no result' }));
+    const error = new NoQuorumError(effect, { abstentions: [], rejections: [], discards: [], communicationErrors });
+    const last = setback === undefined ? '' : `; the last attempt failed ${setback.message}`;
+    error.message = `none of the members ${ids.join(', ')} completed the call within 30 s: check the bus, and that a majority is running${last}`;
+    return error;
+  }
+}
+
+/** Returns the error for an append of which an earlier copy may have taken effect, although this copy had none. */
+function inDoubt(error: AppendError | InvalidError): AppendError {
+  if (isAppendError(error)) return Object.assign(error, { effect: 'unknown' });
+  return new DecorationAppendError('unknown', error);
+}
+
+function overloaded(): OverloadedError {
+  const error = new OverloadedError(0);
+  error.message = 'this client has 16,384 open reads, watches and appends: make fewer calls at once';
+  return error;
+}

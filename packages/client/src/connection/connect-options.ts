@@ -1,0 +1,112 @@
+import type { LocksOptions, MapsOptions } from '@paxakos/coordination';
+import { jsonCodec, systemClock, systemRandom } from '@paxakos/core';
+import {
+  type Clock,
+  type ClusterId,
+  type Codec,
+  InvalidError,
+  type NodeId,
+  type NodeInfo,
+  type Random,
+  type Transport,
+} from '@paxakos/core/contracts';
+import { checkNames, randomId } from '@paxakos/core/plugin-kit';
+
+/** The options of `connect`. */
+export interface ConnectOptions<Values = object> {
+  /** The bus of the cluster. The client opens it, and closes it when it stops. */
+  readonly transport: Transport;
+  /** At least one member to contact. The client learns of the others from it. List several, so that the client can start while one is down. */
+  readonly members: readonly NodeInfo[];
+  /**
+   * The name of the cluster.
+   * @defaultValue `'paxakos'`
+   */
+  readonly cluster?: string;
+  /**
+   * The id of the cluster, as in `node.clusterId`. It is needed only if several clusters with the same name share the bus.
+   * @defaultValue the id of the first cluster that answers
+   */
+  readonly clusterId?: ClusterId;
+  /**
+   * The id of this client on the bus. No member and no other running client may have it.
+   * @defaultValue `client-` and 16 random hexadecimal digits
+   */
+  readonly id?: NodeId;
+  /** The options of this client's locks and elections. */
+  readonly locks?: LocksOptions;
+  /**
+   * The maps that this client uses. Each key is a map name, and each value is `true` or a schema.
+   * @defaultValue no maps
+   */
+  readonly maps?: MapsOptions<Values>;
+  /**
+   * The codec that the members use.
+   * @defaultValue `jsonCodec`
+   */
+  readonly codec?: Codec;
+  /**
+   * The source of time.
+   * @defaultValue `systemClock`
+   */
+  readonly clock?: Clock;
+  /**
+   * The source of random numbers. No two clients may get the same sequence.
+   * @defaultValue `systemRandom`
+   */
+  readonly random?: Random;
+}
+
+/** The options with every default filled in. */
+export type CheckedConnectOptions = Required<Omit<ConnectOptions, 'clusterId'>> & {
+  readonly clusterId: ClusterId | undefined;
+};
+
+const names = ['transport', 'members', 'cluster', 'clusterId', 'id', 'locks', 'maps', 'codec', 'clock', 'random'];
+
+/** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
+export function checkedConnectOptions(options: ConnectOptions): CheckedConnectOptions {
+  checkNames('connect', options, names);
+  const { transport, members, cluster = 'paxakos', clusterId, locks = {}, maps = {} } = options;
+  const { codec = jsonCodec, clock = systemClock, random = systemRandom } = options;
+  const check = (name: keyof ConnectOptions, isValid: boolean, remedy: string): void => {
+    if (!isValid) throw new InvalidError(name, options[name], remedy);
+  };
+  // The value is left out, because an address may contain a password.
+  if (typeof transport?.open !== 'function')
+    throw new InvalidError(
+      'transport',
+      undefined,
+      'pass one, or pass an address to connect() from the package paxakos',
+      'is not a transport',
+    );
+  const isMemberList = Array.isArray(members) && members.length > 0 && members.every((member) => isId(member?.id));
+  check('members', isMemberList, "pass at least one member, such as [{ id: 'a' }]");
+  check(
+    'clusterId',
+    clusterId === undefined || /^[0-9a-f]{32}$/.test(clusterId),
+    'pass 32 lower-case hexadecimal digits, as in node.clusterId',
+  );
+  check(
+    'codec',
+    typeof codec?.encode === 'function' && typeof codec.decode === 'function',
+    'pass an object with encode and decode',
+  );
+  check(
+    'clock',
+    typeof clock?.now === 'function' && typeof clock.after === 'function',
+    'pass an object with now and after',
+  );
+  check('random', typeof random === 'function', 'pass a function that returns a number from 0 to less than 1');
+  const { id = `client-${randomId(random).slice(0, 16)}` } = options;
+  check(
+    'id',
+    isId(id) && !members.some((member) => member.id === id),
+    'pass a string of 1 to 255 bytes that is not the id of a member',
+  );
+  return { transport, members, cluster, clusterId, id, locks, maps, codec, clock, random };
+}
+
+function isId(id: unknown): boolean {
+  return typeof id === 'string' && id !== '' && new TextEncoder().encode(id).length <= 255;
+}

@@ -1,0 +1,15 @@
+import type { WireError } from '@paxakos/core/plugin-kit';
+
+/** The codes of errors that are caused by the request itself. */
+const finalCodes: readonly WireError['code'][] = [
+  'PAXAKOS_INVALID',
+  'PAXAKOS_UNKNOWN_ENTRY',
+  'PAXAKOS_UNACCEPTABLE',
+  'PAXAKOS_UPGRADE',
+  'PAXAKOS_SESSION_EXPIRED',
+];
+
+/** Returns true if another member, or a later attempt, may not fail in the same way. */
+export function isTransient({ code }: WireError): boolean {
+  return !finalCodes.includes(code);
+}

@@ -1,0 +1,111 @@
+import type { NodeId, NodeInfo, Random, RoundNum } from '@paxakos/core/contracts';
+import type { MemberMessage } from '../wire/member-message.ts';
+
+/** A member counts as gone if it has not answered a probe for this many ticks. */
+const silentTicksMax = 3;
+/** A member counts as stuck if it completes no call for this many ticks. The limit doubles after each move, until a call completes. */
+const patienceTicksMin = 4;
+const patienceTicksMax = 16;
+
+/**
+ * Chooses the member that a client uses. Time is counted in ticks, so a client that was paused does not blame its member. The choice only
+ * affects timing, because every request is safe on every member.
+ */
+export class MemberChoice {
+  readonly #given: readonly NodeInfo[];
+  readonly #random: Random;
+  #members: readonly NodeInfo[];
+  #turn = 0;
+  /** The number of ticks since the first probe that has no answer; `undefined` if the member has answered. */
+  #silentTicks: number | undefined;
+  #stuckTicks = 0;
+  #patienceTicks = patienceTicksMin;
+  /** A round that a member had applied some time ago. The current member should have reached it by now. */
+  #expected: RoundNum = 0;
+  #isUnfit = false;
+  current: NodeInfo | undefined;
+  /** The last stamp from the current member. */
+  stamp = 0;
+  /** The greatest round that any member has reported. */
+  round: RoundNum = 0;
+
+  constructor(members: readonly NodeInfo[], random: Random) {
+    this.#given = members;
+    this.#members = members;
+    this.#random = random;
+  }
+
+  get ids(): readonly NodeId[] {
+    return this.#members.map(({ id }) => id);
+  }
+
+  /** True if the client should look for another member. */
+  get isSearching(): boolean {
+    const isGone = (this.#silentTicks ?? 0) >= silentTicksMax;
+    return this.current === undefined || this.#isUnfit || isGone || this.#stuckTicks >= this.#patienceTicks;
+  }
+
+  get isAwaitingAnswer(): boolean {
+    return this.#silentTicks !== undefined;
+  }
+
+  /** Returns the other members. The first one is random, so that clients spread over the members. */
+  others(): readonly NodeInfo[] {
+    const others = this.#members.filter(({ id }) => id !== this.current?.id);
+    const first = Math.floor(this.#random() * others.length);
+    return [...others.slice(first), ...others.slice(0, first)];
+  }
+
+  /** Returns the next member whose round is compared with that of the current member. This exposes a member that is cut off. */
+  nextWitness(): NodeInfo | undefined {
+    const others = this.#members.filter(({ id }) => id !== this.current?.id);
+    this.#expected = this.round;
+    this.#turn += 1;
+    return others[this.#turn % others.length];
+  }
+
+  /** `hasCalls` is true if a request is open that the member should complete without waiting for a change. */
+  onTick(hasCalls: boolean): void {
+    if (this.#silentTicks !== undefined) this.#silentTicks += 1;
+    this.#stuckTicks = hasCalls ? this.#stuckTicks + 1 : 0;
+  }
+
+  onProbe(): void {
+    this.#silentTicks ??= 0;
+  }
+
+  onCompleted(): void {
+    this.#stuckTicks = 0;
+    this.#patienceTicks = patienceTicksMin;
+  }
+
+  /** Called if the current member has failed a request that another member might complete. */
+  onUnable(): void {
+    this.#isUnfit = true;
+  }
+
+  /** Records a message. Returns true if its sender has become the current member. */
+  hear(sender: NodeId, message: MemberMessage): boolean {
+    this.round = Math.max(this.round, message.applied);
+    if (message.type === 'welcome' && message.isServing) {
+      const learned = message.members.filter(({ id }) => !this.#given.some((given) => given.id === id));
+      this.#members = [...this.#given, ...learned];
+    }
+    const isFit = message.isServing && message.applied >= this.#expected;
+    const member = this.#members.find(({ id }) => id === sender);
+    const isMove =
+      message.type === 'welcome' && isFit && this.isSearching && member !== undefined && sender !== this.current?.id;
+    if (isMove) {
+      if (this.#stuckTicks >= this.#patienceTicks)
+        this.#patienceTicks = Math.min(this.#patienceTicks * 2, patienceTicksMax);
+      this.current = member;
+      this.#stuckTicks = 0;
+    }
+    if (sender === this.current?.id) {
+      this.stamp = message.stamp;
+      this.#silentTicks = undefined;
+      this.#isUnfit = !isFit;
+    }
+    return isMove;
+  }
+}

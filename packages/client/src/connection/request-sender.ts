@@ -1,0 +1,173 @@
+import type { Clock, NodeId, NodeInfo, Random } from '@paxakos/core/contracts';
+import { type AppendRequest, type ClientMessage, openMax, type QueryRequest } from '../wire/client-message.ts';
+import type { Answer, MemberMessage } from '../wire/member-message.ts';
+import { isTransient } from './is-transient.ts';
+import type { MemberChoice } from './member-choice.ts';
+
+/** The interval at which a client with open requests checks on its member, in milliseconds. */
+export const tickMs = 250;
+/** If all open requests wait for a change, only every fourth tick sends messages. */
+const idleTicks = 4;
+/** The longest wait before a request is sent again, in ticks. The wait grows, because a large request or answer may still be on its way. */
+const resendTicksMax = 16;
+
+/** A request, and the functions that receive its answers. */
+export interface OpenRequest {
+  readonly body: AppendRequest | QueryRequest;
+  /** True if the member may wait for a change before it answers. */
+  readonly isWaiting: boolean;
+  /** Called once, with the final answer. `isInDoubt` is true if another copy of the request may have taken effect. */
+  onAnswer(answer: Answer, member: NodeId, isInDoubt: boolean): void;
+  /** Called for each failure after which the request is sent again. */
+  onSetback(answer: Extract<Answer, { type: 'failure' }>, member: NodeId): void;
+}
+
+interface Transmission {
+  readonly request: OpenRequest;
+  id: number;
+  /** The number of copies that may have taken effect. */
+  copies: number;
+  resendAt: number;
+  resendTicks: number;
+}
+
+/** Sends requests to the current member until they are answered. Without open requests, it has no timer and sends nothing. */
+export class RequestSender {
+  readonly #clock: Clock;
+  readonly #choice: MemberChoice;
+  readonly #send: (member: NodeInfo, message: ClientMessage) => void;
+  readonly #open = new Map<number, Transmission>();
+  /** The ids of the open appends, in ascending order. */
+  readonly #appends = new Set<number>();
+  /** The number of open requests that do not wait for a change. */
+  #calls = 0;
+  #last: number;
+  #ticks = 0;
+  #cancelTick: (() => void) | undefined;
+  /** True if a request was withdrawn, and no probe has told the member yet. */
+  #isProbeDue = false;
+
+  constructor(
+    clock: Clock,
+    random: Random,
+    choice: MemberChoice,
+    send: (member: NodeInfo, message: ClientMessage) => void,
+  ) {
+    this.#clock = clock;
+    this.#choice = choice;
+    this.#send = send;
+    this.#last = Math.floor(random() * 2 ** 32) * 2 ** 16;
+  }
+
+  get isFull(): boolean {
+    return this.#open.size >= openMax;
+  }
+
+  /** Sends a request. Returns a function that withdraws it. */
+  add(request: OpenRequest): () => void {
+    const transmission = { request, id: 0, copies: 0, resendAt: 0, resendTicks: 1 };
+    this.#enter(transmission);
+    this.#transmit(transmission);
+    this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());
+    return () => {
+      this.#isProbeDue = this.#leave(transmission) || this.#isProbeDue;
+    };
+  }
+
+  /** Ends the timer, and tells the member about withdrawn requests. Withdraw all requests first. */
+  close(): void {
+    this.#cancelTick?.();
+    if (this.#isProbeDue) this.#probe();
+  }
+
+  /** Asks all other members whether they serve clients. The first one that does becomes the current member. */
+  search(): void {
+    for (const member of this.#choice.others()) this.#send(member, { type: 'hello' });
+  }
+
+  receive(sender: NodeId, message: MemberMessage): void {
+    const choice = this.#choice;
+    const wasSearching = choice.isSearching;
+    if (choice.hear(sender, message)) for (const transmission of this.#open.values()) this.#transmit(transmission);
+    if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
+    if (message.type === 'status' && sender === choice.current?.id) for (const id of message.missing) this.#resend(id);
+    if (!wasSearching && choice.isSearching) this.search();
+  }
+
+  #onAnswer(sender: NodeId, id: number, answer: Answer): void {
+    const transmission = this.#open.get(id);
+    // A former member may still complete a request. Its failures do not count, because the current member may succeed.
+    if (transmission === undefined || (answer.type === 'failure' && sender !== this.#choice.current?.id)) return;
+    this.#leave(transmission);
+    if (answer.type === 'failure' && answer.error.effect === 'none') transmission.copies -= 1;
+    if (answer.type === 'failure' && isTransient(answer.error)) {
+      // The member remembers this answer, so the next attempt needs a new id. A move or a probe leads to that attempt.
+      this.#enter(transmission);
+      this.#choice.onUnable();
+      transmission.request.onSetback(answer, sender);
+      return;
+    }
+    if (!transmission.request.isWaiting) this.#choice.onCompleted();
+    transmission.request.onAnswer(answer, sender, transmission.copies > 0);
+  }
+
+  #enter(transmission: Transmission): void {
+    this.#last += 1;
+    transmission.id = this.#last;
+    this.#open.set(this.#last, transmission);
+    if (transmission.request.body.type === 'append') this.#appends.add(this.#last);
+    if (!transmission.request.isWaiting) this.#calls += 1;
+  }
+
+  #leave({ id, request }: Transmission): boolean {
+    if (!this.#open.delete(id)) return false;
+    this.#appends.delete(id);
+    if (!request.isWaiting) this.#calls -= 1;
+    return true;
+  }
+
+  get #floor(): number {
+    const [first = this.#last + 1] = this.#appends;
+    return first;
+  }
+
+  #transmit(transmission: Transmission): void {
+    const { current, stamp } = this.#choice;
+    if (current === undefined) return;
+    transmission.copies += 1;
+    this.#send(current, { ...transmission.request.body, id: transmission.id, floor: this.#floor, stamp });
+  }
+
+  #resend(id: number): void {
+    const transmission = this.#open.get(id);
+    if (transmission === undefined || transmission.resendAt > this.#ticks) return;
+    transmission.resendAt = this.#ticks + transmission.resendTicks;
+    transmission.resendTicks = Math.min(transmission.resendTicks * 2, resendTicksMax);
+    this.#transmit(transmission);
+  }
+
+  #tick(): void {
+    const choice = this.#choice;
+    const isIdle = this.#open.size === 0;
+    this.#cancelTick = isIdle ? undefined : this.#clock.after(tickMs, () => this.#tick());
+    this.#ticks += 1;
+    choice.onTick(this.#calls > 0);
+    const isCheck = !isIdle && this.#ticks % idleTicks === 0;
+    if (isCheck || this.#calls > 0 || this.#isProbeDue || (!isIdle && choice.isAwaitingAnswer)) this.#probe();
+    if (!isIdle && choice.isSearching) this.search();
+    else if (isCheck) this.#askWitness();
+  }
+
+  #askWitness(): void {
+    const witness = this.#choice.nextWitness();
+    if (witness !== undefined) this.#send(witness, { type: 'hello' });
+  }
+
+  #probe(): void {
+    const { current } = this.#choice;
+    if (current === undefined) return;
+    this.#isProbeDue = false;
+    this.#choice.onProbe();
+    this.#send(current, { type: 'probe', floor: this.#floor, last: this.#last, open: [...this.#open.keys()] });
+  }
+}

@@ -1,0 +1,138 @@
+import type { SessionTicket } from '@paxakos/core/contracts';
+import {
+  ByteReader,
+  ByteWriter,
+  MalformedError,
+  readCodeUnits,
+  readTicket,
+  writeCodeUnits,
+  writeTicket,
+} from '@paxakos/core/plugin-kit';
+
+/** The version of the message formats. Every message begins with it. */
+export const wireVersion = 1;
+/** The name of the channel within the `clients` decoration. */
+export const channelName = 'calls';
+
+/** The maximum sizes of an encoded entry and of the request of a query, in bytes. */
+export const entryBytesMax: number = 16 * 1024 * 1024;
+export const queryBytesMax: number = 1024 * 1024;
+/** The maximum number of requests that one client may have open. */
+export const openMax = 16_384;
+
+export interface AppendRequest {
+  readonly type: 'append';
+  readonly ticket: SessionTicket;
+  readonly entryId: string;
+  /** The entry without its id, encoded by the application's codec. */
+  readonly payload: Uint8Array;
+}
+
+export interface QueryRequest {
+  readonly type: 'query';
+  readonly service: string;
+  readonly minRound: number;
+  readonly isLinearizable: boolean;
+  /** The request for the service, encoded by `jsonCodec`. */
+  readonly payload: Uint8Array;
+}
+
+/** A request message. A client counts its requests upwards from a random id, so that answers to an earlier run do not match. */
+export type RequestMessage = (AppendRequest | QueryRequest) & {
+  readonly id: number;
+  /** The client no longer waits for any append with a lower id. */
+  readonly floor: number;
+  /** The last stamp that the client has received from this member. */
+  readonly stamp: number;
+};
+
+/** Lists the open requests, and asks which of them the member lacks. The member cancels all other requests up to the id `last`. */
+export interface ProbeMessage {
+  readonly type: 'probe';
+  readonly floor: number;
+  readonly last: number;
+  readonly open: readonly number[];
+}
+
+/** The messages from a client to a member. `hello` asks for a `welcome`. */
+export type ClientMessage = { readonly type: 'hello' } | ProbeMessage | RequestMessage;
+
+/** Each type is encoded as its index, so new types belong at the end. */
+const types = ['hello', 'probe', 'append', 'query'] as const;
+
+export function encodeClientMessage(message: ClientMessage): Uint8Array {
+  const writer = new ByteWriter();
+  writer.u8(wireVersion);
+  writer.u8(types.indexOf(message.type));
+  if (message.type === 'hello') return writer.view();
+  writer.varint(message.floor);
+  if (message.type === 'probe') {
+    writer.varint(message.last);
+    for (const id of message.open) writer.varint(message.last - id);
+    return writer.view();
+  }
+  writer.varint(message.id);
+  writer.varint(message.stamp);
+  if (message.type === 'append') {
+    writeTicket(writer, message.ticket);
+    writeCodeUnits(writer, message.entryId);
+  } else {
+    writeCodeUnits(writer, message.service);
+    writer.varint(message.minRound);
+    writer.u8(message.isLinearizable ? 1 : 0);
+  }
+  writer.block(message.payload);
+  return writer.view();
+}
+
+/** Returns `undefined` if the bytes are not a valid message. A payload is a view of `bytes`. */
+export function decodeClientMessage(bytes: Uint8Array): ClientMessage | undefined {
+  return decodeWith(bytes, readMessage);
+}
+
+/** All messages share this reader, because the cache of a new reader would take more memory than most messages. */
+let sharedReader: ByteReader | undefined;
+
+/** Checks the version, and reads the rest of a message with `read`. Returns `undefined` if the message is malformed. */
+export function decodeWith<Message>(bytes: Uint8Array, read: (reader: ByteReader) => Message): Message | undefined {
+  sharedReader ??= new ByteReader();
+  try {
+    sharedReader.open(bytes);
+    if (sharedReader.u8() !== wireVersion) return undefined;
+    const message = read(sharedReader);
+    sharedReader.end();
+    return message;
+  } catch (error) {
+    if (error instanceof MalformedError) return undefined;
+    throw error;
+  }
+}
+
+/** Reads items until the message ends, but no more than a client may have open requests. */
+export function readAll<Item>(reader: ByteReader, read: () => Item): readonly Item[] {
+  const items: Item[] = [];
+  while (reader.remaining > 0 && items.length < openMax) items.push(read());
+  return items;
+}
+
+function readMessage(reader: ByteReader): ClientMessage {
+  const type = types[reader.u8()];
+  if (type === undefined) throw new MalformedError('an unknown type');
+  if (type === 'hello') return { type };
+  const floor = reader.varint();
+  if (type === 'probe') {
+    const last = reader.varint();
+    return { type, floor, last, open: readAll(reader, () => last - reader.varint()) };
+  }
+  const head = { floor, id: reader.varint(), stamp: reader.varint() };
+  if (type === 'append')
+    return {
+      type,
+      ...head,
+      ticket: readTicket(reader),
+      entryId: readCodeUnits(reader),
+      payload: reader.block(entryBytesMax),
+    };
+  const [service, minRound, isLinearizable] = [readCodeUnits(reader), reader.varint(), reader.boolean()];
+  return { type, ...head, service, minRound, isLinearizable, payload: reader.block(queryBytesMax) };
+}

@@ -1,0 +1,83 @@
+import type { NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import {
+  type ByteReader,
+  ByteWriter,
+  MalformedError,
+  readWireError,
+  type WireError,
+  writeWireError,
+} from '@paxakos/core/plugin-kit';
+import { decodeWith, readAll, wireVersion } from './client-message.ts';
+
+/** The condition of a member. Each of its messages contains it. */
+export interface MemberCondition {
+  /** The last round that the member has applied. */
+  readonly applied: RoundNum;
+  /** Stands for this run of the member and for the current time. The member refuses appends with an old stamp. */
+  readonly stamp: number;
+  /** False if clients should use another member. */
+  readonly isServing: boolean;
+}
+
+/** The result of a request. An append whose outcome is not available has a round and an error. */
+export type Answer =
+  | { readonly type: 'value'; readonly round: RoundNum; readonly value: Uint8Array | undefined }
+  | { readonly type: 'noOutcome'; readonly round: RoundNum; readonly error: WireError }
+  | { readonly type: 'failure'; readonly error: WireError };
+
+export type MemberStatement =
+  | { readonly type: 'welcome'; readonly members: readonly NodeInfo[] }
+  /** The member is not working on the `missing` requests. Either they or their answers were lost. */
+  | { readonly type: 'status'; readonly missing: readonly number[] }
+  | { readonly type: 'answer'; readonly id: number; readonly answer: Answer };
+
+/** The messages from a member to a client. */
+export type MemberMessage = MemberCondition & MemberStatement;
+
+/** Each type is encoded as its index, so new types belong at the end. */
+const types = ['welcome', 'status', 'value', 'noOutcome', 'failure'] as const;
+
+export function encodeMemberMessage(message: MemberMessage): Uint8Array {
+  const writer = new ByteWriter();
+  writer.u8(wireVersion);
+  writer.varint(message.applied);
+  writer.varint(message.stamp);
+  writer.u8(message.isServing ? 1 : 0);
+  writer.u8(types.indexOf(message.type === 'answer' ? message.answer.type : message.type));
+  if (message.type === 'welcome') for (const member of message.members) writer.nodeInfo(member);
+  else if (message.type === 'status') for (const id of message.missing) writer.varint(id);
+  else writeAnswer(writer, message.id, message.answer);
+  return writer.view();
+}
+
+function writeAnswer(writer: ByteWriter, id: number, answer: Answer): void {
+  writer.varint(id);
+  if (answer.type !== 'failure') writer.varint(answer.round);
+  if (answer.type !== 'value') writeWireError(writer, answer.error);
+  else if (answer.value !== undefined) writer.block(answer.value);
+}
+
+/** Returns `undefined` if the bytes are not a valid message. A value is a view of `bytes`. */
+export function decodeMemberMessage(bytes: Uint8Array): MemberMessage | undefined {
+  return decodeWith(bytes, (reader) => ({
+    applied: reader.varint(),
+    stamp: reader.varint(),
+    isServing: reader.boolean(),
+    ...readStatement(reader),
+  }));
+}
+
+function readStatement(reader: ByteReader): MemberStatement {
+  const type = types[reader.u8()];
+  if (type === undefined) throw new MalformedError('an unknown type');
+  if (type === 'welcome') return { type, members: readAll(reader, () => reader.nodeInfo()) };
+  if (type === 'status') return { type, missing: readAll(reader, () => reader.varint()) };
+  return { type: 'answer', id: reader.varint(), answer: readAnswer(reader, type) };
+}
+
+function readAnswer(reader: ByteReader, type: Answer['type']): Answer {
+  if (type === 'failure') return { type, error: readWireError(reader) };
+  const round = reader.varint();
+  if (type === 'noOutcome') return { type, round, error: readWireError(reader) };
+  return { type, round, value: reader.remaining > 0 ? reader.block() : undefined };
+}

@@ -1,0 +1,128 @@
+// Goal: whatever a process sends to the client channel, a member stays within its limits and repeats no append (rules P11, P13 and P14).
+// Method: send hand-made messages.
+import { jsonCodec, overTransport } from '@paxakos/core';
+import { randomId, TicketIssuer } from '@paxakos/core/plugin-kit';
+import test from 'ava';
+import fc from 'fast-check';
+import { type ClientMessage, decodeClientMessage, encodeClientMessage } from '../../src/wire/client-message.ts';
+import { decodeMemberMessage, type MemberMessage } from '../../src/wire/member-message.ts';
+import { type ClientCluster, startedCluster } from '../client-cluster.ts';
+
+/** Opens a process that sends to member a. It names the cluster only if `isPinned` is true. */
+async function stranger(cluster: ClientCluster, id: string, isPinned = true) {
+  const communicator = overTransport(cluster.network.transport(id), { cluster: 'paxakos' });
+  const received: (MemberMessage | undefined)[] = [];
+  await communicator.open({ id }, randomId(cluster.random), (_, message) => {
+    if (message.type === 'channel') received.push(decodeMemberMessage(message.bytes));
+  });
+  if (isPinned) communicator.setCluster(cluster.node('a').clusterId as string);
+  const post = (message: ClientMessage): void =>
+    communicator.send([{ id: 'a' }], {
+      type: 'channel',
+      channel: 'clients/clients/calls',
+      bytes: encodeClientMessage(message),
+    });
+  /** Resolves to the answers. */
+  const send = async (...messages: readonly ClientMessage[]) => {
+    for (const message of messages) post(message);
+    await cluster.clock.pass(5);
+    return received.splice(0);
+  };
+  return { post, send };
+}
+
+function appendOf(cluster: ClientCluster, stamp = 0): ClientMessage {
+  const ticket = new TicketIssuer(cluster.random, cluster.node('a').round, true).next();
+  return {
+    type: 'append',
+    id: 1,
+    floor: 1,
+    stamp,
+    ticket,
+    entryId: 'x',
+    payload: jsonCodec.encode({ type: 'add', amount: 1 }),
+  };
+}
+
+function queryOf(id: number, service: string, request: unknown): ClientMessage {
+  return {
+    type: 'query',
+    id,
+    floor: 0,
+    stamp: 0,
+    service,
+    minRound: 0,
+    isLinearizable: false,
+    payload: jsonCodec.encode(request),
+  };
+}
+
+const waitingQuery = (id: number, key = ''): ClientMessage => queryOf(id, 'maps/changes', { map: 'm', key, after: 0 });
+
+test('P13: a process that has not named the cluster gets only a welcome', async (t) => {
+  const cluster = await startedCluster();
+  const { send } = await stranger(cluster, 'w', false);
+  const [welcome] = await send({ type: 'hello' });
+  t.like(welcome, { type: 'welcome', isServing: true });
+  t.deepEqual(await send(appendOf(cluster, welcome?.stamp), waitingQuery(2)), []);
+  t.deepEqual([await cluster.sumAt('a'), cluster.node('a').clients.count], [0, 0]);
+});
+
+test('P11: a copy of an append that has failed without effect never takes effect, however late it arrives', async (t) => {
+  let isStrict = false;
+  const cluster = await startedCluster(7, {
+    voter: { contemplateProposal: () => ({ vote: isStrict ? 'nay' : 'yea' }) },
+  });
+  const { send } = await stranger(cluster, 'w');
+  const append = appendOf(cluster, (await send({ type: 'hello' }))[0]?.stamp);
+  isStrict = true;
+  const failed = [{ answer: { type: 'failure', error: { effect: 'none' } } }];
+  t.like(await send(append), failed);
+  isStrict = false;
+  t.like(await send(append), failed);
+  await send({ type: 'probe', floor: 2, last: 1, open: [] }, append);
+  await cluster.clock.pass(31_000);
+  t.is(cluster.node('a').clients.count, 0);
+  await send(append);
+  t.is(await cluster.sumAt('a'), 0);
+});
+
+test('P14: a member limits the number and the size of the requests, and frees them when their client is silent', async (t) => {
+  const cluster = await startedCluster();
+  const { clients } = cluster.node('a');
+  const many = await stranger(cluster, 'v');
+  t.like(await many.send(...Array.from({ length: 16_385 }, (_, id) => waitingQuery(id))), [{ isServing: false }]);
+  t.is(clients.requests, 16_384);
+  await many.send({ type: 'probe', floor: 0, last: 20_000, open: [7] });
+  t.is(clients.requests, 1);
+  const large = await stranger(cluster, 'w');
+  for (let id = 0; id < 70; id += 1) await large.send(waitingQuery(id, 'k'.repeat(1_040_000)));
+  t.is(clients.requests, 66);
+  await cluster.clock.pass(30_000);
+  t.deepEqual([clients.count, clients.requests], [0, 0]);
+});
+
+test('P14: a member knows at most 4,096 clients', async (t) => {
+  const cluster = await startedCluster();
+  for (let count = 0; count < 4_097; count += 1)
+    (await stranger(cluster, 'w')).post({ type: 'probe', floor: 0, last: 0, open: [] });
+  t.like((await (await stranger(cluster, 'v')).send({ type: 'hello' }))[0], { isServing: false });
+  t.is(cluster.node('a').clients.count, 4_096);
+});
+
+test('P14: a malformed query gets an error, and causes no error in the member', async (t) => {
+  const cluster = await startedCluster();
+  const { send } = await stranger(cluster, 'w');
+  for (const service of ['locks/session', 'locks/holders', 'maps/keys', 'maps/page', 'maps/changes', 'constructor'])
+    for (const request of [null, 7, [null], { name: 1, session: 1, map: 'm', key: 'k', after: 0.5 }])
+      t.like(await send(queryOf(1, service, request)), [{ answer: { error: { code: 'PAXAKOS_INVALID' } } }]);
+  t.deepEqual([cluster.events('a', 'hookError'), cluster.node('a').clients.requests], [[], 0]);
+});
+
+test('messages: decoding never throws, whatever the bytes are', (t) => {
+  const bytes = fc
+    .array(fc.oneof(fc.nat(4), fc.nat(255)), { maxLength: 40 })
+    .map((rest) => new Uint8Array([1, ...rest]));
+  const decode = (each: Uint8Array): void => void [decodeClientMessage(each), decodeMemberMessage(each)];
+  t.notThrows(() => fc.assert(fc.property(bytes, decode), { numRuns: 2_000 }));
+});

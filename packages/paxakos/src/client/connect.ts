@@ -1,0 +1,49 @@
+import type { Client, ConnectOptions } from '@paxakos/client';
+import { type AnyLogEntry, InvalidError, type Transport } from '@paxakos/core';
+import { connectTransport } from '../bus/connect-transport.ts';
+import { stopOnSignals } from '../preset/stop-on-signals.ts';
+
+/** The options of `connect`. */
+export interface ClientOptions<Values = object> extends Omit<ConnectOptions<Values>, 'transport'> {
+  /** The bus: an address that `connectTransport` accepts, or a transport. */
+  readonly transport: string | Transport;
+  /**
+   * Stops the client on SIGTERM and SIGINT, and then ends the process, like the option of `startNode`.
+   * @defaultValue off
+   */
+  readonly stopOnSignals?: boolean;
+}
+
+/**
+ * Connects to a cluster as a client. A client has the locks, elections, maps and `append` of a node, but has no storage and does not vote.
+ *
+ * @returns The client, as soon as a member has answered.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened, or if no member is ready within 30 s.
+ * @example
+ * ```ts
+ * await using client = await connect({ transport: 'nats://10.0.0.1:4222', members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }] });
+ * await client.locks.using('report', async (lock) => write(lock.token));
+ * ```
+ */
+export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry>(
+  options: ClientOptions<Values>,
+): Promise<Client<Values, E>> {
+  if (typeof options !== 'object' || options === null)
+    throw new InvalidError('options', options, 'pass an object with transport and members to connect()');
+  const { transport, stopOnSignals: mustStop = false, ...rest } = options;
+  if (typeof mustStop !== 'boolean') throw new InvalidError('stopOnSignals', mustStop, 'pass true or false');
+  if (typeof transport === 'string' && /^zmq\+tcp:/i.test(transport) && rest.id === undefined) {
+    const remedy =
+      'members reach a client only if their address lists it; list the client there and pass its id, or use another bus';
+    throw new InvalidError('transport', transport, remedy, 'is a zmq+tcp address');
+  }
+  const start = async (): Promise<Client<Values, E>> => {
+    const client = await import('@paxakos/client');
+    return client.connect<Values, E>({
+      ...rest,
+      transport: typeof transport === 'string' ? await connectTransport(transport) : transport,
+    });
+  };
+  return mustStop ? stopOnSignals('connect', start) : start();
+}

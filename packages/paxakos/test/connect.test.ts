@@ -1,0 +1,28 @@
+// Goal: `connect` reaches the nodes of `startNode` by a bus address, and explains what it cannot do.
+import { freePort } from '@paxakos/servers';
+import test from 'ava';
+import { connect, startNode } from '../src/index.ts';
+
+const members = [{ id: 'a' }];
+
+test('connect: over zmq+tcp, a client works if the address lists it', async (t) => {
+  const transport = `zmq+tcp://a@127.0.0.1:${await freePort()},w@127.0.0.1:${await freePort()}`;
+  await using node = await startNode({ id: 'a', members, transport, maps: { config: true } });
+  await using client = await connect({ id: 'w', members, transport, maps: { config: true } });
+  await client.maps.config.set('limit', 10);
+  t.is((await node.maps.config.get('limit'))?.value, 10);
+  t.is(node.clients.count, 1);
+});
+
+test('connect: refuses a zmq+tcp address at once if the client has no id, and refuses invalid options', async (t) => {
+  const code = 'PAXAKOS_INVALID';
+  await t.throwsAsync(connect({ members, transport: 'zmq+tcp://0.0.0.0:7000' }), {
+    code,
+    message: /list the client there/,
+  });
+  await t.throwsAsync(connect({ members, transport: 'memory:', stopOnSignals: 1 as never }), {
+    code,
+    message: /stopOnSignals/,
+  });
+  await t.throwsAsync(connect(undefined as never), { code });
+});
