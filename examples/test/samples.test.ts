@@ -30,6 +30,13 @@ test('ready-made sample: a node holds a lock, and another node reads a shared va
   t.deepEqual(await run('ready-made'), ['a writes the report', 'c uses the limit 10']);
 });
 
+test('client sample: a client keeps its lock while its member stops', async (t) => {
+  t.deepEqual(await run('worker-client'), [
+    'the worker has set the limit to 10',
+    'the worker still holds the lock: true',
+  ]);
+});
+
 test('start-node sample: any node accepts appends, and knows the leader', async (t) => {
   t.regex((await run('start-node'))[0] ?? '', /^the sum is 7; [abc] leads$/);
 });

@@ -1,5 +1,5 @@
-// Goal: core also runs in browsers. Method: bundle each of its entry points for a browser, and run the bundle with only those globals that
-// browsers have.
+// Goal: core and the client also run in browsers. Method: bundle their entry points for a browser, and run each bundle with only those
+// globals that browsers have.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createContext, runInContext } from 'node:vm';
@@ -16,15 +16,16 @@ const web = {
   crypto,
   performance,
   queueMicrotask,
+  structuredClone,
 };
 
-async function bundle(entry) {
+async function bundle(entry, format = 'iife') {
   const { metafile, outputFiles } = await build({
     absWorkingDir: root,
     bundle: true,
     entryPoints: [entry],
-    format: 'iife',
-    globalName: 'entryPoint',
+    format,
+    ...(format === 'iife' && { globalName: 'entryPoint' }),
     logLevel: 'silent',
     metafile: true,
     platform: 'browser',
@@ -48,6 +49,14 @@ for (const entryPoint of ['index', 'contracts/index', 'plugin-kit/index', 'proto
     t.is(runInContext(`${text}; typeof entryPoint`, context), 'object');
   });
 }
+
+test('a client and its members run in a browser, over the in-memory bus', async (t) => {
+  const { text } = await bundle('examples/dist/browser-client.js', 'esm');
+  const lines = [];
+  const context = createContext({ ...web, setTimeout, clearTimeout, console: { log: (line) => lines.push(line) } });
+  await runInContext(`(async () => { ${text} })()`, context);
+  t.deepEqual(lines, ['worker writes the report', 'the member reads the limit 10']);
+});
 
 test('bundle: rejects a module that needs Node.js', async (t) => {
   await t.throwsAsync(bundle('scripts/bootstrap.mjs'), { message: /node:/ });

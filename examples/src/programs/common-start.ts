@@ -1,4 +1,12 @@
-import { type Elections, type Locks, type LocksOptions, type Maps, type MapsOptions, startNode } from 'paxakos';
+import {
+  connect,
+  type Elections,
+  type Locks,
+  type LocksOptions,
+  type Maps,
+  type MapsOptions,
+  startNode,
+} from 'paxakos';
 
 /** The parts of a node that the programs use. */
 export interface ProgramNode {
@@ -15,16 +23,16 @@ const {
   PAXAKOS_DATA: directory = `data/${id}`,
 } = process.env;
 
-/** Starts a node as the environment describes it. The node stops on SIGTERM and on Ctrl-C. */
-export function start(options: { readonly locks?: LocksOptions } = {}): Promise<ProgramNode> {
-  return startNode({
+/** Starts a node as the environment describes it, or a client if the id is not a member's. Both stop on SIGTERM and on Ctrl-C. */
+export function start({ locks = {} }: { readonly locks?: LocksOptions } = {}): Promise<ProgramNode> {
+  const options = {
     id,
     members: members.split(',').map((member) => ({ id: member })),
     transport: bus,
-    storage: directory,
     stopOnSignals: true,
-    elections: true,
     maps: { config: true } as MapsOptions<{ config: number }>,
-    locks: options.locks ?? true,
-  });
+    locks,
+  };
+  const isMember = options.members.some((member) => member.id === id);
+  return isMember ? startNode({ ...options, storage: directory, elections: true }) : connect(options);
 }

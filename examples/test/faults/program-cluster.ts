@@ -8,20 +8,22 @@ import type { ExecutionContext } from 'ava';
 
 export const programIds: readonly string[] = ['a', 'b', 'c'];
 
-/** Three processes that run one of the programs. They print into one file, so the order of the lines is the order of the events. */
+/** Three members that run one of the programs, and any clients. They print into one file, so its lines are in the order of the events. */
 export class ProgramCluster {
   readonly #program: string;
   readonly #folder: string;
+  readonly #bus: string;
   readonly #output: string;
   readonly #children = new Map<string, ChildProcess>();
   /** Everything that the processes have written to stderr. */
   errors = '';
 
-  constructor(t: ExecutionContext, name: string) {
-    this.#program = fileURLToPath(new URL(`../../src/programs/${name}.js`, import.meta.url));
+  constructor(t: ExecutionContext, name: string, bus?: string) {
+    this.#program = name;
     this.#folder = dataFolder(t);
+    this.#bus = bus ?? `zmq+ipc://${this.#folder}`;
     this.#output = join(this.#folder, 'output');
-    t.teardown(() => Promise.all(programIds.map((id) => this.end(id, 'SIGKILL'))));
+    t.teardown(() => Promise.all([...this.#children.keys()].map((id) => this.end(id, 'SIGKILL'))));
     for (const id of programIds) this.start(id);
   }
 
@@ -30,12 +32,18 @@ export class ProgramCluster {
     return readFileSync(this.#output, 'utf8').split('\n').slice(0, -1);
   }
 
-  start(id: string): void {
+  /** Starts a member, or a client if the id is not a member's. */
+  start(id: string, name: string = this.#program): void {
+    const program = fileURLToPath(new URL(`../../src/programs/${name}.js`, import.meta.url));
     appendFileSync(this.#output, `${id} starts\n`);
     const output = openSync(this.#output, 'a');
-    const bus = `zmq+ipc://${this.#folder}`;
-    const env = { ...process.env, PAXAKOS_ID: id, PAXAKOS_BUS: bus, PAXAKOS_DATA: join(this.#folder, `data-${id}`) };
-    const child = spawn(process.execPath, [this.#program], { env, stdio: ['pipe', output, 'pipe'] });
+    const env = {
+      ...process.env,
+      PAXAKOS_ID: id,
+      PAXAKOS_BUS: this.#bus,
+      PAXAKOS_DATA: join(this.#folder, `data-${id}`),
+    };
+    const child = spawn(process.execPath, [program], { env, stdio: ['pipe', output, 'pipe'] });
     closeSync(output);
     child.stderr?.on('data', (text) => {
       this.errors += text;

@@ -4,29 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { until } from '@paxakos/testing';
 import test from 'ava';
 import { ProgramCluster, programIds } from './program-cluster.ts';
-
-/** A use of the resource that a lock or an election protects. */
-interface Use {
-  readonly id: string;
-  readonly verb: string;
-  readonly token: number;
-}
-
-function usesIn(lines: readonly string[]): readonly Use[] {
-  return lines.flatMap((line) => {
-    const [, id = '', verb = '', token] = /^(\w) (\w+) .* with token (\d+)$/.exec(line) ?? [];
-    return token === undefined ? [] : [{ id, verb, token: Number(token) }];
-  });
-}
-
-/** Returns the uses that a resource with fencing accepts. */
-function accepted(uses: readonly Use[]): readonly Use[] {
-  let greatest = 0;
-  return uses.filter(({ token }) => {
-    greatest = Math.max(greatest, token);
-    return token === greatest;
-  });
-}
+import { accepted, type Use, usesIn } from './uses-in.ts';
 
 /** Pauses the holder, kills the next one, and stops the third one. Before and after each fault, waits for an orderly period. */
 async function disturb(cluster: ProgramCluster, isOrderly: (uses: readonly Use[]) => boolean): Promise<void> {

@@ -1,0 +1,88 @@
+// Goal: the lock, the cron leader and the configuration store also run as clients, and survive the loss of a member. Method: run the same
+// files as client processes, and check everything that they print.
+import { natsServer } from '@paxakos/servers';
+import { until } from '@paxakos/testing';
+import test from 'ava';
+import { ProgramCluster, programIds } from './program-cluster.ts';
+import { accepted, usesIn } from './uses-in.ts';
+
+const idsOf = (name: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, at) => `${name}${at}`);
+
+/** Lets a client set the limit, and waits until all watchers use it. Each change has the next limit, so limit and version are equal. */
+async function change(cluster: ProgramCluster, id: string, limit: number, watchers: readonly string[]): Promise<void> {
+  cluster.type(id, String(limit));
+  await untilSeen(cluster, limit, watchers);
+}
+
+async function untilSeen(cluster: ProgramCluster, limit: number, watchers: readonly string[]): Promise<void> {
+  await until(`all watchers see ${limit}`, () => {
+    if (cluster.errors !== '') throw new Error(cluster.errors);
+    const { lines } = cluster;
+    return watchers.every((watcher) => lines.includes(`${watcher} uses the limit ${limit} of version ${limit}`));
+  });
+}
+
+test.serial(
+  'programs: 50 client processes run the three programs over NATS, while each member is killed in turn',
+  async (t) => {
+    const nats = await natsServer();
+    t.teardown(() => nats[Symbol.asyncDispose]());
+    const cluster = new ProgramCluster(t, 'config', nats.url);
+    const [lockers, candidates, watchers] = [idsOf('lock', 17), idsOf('cron', 17), idsOf('config', 16)];
+    await change(cluster, 'a', 1, programIds);
+    // The watchers start first, because the others keep the members busy.
+    for (const id of watchers) cluster.start(id, 'config');
+    await untilSeen(cluster, 1, watchers);
+    for (const id of candidates) cluster.start(id, 'cron');
+    await cluster.untilPrinted('a client runs the job', (lines) => usesIn(lines).length > 0);
+    for (const id of lockers) cluster.start(id, 'lock');
+    let limit = 1;
+    for (const member of programIds) {
+      await cluster.end(member, 'SIGKILL');
+      await change(cluster, 'config0', ++limit, watchers);
+      await cluster.untilPrinted(
+        'the lock and the job go on',
+        (lines) => new Set(usesIn(lines).map(({ verb }) => verb)).size === 3,
+      );
+      cluster.start(member);
+      await change(cluster, member, ++limit, programIds);
+    }
+    await cluster.untilPrinted('each client has its turn', (lines) => {
+      const writers = new Set(usesIn(lines).map(({ id }) => id));
+      return lockers.every((id) => writers.has(id));
+    });
+    const jobs = () => accepted(usesIn(cluster.lines).filter(({ verb }) => verb === 'runs'));
+    const elected = jobs().at(-1)?.id as string;
+    await cluster.end(elected, 'SIGKILL');
+    await until('another client runs the job', () => jobs().at(-1)?.id !== elected);
+    const others = [...lockers, ...candidates, ...watchers].filter((id) => id !== elected);
+    t.deepEqual([...new Set(await Promise.all(others.map((id) => cluster.end(id, 'SIGTERM'))))], [0]);
+    t.is(cluster.errors, '');
+
+    const all = usesIn(cluster.lines);
+    const owners = new Map(all.map(({ token, id }) => [token, id]));
+    t.true(
+      all.every(({ token, id }) => owners.get(token) === id),
+      'each token has one holder',
+    );
+    const uses = accepted(all.filter(({ verb }) => verb !== 'runs'));
+    for (const [at, use] of uses.entries())
+      if (use.verb === 'writes') t.deepEqual(uses[at - 1], { ...use, verb: 'reads' });
+    const expected = Array.from({ length: limit }, (_, at) => `the limit ${at + 1} of version ${at + 1}`);
+    for (const id of watchers)
+      t.deepEqual(
+        cluster.lines.filter((line) => line.startsWith(`${id} uses`)),
+        expected.map((text) => `${id} uses ${text}`),
+      );
+    t.log(`${uses.length} uses of the lock accepted; ${new Set(jobs().map(({ token }) => token)).size} terms`);
+  },
+);
+
+test.serial('programs: a client runs over zmq+ipc, although no member knows its address', async (t) => {
+  const cluster = new ProgramCluster(t, 'config');
+  await change(cluster, 'a', 1, programIds);
+  cluster.start('worker');
+  await change(cluster, 'worker', 2, ['worker', ...programIds]);
+  t.is(await cluster.end('worker', 'SIGTERM'), 0);
+});
