@@ -17,6 +17,8 @@ const web = {
   performance,
   queueMicrotask,
   structuredClone,
+  // `TextEncoder` returns arrays of this realm, and a browser has only one.
+  Uint8Array,
 };
 
 async function bundle(entry, format = 'iife') {

@@ -1,3 +1,3 @@
 export { type Client, connect } from './connection/client.ts';
 export type { ConnectOptions } from './connection/connect-options.ts';
-export { type Clients, clients, type LaterThanClients } from './member/clients.ts';
+export { type Clients, type ClientsDecoration, clients } from './member/clients-decoration.ts';

@@ -13,8 +13,8 @@ export interface Clients extends ClientServices {
   readonly requests: number;
 }
 
-/** `locks` and `maps` must be added after `clients`, so that they can serve clients. */
-export type LaterThanClients = { readonly locks: Later; readonly maps: Later };
+/** The result of `clients`. `locks` and `maps` must be added after it, so that they can serve clients. */
+export type ClientsDecoration = Decoration<'clients', Clients, { readonly locks: Later; readonly maps: Later }>;
 
 /**
  * Creates a decoration that serves processes that are not members. They use `connect`. While no client exists, the decoration has no timer
@@ -26,9 +26,7 @@ export type LaterThanClients = { readonly locks: Later; readonly maps: Later };
  * const node = await createNode(options).with(trackLeadership()).with(delegation()).with(clients()).with(locks()).start();
  * ```
  */
-export function clients(
-  options: Readonly<Record<string, never>> = {},
-): Decoration<'clients', Clients, LaterThanClients> {
+export function clients(options: Readonly<Record<string, never>> = {}): ClientsDecoration {
   checkNames('clients', options, []);
   return defineDecoration()({
     name: 'clients',
