@@ -17,7 +17,7 @@ const id = 'worker';
 const client = await connect({ id, members, transport: network.transport(id), maps: { config: true } });
 await client.locks.using('report', () => console.log(`${client.id} writes the report`));
 await client.maps.config.set('limit', 10);
-console.log(`the member reads the limit ${(await c.maps.config.get('limit'))?.value}`);
+console.log(`the member reads the limit ${String((await c.maps.config.get('limit'))?.value)}`);
 
 await client.stop();
 await Promise.all([a.stop(), b.stop(), c.stop()]);

@@ -12,7 +12,7 @@ const client = await connect({ transport, members, maps });
 await client.locks.using('report', async (lock) => {
   await nodes.find(({ id }) => id === client.member)?.stop();
   await client.maps.config.set('limit', 10);
-  console.log(`the worker has set the limit to ${(await client.maps.config.get('limit'))?.value}`);
+  console.log(`the worker has set the limit to ${String((await client.maps.config.get('limit'))?.value)}`);
   console.log(`the worker still holds the lock: ${lock.isHeld}`);
 });
 

@@ -21,7 +21,7 @@ import { type Client, type Clients, type ConnectOptions, clients, connect } from
 export type AddEntry = LogEntry<'add', { readonly amount: number }, number>;
 
 /** A state whose outcome is the sum of all amounts. */
-export class Sum {
+class Sum {
   readonly entryTypes = ['add'];
   sum: number;
 

@@ -26,14 +26,17 @@ test('maps: a client sets, reads and deletes keys, and a watch sees each change 
 });
 
 test('maps: a stale read never goes back, even after a move to a member that lags', async (t) => {
-  const cluster = await startedCluster();
+  const cluster = await startedCluster(7, { flags: { heartbeats: false, ensureLeadership: false } });
   const { clock, network } = cluster;
   const client = await cluster.connect('w');
-  for (const id of ['a', 'b']) network.link(id, 'c').set({ delayMs: 900 });
+  network.partition(['c']);
   await clock.run(client.maps.config.set('k', 1));
-  network.cut('w', 'a');
-  network.cut('w', 'b');
-  t.is((await clock.run(client.maps.config.get('k', { consistency: 'stale' })))?.value, 1);
+  network.partition(['c', 'w']);
+  const reading = client.maps.config.get('k', { consistency: 'stale' });
+  await clock.pass(2_000);
+  t.is(client.member, 'c');
+  network.heal();
+  t.is((await clock.run(reading))?.value, 1);
 });
 
 test('maps: a linearizable read at a member that lags sees the change of another process', async (t) => {
@@ -58,7 +61,10 @@ test('maps: the transactions of several clients are atomic, even if one key name
       return stock.get(key) as number;
     });
   const sums = await clock.run(Promise.all([...all, ...all, ...all].map(increase)));
-  t.deepEqual(sums.sort(), [1, 2, 3, 4, 5, 6, 7, 8, 9]);
+  t.deepEqual(
+    sums.sort((x, y) => x - y),
+    [1, 2, 3, 4, 5, 6, 7, 8, 9],
+  );
   const endless = all[0]?.maps.transaction(({ stock }) => {
     for (let key = 0; stock.get(`${key}`) === undefined; ) key += 1;
   });

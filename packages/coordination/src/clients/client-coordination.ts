@@ -14,7 +14,7 @@ export interface ClientCoordination<Values> {
   readonly elections: Elections;
   readonly maps: Maps<Values>;
   /** Ends all locks and terms, and waits for a limited time until the members have removed them. Never rejects. */
-  handOver(): Promise<void>;
+  handOver(this: void): Promise<void>;
 }
 
 /**
