@@ -105,7 +105,8 @@ class Tracker {
     if (to === 'leading' && number !== undefined) {
       this.#own = number;
       this.#note(number, node.committed + 1, node.committed, clock.now());
-    } else if (from === 'leading' && own !== undefined) {
+    } else if (own !== undefined && (from === 'leading' || from === 'cutOff') && to !== 'cutOff') {
+      // A leader that is cut off keeps its mandate, and may lead under the same number again.
       for (const view of [this.lax, this.strict]) view.end(own, node.committed);
     }
     this.#refresh();

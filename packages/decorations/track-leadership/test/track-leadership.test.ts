@@ -430,3 +430,20 @@ test('trackLeadership: throws if an option is unknown or invalid', (t) => {
     message: /ranges .*the options are rangesMax/,
   });
 });
+
+test('trackLeadership: a leader sees itself as the leader again after it was cut off', async (t) => {
+  const link = defineDecoration()({
+    name: 'link',
+    inert: { reportCutOff: (_isCutOff: boolean) => {} },
+    install: ({ reportCutOff }) => ({ reportCutOff }),
+  });
+  const decorate = (builder: NodeBuilder<TestState, object>) => builder.with(trackLeadership()).with(link);
+  const nodes = await new DecoratedCluster({ decorate }).startAll();
+  await nodes.append('a', add());
+  const a = nodes.node('a');
+  a.link.reportCutOff(true);
+  t.is(a.status, 'cutOff');
+  a.link.reportCutOff(false);
+  t.deepEqual([a.trackLeadership.lax.leader, a.trackLeadership.strict.leader], ['a', 'a']);
+  await nodes.stopAll();
+});
