@@ -17,6 +17,9 @@ export interface Destination {
   readonly mustLead: boolean;
 }
 
+/** The time after a restart during which a node assumes that the cluster has a leader, in milliseconds. */
+const afterRestartMs = 1_000;
+
 /** Decides where appends go: to the leader, or to the node that the application chooses. */
 export class AppendRouter {
   readonly #host: DecorationHost;
@@ -24,6 +27,8 @@ export class AppendRouter {
   readonly #choose: ((context: DelegateeContext) => NodeId | undefined) | undefined;
   /** The greatest coordination number seen in a bid for leadership, and the time at which it was seen. */
   #greatest: { readonly number: CoordNum | undefined; readonly at: number } = { number: undefined, at: 0 };
+  #guessesUntil = Number.NEGATIVE_INFINITY;
+  #guesses = 0;
 
   constructor(
     host: DecorationHost,
@@ -33,6 +38,9 @@ export class AppendRouter {
     this.#host = host;
     this.#leadership = leadership;
     this.#choose = choose;
+    host.onEvent('init', () => {
+      if (host.node.committed > 0) this.#guessesUntil = host.clock.now() + afterRestartMs;
+    });
     leadership.lax.onChange(({ ranges }) => {
       const number = ranges.at(-1)?.number;
       if (number !== this.#greatest.number) this.#greatest = { number, at: host.clock.now() };
@@ -65,6 +73,11 @@ export class AppendRouter {
     return strict.leader !== undefined && (last?.lastDirectiveAt ?? 0) > this.#greatest.at ? strict.leader : lax.leader;
   }
 
+  /** Returns true if appends for the leader may stay with this peer. */
+  mayLead(peer: NodeId): boolean {
+    return this.isLocal ? this.#mayGuess : this.leader === peer;
+  }
+
   /** Calls `listener` whenever a different node may lead. */
   onChange(listener: () => void): void {
     this.#leadership.lax.onChange(listener);
@@ -76,10 +89,28 @@ export class AppendRouter {
    */
   next(entry: AnyLogEntry, attempts: number, error: AppendError | undefined): Destination | undefined {
     const { leader } = this;
-    if (this.isLocal) return undefined;
+    if (this.isLocal) return this.#guess();
     if (this.#choose === undefined) return leader === undefined ? undefined : { peer: leader, mustLead: true };
     const peer = this.#ask({ entry, leader, attempts, error });
     return peer === undefined || peer === this.#host.node.id ? undefined : { peer, mustLead: false };
+  }
+
+  /**
+   * Returns any other member if this node has just restarted, and has not seen the leader yet. That member appends the entry or names the
+   * leader. If this node appended the entry itself, it would depose a healthy leader.
+   */
+  #guess(): Destination | undefined {
+    if (!this.#mayGuess) return undefined;
+    const { node } = this.#host;
+    const others = node.members.all.filter(({ id }) => id !== node.id);
+    this.#guesses += 1;
+    const peer = others[this.#guesses % others.length]?.id;
+    return peer === undefined ? undefined : { peer, mustLead: true };
+  }
+
+  get #mayGuess(): boolean {
+    const { clock, node } = this.#host;
+    return (node.status === 'following' || node.status === 'lagging') && clock.now() < this.#guessesUntil;
   }
 
   #ask(context: DelegateeContext): NodeId | undefined {

@@ -199,7 +199,7 @@ export class Delegator implements AppendSender {
       codec: host.codec,
       channel,
       info: () => host.node.members.all.find(({ id }) => id === peer) ?? { id: peer },
-      isStillWanted: () => !router.isLocal && router.leader === peer,
+      isStillWanted: () => router.mayLead(peer),
       times,
     });
     this.#sessions.set(peer, session);

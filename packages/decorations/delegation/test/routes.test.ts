@@ -164,7 +164,11 @@ test('AppendRouter: a lagging node chooses the node with the greatest coordinati
     leaderOf: () => undefined,
     onChange: () => () => {},
   };
-  const router = new AppendRouter({ node } as never, { lax: suspended, strict: suspended }, undefined);
+  const router = new AppendRouter(
+    { node, clock: { now: () => 0 }, onEvent: () => {} } as never,
+    { lax: suspended, strict: suspended },
+    undefined,
+  );
   t.deepEqual(router.next(add(), 0, undefined), { peer: 'a', mustLead: true });
   for (const [status, leader] of [
     ['disoriented', 'a'],
