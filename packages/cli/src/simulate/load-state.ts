@@ -9,7 +9,7 @@ export type StateOptions = Omit<SimulationOptions, 'seed' | 'profile' | 'nodes' 
   Pick<CampaignOptions, 'requires'>;
 
 /** The type of each option. */
-const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolean'>> = {
+const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolean' | 'string'>> = {
   state: 'function',
   workload: 'function',
   invariant: 'function',
@@ -18,6 +18,7 @@ const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolea
   models: 'object',
   reads: 'function',
   consistencies: 'object',
+  sessions: 'string',
   unchecked: 'object',
   operatorInstallsSnapshots: 'boolean',
   requireUnpromptedLeader: 'boolean',

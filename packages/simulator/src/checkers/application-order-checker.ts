@@ -1,5 +1,5 @@
 // Order of application: a state applies each of the log's application entries once, in round order. It never applies an entry before the
-// entry is committed (P12).
+// entry is committed (P12). It skips exactly those entries whose session tickets are used up or have expired.
 import type { RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { InferredLog } from '../observe/inferred-log.ts';
@@ -42,9 +42,11 @@ export class ApplicationOrderChecker implements Checker {
     if (round <= before) this.#reportViolation(`${life.node} applies round ${round} after ${before}`);
     for (let between = before + 1; between < round; between += 1) {
       const entry = this.#log.committed.get(between);
-      if (entry === undefined || entry.kind === 'application')
+      if (entry === undefined || (entry.kind === 'application' && this.#log.model?.skipped.has(between) !== true))
         this.#reportViolation(`${life.node} applies round ${round} after ${before}, and skips ${between}`);
     }
+    const reason = this.#log.model?.skipped.get(round)?.reason;
+    if (reason !== undefined) this.#reportViolation(`${life.node} applies ${id} in round ${round} under ${reason}`);
     const entry = this.#log.committed.get(round);
     if (entry === undefined || new TextDecoder().decode(entry.id) !== id)
       this.#reportViolation(`${life.node} applies ${id} in round ${round}, but that entry is not committed there`);

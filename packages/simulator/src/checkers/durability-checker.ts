@@ -168,6 +168,8 @@ export class DurabilityChecker implements Checker {
   #checkAcknowledged({ entry }: Operation, round: RoundNum): void {
     const held = textOf(this.#log.committed.get(round));
     if (held !== entry.id) this.#reportViolation(`${entry.id} was acknowledged, but round ${round} contains ${held}`);
+    if (this.#log.model?.skipped.has(round) === true)
+      this.#reportViolation(`${entry.id} was acknowledged in round ${round}, where it has no effect`);
   }
 }
 

@@ -1,5 +1,5 @@
-// Integrity: the log contains only entries that were appended, and contains them unchanged. Each entry appears at most once,
-// regardless of how often its append was retried.
+// Integrity: the log contains only entries that were appended, and contains them unchanged. Each entry takes effect at most once,
+// regardless of how often its append was retried. Only an entry with a session ticket may have further copies in the log.
 import type { AnyLogEntry, RoundNum } from '@paxakos/core/contracts';
 import type { InferredLog } from '../observe/inferred-log.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';

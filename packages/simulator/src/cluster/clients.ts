@@ -104,7 +104,8 @@ export class Clients {
     const { life, node } = host;
     if (life === undefined || node === undefined) return Promise.resolve(false);
     this.appends += 1;
-    const operation: Operation = { entry, node: host.id, ordinal: this.appends };
+    const hasTicket = options.session !== undefined;
+    const operation: Operation = { entry, node: host.id, ordinal: this.appends, hasTicket };
     const pending: Pending = { operation, life, isAhead: options.round !== undefined };
     this.#pending.add(pending);
     this.#world.observe({ type: 'invoked', operation });
@@ -121,7 +122,8 @@ export class Clients {
               operation,
               settled: { kind: 'applied', round: commit.round, outcome },
             });
-        } catch {
+        } catch (error) {
+          if (hasTicket) this.#world.reportViolation('append', `${entry.id} has no outcome: ${String(error)}`);
           this.#unknown(pending);
         }
         return true;
@@ -172,7 +174,9 @@ export class Clients {
       return;
     }
     const { code, effect } = error;
-    const other = effect === 'none' && !this.#isOver && this.#random.chance(0.5) ? this.someHost() : undefined;
+    // The client that holds a ticket repeats the append itself.
+    const mayRepeat = effect === 'none' && !this.#isOver && operation.hasTicket !== true;
+    const other = mayRepeat && this.#random.chance(0.5) ? this.someHost() : undefined;
     const isFinal = other === undefined;
     this.#world.observe({ type: 'settled', operation, settled: { kind: 'failed', code, effect, isFinal } });
     if (other !== undefined)

@@ -46,6 +46,8 @@ export interface Plan {
 export interface PlanLimits extends FaultLimits {
   /** The number of founders; `undefined` if the seed determines it. */
   readonly nodes: number | undefined;
+  /** True if clients append thousands of entries. The plan then has a wide window and large queues, so that the entries commit in time. */
+  readonly isFlooded?: boolean;
   readonly horizonMs: number;
 }
 
@@ -60,6 +62,9 @@ const large = { pages: 64, fillingBytesMax: 100_000, snapshotEveryBytes: 1_000_0
 /** A 24 MiB state. Only one seed in every 512 uses it. */
 const huge = { ...large, pages: 768 } as const;
 
+/** The settings for thousands of entries. Each snapshot then contains a large session table, so snapshots are less frequent. */
+const flooded = { window: 64, fillingBytesMax: 1, segmentBytes: 262_144, snapshotEveryBytes: 300_000 } as const;
+
 /** Returns the plan of a seed. */
 export function planOf(seed: number, limits: PlanLimits): Plan {
   const random = new SeededRandom(seed, 'plan');
@@ -70,7 +75,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
   const all = [...founders, ...spares];
   const isForgetful = profile !== 'calm' && size > 2 && random.chance(0.3);
   const volatile = isForgetful ? random.sample(all, random.chance(0.3) ? all.length : 1 + random.below(2)) : [];
-  const isSmall = random.chance(0.3);
+  const isSmall = random.chance(0.3) && limits.isFlooded !== true;
   const planKind = planKindOf(seed, size, profile);
   const plan: Omit<Plan, 'faults' | 'namesCluster' | 'statesVersions'> = {
     founders,
@@ -101,6 +106,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
     appendsPerSecond: random.pick([20, 40, 80]),
     burstMax: random.pick([1, 4, 12]),
     restores: profile !== 'none' && random.fork('restore').chance(0.1),
+    ...(limits.isFlooded === true && flooded),
     ...(profile !== 'none' && seed % 64 === 11 && (seed % 512 === 267 ? huge : large)),
   };
   const faults = [...faultsOf(plan, limits, planKind, random), ...secondSetOf(seed, plan, profile)];

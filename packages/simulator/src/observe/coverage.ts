@@ -1,6 +1,6 @@
 import type { CommunicatorTrouble, Message, NodeId, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
-import type { Observation } from './observation.ts';
+import type { Observation, Operation, OperationResult } from './observation.ts';
 
 /** A state counts as far behind once it trails the log by this many rounds. */
 const farBehind = 50;
@@ -12,6 +12,8 @@ export class Coverage {
   readonly #committed = new WeakMap<Life, RoundNum>();
   /** For each outdated node, the round of the first entry that its code does not handle. */
   readonly #outdated = new Map<NodeId, RoundNum>();
+  /** For each node, the round of the last snapshot that it has restored or installed. */
+  readonly #snapshots = new Map<NodeId, RoundNum>();
   readonly #prepared = new Map<string, number>();
   readonly #proposed = new Map<string, string>();
 
@@ -26,8 +28,10 @@ export class Coverage {
       case 'event':
         if (observation.event.type === 'commit') this.#committed.set(observation.life, observation.event.round);
         if (observation.event.type === 'outdated') this.#outdated.set(observation.life.node, observation.event.round);
+        if (observation.event.type === 'install') this.#snapshots.set(observation.life.node, observation.event.round);
         return this.#event(observation.event);
       case 'started':
+        this.#snapshots.delete(observation.life.node);
         if (observation.as === 'resume') this.count('a node resumes');
         if (observation.as === 'recover') this.count('a node recovers');
         if (observation.as === 'join') this.count('a node joins');
@@ -41,6 +45,7 @@ export class Coverage {
         if (observation.bytes > 20_000_000) this.count('a snapshot of tens of megabytes is stored');
         return this.count('a snapshot is stored');
       case 'restored':
+        this.#snapshots.set(observation.life.node, observation.image.round);
         return this.count('a snapshot is restored');
       case 'applied':
         if ((this.#committed.get(observation.life) ?? 0) >= observation.round + farBehind)
@@ -53,10 +58,7 @@ export class Coverage {
         if (observation.entry.type === 'window') this.count('a window change is applied');
         return;
       case 'settled':
-        if (observation.settled.kind !== 'failed') return;
-        this.count(`append: ${observation.settled.code}`);
-        if (observation.settled.effect === 'unknown') this.count('an append in doubt');
-        return;
+        return this.#settled(observation.operation, observation.settled);
       case 'written':
         for (const record of observation.records) {
           if (record.type === 'accept' && record.entries.some(({ kind }) => kind === 'noop'))
@@ -65,6 +67,14 @@ export class Coverage {
             this.count('a rejoin is accepted');
         }
     }
+  }
+
+  #settled({ hasTicket, node }: Operation, settled: OperationResult): void {
+    if (settled.kind === 'applied' && hasTicket === true && settled.round <= (this.#snapshots.get(node) ?? 0))
+      this.count('an outcome comes from a snapshot');
+    if (settled.kind !== 'failed') return;
+    this.count(`append: ${settled.code}`);
+    if (settled.effect === 'unknown') this.count('an append in doubt');
   }
 
   #event(event: PaxakosEvent): void {

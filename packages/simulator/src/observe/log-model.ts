@@ -10,9 +10,11 @@ import type {
   NodeId,
   RoundNum,
 } from '@paxakos/core/contracts';
-import { changeOf, payloadOf } from '@paxakos/core/formats';
+import { changeOf, payloadOf, ticketBytesOf } from '@paxakos/core/formats';
+import { ByteReader, readTicket } from '@paxakos/core/plugin-kit';
 import type { Backup } from '../cluster/backup.ts';
 import { MembershipModel, type Voters } from './membership-model.ts';
+import { SessionModel, type SkipReason } from './session-model.ts';
 
 /** The results of a round, as derived from the log. */
 export interface ModelRound {
@@ -45,7 +47,13 @@ export class LogModel {
   readonly #rounds: ModelRound[];
   /** Every incarnation that has ever been in the founding or in the log. */
   readonly named: Set<IncarnationId>;
+  /** The application entries that take effect, by round. */
   readonly entries: (AnyLogEntry | undefined)[];
+  /** The application entries that have no effect because of their tickets, by round. */
+  readonly skipped: Map<RoundNum, { readonly id: string; readonly reason: SkipReason }> = new Map();
+  // A restored cluster begins with an empty model, because no client uses a session of the former cluster there.
+  readonly #sessions = new SessionModel();
+  readonly #reader = new ByteReader();
 
   constructor(founding: Founding, { backup, factory, codec, digest }: ModelParts) {
     const { members, concurrency, incarnations } = founding;
@@ -98,7 +106,7 @@ export class LogModel {
     let { digest } = this.#rounds.at(-1) as ModelRound;
     let outcome: unknown;
     let value: AnyLogEntry | undefined;
-    if (entry.kind === 'application') {
+    if (entry.kind === 'application' && !this.#skips(round, entry)) {
       const id = new TextDecoder().decode(entry.id);
       value = { ...(this.#codec.decode(payloadOf(entry)) as { type: string }), id };
       outcome = this.#applyToState(round, value);
@@ -111,6 +119,15 @@ export class LogModel {
     const { members, concurrency } = membership;
     this.#rounds.push({ outcome, digest, members, concurrency });
     this.entries.push(value);
+  }
+
+  #skips(round: RoundNum, entry: Entry): boolean {
+    const bytes = ticketBytesOf(entry);
+    if (bytes === undefined) return false;
+    this.#reader.open(bytes);
+    const reason = this.#sessions.take(readTicket(this.#reader), round);
+    if (reason !== undefined) this.skipped.set(round, { id: new TextDecoder().decode(entry.id), reason });
+    return reason !== undefined;
   }
 
   #applyToState(round: RoundNum, value: AnyLogEntry): unknown {

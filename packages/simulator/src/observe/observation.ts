@@ -22,6 +22,8 @@ export interface Operation {
   readonly ordinal: number;
   /** True for a read. The entry of a read is never appended. */
   readonly isRead?: boolean;
+  /** True for an append with a session ticket. Several operations with the same entry may then be in progress at once. */
+  readonly hasTicket?: boolean;
 }
 
 /** The result of an operation. */

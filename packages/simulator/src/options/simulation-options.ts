@@ -13,6 +13,8 @@ import { type ProfileName, profileNames } from './profile-name.ts';
 /** The default duration of the faults, in simulated milliseconds. */
 export const horizonMsDefault = 8_000;
 
+const sessionUses = ['none', 'lasting', 'expiring'] as const;
+
 /** The options of `simulate` and `shrink`. */
 export interface SimulationOptions<S extends AnyState = AnyState, Apis extends object = object>
   extends Application<S, Apis> {
@@ -53,6 +55,12 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    * @defaultValue `['linearizable']`
    */
   readonly consistencies?: readonly Consistency[];
+  /**
+   * With `'lasting'`, further clients append with session tickets, lose answers, and repeat their appends on other nodes. `'expiring'` adds
+   * thousands of appends to each run, so that the nodes must forget sessions or tickets.
+   * @defaultValue `'none'`
+   */
+  readonly sessions?: 'none' | 'lasting' | 'expiring';
   /**
    * The names of checkers to leave out, such as `'state equality'`.
    * @defaultValue none
@@ -110,6 +118,7 @@ export interface CheckedSimulation {
   readonly models: readonly SequentialModel[];
   readonly reads: ((id: string, random: SeededRandom) => SimulatedRead<AnyState>) | undefined;
   readonly consistencies: readonly Consistency[];
+  readonly sessions: (typeof sessionUses)[number];
   readonly unchecked: readonly string[];
   readonly operatorInstallsSnapshots: boolean;
   readonly requireUnpromptedLeader: boolean;
@@ -137,6 +146,9 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
     throw new InvalidError('nodes', nodes, 'pass an integer from 1 to 7');
   if (!(horizonMs >= 0 && horizonMs <= 3_600_000))
     throw new InvalidError('horizonMs', horizonMs, 'pass milliseconds of simulated time, from 0 to 3,600,000');
+  const { sessions = 'none' } = options;
+  if (!sessionUses.includes(sessions))
+    throw new InvalidError('sessions', sessions, `pass one of ${sessionUses.join(', ')}`);
   checkLists(options);
   const changes = options.changes ?? (state === undefined ? testbedChanges : {});
   return {
@@ -149,6 +161,7 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
     models: options.models ?? (state === undefined ? sequentialModels : []),
     reads: (options.reads ?? (state === undefined ? testbedRead : undefined)) as CheckedSimulation['reads'],
     consistencies: options.consistencies ?? ['linearizable'],
+    sessions,
     unchecked: options.unchecked ?? [],
     operatorInstallsSnapshots: options.operatorInstallsSnapshots ?? true,
     requireUnpromptedLeader: options.requireUnpromptedLeader ?? false,
@@ -161,6 +174,7 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
       horizonMs,
       canAdmit: changes.admit !== undefined && changes.dismiss !== undefined,
       canResize: changes.window !== undefined,
+      isFlooded: sessions === 'expiring',
     },
     nodes,
     keep: options.keep,

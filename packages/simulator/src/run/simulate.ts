@@ -1,5 +1,6 @@
 import type { AnyState } from '@paxakos/core';
 import { jsonCodec } from '@paxakos/core';
+import { SessionClients } from '../cluster/session-clients.ts';
 import type { Violation } from '../cluster/simulated-environment.ts';
 import { Surveyor } from '../cluster/surveyor.ts';
 import { World } from '../cluster/world.ts';
@@ -46,7 +47,7 @@ export interface SimulationResult {
   readonly judgedMs: number;
   /** The number of objects whose histories were too complex to check for linearizability. */
   readonly undecided: number;
-  /** The command that replays the run. It omits `--state`, so add that option if you simulate your own state. */
+  /** The command that replays the run. It omits `--state`, so add that option if you simulate your own state or sessions. */
   readonly replay: string;
 }
 
@@ -104,6 +105,7 @@ async function run(
   if (world.plan.founders.length === 1) world.count('a cluster of one');
   nemesis.plan(faults);
   world.clients.begin();
+  beginSessions(world, checked);
   const surveyor = new Surveyor(world);
   surveyor.begin();
   try {
@@ -114,6 +116,7 @@ async function run(
   } catch (error) {
     world.reportViolation('simulation', String((error as Error).stack ?? error));
   }
+  for (const { reason } of world.log.model?.skipped.values() ?? []) world.count(`skipped: ${reason}`);
   world.end();
   return {
     seed,
@@ -133,6 +136,14 @@ async function run(
     undecided: world.undecided,
     replay: replayOf(checked),
   };
+}
+
+function beginSessions(world: World, { seed, sessions }: CheckedSimulation): void {
+  if (sessions === 'none') return;
+  const clients = new SessionClients(world);
+  clients.begin();
+  // A flood of tickets is four times as long as a flood of sessions, so fewer seeds get one.
+  if (sessions === 'expiring') void clients.flood(seed % 4 === 3 ? 'tickets' : 'sessions');
 }
 
 function replayOf({ seed, limits, keep, nodes }: CheckedSimulation): string {

@@ -1,4 +1,4 @@
-// Goal: no append is lost, committed twice or wrongly reported as cancelled if clients append on any node while nodes crash, stop,
+// Goal: no append is lost, applied twice or wrongly reported as cancelled if clients append on any node while nodes crash, stop,
 // are cut off and lose messages. Method: the simulator's checkers, and a check that delegation was in use.
 import { campaign } from '@paxakos/simulator';
 import { trackLeadership } from '@paxakos/track-leadership';
@@ -10,7 +10,8 @@ test('H51-H54: under faults, delegated appends are durable and linearizable, and
   const { failures, unmet } = await campaign({
     seeds: Number(process.env.SEEDS ?? 15),
     from: Number(process.env.FROM ?? 1),
-    requires: ['fault: crash', 'read: linearizable'],
+    sessions: 'lasting',
+    requires: ['fault: crash', 'read: linearizable', 'skipped: a repeated ticket', 'a repeated append succeeds'],
     decorate: (builder) => builder.with(trackLeadership()).with(delegation()),
     drive(node, { clock, reportViolation, signal }) {
       const look = (): void => {
