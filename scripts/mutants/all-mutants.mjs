@@ -3,6 +3,7 @@ import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
 import { restartMutants } from './restart-mutants.mjs';
+import { sessionMutants } from './session-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 
 /** All mutants, in the order in which `npm run mutants` lists them. */
@@ -12,5 +13,6 @@ export const allMutants = [
   ...claimMutants,
   ...identityMutants,
   ...restartMutants,
+  ...sessionMutants,
   ...storageMutants,
 ];

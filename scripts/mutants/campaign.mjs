@@ -1,10 +1,25 @@
-// Simulates one seed after another until one fails. The arguments are the folder of the simulator and the maximum number of seeds.
+// Simulates one seed after another until one fails. The arguments are the folder of the simulator, the maximum number of seeds, and the
+// name of a variant.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const [simulator = '.', seeds = '100'] = process.argv.slice(2);
-const { campaign } = await import(pathToFileURL(join(simulator, 'dist/index.js')).href);
-const { runs, failures } = await campaign({ seeds: Number(seeds), failuresMax: 1, requires: [] });
+const [simulator = '.', seeds = '100', variant = 'plain'] = process.argv.slice(2);
+const load = (folder) => import(pathToFileURL(join(simulator, folder, 'dist/index.js')).href);
+
+const variants = {
+  plain: () => ({}),
+  sessions: () => ({ sessions: 'lasting' }),
+  expiry: () => ({ sessions: 'expiring', nodes: 3, unchecked: ['memory'], from: 2 }),
+  async delegation() {
+    const { trackLeadership } = await load('../decorations/track-leadership');
+    const { delegation } = await load('../decorations/delegation');
+    return { decorate: (builder) => builder.with(trackLeadership()).with(delegation()) };
+  },
+};
+
+const { campaign } = await load('.');
+const options = { ...(await variants[variant]()), seeds: Number(seeds), failuresMax: 1, requires: [] };
+const { runs, failures } = await campaign(options);
 const [failure] = failures;
 if (failure !== undefined) {
   const { checker, problem } = failure.violation ?? {};

@@ -21,11 +21,11 @@ function explorer(states) {
 }
 
 /** Runs a program, and passes it the folder of a package and the number of seeds to try. The program prints how many seeds it needed. */
-function seeded(name, program, folder, seeds) {
+function seeded(name, program, folder, seeds, ...args) {
   return {
     name,
     async detect(sandbox) {
-      const { code, output } = await sandbox.run(folder, [program, sandbox.path(folder), `${seeds}`]);
+      const { code, output } = await sandbox.run(folder, [program, sandbox.path(folder), `${seeds}`, ...args]);
       if (code === 0) return undefined;
       const [, after, rule] = /KILLED after (\d+ seeds?): (.*)/.exec(output) ?? [];
       return { after: after ?? '', rule: rule ?? (code === undefined ? 'never ends' : lastLine(output)) };
@@ -93,6 +93,11 @@ const ofCore = [
   tests('core', 'campaigns/faults'),
   explorer(150_000),
 ];
+const ofSessions = [
+  seeded('simulator with sessions', campaign, 'simulator', 3, 'sessions'),
+  seeded('simulator with expiring sessions', campaign, 'simulator', 2, 'expiry'),
+];
+const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 100, 'delegation')];
 const ofStorage = [
   tests('storage-fs', 'poison', 'retention'),
   tests('storage-fs', 'damage'),
@@ -104,5 +109,7 @@ const ofStorage = [
 
 /** Returns the detectors for a mutant, the cheapest first. They run in this order until one of them finds the bug. */
 export function detectorsOf(mutant) {
+  if (mutant.file.startsWith('packages/decorations/delegation/')) return ofDelegation;
+  if (/^H5[12] /.test(mutant.title)) return ofSessions;
   return mutant.file.startsWith('packages/storage-fs/') ? ofStorage : [...likelyTestsOf(mutant), ...ofCore];
 }

@@ -240,7 +240,7 @@ const log = [
   ...mutantsOf('packages/core/src/node/read-state.ts', [
     [
       'H19 a linearizable read does not ask the other nodes',
-      "if (consistency === 'linearizable') await core.readQueue.wait(signal);",
+      'if (isLinearizable) await core.readQueue.wait(signal);',
       '',
     ],
   ]),

@@ -7,7 +7,8 @@ import { transformSync } from 'esbuild';
 import { root } from '../bootstrap.mjs';
 import { mutated } from './mutants-of.mjs';
 
-const packages = ['core', 'storage-fs', 'conformance', 'simulator', 'explorer'];
+const decorations = ['decorations/track-leadership', 'decorations/delegation'];
+const packages = ['core', 'storage-fs', 'conformance', 'simulator', 'explorer', ...decorations];
 /** The packages whose tests are compiled in the sandbox. */
 const tested = ['core', 'storage-fs'];
 /**
@@ -56,9 +57,10 @@ export class MutantSandbox {
 
   /** Puts a bug into the sandbox. Returns a function that removes it. */
   plant(mutant) {
-    const [, name, path] = /^packages\/([^/]+)\/src\/(.*)\.ts$/.exec(mutant.file);
+    const [, name, path] = /^packages\/(.+?)\/src\/(.*)\.ts$/.exec(mutant.file);
     const code = compiled(mutated(mutant, readFileSync(join(root, mutant.file), 'utf8')));
-    const places = ['dist', 'build/src'].map((folder) => join(this.path(name), folder, `${path}.js`));
+    const folders = tested.includes(name) ? ['dist', 'build/src'] : ['dist'];
+    const places = folders.map((folder) => join(this.path(name), folder, `${path}.js`));
     const before = places.map((place) => readFileSync(place));
     for (const place of places) writeFileSync(place, code);
     return () => {

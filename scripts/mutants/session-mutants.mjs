@@ -1,0 +1,33 @@
+// Bugs in the rules that let an append with a session ticket take effect once, and report its result honestly.
+import { mutantsOf } from './mutants-of.mjs';
+
+export const sessionMutants = [
+  ...mutantsOf('packages/core/src/node/session-table.ts', [
+    ['H51 a session admits a ticket that has already taken effect', ' && !record.appends.has(number)', ''],
+    ['H51 a session admits an acknowledged ticket', 'number > record.settled && ', ''],
+    ['H52 an expired session is treated as new', 'since >= this.#sinceMin && ', ''],
+    [
+      'H52 a session does not settle a ticket that it forgets',
+      'record.settled = Math.max(record.settled, oldest.number);',
+      '',
+    ],
+  ]),
+  ...mutantsOf('packages/core/src/node/open-snapshot.ts', [
+    ['H52 snapshots leave out the session table', 'of image.sessions ?? [])', 'of [])'],
+  ]),
+  ...mutantsOf('packages/core/src/node/append-once.ts', [
+    ['H51 a repeated append of a session reports the round of its copy', 'return outcome.first;', 'return commit;'],
+  ]),
+  ...mutantsOf('packages/decorations/delegation/src/delegated-append.ts', [
+    [
+      'H53 delegation reports no effect after a doubtful attempt in its session',
+      "if (result.type === 'left') this.#doubt ??= result.error;",
+      '',
+    ],
+    [
+      'H54 delegation repeats a doubtful attempt under a new ticket of its session',
+      'if (this.#attempt.ticket === undefined && this.#options.round === undefined)',
+      'if (this.#options.session === undefined && this.#options.round === undefined)',
+    ],
+  ]),
+];
