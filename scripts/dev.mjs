@@ -130,6 +130,7 @@ const commands = {
   bench: (args) => foreground('@paxakos/bench', 'bench/dist/main.js', args),
   simulate: (args) => foreground('@paxakos/integration', 'integration/dist/main.js', args),
   soak: (args) => foreground('@paxakos/integration', 'integration/dist/main.js', ['soak', ...args]),
+  drill: (args) => foreground('@paxakos/integration', 'integration/dist/main.js', ['drill', ...args]),
   explore: (args) => foreground('@paxakos/explorer', 'packages/explorer/bin/explore.js', args),
   fuzz: (args) => foreground('@paxakos/simulator', 'packages/simulator/bin/fuzz.js', args),
   mutants: (args) => foreground('@paxakos/explorer', 'scripts/mutants/main.mjs', args),

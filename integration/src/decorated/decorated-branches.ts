@@ -6,7 +6,7 @@ const others: readonly string[] = [
   'a snapshot of megabytes is stored',
 ];
 
-/** Branches that the decorations add to the coverage. A campaign with all ten decorations must reach each of them. */
+/** Branches that the decorations add to the coverage. A campaign with all decorations must reach each of them. */
 const ofDecorations: readonly string[] = [
   'read: lease',
   'read: laxLease',
@@ -26,9 +26,13 @@ const ofDecorations: readonly string[] = [
   'a node finds itself cut off',
   'ensureLeadership makes a node the leader',
   'states are compared',
+  'the leadership is transferred',
+  'a transfer fails',
+  'a repeated append succeeds',
+  'skipped: a repeated ticket',
 ];
 
-/** All branches and faults that a campaign with all ten decorations must reach. */
+/** All branches and faults that a campaign with all decorations must reach. */
 export const decoratedBranches: readonly string[] = [
   ...branches.filter((branch) => !others.includes(branch)),
   ...ofDecorations,

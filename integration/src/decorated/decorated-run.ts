@@ -9,6 +9,7 @@ import { ReadWatch } from './read-watch.ts';
 import { RepairWatch } from './repair-watch.ts';
 import { StateWatch } from './state-watch.ts';
 import { TokenWatch } from './token-watch.ts';
+import { TransferWatch } from './transfer-watch.ts';
 
 const lookEveryMs = 25;
 
@@ -25,6 +26,7 @@ export class DecoratedRun {
     new RepairWatch(),
     new ReadWatch(),
     new DelegationWatch(),
+    new TransferWatch(),
   ];
   /** All running nodes. This is not a map by id, because two processes may run under one id for a while. */
   readonly #watchedNodes = new Set<WatchedNode>();

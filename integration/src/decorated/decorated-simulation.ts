@@ -17,7 +17,7 @@ import { type DecoratedState, decoratedFactory } from './decorated-state.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';
 
 /**
- * Resolves to the options of a simulation in which each node has all ten decorations, in the same order as in the package
+ * Resolves to the options of a simulation in which each node has all decorations, in the same order as in the package
  * `paxakos`. The nodes take leases, and additional checkers watch them. Only one run may be in progress at a time.
  */
 export async function decoratedSimulation(): Promise<CampaignOptions> {
@@ -45,6 +45,7 @@ export async function decoratedSimulation(): Promise<CampaignOptions> {
       return { entry, read: (state) => read((state as unknown as DecoratedState).testbed) };
     },
     consistencies: ['linearizable', 'lease', 'laxLease'],
+    sessions: 'lasting',
     operatorInstallsSnapshots: false,
     requireUnpromptedLeader: true,
     decorate(builder, { random, worldMs }) {

@@ -5,7 +5,7 @@ import type { DriveContext } from '@paxakos/simulator';
 import type { FeatureApis } from 'paxakos';
 import type { DecoratedEntry, DecoratedState } from './decorated-state.ts';
 
-/** A node with all ten decorations. */
+/** A node with all decorations. */
 export type FullyDecoratedNode = PaxakosNode<DecoratedEntry, DecoratedState> &
   FeatureApis<{ readonly masterLeases: true }> & { readonly leaser: LeaserApi; readonly releaser: ReleaserApi };
 

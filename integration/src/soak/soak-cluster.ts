@@ -1,13 +1,11 @@
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
+import { ChildProgram } from '../processes/child-program.ts';
 import type { SoakReport, SoakSetup, SoakStatus } from './soak-node.ts';
-import type { SoakAnswer, SoakRequest, SoakResult } from './soak-process.ts';
+import type { SoakRequest } from './soak-process.ts';
 
-const program = fileURLToPath(new URL('./soak-process.js', import.meta.url));
+const program = new URL('./soak-process.js', import.meta.url);
 const ids = ['a', 'b', 'c'];
 
 export interface SoakClusterOptions extends Pick<SoakSetup, 'texts' | 'textBytes' | 'onHeap'> {
@@ -18,7 +16,7 @@ export interface SoakClusterOptions extends Pick<SoakSetup, 'texts' | 'textBytes
 /** Three processes, each with one node. */
 export class SoakCluster {
   readonly #options: SoakClusterOptions;
-  readonly #processes = new Map<string, ChildProcess>();
+  readonly #processes = new Map<string, ChildProgram<SoakRequest>>();
   #perSecond = 0;
 
   constructor(options: SoakClusterOptions) {
@@ -52,10 +50,7 @@ export class SoakCluster {
 
   /** Kills a node, deletes its disk, and starts it again. Returns the time until it has caught up, in ms. */
   async loseDisk(id: string): Promise<number> {
-    const child = this.#processes.get(id) as ChildProcess;
-    const exited = once(child, 'exit');
-    child.kill('SIGKILL');
-    await exited;
+    await this.#process(id).kill();
     await rm(join(this.#options.root, id), { recursive: true });
     const startedAt = performance.now();
     await this.#start(id);
@@ -67,17 +62,16 @@ export class SoakCluster {
 
   async stop(): Promise<void> {
     await Promise.all(
-      [...this.#processes].map(async ([id, child]) => {
-        const exited = once(child, 'exit');
-        await this.#ask(id, { type: 'stop' }).catch(() => child.kill('SIGKILL'));
-        await exited;
+      [...this.#processes.values()].map(async (child) => {
+        await child.ask({ type: 'stop' }).catch(() => child.kill());
+        await child.ended;
       }),
     );
   }
 
   async #start(id: string): Promise<void> {
     const { root, ...state } = this.#options;
-    this.#processes.set(id, fork(program));
+    this.#processes.set(id, new ChildProgram(id, program));
     const setup = { id, ids, bus: `zmq+ipc://${root}`, directory: join(root, id), ...state };
     await this.#ask(id, { type: 'start', setup });
   }
@@ -92,20 +86,11 @@ export class SoakCluster {
     }
   }
 
-  async #ask(id: string, request: SoakRequest): Promise<SoakResult> {
-    const child = this.#processes.get(id) as ChildProcess;
-    const ended = new AbortController();
-    const exited = once(child, 'exit', { signal: ended.signal }).then(([code, signal]) => {
-      throw new Error(`${id} ended (${String(code ?? signal)})`);
-    });
-    try {
-      child.send(request);
-      const [answer] = (await Promise.race([once(child, 'message'), exited])) as [SoakAnswer];
-      if ('reason' in answer) throw new Error(`${id}: ${answer.reason}`);
-      return answer.result;
-    } finally {
-      exited.catch(() => {});
-      ended.abort();
-    }
+  #process(id: string): ChildProgram<SoakRequest> {
+    return this.#processes.get(id) as ChildProgram<SoakRequest>;
+  }
+
+  #ask(id: string, request: SoakRequest): Promise<unknown> {
+    return this.#process(id).ask(request);
   }
 }

@@ -1,3 +1,4 @@
+import { answerRequests } from '../processes/answer-requests.ts';
 import { SoakNode, type SoakReport, type SoakSetup, type SoakStatus } from './soak-node.ts';
 
 /** A request for the process of a node. */
@@ -6,10 +7,7 @@ export type SoakRequest =
   | { readonly type: 'run'; readonly perSecond: number }
   | { readonly type: 'fill' | 'status' | 'report' | 'stop' };
 
-export type SoakResult = SoakReport | SoakStatus | undefined;
-
-/** The answer to a request. Each request gets one. */
-export type SoakAnswer = { readonly result: SoakResult } | { readonly reason: string };
+type SoakResult = SoakReport | SoakStatus | undefined;
 
 let node: SoakNode | undefined;
 
@@ -23,13 +21,4 @@ async function handle(request: SoakRequest): Promise<SoakResult> {
   return undefined;
 }
 
-// The parent may have ended without a chance to stop this node.
-process.on('disconnect', () => process.exit());
-
-process.on('message', (request: SoakRequest) => {
-  const answer = (text: SoakAnswer) => process.send?.(text, () => request.type === 'stop' && process.disconnect());
-  handle(request).then(
-    (result) => answer({ result }),
-    (error: unknown) => answer({ reason: String((error as Error).stack ?? error) }),
-  );
-});
+answerRequests(handle);

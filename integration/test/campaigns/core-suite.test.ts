@@ -1,4 +1,4 @@
-// Goal: core also works with all ten decorations on every node. Method: compile core's own tests of nodes again, and run them
+// Goal: core also works with all decorations on every node. Method: compile core's own tests of nodes again, and run them
 // with the decorations of core-suite-decorate.ts. Some of these tests need appends to stay on the node where they are made. These
 // tests run with decorations that append nothing by themselves.
 import { execFile } from 'node:child_process';
@@ -140,7 +140,7 @@ async function runSuite(args: readonly string[], env: NodeJS.ProcessEnv) {
 }
 
 test.serial(
-  "core's node tests pass with all ten decorations on each node, except for the listed differences",
+  "core's node tests pass with all decorations on each node, except for the listed differences",
   async (t) => {
     t.timeout(3_600_000);
     const compiled = await compile();

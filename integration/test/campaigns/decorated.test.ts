@@ -1,4 +1,4 @@
-// Goal: clusters whose nodes have all ten decorations withstand every fault, and recover by themselves. Method: a fixed campaign,
+// Goal: clusters whose nodes have all decorations withstand every fault, and recover by themselves. Method: a fixed campaign,
 // which must reach the branches of each decoration, and the command that runs a longer one.
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -10,7 +10,7 @@ import { decoratedSimulation } from '../../src/decorated/decorated-simulation.ts
 /** The branches that even these few seeds must reach: those of the decorations. */
 const required = decoratedBranches.slice(decoratedBranches.indexOf('read: lease'));
 
-test.serial('all ten decorations together keep their guarantees under every fault', async (t) => {
+test.serial('all decorations together keep their guarantees under every fault', async (t) => {
   t.timeout(600_000);
   const { failures, unmet } = await campaign({
     ...(await decoratedSimulation()),

@@ -1,0 +1,41 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describeAppends } from './describe-appends.ts';
+import type { DrillCluster } from './drill-cluster.ts';
+import type { DrillReport } from './drill-node.ts';
+
+/** The time between the start of one node and the stop of the next one, in milliseconds. */
+const settleMs = 1_000;
+
+/**
+ * Restarts all nodes one after another, `count` times, and prints the slowest append. A node has no load of its own while it stops. Its
+ * load begins as soon as `startNode` has resolved.
+ */
+export async function drillRestart(cluster: DrillCluster, count: number): Promise<void> {
+  if (count === 0) return;
+  const stayed: DrillReport[] = [];
+  const connecting: DrillReport[] = [];
+  const restarted: DrillReport[] = [];
+  let leaders = 0;
+  for (const id of Array.from({ length: count }, () => cluster.ids).flat()) {
+    const others = cluster.ids.filter((other) => other !== id);
+    await cluster.load(others);
+    await sleep(100);
+    if ((await cluster.agreement(cluster.ids)) === id) leaders += 1;
+    await cluster.process(id).ask({ type: 'stop' });
+    await cluster.process(id).ended;
+    await cluster.start(id);
+    await cluster.load([id]);
+    await cluster.process(id).ask({ type: 'connect' });
+    connecting.push(...(await cluster.drain([id])));
+    await cluster.load([id]);
+    await sleep(settleMs);
+    const [ofOthers, own] = await Promise.all([cluster.drain(others), cluster.drain([id])]);
+    stayed.push(...ofOthers);
+    restarted.push(...own);
+  }
+  const elections = [...stayed, ...connecting, ...restarted].reduce((sum, { elected }) => sum + elected, 0);
+  console.log(`rolling restart, ${count} times: ${leaders} stops of a leader, ${elections} elections`);
+  console.log(`  on the nodes that stay up: ${describeAppends(stayed)}`);
+  console.log(`  on the restarted node, until all members answer it: ${describeAppends(connecting)}`);
+  console.log(`  on the restarted node, from then on: ${describeAppends(restarted)}`);
+}
