@@ -7,8 +7,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { newKey } from '@paxakos/authenticated';
 import { busNameOf, startBus } from './bench-bus.ts';
-import { type BenchLoad, BenchNode, type BenchNodeSetup, type BenchResult } from './bench-node.ts';
-import type { BenchAnswer, BenchRequest } from './bench-process.ts';
+import {
+  type BenchLoad,
+  BenchNode,
+  type BenchNodeSetup,
+  type BenchResult,
+  type Mix,
+  type MixResult,
+} from './bench-node.ts';
+import type { BenchAnswer, BenchReply, BenchRequest } from './bench-process.ts';
 import type { NodeUsage } from './usage-meter.ts';
 
 const program = fileURLToPath(new URL('./bench-process.js', import.meta.url));
@@ -23,13 +30,14 @@ export interface BenchTarget {
   readonly isDurable: boolean;
 }
 
-interface Runner extends Pick<BenchNode, 'run' | 'stop'> {
+/** A node, in this process or in its own. */
+export interface Runner extends Pick<BenchNode, 'run' | 'mix' | 'stop'> {
   usage(): Promise<NodeUsage | undefined> | NodeUsage | undefined;
 }
 
 /** Measures several loads, one after another, at the leader of three nodes. */
 export function measure(target: BenchTarget, loads: readonly BenchLoad[]): Promise<BenchResult[]> {
-  return withNodes(target, false, async (nodes) => {
+  return withNodes(target, 'bare', async (nodes) => {
     const [leader] = nodes as [Runner];
     await leader.run(warmUp);
     const results: BenchResult[] = [];
@@ -46,7 +54,7 @@ const settleMs = 5_000;
  * usage of each node at the beginning and at the end of this time.
  */
 export function measureIdle(target: BenchTarget, ms: number): Promise<(readonly [NodeUsage, NodeUsage])[]> {
-  return withNodes(target, true, async (nodes) => {
+  return withNodes(target, 'metered', async (nodes) => {
     const look = () => Promise.all(nodes.map(async (node) => (await node.usage()) as NodeUsage));
     await sleep(settleMs);
     const before = await look();
@@ -60,9 +68,9 @@ export function measureIdle(target: BenchTarget, ms: number): Promise<(readonly 
  * Starts three nodes, calls `use`, and stops them. If the bus is in memory, all nodes run in this process. Otherwise, each node
  * has its own process.
  */
-async function withNodes<Result>(
+export async function withNodes<Result>(
   { bus, isAuthenticated, isDurable }: BenchTarget,
-  hasFeatures: boolean,
+  kind: BenchNodeSetup['kind'],
   use: (nodes: readonly Runner[]) => Promise<Result>,
 ): Promise<Result> {
   const root = await mkdtemp(join(tmpdir(), 'paxakos-bench-'));
@@ -77,13 +85,13 @@ async function withNodes<Result>(
         bus: server.address,
         key,
         directory: isDurable ? join(root, id) : undefined,
-        hasFeatures,
+        kind,
       }),
     );
     try {
-      const kind = busNameOf(bus) === 'memory' ? BenchNode : NodeInProcess;
+      const runner = busNameOf(bus) === 'memory' ? BenchNode : NodeInProcess;
       // The nodes start one after another. If one of them fails to start, `nodes` contains the running ones, which are then stopped.
-      for (const setup of setups) nodes.push(await kind.start(setup));
+      for (const setup of setups) nodes.push(await runner.start(setup));
       return await use(nodes);
     } finally {
       await Promise.all(nodes.map((node) => node.stop()));
@@ -106,6 +114,10 @@ class NodeInProcess implements Runner {
     return (await this.#ask({ type: 'run', load })) as BenchResult;
   }
 
+  async mix(mix: Mix): Promise<MixResult> {
+    return (await this.#ask({ type: 'mix', mix })) as MixResult;
+  }
+
   async usage(): Promise<NodeUsage> {
     return (await this.#ask({ type: 'usage' })) as NodeUsage;
   }
@@ -116,7 +128,7 @@ class NodeInProcess implements Runner {
     await exited;
   }
 
-  async #ask(request: BenchRequest): Promise<BenchResult | NodeUsage | undefined> {
+  async #ask(request: BenchRequest): Promise<BenchReply | undefined> {
     const ended = new AbortController();
     const exited = once(this.#child, 'exit', { signal: ended.signal }).then(([code]) => {
       throw new Error(`the process of a node ended with exit code ${String(code)}`);

@@ -1,9 +1,12 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { authenticated } from '@paxakos/authenticated';
 import { createNode, type PaxakosNode } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
 import { fsStorage } from '@paxakos/storage-fs';
 import { connectTransport, startNode } from 'paxakos';
 import { type BenchOperation, EntryCounter, operationCodec } from './bench-operation.ts';
+import { BusEcho } from './bus-echo.ts';
+import { type Pace, type PacedResult, runPaced } from './run-paced.ts';
 import { type NodeUsage, UsageMeter } from './usage-meter.ts';
 
 /** The settings of a node. */
@@ -16,8 +19,8 @@ export interface BenchNodeSetup {
   readonly key: string | undefined;
   /** The directory of the storage, or undefined if the storage is volatile. */
   readonly directory: string | undefined;
-  /** If true, the node has the default features of `startNode`. */
-  readonly hasFeatures: boolean;
+  /** A `default` node has the default features of `startNode`, and answers pings. A `metered` one has these features, and a meter. */
+  readonly kind: 'bare' | 'default' | 'metered';
 }
 
 /** The number of appends, and how many of them are in progress at the same time. */
@@ -33,18 +36,37 @@ export interface BenchResult extends BenchLoad {
   readonly p99Ms: number;
 }
 
+/** Loads that run on one node at the same time, for `ms` milliseconds. */
+export interface Mix {
+  readonly ms: number;
+  readonly appends?: Pace | undefined;
+  /** Linearizable reads. */
+  readonly reads?: Pace | undefined;
+  /** The node whose process receives pings, one at a time. */
+  readonly pinged?: string;
+}
+
+/** The results of the loads of a mix. `elected` is the number of times that the node has become the leader meanwhile. */
+export interface MixResult extends Readonly<Record<'appends' | 'reads' | 'pings', PacedResult | undefined>> {
+  readonly id: string;
+  readonly isLeading: boolean;
+  readonly elected: number;
+}
+
 /** One node of the benchmark, in this process. */
 export class BenchNode {
   readonly #node: PaxakosNode<BenchOperation>;
   readonly #meter: UsageMeter | undefined;
+  readonly #echo: BusEcho | undefined;
   #appended = 0;
 
-  private constructor(node: PaxakosNode<BenchOperation>, meter: UsageMeter | undefined) {
+  private constructor(node: PaxakosNode<BenchOperation>, meter?: UsageMeter, echo?: BusEcho) {
     this.#node = node;
     this.#meter = meter;
+    this.#echo = echo;
   }
 
-  static async start({ id, ids, bus, key, directory, hasFeatures }: BenchNodeSetup): Promise<BenchNode> {
+  static async start({ id, ids, bus, key, directory, kind }: BenchNodeSetup): Promise<BenchNode> {
     const transport = await connectTransport(bus);
     const options = {
       id,
@@ -54,13 +76,18 @@ export class BenchNode {
       transport: key === undefined ? transport : authenticated(transport, { key }),
       storage: directory === undefined ? volatileStorage() : fsStorage({ directory }),
     };
-    if (!hasFeatures) return new BenchNode(await createNode(options).start(), undefined);
+    if (kind === 'bare') return new BenchNode(await createNode(options).start());
+    if (kind === 'default') {
+      const echo = new BusEcho(id, await connectTransport(bus));
+      await echo.open();
+      return new BenchNode(await startNode(options), undefined, echo);
+    }
     const meter = new UsageMeter();
     const metered = { transport: meter.transport(options.transport), storage: meter.storage(options.storage) };
     return new BenchNode(await startNode({ ...options, ...metered }), meter);
   }
 
-  /** Returns the resources that the node has used since its start, or `undefined` if it has no features. */
+  /** Returns the resources that the node has used since its start, or `undefined` if it has no meter. */
   usage(): NodeUsage | undefined {
     return this.#meter?.usage(this.#node.committed);
   }
@@ -83,7 +110,27 @@ export class BenchNode {
     return { inFlight, operations, perSecond: operations / seconds, medianMs: at(0.5), p99Ms: at(0.99) };
   }
 
+  async mix({ ms, pinged, ...paces }: Mix): Promise<MixResult> {
+    const node = this.#node;
+    const options = { consistency: 'linearizable' } as const;
+    const read = (): Promise<number> => node.read((_, round) => round, options);
+    let elected = 0;
+    const unlisten = node.on('statusChange', ({ to }) => {
+      if (to === 'leading') elected += 1;
+    });
+    const [appends, reads, pings] = await Promise.all([
+      paces.appends && runPaced(() => this.#append(), paces.appends, ms),
+      paces.reads && runPaced(read, paces.reads, ms),
+      pinged === undefined ? undefined : runPaced(() => (this.#echo as BusEcho).ping(pinged), { inFlight: 1 }, ms),
+      // A node without a load must count its elections, too.
+      sleep(ms),
+    ]);
+    unlisten();
+    return { id: node.id, isLeading: node.status === 'leading', elected, appends, reads, pings };
+  }
+
   async stop(): Promise<void> {
+    await this.#echo?.close();
     await this.#node.stop();
   }
 

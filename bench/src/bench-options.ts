@@ -16,9 +16,11 @@ export interface BenchOptions {
   readonly idle: boolean;
   /** If true, measures how long a lock takes to reach the next waiter when its holder stops. */
   readonly handOver: boolean;
+  /** If true, measures linearizable reads while the leader appends. */
+  readonly reads: boolean;
 }
 
-const known = '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over';
+const known = '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
@@ -34,9 +36,10 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         raw: { type: 'boolean', default: false },
         all: { type: 'boolean', default: false },
         idle: { type: 'boolean', default: false },
+        reads: { type: 'boolean', default: false },
       },
     });
-    const { bus = 'zmq', all, idle, raw, authenticated: isAuthenticated } = values;
+    const { bus = 'zmq', all, idle, raw, reads, authenticated: isAuthenticated } = values;
     const scale = Number(values.scale);
     if (!Number.isFinite(scale) || scale <= 0) {
       throw new Error(`--scale is ${JSON.stringify(values.scale)}: use a number above 0, such as 0.1`);
@@ -52,8 +55,10 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     }
     if (idle && (all || raw)) throw new Error('--idle cannot be combined with --raw or --all: pass only one of them');
     const handOver = values['hand-over'];
-    if (handOver && (all || raw || idle || isAuthenticated || values.volatile))
+    if (handOver && (all || raw || idle || reads || isAuthenticated || values.volatile))
       throw new Error('--hand-over can be combined only with --bus and --scale: leave out the other options');
+    if (reads && (all || raw || idle))
+      throw new Error('--reads cannot be combined with --raw, --all or --idle: pass only one of them');
     const clients = values.bus === undefined || name === undefined ? busNames : [name];
     return {
       bus,
@@ -64,6 +69,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       all,
       idle,
       handOver,
+      reads,
     };
   } catch (error) {
     throw new Error(`${(error as Error).message.replaceAll('\n', ' ')} (options: ${known})`, { cause: error });

@@ -3,6 +3,7 @@ import { measure, measureIdle } from './bench-cluster.ts';
 import type { BenchLoad, BenchResult } from './bench-node.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { printHandOver } from './print-hand-over.ts';
+import { printReads } from './print-reads.ts';
 import { rawRate } from './raw-rate.ts';
 import type { NodeUsage } from './usage-meter.ts';
 
@@ -69,6 +70,7 @@ async function printTable({ isDurable, scale }: BenchOptions): Promise<void> {
 async function main(options: BenchOptions): Promise<void> {
   if (options.idle) await printIdle(options);
   else if (options.handOver) await printHandOver(options);
+  else if (options.reads) await printReads(options, 3_000 * options.scale);
   else if (options.all) await printTable(options);
   else if (options.raw === undefined) await printAppends(options);
   else

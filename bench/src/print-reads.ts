@@ -1,0 +1,74 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type BenchTarget, type Runner, withNodes } from './bench-cluster.ts';
+import type { Mix, MixResult } from './bench-node.ts';
+import type { Pace } from './run-paced.ts';
+
+const inFlight = 256;
+const appendLoads: readonly (readonly [string, Pace])[] = [
+  ['2,000/s offered', { inFlight, perSecond: 2_000 }],
+  [`${inFlight} in flight`, { inFlight }],
+];
+
+/** The reads on each node: on the leader first, and then on the followers. */
+const readLoads: readonly (readonly [string, readonly (Pace | undefined)[]])[] = [
+  ['none', []],
+  [`one follower, ${inFlight} in flight`, [undefined, { inFlight }]],
+  [`all nodes, ${inFlight} in flight`, [86, 85, 85].map((share) => ({ inFlight: share }))],
+  ['one follower, 20,000/s offered', [undefined, { inFlight, perSecond: 20_000 }]],
+  ['all nodes, 20,000/s offered', [86, 85, 85].map((share) => ({ inFlight: share, perSecond: 20_000 / 3 }))],
+];
+
+/** Measures linearizable reads while the leader appends, with the default features of `startNode`. Each load runs for `ms` milliseconds. */
+export function printReads(target: BenchTarget, ms: number): Promise<void> {
+  return withNodes(target, 'default', async (started) => {
+    const nodes = await leaderFirst(started);
+    await runMix(nodes, { inFlight }, [{ inFlight }, { inFlight }, { inFlight }], ms);
+    console.log('| appends | reads | reads/s | appends/s | share of the rate without reads | changes of leader |');
+    console.log('| --- | --- | --- | --- | --- | --- |');
+    for (const [appendName, appends] of appendLoads) {
+      let alone: number | undefined;
+      for (const [readName, reads] of readLoads) {
+        const results = await runMix(nodes, appends, reads, ms);
+        const sum = (of: (result: MixResult) => number | undefined): number =>
+          Math.round(results.reduce((total, result) => total + (of(result) ?? 0), 0));
+        const rate = sum((result) => result.appends?.perSecond);
+        alone ??= rate;
+        const figures = [sum((result) => result.reads?.perSecond), rate, `${Math.round((rate / alone) * 100)} %`];
+        console.log(`| ${[appendName, readName, ...figures, sum(({ elected }) => elected)].join(' | ')} |`);
+      }
+    }
+    await printLoneRead(nodes, ms);
+  });
+}
+
+async function leaderFirst(nodes: readonly Runner[]): Promise<readonly Runner[]> {
+  for (;;) {
+    await sleep(100);
+    const results = await Promise.all(nodes.map((node) => node.mix({ ms: 0 })));
+    const leader = nodes[results.findIndex(({ isLeading }) => isLeading)];
+    if (leader !== undefined) return [leader, ...nodes.filter((node) => node !== leader)];
+  }
+}
+
+function runMix(
+  nodes: readonly Runner[],
+  appends: Pace,
+  reads: readonly (Pace | undefined)[],
+  ms: number,
+): Promise<MixResult[]> {
+  return Promise.all(
+    nodes.map((node, index) => node.mix({ ms, appends: index === 0 ? appends : undefined, reads: reads[index] })),
+  );
+}
+
+/** Compares a single read on a follower with a round trip between the transports of two processes. */
+async function printLoneRead([leader, follower]: readonly Runner[], ms: number): Promise<void> {
+  const { id } = await (leader as Runner).mix({ ms: 0 });
+  const mix = (load: Omit<Mix, 'ms'>): Promise<MixResult> => (follower as Runner).mix({ ms, ...load });
+  const readMs = (await mix({ reads: { inFlight: 1 } })).reads?.medianMs ?? 0;
+  const tripMs = (await mix({ pinged: id })).pings?.medianMs ?? 0;
+  const ratio = (readMs / tripMs).toFixed(2);
+  console.log(
+    `\na lone read: median ${readMs.toFixed(3)} ms, or ${ratio} round trips of the bus (median ${tripMs.toFixed(3)} ms)`,
+  );
+}
