@@ -55,6 +55,14 @@ test('leaser sample: two nodes hold the lease in turn, and a third one times out
   ]);
 });
 
+test('read-levels sample: reads the last append on other nodes, and reports the level of a read', async (t) => {
+  t.is(await run('read-levels'), 'b reads 5\nc reads 5\nb got a stale read\n');
+});
+
+test('retry-with-ticket sample: a repeated append takes effect once, and returns the first outcome', async (t) => {
+  t.is(await run('retry-with-ticket'), 'the outcome is 100\nthe balance is 100\n');
+});
+
 test('lock sample: two nodes write the report, one after the other', async (t) => {
   const lines = (await run('lock')).trim().split('\n');
   t.deepEqual(lines.sort(), ['a writes the report', 'b writes the report']);
