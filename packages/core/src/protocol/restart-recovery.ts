@@ -1,4 +1,4 @@
-import type { CoordNum } from '../contracts/index.ts';
+import type { CoordNum, RoundNum } from '../contracts/index.ts';
 import { sameCoordNum } from './coord-num.ts';
 import type { SharedState } from './shared-state.ts';
 
@@ -11,6 +11,9 @@ export class RestartRecovery {
   readonly #shared: SharedState;
   #at = Number.POSITIVE_INFINITY;
   #greatest: CoordNum | undefined;
+  /** The last round that was open at the restart. Under load, some later round is always open, although the leader is healthy. */
+  #through: RoundNum | undefined;
+  #wasUnconfirmed = false;
 
   constructor(shared: SharedState) {
     this.#shared = shared;
@@ -19,6 +22,7 @@ export class RestartRecovery {
   /** Schedules a bid after a random delay, so that not all nodes bid at the same time. */
   arm(): void {
     const { acceptor, now, settings, window } = this.#shared;
+    this.#through ??= acceptor.last;
     if (!this.#needed) return;
     const { attemptMs, retransmitMs } = settings.tuning;
     const alone = window.latest?.members.length === 1;
@@ -28,13 +32,18 @@ export class RestartRecovery {
 
   get #needed(): boolean {
     const { acceptor, learner, participation } = this.#shared;
-    return participation.type !== 'passive' && acceptor.accepted.some(({ round }) => round > learner.committed);
+    const isOpen = (round: RoundNum): boolean => round > learner.committed && round <= (this.#through ?? 0);
+    return participation.type !== 'passive' && acceptor.accepted.some(({ round }) => isOpen(round));
   }
 
   /** Returns true if this node should bid for leadership now. In that case, schedules another bid, because this one may fail. */
   due(): boolean {
     if (this.#at === Number.POSITIVE_INFINITY) return false;
-    const { acceptor, now, effects, self } = this.#shared;
+    const { acceptor, effects, isConfirmed, now, self, settings } = this.#shared;
+    // Peers may need some time to reconnect. Once they answer, this node gets time to fetch the commits that it has missed.
+    if (this.#wasUnconfirmed) this.#at = Math.max(this.#at, now + settings.tuning.retransmitMs);
+    this.#wasUnconfirmed = !isConfirmed;
+    if (!isConfirmed) return false;
     if (now < this.#at) {
       effects.wakeAt(this.#at);
       return false;
@@ -43,12 +52,17 @@ export class RestartRecovery {
     const unled = acceptor.greatest?.node === self.id || sameCoordNum(acceptor.greatest, this.#greatest);
     if (!unled || !this.#needed) return false;
     this.arm();
-    this.#at = Math.max(this.#at, now + this.#shared.settings.tuning.attemptMs);
+    this.#at = Math.max(this.#at, now + settings.tuning.attemptMs);
     effects.wakeAt(this.#at);
     return true;
   }
 
   privateFields(): object {
-    return { '#at': this.#at, '#greatest': this.#greatest };
+    return {
+      '#at': this.#at,
+      '#greatest': this.#greatest,
+      '#through': this.#through,
+      '#wasUnconfirmed': this.#wasUnconfirmed,
+    };
   }
 }
