@@ -97,7 +97,8 @@ const ofSessions = [
   seeded('simulator with sessions', campaign, 'simulator', 3, 'sessions'),
   seeded('simulator with expiring sessions', campaign, 'simulator', 2, 'expiry'),
 ];
-const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 100, 'delegation')];
+const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
+const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
   tests('storage-fs', 'poison', 'retention'),
   tests('storage-fs', 'damage'),
@@ -111,5 +112,7 @@ const ofStorage = [
 export function detectorsOf(mutant) {
   if (mutant.file.startsWith('packages/decorations/delegation/')) return ofDelegation;
   if (/^H5[12] /.test(mutant.title)) return ofSessions;
+  // The simulator comes first, because the table of results must show which parts of the read rule it checks.
+  if (mutant.file.endsWith('/reads.ts')) return [frequentReads, ...likelyTestsOf(mutant), ...ofCore];
   return mutant.file.startsWith('packages/storage-fs/') ? ofStorage : [...likelyTestsOf(mutant), ...ofCore];
 }

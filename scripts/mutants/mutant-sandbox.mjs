@@ -10,7 +10,7 @@ import { mutated } from './mutants-of.mjs';
 const decorations = ['decorations/track-leadership', 'decorations/delegation'];
 const packages = ['core', 'storage-fs', 'conformance', 'simulator', 'explorer', ...decorations];
 /** The packages whose tests are compiled in the sandbox. */
-const tested = ['core', 'storage-fs'];
+const tested = ['core', 'storage-fs', 'simulator'];
 /**
  * A bug can keep a program from ending. So the program is killed after this processor time, which does not depend on how busy the
  * machine is, or after `timeoutMs`.

@@ -4,7 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 export const sessionMutants = [
   ...mutantsOf('packages/core/src/node/session-table.ts', [
     ['H51 a session admits a ticket that has already taken effect', ' && !record.appends.has(number)', ''],
-    ['H51 a session admits an acknowledged ticket', 'number > record.settled && ', ''],
+    ['H51 a session admits an acknowledged ticket', 'since && number > record.settled', 'since'],
     ['H52 an expired session is treated as new', 'since >= this.#sinceMin && ', ''],
     [
       'H52 a session does not settle a ticket that it forgets',
