@@ -56,8 +56,7 @@ export function decoratedFeatures({
     },
     verify: { everyRounds: 50, intervalMs: 500, answerMs: 250 },
     masterLeases: { leaseMs: 1_200, driftMax: 0.1, measuresDrift, wallClock: worldMs },
-    // A successor is elected only after the master leases have expired.
-    leadership: { stepMs: 2_500 },
+    leadership: true,
     delegation: { answerMs: 600, cancelMs: 200, resendMs: 80 },
   };
 }
