@@ -521,6 +521,9 @@ importers:
       '@paxakos/delegation':
         specifier: workspace:^
         version: link:../delegation
+      '@paxakos/ensure-leadership':
+        specifier: workspace:^
+        version: link:../ensure-leadership
       '@paxakos/master-leases':
         specifier: workspace:^
         version: link:../master-leases

@@ -62,7 +62,7 @@ export const identityMutants = [
       'const isFull = isNeeded && false;',
     ],
   ]),
-  ...mutantsOf('packages/core/src/protocol/leadership.ts', [
+  ...mutantsOf('packages/core/src/protocol/proposer.ts', [
     [
       'P6 the voters of the first round of a run decide all rounds of the run',
       'epoch = window.epochOf(round);',

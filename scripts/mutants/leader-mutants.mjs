@@ -73,7 +73,7 @@ const election = [
 ];
 
 const leading = [
-  ...mutantsOf('packages/core/src/protocol/leadership.ts', [
+  ...mutantsOf('packages/core/src/protocol/proposer.ts', [
     ['H12 a repeated acceptance counts again', ' || open.votes.includes(node)) continue;', ') continue;'],
     ["P7 a leader's own acceptance counts before it is durable", 'if (own.ticket > writes.durable) break;', ''],
     [

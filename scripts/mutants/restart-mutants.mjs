@@ -39,7 +39,7 @@ export const restartMutants = [
       'if (proposals.length > 0) effects.apply(proposals);',
     ],
   ]),
-  ...mutantsOf('packages/core/src/protocol/leadership.ts', [
+  ...mutantsOf('packages/core/src/protocol/proposer.ts', [
     ["P7 a leader's own acceptance is not written", 'ticket: effects.persist([record])', 'ticket: effects.persist([])'],
   ]),
   ...mutantsOf('packages/core/src/protocol/peers.ts', [

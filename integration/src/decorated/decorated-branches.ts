@@ -26,6 +26,7 @@ const ofDecorations: readonly string[] = [
   'a node finds itself cut off',
   'ensureLeadership makes a node the leader',
   'states are compared',
+  'the leadership is transferred',
   'a transfer fails',
   'a repeated append succeeds',
   'skipped: a repeated ticket',

@@ -56,7 +56,8 @@ export function decoratedFeatures({
     },
     verify: { everyRounds: 50, intervalMs: 500, answerMs: 250 },
     masterLeases: { leaseMs: 1_200, driftMax: 0.1, measuresDrift, wallClock: worldMs },
-    leadership: true,
+    // A successor is elected only after the master leases have expired.
+    leadership: { stepMs: 2_500 },
     delegation: { answerMs: 600, cancelMs: 200, resendMs: 80 },
   };
 }

@@ -6,9 +6,9 @@ import type { Fetcher } from './fetcher.ts';
 import type { Founder } from './founder.ts';
 import type { Inquiries } from './inquiries.ts';
 import type { Joining } from './joining.ts';
-import type { Leadership } from './leadership.ts';
 import type { Lives } from './lives.ts';
 import type { Offers } from './offers.ts';
+import type { Proposer } from './proposer.ts';
 import type { Reads } from './reads.ts';
 import type { Rejoining } from './rejoining.ts';
 import type { SharedState } from './shared-state.ts';
@@ -22,7 +22,7 @@ export interface MessageHandlers {
   readonly founder: Founder;
   readonly inquiries: Inquiries;
   readonly joining: Joining;
-  readonly leadership: Leadership;
+  readonly proposer: Proposer;
   readonly lives: Lives;
   readonly offers: Offers;
   readonly reads: Reads;
@@ -59,7 +59,7 @@ export class MessageRouter {
       case 'support':
         this.#handlers.lives.heardVote(from, message.incarnation);
         this.#seen(from, sender, message);
-        return this.#handlers.leadership.heartbeat.supported(sender, message);
+        return this.#handlers.proposer.heartbeat.supported(sender, message);
       case 'promise':
       case 'abstention':
       case 'acceptance':
@@ -180,11 +180,11 @@ export class MessageRouter {
     } else {
       this.#vote(sender, message, message.round, message.data);
     }
-    if (message.type === 'rejection') this.#handlers.leadership.rejections.rejected(sender.id, message);
+    if (message.type === 'rejection') this.#handlers.proposer.rejections.rejected(sender.id, message);
     if (mandate === undefined || !sameCoordNum(message.number, mandate.number)) return;
     mandate.heardAt = this.#shared.now;
     if (message.type === 'acceptance')
-      this.#handlers.leadership.count(mandate, sender.id, message.incarnation, message.from, message.to);
+      this.#handlers.proposer.count(mandate, sender.id, message.incarnation, message.from, message.to);
   }
 
   #vote(

@@ -12,7 +12,6 @@ import { Founder } from './founder.ts';
 import type { Input, StateReport } from './input.ts';
 import { bidEnd, isUnanswered } from './is-unanswered.ts';
 import { Joining } from './joining.ts';
-import { Leadership } from './leadership.ts';
 import { Lives } from './lives.ts';
 import type { Mandate } from './mandate.ts';
 import { MessageFilter } from './message-filter.ts';
@@ -20,6 +19,7 @@ import { MessageRouter } from './message-router.ts';
 import { noQuorum } from './no-quorum.ts';
 import { ProgressReporter } from './progress-reporter.ts';
 import { effectOf, ProposalQueue } from './proposal-queue.ts';
+import { Proposer } from './proposer.ts';
 import { Reads } from './reads.ts';
 import { Rejoining } from './rejoining.ts';
 import type { ReplicaStatus, ReplicaView } from './replica-view.ts';
@@ -38,7 +38,7 @@ export class Replica {
   readonly #queue: ProposalQueue;
   readonly #election: Election;
   readonly #admission: Admission;
-  readonly #leadership: Leadership;
+  readonly #proposer: Proposer;
   readonly #appliedLog: AppliedLog;
   readonly #acceptorHandler: AcceptorHandler;
   readonly #fetcher: Fetcher;
@@ -64,8 +64,8 @@ export class Replica {
     const shared = new SharedState(settings, isStorageWhole);
     this.#shared = shared;
     this.#queue = new ProposalQueue(shared);
-    this.#election = new Election(shared, (mandate) => this.#leadership.place(mandate));
-    this.#leadership = new Leadership(shared, this.#queue, this.#election, (open, mandate) =>
+    this.#election = new Election(shared, (mandate) => this.#proposer.place(mandate));
+    this.#proposer = new Proposer(shared, this.#queue, this.#election, (open, mandate) =>
       this.#learned(open.round, mandate.number, open.entry),
     );
     this.#appliedLog = new AppliedLog(shared);
@@ -95,14 +95,14 @@ export class Replica {
     this.#startup = new Startup(shared, this.#fetcher, this.#founder, this.#joining, this.#rejoining);
     const waitingFor = (): readonly NodeId[] => this.#founder.waitingFor;
     this.#admission = new Admission(shared, this.#queue, this.#election, this.#fetcher, waitingFor);
-    this.#reads = new Reads(shared, this.#election, this.#fetcher, (...needed) => this.#leadership.fill(...needed));
+    this.#reads = new Reads(shared, this.#election, this.#fetcher, (...needed) => this.#proposer.fill(...needed));
     this.#messageRouter = new MessageRouter(shared, {
       election: this.#election,
       fetcher: this.#fetcher,
       founder: this.#founder,
       inquiries: this.#admission.inquiries,
       joining: this.#joining,
-      leadership: this.#leadership,
+      proposer: this.#proposer,
       lives: this.#lives,
       offers: this.#admission.offers,
       reads: this.#reads,
@@ -224,7 +224,7 @@ export class Replica {
         this.#lives.probe(input.node);
         break;
       case 'lead':
-        this.#leadership.heartbeat.send(input.to);
+        this.#proposer.heartbeat.send(input.to);
         break;
       case 'transfer':
         this.#shared.noteTransfer(input.node);
@@ -294,7 +294,7 @@ export class Replica {
   #stepDown(delayed: boolean): void {
     this.#election.end(delayed);
     this.#mustBid = false;
-    this.#leadership.bidThrough = 0;
+    this.#proposer.bidThrough = 0;
     this.#queue.failWaiting(() => this.#admission.lost('none'));
   }
 
@@ -302,7 +302,7 @@ export class Replica {
     this.#shared.persisted(ticket);
     this.#founder.persisted();
     this.#election.persisted();
-    if (this.#election.mandate !== undefined) this.#leadership.persisted(this.#election.mandate);
+    if (this.#election.mandate !== undefined) this.#proposer.persisted(this.#election.mandate);
   }
 
   #learned(round: RoundNum, number: CoordNum, entry: Entry): void {
@@ -318,9 +318,9 @@ export class Replica {
     const { now, writes } = this.#shared;
     if (mandate !== undefined) {
       if (now >= writes.hangsAt) this.#stepDown(true);
-      else if (isUnanswered(this.#shared, mandate, this.#queue.waiting > 0 || this.#leadership.isNeededBeyond(mandate)))
+      else if (isUnanswered(this.#shared, mandate, this.#queue.waiting > 0 || this.#proposer.isNeededBeyond(mandate)))
         this.#giveUp();
-      else this.#leadership.retransmit(mandate);
+      else this.#proposer.retransmit(mandate);
       this.#election.requestPromises();
     }
     this.#queue.failOverdue((item) => this.#admission.overdue(item));
@@ -371,8 +371,8 @@ export class Replica {
     const { effects, writes } = this.#shared;
     if (this.#stopped) return;
     if (this.#restartRecovery.due()) this.#mustBid = true;
-    if (this.#leadership.isBlocked) this.#mustBid = !this.#election.renew();
-    const isNeeded = this.#leadership.bidThrough > this.#shared.learner.committed;
+    if (this.#proposer.isBlocked) this.#mustBid = !this.#election.renew();
+    const isNeeded = this.#proposer.bidThrough > this.#shared.learner.committed;
     if (this.#election.mandate === undefined && (this.#queue.waiting > 0 || this.#mustBid || isNeeded)) {
       this.#election.start();
       if (this.#election.mandate !== undefined) this.#mustBid = false;
@@ -383,14 +383,14 @@ export class Replica {
     if (this.#election.hopeless()) return this.#giveUp();
     effects.wakeAt(writes.hangsAt);
     if (!mandate.established) return effects.wakeAt(bidEnd(this.#shared, mandate));
-    this.#leadership.place(mandate);
+    this.#proposer.place(mandate);
     this.#progressReporter.report();
   }
 
   privateFields(): object {
     return [
       [this.#shared, this.#mustBid, this.#committedBefore, this.#stopped],
-      [this.#acceptorHandler, this.#queue, this.#election, this.#leadership, this.#restartRecovery, this.#admission],
+      [this.#acceptorHandler, this.#queue, this.#election, this.#proposer, this.#restartRecovery, this.#admission],
       [this.#appliedLog, this.#fetcher, this.#progressReporter, this.#reads, this.#lives, this.#startup],
       [this.#founder, this.#joining, this.#rejoining, this.#messageFilter, this.#messageRouter],
     ];

@@ -10,11 +10,14 @@ export class HandOver {
   readonly #host: DecorationHost;
   readonly #successors: Successors;
   readonly #stepMs: number;
+  readonly #leaseMs: () => number;
   readonly #gate: AppendGate;
   /** Resolves when the current transfer has succeeded or failed; `undefined` between transfers. */
   running: Promise<void> | undefined;
 
-  constructor(host: DecorationHost, successors: Successors, stepMs: number) {
+  /** `leaseMs` returns the remaining time of this leader's master leases. */
+  constructor(host: DecorationHost, successors: Successors, stepMs: number, leaseMs: () => number) {
+    this.#leaseMs = leaseMs;
     this.#host = host;
     this.#successors = successors;
     this.#stepMs = stepMs;
@@ -74,13 +77,16 @@ export class HandOver {
   /** Steps down, and waits until another node leads. */
   async #appoint(successor: NodeInfo): Promise<void> {
     const { node, stepDown } = this.#host;
+    const limitMs = this.#stepMs + this.#leaseMs();
+    this.#successors.appointed = successor.id;
     // A leader with master leases would otherwise renew them, and the voters would never elect the successor.
     stepDown();
     await waitUntil(this.#host, {
       isMet: () => node.leader !== node.id,
       subscribe: (check) => node.on('directive', check),
-      limitMs: this.#stepMs,
+      limitMs,
       request: () => this.#successors.appoint(successor),
     });
+    this.#successors.appointed = undefined;
   }
 }

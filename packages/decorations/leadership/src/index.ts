@@ -1,2 +1,2 @@
-export { type Leadership, type LeadershipOptions, leadership } from './leadership-transfer.ts';
+export { type Leadership, type LeadershipOptions, leadership } from './leadership.ts';
 export { TransferError } from './transfer-error.ts';

@@ -15,9 +15,10 @@ export class Successors {
   readonly #channel: Channel;
   readonly #retry: RetryPolicy;
   readonly #listeners = new Set<(sender: NodeId, isPreferred: boolean) => void>();
-  #isTakingOver = false;
   /** True once `stop()` has been called, so that this node no longer offers to lead. */
   isStopping = false;
+  /** The node that should win the current election, while this node hands over or takes over. */
+  appointed: NodeId | undefined;
 
   constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: number) {
     this.#host = host;
@@ -72,6 +73,20 @@ export class Successors {
     return answered;
   }
 
+  /**
+   * Makes this node vote only for the appointed successor during a transfer. The successor must wait for the master leases to expire, and
+   * the other nodes would use that time to elect a leader themselves.
+   */
+  reserveVotes(): void {
+    this.#host.aroundVoter((next) => ({
+      ...next,
+      contemplateCandidate: (candidacy) =>
+        this.appointed === undefined || this.appointed === candidacy.candidate
+          ? next.contemplateCandidate(candidacy)
+          : { vote: 'abstain', data: { successor: this.appointed } },
+    }));
+  }
+
   /** Tells a node to bid for leadership. */
   appoint(successor: NodeInfo): void {
     this.#send([successor], messages.takeOver);
@@ -94,14 +109,14 @@ export class Successors {
   }
 
   async #takeOver(former: NodeId): Promise<void> {
-    if (this.#isTakingOver) return;
+    if (this.appointed !== undefined) return;
     const { appendNoop, node } = this.#host;
-    this.#isTakingOver = true;
+    this.appointed = node.id;
     // If a third node has become the leader, another bid would only depose it.
     const retry: RetryPolicy = (context) => (node.leader === former ? this.#retry(context) : undefined);
     // The former leader reports a failure, because it sees that this node does not lead.
     await appendNoop({ retry }).catch(() => {});
-    this.#isTakingOver = false;
+    this.appointed = undefined;
   }
 
   #send(receivers: readonly NodeInfo[], code: number): void {

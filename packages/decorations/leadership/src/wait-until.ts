@@ -12,6 +12,7 @@ export interface Wait {
 }
 
 const firstRepeatMs = 20;
+const repeatMsMax = 160;
 
 /** Resolves to true once the condition is met. Resolves to false if the time is up, or if the node stops. */
 export function waitUntil(
@@ -26,7 +27,7 @@ export function waitUntil(
       resolve(isMet());
     };
     const repeat = (delayMs: number): void => {
-      cancelRepeat = clock.after(delayMs, () => repeat(delayMs * 2));
+      cancelRepeat = clock.after(delayMs, () => repeat(Math.min(delayMs * 2, repeatMsMax)));
       request?.();
     };
     const cancels = [subscribe(() => isMet() && end()), clock.after(limitMs, end), whenAborted(signal, end)];

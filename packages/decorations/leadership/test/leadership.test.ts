@@ -2,6 +2,7 @@
 // virtual clock, with a delay of 1 ms for each message.
 import { createNode, type NodeBuilder } from '@paxakos/core';
 import { delegation } from '@paxakos/delegation';
+import { ensureLeadership } from '@paxakos/ensure-leadership';
 import { masterLeases } from '@paxakos/master-leases';
 import { add, DecoratedCluster, type TestState, testStates } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
@@ -124,7 +125,10 @@ test('transfer: refuses a call on a follower, a successor that is not a voter, a
 });
 
 test('transfer: with master leases, the successor leads once the leases have expired', async (t) => {
-  const cluster = await ledCluster({}, (builder) => builder.with(masterLeases({ leaseMs: 300 })) as unknown as Builder);
+  const cluster = await ledCluster(
+    {},
+    (builder) => builder.with(ensureLeadership()).with(masterLeases()) as unknown as Builder,
+  );
   await cluster.append('a', add());
   t.is(await cluster.clock.run(cluster.node('a').leadership.transfer('b')), 'b');
   await cluster.stopAll();

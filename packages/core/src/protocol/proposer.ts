@@ -13,7 +13,7 @@ import type { Epoch } from './snapshot-image.ts';
 import { splitRuns } from './split-runs.ts';
 
 /** Proposes entries under a mandate, counts the votes, and commits (Paxos Made Simple, sections 2.2 and 3). */
-export class Leadership {
+export class Proposer {
   readonly #shared: SharedState;
   readonly #queue: ProposalQueue;
   readonly #election: Election;

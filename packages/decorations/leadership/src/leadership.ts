@@ -1,5 +1,5 @@
-import type { Decoration, DecorationHost, Later, NodeId, OfState } from '@paxakos/core/contracts';
-import { defineDecoration, InvalidError, later } from '@paxakos/core/contracts';
+import type { Decoration, DecorationHost, Later, Need, NodeId, OfState } from '@paxakos/core/contracts';
+import { defineDecoration, InvalidError, later, optional } from '@paxakos/core/contracts';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { HandOver } from './hand-over.ts';
 import { Successors } from './successors.ts';
@@ -33,6 +33,11 @@ export interface Leadership {
   transfer(this: void, to?: NodeId): Promise<NodeId>;
 }
 
+/** The part of `masterLeases` that says for how long the voters will elect no other node, in milliseconds. */
+interface Leases {
+  readonly laxForMs: number;
+}
+
 /** The time that a stopping leader waits for a successor to answer, in milliseconds. The other nodes may have stopped, too. */
 const stopAnswerMs = 250;
 /** The interval at which a leader looks for the preferred node, and the pause after a transfer to that node has failed, in milliseconds. */
@@ -52,17 +57,18 @@ const afterFailureMs = 30_000;
  */
 export function leadership<S = unknown>(
   options: LeadershipOptions<S> = {},
-): Decoration<'leadership', Leadership, { readonly delegation: Later }> {
+): Decoration<'leadership', Leadership, { readonly delegation: Later; readonly masterLeases: Need<Leases, true> }> {
   checkNames('leadership', options, ['preferred', 'stepMs']);
   const stepMs = checkedMs('leadership.stepMs', options.stepMs ?? 1_000);
   if (typeof options.preferred !== 'function') checkedId(options.preferred);
   return defineDecoration()({
     name: 'leadership',
-    needs: { delegation: later() },
+    needs: { delegation: later(), masterLeases: optional<Leases>() },
     install(host): Leadership {
       const preferred = host.setting('preferred', options.preferred, undefined, checkedId);
       const successors = new Successors(host, preferred, stepMs);
-      const handOver = new HandOver(host, successors, stepMs);
+      const handOver = new HandOver(host, successors, stepMs, () => host.uses.masterLeases?.laxForMs ?? 0);
+      if (host.uses.masterLeases !== undefined) successors.reserveVotes();
       host.beforeStop(async () => {
         successors.isStopping = true;
         await handOver.running;
