@@ -15,7 +15,7 @@ export class HandOver {
   /** Resolves when the current transfer has succeeded or failed; `undefined` between transfers. */
   running: Promise<void> | undefined;
 
-  /** `leaseMs` returns the remaining time of this leader's master leases. */
+  /** `leaseMs` returns the duration of a master lease, or 0 without master leases. */
   constructor(host: DecorationHost, successors: Successors, stepMs: number, leaseMs: () => number) {
     this.#leaseMs = leaseMs;
     this.#host = host;

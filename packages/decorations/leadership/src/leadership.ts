@@ -35,7 +35,7 @@ export interface Leadership {
 
 /** The part of `masterLeases` that says for how long the voters will elect no other node, in milliseconds. */
 interface Leases {
-  readonly laxForMs: number;
+  readonly leaseMs: number;
 }
 
 /** The time that a stopping leader waits for a successor to answer, in milliseconds. The other nodes may have stopped, too. */
@@ -66,8 +66,9 @@ export function leadership<S = unknown>(
     needs: { delegation: later(), masterLeases: optional<Leases>() },
     install(host): Leadership {
       const preferred = host.setting('preferred', options.preferred, undefined, checkedId);
-      const successors = new Successors(host, preferred, stepMs);
-      const handOver = new HandOver(host, successors, stepMs, () => host.uses.masterLeases?.laxForMs ?? 0);
+      const leaseMs = (): number => host.uses.masterLeases?.leaseMs ?? 0;
+      const successors = new Successors(host, preferred, stepMs, leaseMs);
+      const handOver = new HandOver(host, successors, stepMs, leaseMs);
       if (host.uses.masterLeases !== undefined) successors.reserveVotes();
       host.beforeStop(async () => {
         successors.isStopping = true;

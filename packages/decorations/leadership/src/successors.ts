@@ -13,6 +13,7 @@ export class Successors {
   readonly #host: DecorationHost;
   readonly #preferred: () => NodeId | undefined;
   readonly #channel: Channel;
+  readonly #leaseMs: () => number;
   readonly #retry: RetryPolicy;
   readonly #listeners = new Set<(sender: NodeId, isPreferred: boolean) => void>();
   /** True once `stop()` has been called, so that this node no longer offers to lead. */
@@ -20,7 +21,8 @@ export class Successors {
   /** The node that should win the current election, while this node hands over or takes over. */
   appointed: NodeId | undefined;
 
-  constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: number) {
+  constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: number, leaseMs: () => number) {
+    this.#leaseMs = leaseMs;
     this.#host = host;
     this.#preferred = preferred;
     this.#retry = backoff({ maxMs: stepMs / 20, elapsedMsMax: stepMs });
@@ -112,10 +114,15 @@ export class Successors {
     if (this.appointed !== undefined) return;
     const { appendNoop, node } = this.#host;
     this.appointed = node.id;
+    // A bid before the end of the master leases would fail, and each failure lengthens the pause before the next bid.
+    const isSettled = (): boolean => node.leader !== former;
+    const limitMs = this.#leaseMs();
+    if (limitMs > 0)
+      await waitUntil(this.#host, { isMet: isSettled, subscribe: (check) => node.on('directive', check), limitMs });
     // If a third node has become the leader, another bid would only depose it.
-    const retry: RetryPolicy = (context) => (node.leader === former ? this.#retry(context) : undefined);
+    const retry: RetryPolicy = (context) => (isSettled() ? undefined : this.#retry(context));
     // The former leader reports a failure, because it sees that this node does not lead.
-    await appendNoop({ retry }).catch(() => {});
+    if (!isSettled()) await appendNoop({ retry }).catch(() => {});
     this.appointed = undefined;
   }
 

@@ -32,6 +32,8 @@ export interface MasterLeases {
   readonly strictForMs: number;
   /** Tells you how much longer this node can serve `'laxLease'` reads, in milliseconds; 0 if it cannot serve them. */
   readonly laxForMs: number;
+  /** The current value of the `leaseMs` option; 0 if the decoration is off. */
+  readonly leaseMs: number;
   /**
    * Renews the leases with a heartbeat. Adds nothing to the log, and never bids for leadership. Resolves when a majority has
    * answered.
@@ -61,7 +63,7 @@ export function masterLeases<S = unknown>(
   const checked = checkedMasterLeases(options);
   return defineDecoration()({
     name: 'masterLeases',
-    inert: { strictForMs: 0, laxForMs: 0 },
+    inert: { strictForMs: 0, laxForMs: 0, leaseMs: 0 },
     install: (host) => install(host, checked),
   });
 }
@@ -99,6 +101,9 @@ function install(host: DecorationHost, options: CheckedMasterLeases): MasterLeas
     },
     get laxForMs() {
       return reader.remainingMs(true);
+    },
+    get leaseMs() {
+      return leaseMs();
     },
     renew: () => renewal.renew(leaseMs()),
   };

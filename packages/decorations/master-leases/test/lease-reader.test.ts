@@ -49,7 +49,7 @@ function readerOf() {
   return { context, reader: new LeaseReader(host as never, leaseHolder) };
 }
 
-const below: ReadFunction = async (fn) => fn(undefined, 0);
+const below: ReadFunction = async (fn) => fn(undefined, 0, 'stale');
 
 test('LeaseReader: reads while this node leads with a valid lease', async (t) => {
   const { reader } = readerOf();
@@ -104,7 +104,7 @@ test('H21: LeaseReader refuses a read if leadership is lost during the read, eve
     const slow: ReadFunction = async (fn) => {
       await Promise.resolve();
       context.mandate = mandate;
-      return fn(undefined, 0);
+      return fn(undefined, 0, 'stale');
     };
     await t.throwsAsync(
       reader.read(slow, () => 7, { consistency: 'lease' }, false),
