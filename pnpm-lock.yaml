@@ -50,6 +50,9 @@ importers:
       '@paxakos/transport-redis':
         specifier: workspace:^
         version: link:../packages/transport-redis
+      '@paxakos/transport-tcp':
+        specifier: workspace:^
+        version: link:../packages/transport-tcp
       '@paxakos/transport-zmq':
         specifier: workspace:^
         version: link:../packages/transport-zmq
@@ -87,6 +90,9 @@ importers:
       '@paxakos/transport-redis':
         specifier: workspace:^
         version: link:../packages/transport-redis
+      '@paxakos/transport-tcp':
+        specifier: workspace:^
+        version: link:../packages/transport-tcp
       '@paxakos/transport-zmq':
         specifier: workspace:^
         version: link:../packages/transport-zmq
@@ -880,6 +886,36 @@ importers:
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  packages/transport-tcp:
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/authenticated':
+        specifier: workspace:^
+        version: link:../authenticated
+      '@paxakos/conformance':
+        specifier: workspace:^
+        version: link:../conformance
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../core
+      '@paxakos/servers':
+        specifier: workspace:^
+        version: link:../../servers
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       typescript:
         specifier: 7.0.2
         version: 7.0.2

@@ -6,7 +6,7 @@ export interface BenchBus extends AsyncDisposable {
 }
 
 /** The buses that can be chosen by name. Any other bus needs an address. */
-export const busNames = ['memory', 'zmq', 'nats', 'redis'] as const;
+export const busNames = ['memory', 'tcp', 'zmq', 'nats', 'redis'] as const;
 export type BusName = (typeof busNames)[number];
 
 /** Prepares a bus. `bus` is a name, or the address of a bus that is already running. For `nats` and `redis`, starts a server. */
@@ -16,7 +16,7 @@ export async function startBus(bus: string, directory: string): Promise<BenchBus
     const server = await (name === 'nats' ? natsServer() : redisServer());
     return { address: server.url, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() };
   }
-  const address = { memory: 'memory:', zmq: `zmq+ipc://${directory}` };
+  const address = { memory: 'memory:', tcp: `tcp+unix://${directory}`, zmq: `zmq+ipc://${directory}` };
   return { address: name === undefined ? bus : address[name], async [Symbol.asyncDispose]() {} };
 }
 

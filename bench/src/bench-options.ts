@@ -10,8 +10,8 @@ export interface BenchOptions {
   readonly scale: number;
   /** If set, the benchmark measures how many frames per second the client libraries of these buses can carry. It appends nothing. */
   readonly raw: readonly BusName[] | undefined;
-  /** If true, measures every bus, and prints a table. */
-  readonly all: boolean;
+  /** If set, measures these buses, and prints a table. */
+  readonly all: readonly BusName[] | undefined;
   /** If true, measures the resources that an idle cluster uses. */
   readonly idle: boolean;
   /** If true, measures how long a lock takes to reach the next waiter when its holder stops. */
@@ -39,19 +39,21 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         reads: { type: 'boolean', default: false },
       },
     });
-    const { bus = 'zmq', all, idle, raw, reads, authenticated: isAuthenticated } = values;
+    const { bus = 'tcp', all, idle, raw, reads, authenticated: isAuthenticated } = values;
     const scale = Number(values.scale);
     if (!Number.isFinite(scale) || scale <= 0) {
       throw new Error(`--scale is ${JSON.stringify(values.scale)}: use a number above 0, such as 0.1`);
     }
-    const name = busNameOf(bus);
+    const compared = all && values.bus !== undefined ? bus.split(',').map(busNameOf) : busNames;
+    if (compared.includes(undefined as never)) throw new Error('with --all, --bus must list names, such as tcp,zmq');
+    const name = all ? compared[0] : busNameOf(bus);
     // The message does not contain an address, because it may contain a password.
     if (name === undefined && !bus.includes(':'))
       throw new Error(`--bus must be an address, or one of ${busNames.join(', ')}`);
     if (raw && name === undefined)
       throw new Error(`--raw needs the name of a bus, not an address: ${busNames.join(', ')}`);
-    if (all && (raw || isAuthenticated || values.bus !== undefined)) {
-      throw new Error('--all measures every bus, plain and authenticated: leave out --bus, --authenticated and --raw');
+    if (all && (raw || isAuthenticated)) {
+      throw new Error('--all measures plain and authenticated frames: leave out --authenticated and --raw');
     }
     if (idle && (all || raw)) throw new Error('--idle cannot be combined with --raw or --all: pass only one of them');
     const handOver = values['hand-over'];
@@ -66,7 +68,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       isDurable: !values.volatile,
       scale,
       raw: raw ? clients : undefined,
-      all,
+      all: all ? (compared as readonly BusName[]) : undefined,
       idle,
       handOver,
       reads,

@@ -1,4 +1,4 @@
-import { busNames } from './bench-bus.ts';
+import type { BusName } from './bench-bus.ts';
 import { measure, measureIdle } from './bench-cluster.ts';
 import type { BenchLoad, BenchResult } from './bench-node.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
@@ -42,11 +42,11 @@ async function printIdle(options: BenchOptions): Promise<void> {
   }
 }
 
-/** Prints a table with the results for every bus, with plain and with authenticated frames, and with its client library alone. */
-async function printTable({ isDurable, scale }: BenchOptions): Promise<void> {
+/** Prints a table with the results for each bus, with plain and with authenticated frames, and with its client library alone. */
+async function printTable(buses: readonly BusName[], { isDurable, scale }: BenchOptions): Promise<void> {
   console.log(`| bus | frames | 1 in flight: median | p99 | 16 in flight | 256 in flight | raw client | 256 : raw |`);
   console.log('| --- | --- | --- | --- | --- | --- | --- | --- |');
-  for (const bus of busNames) {
+  for (const bus of buses) {
     const raw = await rawRate(bus, rawFrames * scale);
     for (const isAuthenticated of [false, true]) {
       const [one, some, many] = await measure({ bus, isAuthenticated, isDurable }, loadsOf(scale));
@@ -71,7 +71,7 @@ async function main(options: BenchOptions): Promise<void> {
   if (options.idle) await printIdle(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.reads) await printReads(options, 3_000 * options.scale);
-  else if (options.all) await printTable(options);
+  else if (options.all !== undefined) await printTable(options.all, options);
   else if (options.raw === undefined) await printAppends(options);
   else
     for (const bus of options.raw)

@@ -14,7 +14,8 @@ const settleMs = 1_000;
 
 /** Prints the time from SIGTERM at the holder of a lock until the next waiter reports that it holds the lock. */
 export async function printHandOver({ bus, scale }: BenchOptions): Promise<void> {
-  if (busNameOf(bus) === 'memory') throw new Error('--hand-over needs a bus between processes: use zmq, nats or redis');
+  if (busNameOf(bus) === 'memory')
+    throw new Error('--hand-over needs a bus between processes: use tcp, zmq, nats or redis');
   const root = await mkdtemp(join(tmpdir(), 'paxakos-bench-'));
   await using server = await startBus(bus, root);
   const nodes = ['a', 'b', 'c'].map((id) => new LockingProcess([id, server.address, join(root, id)]));

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createConnection, createServer } from 'node:net';
 import { connect } from '@nats-io/transport-node';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { Redis } from 'ioredis';
@@ -12,6 +14,9 @@ export interface RawSender {
 }
 
 const channel = 'bench';
+
+/** The size of each frame, in bytes. */
+export const frameBytes = 100;
 
 /** Creates a sender that uses the same client library as the transport for this bus. */
 export async function rawSender(bus: Exclude<BusName, 'memory'>, url: string): Promise<RawSender> {
@@ -35,6 +40,20 @@ export async function rawSender(bus: Exclude<BusName, 'memory'>, url: string): P
       close: async () => redis.disconnect(),
     };
   }
+  if (bus === 'tcp') {
+    const socket = createConnection(url);
+    return {
+      send(frame) {
+        if (socket.writableCorked === 0) {
+          socket.cork();
+          process.nextTick(() => socket.uncork());
+        }
+        socket.write(frame);
+        return undefined;
+      },
+      close: async () => void socket.destroy(),
+    };
+  }
   const push = new Push({ linger: 0 });
   push.connect(url);
   return { send: (frame) => push.send(frame), close: async () => push.close() };
@@ -50,6 +69,12 @@ export async function rawReceiver(bus: Exclude<BusName, 'memory'>, url: string, 
     const redis = new Redis(url);
     redis.on('messageBuffer', onFrame);
     await redis.subscribe(channel);
+  } else if (bus === 'tcp') {
+    let bytes = 0;
+    const count = ({ length }: Buffer): void => {
+      for (bytes += length; bytes >= frameBytes; bytes -= frameBytes) onFrame();
+    };
+    await once(createServer((socket) => socket.on('data', count)).listen(url), 'listening');
   } else {
     const pull = new Pull();
     await pull.bind(url);

@@ -5,11 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BusName, startBus } from './bench-bus.ts';
-import { memoryLink, type RawSender, rawSender } from './raw-link.ts';
+import { frameBytes, memoryLink, type RawSender, rawSender } from './raw-link.ts';
 import type { RawSetup } from './raw-process.ts';
 
 const program = fileURLToPath(new URL('./raw-process.js', import.meta.url));
-const frameBytes = 100;
 /** The maximum number of frames in flight: sent, but not yet received. */
 const windowFrames = 4_096;
 
@@ -27,7 +26,9 @@ export async function rawRate(bus: BusName, frames: number): Promise<number> {
   const receiver = fork(program);
   try {
     await using server = await startBus(bus, root);
-    const url = bus === 'zmq' ? `ipc://${root}/raw.sock` : server.address;
+    const url = { tcp: `${root}/raw.sock`, zmq: `ipc://${root}/raw.sock`, nats: server.address, redis: server.address }[
+      bus
+    ];
     receiver.send({ bus, url, everyFrames: windowFrames / 8 } satisfies RawSetup);
     await once(receiver, 'message');
     receiver.on('message', (count: number) => arrivals.add(count));

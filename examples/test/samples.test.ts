@@ -52,6 +52,11 @@ test('define-decoration sample: installs a custom decoration, which a flag can d
   });
 });
 
+test('tcp-tls sample: creates a transport that reads no file before it is opened', async (t) => {
+  const { transport } = (await import('../src/tcp-tls.js')) as { transport: { frameBytesMax: number } };
+  t.is(transport.frameBytesMax, 1024 * 1024);
+});
+
 test('zmq-curve sample: creates a transport with new keys', async (t) => {
   const { transport } = (await import('../src/zmq-curve.js')) as { transport: { frameBytesMax: number } };
   t.is(transport.frameBytesMax, 16 * 1024 * 1024);

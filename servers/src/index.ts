@@ -1,3 +1,4 @@
+export { type CertificateAuthority, certificateAuthority } from './certificate-authority.ts';
 export { type Certificates, certificates } from './certificates.ts';
 export { freePort } from './free-port.ts';
 export { missingServer } from './missing-server.ts';

@@ -1,0 +1,57 @@
+/** The size of the length that precedes each frame, in bytes. */
+export const lengthBytes = 4;
+
+/** Splits a stream of bytes into frames. Each frame follows its length, in big-endian order. Empty frames are skipped. */
+export class FrameSplitter {
+  readonly #onFrame: (frame: Uint8Array) => void;
+  /** The number of bytes of the current length that have arrived, and their value so far. */
+  #lengthRead = 0;
+  #length = 0;
+  /** A frame that spans several chunks, and the number of its bytes that have arrived. */
+  #partial: Uint8Array | undefined;
+  #filled = 0;
+  /** The maximum size of a frame. `onFrame` may change it for the next frame. */
+  bytesMax: number;
+
+  constructor(bytesMax: number, onFrame: (frame: Uint8Array) => void) {
+    this.bytesMax = bytesMax;
+    this.#onFrame = onFrame;
+  }
+
+  /** Calls `onFrame` for each frame that this chunk completes. Returns false if a frame is too long. */
+  add(chunk: Uint8Array): boolean {
+    for (let at = 0; at < chunk.length; ) {
+      if (this.#lengthRead === lengthBytes) {
+        at = this.#takeBody(chunk, at);
+        continue;
+      }
+      this.#length = this.#length * 256 + (chunk[at] as number);
+      this.#lengthRead += 1;
+      at += 1;
+      if (this.#lengthRead < lengthBytes) continue;
+      if (this.#length > this.bytesMax) return false;
+      if (this.#length === 0) this.#lengthRead = 0;
+    }
+    return true;
+  }
+
+  /** Takes bytes of the current frame, and returns the position after them. */
+  #takeBody(chunk: Uint8Array, at: number): number {
+    const count = Math.min(this.#length - this.#filled, chunk.length - at);
+    // A plain view, because `slice` of a Buffer does not copy.
+    const part = new Uint8Array(chunk.buffer, chunk.byteOffset + at, count);
+    if (count < this.#length) {
+      this.#partial ??= new Uint8Array(this.#length);
+      this.#partial.set(part, this.#filled);
+      this.#filled += count;
+      if (this.#filled < this.#length) return at + count;
+    }
+    const frame = this.#partial ?? part;
+    this.#partial = undefined;
+    this.#filled = 0;
+    this.#length = 0;
+    this.#lengthRead = 0;
+    this.#onFrame(frame);
+    return at + count;
+  }
+}

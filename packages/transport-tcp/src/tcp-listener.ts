@@ -1,0 +1,130 @@
+import { createServer, type Server, type Socket } from 'node:net';
+import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
+import type { NodeId } from '@paxakos/core/contracts';
+import { listenAt } from './listen-at.ts';
+import type { Endpoint } from './parse-endpoint.ts';
+import type { TcpConnection } from './tcp-connection.ts';
+import type { TcpContext } from './tcp-context.ts';
+
+/** The maximum number of connections that have not greeted yet. A new one displaces the oldest, so idle strangers cannot block the port. */
+const strangersMax = 256;
+
+/** The maximum number of connections that have greeted. */
+const callersMax = 16_384;
+
+/** The maximum number of connections under one id. Core must hear a second process with the same id, so that it can stop that process. */
+const ofOneCallerMax = 2;
+
+/** Accepts the connections of other nodes. */
+export class TcpListener {
+  readonly #context: TcpContext;
+  readonly #onCaller: (id: NodeId) => void;
+  readonly #server: Server;
+  /** The sockets that have not greeted yet, the oldest first. */
+  readonly #strangers = new Set<Socket>();
+  /** The sockets of the TLS handshakes in progress, by remote address and port. */
+  readonly #handshakes = new Map<string, Socket>();
+  /** The connections of each caller, the newest last. */
+  readonly #callers = new Map<NodeId, readonly TcpConnection[]>();
+  #count = 0;
+
+  /** `onCaller` is called if a node has connected. */
+  constructor(context: TcpContext, onCaller: (id: NodeId) => void) {
+    this.#context = context;
+    this.#onCaller = onCaller;
+    const { credentials, options } = context;
+    if (credentials === undefined) {
+      this.#server = createServer((socket) => this.#accept(socket));
+      return;
+    }
+    const checks = { requestCert: true, rejectUnauthorized: true, handshakeTimeout: options.silenceMs };
+    this.#server = createTlsServer({ ...credentials.current, ...checks }, (socket) => {
+      const plain = this.#handshakes.get(remoteOf(socket));
+      if (plain !== undefined) this.#strangers.delete(plain);
+      this.#accept(socket);
+    });
+    this.#server.on('connection', (socket: Socket) => this.#beginHandshake(socket));
+    this.#server.on('tlsClientError', (_: Error, socket: Socket) => socket.destroy());
+  }
+
+  /** Begins to listen. Resolves to the address, which contains the actual port. */
+  async listen(endpoint: Endpoint): Promise<string> {
+    const address = await listenAt(this.#server, endpoint);
+    // For example, the process may have run out of file descriptors. The server continues to listen.
+    this.#server.on('error', ({ message }) => this.#refused(message));
+    return address;
+  }
+
+  /** Returns the newest connection that this node has opened; `undefined` if it is not connected. */
+  connectionOf(id: NodeId): TcpConnection | undefined {
+    return this.#callers.get(id)?.at(-1);
+  }
+
+  /** Uses the current certificates for new connections. */
+  renewCertificates(): void {
+    (this.#server as TlsServer).setSecureContext(this.#context.credentials?.current ?? {});
+  }
+
+  /** Stops listening, and closes the connections that have not greeted. Resolves once all connections are closed. */
+  close(): Promise<void> {
+    for (const socket of this.#strangers) socket.destroy();
+    return new Promise((resolve) => this.#server.close(() => resolve()));
+  }
+
+  #beginHandshake(socket: Socket): void {
+    const remote = remoteOf(socket);
+    this.#handshakes.set(remote, socket);
+    socket.once('close', () => this.#handshakes.get(remote) === socket && this.#handshakes.delete(remote));
+    this.#addStranger(socket);
+  }
+
+  #addStranger(socket: Socket): void {
+    const [oldest] = this.#strangers;
+    if (oldest !== undefined && this.#strangers.size >= strangersMax) {
+      this.#strangers.delete(oldest);
+      oldest.destroy();
+    }
+    this.#strangers.add(socket);
+    socket.once('close', () => this.#strangers.delete(socket));
+  }
+
+  #accept(socket: Socket): void {
+    const connection = this.#context.add(socket);
+    this.#addStranger(socket);
+    this.#context.greeting.answer(
+      connection,
+      (from) => this.#addCaller(from, connection),
+      (reason) => this.#refused(reason),
+    );
+  }
+
+  #addCaller(id: NodeId, connection: TcpConnection): void {
+    if (this.#count >= callersMax) {
+      connection.destroy('too many connections');
+      return this.#refused(`${callersMax} connections are open already`);
+    }
+    const all = [...(this.#callers.get(id) ?? []), connection];
+    if (all.length > ofOneCallerMax) all.shift()?.destroy('newer connections have the same id');
+    this.#strangers.delete(connection.socket);
+    this.#callers.set(id, all);
+    this.#count += 1;
+    void connection.closed.then(() => this.#removeCaller(id, connection));
+    connection.greeted((frame) => this.#context.deliver(frame, id));
+    this.#onCaller(id);
+  }
+
+  #removeCaller(id: NodeId, connection: TcpConnection): void {
+    const others = this.#callers.get(id)?.filter((other) => other !== connection) ?? [];
+    this.#count -= 1;
+    if (others.length > 0) this.#callers.set(id, others);
+    else this.#callers.delete(id);
+  }
+
+  #refused(reason: string): void {
+    this.#context.trouble.dropped(undefined, 1, `a connection was refused: ${reason}`);
+  }
+}
+
+function remoteOf({ remoteAddress, remotePort }: Socket): string {
+  return `${remoteAddress} ${remotePort}`;
+}

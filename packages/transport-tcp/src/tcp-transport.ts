@@ -1,0 +1,209 @@
+/// <reference lib="esnext.disposable" preserve="true" />
+import {
+  InvalidError,
+  type NodeId,
+  type NodeInfo,
+  type Transport,
+  TransportError,
+  type TransportTrouble,
+} from '@paxakos/core/contracts';
+import { TroubleReporter } from '@paxakos/core/plugin-kit';
+import { Dialer } from './dialer.ts';
+import { addressForms, parseEndpoint } from './parse-endpoint.ts';
+import { frameBytesMax, ticksPerSilence } from './tcp-connection.ts';
+import { TcpContext } from './tcp-context.ts';
+import { TcpListener } from './tcp-listener.ts';
+import { type CheckedTcpOptions, checkedTcpOptions, type TcpTransportOptions } from './tcp-transport-options.ts';
+
+/** A transport over TCP. */
+export interface TcpTransport extends Transport, AsyncDisposable {
+  /** The address at which the transport listens, with the actual port; `undefined` if it does not listen. */
+  readonly address: string | undefined;
+}
+
+/**
+ * Creates a transport over TCP or Unix sockets, with optional TLS. It needs no server, because each node connects directly to its peers.
+ *
+ * Each peer's queue is limited in bytes, so a peer that does not read delays no other peer. If `open` cannot listen or cannot use the
+ * certificates, it rejects with a `TransportError` (`PAXAKOS_TRANSPORT`).
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @example
+ * ```ts
+ * const transport = tcpTransport({ listen: 'tcp://0.0.0.0:7000' });
+ * ```
+ */
+export function tcpTransport(options: TcpTransportOptions = {}): TcpTransport {
+  return new Tcp(checkedTcpOptions(options));
+}
+
+/** The number of ticks after which an unused connection is closed: a minute, by default. */
+const idleTicksMax = 12 * ticksPerSilence;
+
+/** The maximum number of addresses for one peer. If a peer has moved, core tries both its old and its new address. */
+const addressesMax = 2;
+
+/** The maximum number of peers to connect to. `addressOf` may return an address for any id that a stranger invents. */
+const peersMax = 4_096;
+
+/** The interval at which the certificates are read, in milliseconds. */
+const certificatesMs = 1_000;
+
+class Tcp implements TcpTransport {
+  readonly frameBytesMax = frameBytesMax;
+  readonly #options: CheckedTcpOptions;
+  readonly #trouble = new TroubleReporter();
+  readonly #dialers = new Map<NodeId, readonly Dialer[]>();
+  /** Defined from the call of `open` until the call of `close`. */
+  #context: TcpContext | undefined;
+  #isOpen = false;
+  #listener: TcpListener | undefined;
+  #ticker: NodeJS.Timeout | undefined;
+  #renewal: NodeJS.Timeout | undefined;
+  #opening: Promise<void> | undefined;
+  #closing: Promise<void> | undefined;
+  address: string | undefined;
+
+  constructor(options: CheckedTcpOptions) {
+    this.#options = options;
+  }
+
+  onTrouble(listener: (trouble: TransportTrouble) => void): void {
+    this.#trouble.listener = listener;
+  }
+
+  open(...args: Parameters<Transport['open']>): Promise<void> {
+    if (this.#opening !== undefined || this.#closing !== undefined)
+      return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
+    this.#context = new TcpContext(this.#options, this.#trouble, ...args);
+    this.#opening = this.#open(this.#context, args[0]);
+    return this.#opening;
+  }
+
+  async #open(context: TcpContext, self: NodeInfo): Promise<void> {
+    const { addressOf, listen = addressOf(self) ?? self.address, silenceMs } = this.#options;
+    const endpoint = listen === undefined ? undefined : parseEndpoint(listen);
+    if (listen !== undefined && endpoint === undefined)
+      throw new InvalidError(`address of "${self.id}"`, listen, addressForms);
+    if (endpoint !== undefined && 'path' in endpoint && context.credentials !== undefined)
+      throw new InvalidError(
+        'listen',
+        listen,
+        'TLS needs a tcp:// address; protect a Unix socket with the permissions of its directory',
+      );
+    await context.credentials?.refresh().catch((cause: unknown) => {
+      throw new TransportError(
+        `the certificates cannot be used (${String(cause)}): check tls.ca, tls.cert and tls.key`,
+        { cause },
+      );
+    });
+    if (endpoint !== undefined) {
+      const listener = new TcpListener(context, (id) => this.#wake(id));
+      this.address = await listener.listen(endpoint).catch((cause: unknown) => {
+        const remedy = 'use an address of this machine at which no other process listens';
+        throw new TransportError(`this node cannot listen at ${listen} (${String(cause)}): ${remedy}`, { cause });
+      });
+      this.#listener = listener;
+    }
+    if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');
+    this.#isOpen = true;
+    this.#ticker = setInterval(() => this.#tick(context), silenceMs / ticksPerSilence).unref();
+    if (context.credentials !== undefined) this.#renewLater(context, false);
+  }
+
+  send(receivers: readonly NodeInfo[], frame: Uint8Array): void {
+    const context = this.#context;
+    if (context === undefined || !this.#isOpen) return;
+    for (const receiver of receivers) if (receiver.id !== context.self) this.#sendTo(context, receiver, frame);
+  }
+
+  #sendTo(context: TcpContext, receiver: NodeInfo, frame: Uint8Array): void {
+    const { id } = receiver;
+    if (frame.length > frameBytesMax)
+      return this.#trouble.dropped(id, 1, `a frame has more than ${frameBytesMax} bytes`);
+    const address = this.#addressOf(receiver);
+    if (address !== undefined) return this.#dialerFor(context, id, address)?.send(frame);
+    const incoming = this.#listener?.connectionOf(id);
+    if (incoming === undefined) this.#trouble.dropped(id, 1, 'the peer has no address, and is not connected');
+    else context.send(incoming, id, frame);
+  }
+
+  #addressOf(receiver: NodeInfo): string | undefined {
+    try {
+      return this.#options.addressOf(receiver);
+    } catch {
+      return undefined;
+    }
+  }
+
+  #dialerFor(context: TcpContext, id: NodeId, address: string): Dialer | undefined {
+    const dialers = this.#dialers.get(id) ?? [];
+    for (const dialer of dialers) if (dialer.address === address) return dialer;
+    const endpoint = parseEndpoint(String(address));
+    if (endpoint === undefined) {
+      this.#trouble.dropped(id, 1, `the address ${address} is malformed: ${addressForms}`);
+      return undefined;
+    }
+    if (dialers.length === 0 && this.#dialers.size >= peersMax) {
+      this.#trouble.dropped(undefined, 1, `this node is connected to ${peersMax} peers already`);
+      return undefined;
+    }
+    const all = [...dialers, new Dialer(id, address, endpoint, context)];
+    if (all.length > addressesMax) all.shift()?.close();
+    this.#dialers.set(id, all);
+    return all.at(-1);
+  }
+
+  #wake(id: NodeId): void {
+    for (const dialer of this.#dialers.get(id) ?? []) dialer.wake();
+  }
+
+  #tick({ connections }: TcpContext): void {
+    for (const connection of connections) connection.tick();
+    for (const [id, dialers] of this.#dialers) {
+      for (const dialer of dialers) dialer.idleTicks += 1;
+      const used = dialers.filter(({ idleTicks }) => idleTicks < idleTicksMax);
+      for (const dialer of dialers) if (!used.includes(dialer)) dialer.close();
+      if (used.length > 0) this.#dialers.set(id, used);
+      else this.#dialers.delete(id);
+    }
+  }
+
+  /** Reads the certificates again soon. Reports only the first of several failures in a row. */
+  #renewLater(context: TcpContext, hasFailed: boolean): void {
+    const renew = async (): Promise<void> => {
+      try {
+        if (await context.credentials?.refresh()) this.#listener?.renewCertificates();
+        this.#renewLater(context, false);
+      } catch (error) {
+        if (!hasFailed) this.#trouble.dropped(undefined, 1, `the new certificates cannot be used: ${String(error)}`);
+        this.#renewLater(context, true);
+      }
+    };
+    if (this.#isOpen) this.#renewal = setTimeout(() => void renew(), certificatesMs).unref();
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(): Promise<void> {
+    const connections = this.#context?.connections ?? [];
+    if (!this.#isOpen) await this.#opening?.catch(() => {});
+    this.#isOpen = false;
+    this.#context = undefined;
+    this.address = undefined;
+    clearInterval(this.#ticker);
+    clearTimeout(this.#renewal);
+    this.#trouble.close();
+    const listening = this.#listener?.close();
+    for (const dialer of [...this.#dialers.values()].flat()) dialer.close();
+    for (const connection of connections) connection.end('this node closed the connection');
+    await Promise.all([listening, ...Array.from(connections, ({ closed }) => closed)]);
+  }
+}

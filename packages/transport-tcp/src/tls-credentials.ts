@@ -1,0 +1,66 @@
+import { createSecureContext, type SecureContextOptions, type TLSSocket } from 'node:tls';
+import type { NodeId } from '@paxakos/core/contracts';
+
+/** PEM text, or a function that returns the current text. The transport calls the function once a second. */
+export type PemSource = string | (() => string | Promise<string>);
+
+/** The certificates for mutual TLS. Each node and each client needs a certificate of its own. */
+export interface TlsOptions {
+  /** The certificates of the authorities that sign the nodes' certificates. No other authority is trusted. */
+  readonly ca: PemSource;
+  /** The certificate of this node. It must be valid for both servers and clients. */
+  readonly cert: PemSource;
+  /** The private key of this node. */
+  readonly key: PemSource;
+  /**
+   * Returns the subject alternative name (a DNS name, a URI or an IP address) that the certificate of a node must contain. Wildcards do not
+   * count. If the function returns `undefined`, the node is refused.
+   * @defaultValue the id of the node
+   */
+  readonly nameOf?: (id: NodeId) => string | undefined;
+}
+
+/** Holds the latest valid certificates of this node, and checks those of other nodes. */
+export class TlsCredentials {
+  readonly #options: TlsOptions;
+  #text = '';
+  current: SecureContextOptions = {};
+
+  constructor(options: TlsOptions) {
+    this.#options = options;
+  }
+
+  /** Reads the certificates. Resolves to true if they have changed. Rejects, and keeps the former ones, if they cannot be used. */
+  async refresh(): Promise<boolean> {
+    const sources = [this.#options.ca, this.#options.cert, this.#options.key];
+    const texts = await Promise.all(sources.map(async (source) => (typeof source === 'function' ? source() : source)));
+    if (texts.join() === this.#text) return false;
+    const [ca = '', cert = '', key = ''] = texts;
+    // Without an authority, Node.js would trust all public ones.
+    if (!texts.every((text) => String(text).includes('-----BEGIN ')))
+      throw new Error('ca, cert or key is not PEM text');
+    const next = { ca, cert, key, minVersion: 'TLSv1.3' } as const;
+    // This throws if the files are being replaced, and the key does not match the certificate yet.
+    createSecureContext(next);
+    this.current = next;
+    this.#text = texts.join();
+    return true;
+  }
+
+  /** Returns true if a trusted authority has issued the certificate at the other end to this node. */
+  proves(socket: TLSSocket, id: NodeId): boolean {
+    const name = this.#nameOf(id);
+    if (!socket.authorized || name === undefined) return false;
+    // Node.js escapes each comma within a name, so a name cannot pose as two.
+    const names = socket.getPeerCertificate().subjectaltname?.split(', ') ?? [];
+    return ['DNS', 'URI', 'IP Address'].some((kind) => names.includes(`${kind}:${name}`));
+  }
+
+  #nameOf(id: NodeId): string | undefined {
+    try {
+      return this.#options.nameOf === undefined ? id : this.#options.nameOf(id);
+    } catch {
+      return undefined;
+    }
+  }
+}
