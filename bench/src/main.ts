@@ -9,6 +9,9 @@ import type { NodeUsage } from './usage-meter.ts';
 
 const rawFrames = 200_000;
 
+/** The number of measurements of which the table shows the median. */
+const tableTurns = 3;
+
 function loadsOf(scale: number): readonly BenchLoad[] {
   return [
     { inFlight: 1, operations: Math.ceil(3_000 * scale) },
@@ -46,24 +49,30 @@ async function printIdle(options: BenchOptions): Promise<void> {
 async function printTable(buses: readonly BusName[], { isDurable, scale }: BenchOptions): Promise<void> {
   console.log(`| bus | frames | 1 in flight: median | p99 | 16 in flight | 256 in flight | raw client | 256 : raw |`);
   console.log('| --- | --- | --- | --- | --- | --- | --- | --- |');
-  for (const bus of buses) {
-    const raw = await rawRate(bus, rawFrames * scale);
-    for (const isAuthenticated of [false, true]) {
-      const [one, some, many] = await measure({ bus, isAuthenticated, isDurable }, loadsOf(scale));
-      const { medianMs, p99Ms } = one as BenchResult;
-      const { perSecond } = many as BenchResult;
-      const cells = [
-        bus,
-        isAuthenticated ? 'authenticated' : 'plain',
-        `${medianMs.toFixed(2)} ms`,
-        `${p99Ms.toFixed(2)} ms`,
-        `${rounded((some as BenchResult).perSecond)}/s`,
-        `${rounded(perSecond)}/s`,
-        `${rounded(raw)} frames/s`,
-        (perSecond / raw).toFixed(2),
-      ];
-      console.log(`| ${cells.join(' | ')} |`);
-    }
+  const rows = buses.flatMap((bus) =>
+    [false, true].map((isAuthenticated) => ({ bus, isAuthenticated, runs: [] as (readonly BenchResult[])[] })),
+  );
+  // The buses take turns, so that a busy period of the machine does not affect only one of them.
+  for (let turn = 0; turn < tableTurns; turn += 1)
+    for (const { bus, isAuthenticated, runs } of rows)
+      runs.push(await measure({ bus, isAuthenticated, isDurable }, loadsOf(scale / tableTurns)));
+  const raws = new Map<BusName, number>();
+  for (const bus of buses) raws.set(bus, await rawRate(bus, rawFrames * scale));
+  for (const { bus, isAuthenticated, runs } of rows) {
+    const median = (load: number, figure: 'medianMs' | 'p99Ms' | 'perSecond'): number =>
+      runs.map((run) => (run[load] as BenchResult)[figure]).sort((a, b) => a - b)[tableTurns >> 1] as number;
+    const raw = raws.get(bus) as number;
+    const cells = [
+      bus,
+      isAuthenticated ? 'authenticated' : 'plain',
+      `${median(0, 'medianMs').toFixed(2)} ms`,
+      `${median(0, 'p99Ms').toFixed(2)} ms`,
+      `${rounded(median(1, 'perSecond'))}/s`,
+      `${rounded(median(2, 'perSecond'))}/s`,
+      `${rounded(raw)} frames/s`,
+      (median(2, 'perSecond') / raw).toFixed(2),
+    ];
+    console.log(`| ${cells.join(' | ')} |`);
   }
 }
 

@@ -16,6 +16,10 @@ export async function drillRestart(cluster: DrillCluster, count: number): Promis
   const connecting: DrillReport[] = [];
   const restarted: DrillReport[] = [];
   let leaders = 0;
+  // The first election of a new cluster is not part of a restart.
+  await cluster.load(cluster.ids);
+  await sleep(settleMs);
+  await cluster.drain(cluster.ids);
   for (const id of Array.from({ length: count }, () => cluster.ids).flat()) {
     const others = cluster.ids.filter((other) => other !== id);
     await cluster.load(others);
