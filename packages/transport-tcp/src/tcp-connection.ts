@@ -29,6 +29,7 @@ export class TcpConnection {
   #isFlushDue = false;
   #hasWritten = false;
   #silentTicks = 0;
+  #bytesRead = 0;
   /** The reason why the connection is closing; `undefined` while it is open. */
   #reason: string | undefined;
   /** Resolves to the reason once the socket is closed. */
@@ -43,6 +44,9 @@ export class TcpConnection {
       if (this.#isGreeted) this.#silentTicks = 0;
       if (this.#reason === undefined && !this.#splitter.add(chunk))
         this.destroy('the other side does not speak this protocol');
+      // Empty frames are skipped, so the limit on each frame does not limit what a stranger can send.
+      this.#bytesRead += chunk.length;
+      if (!this.#isGreeted && this.#bytesRead > 2 * greetingBytesMax) this.destroy('the greeting is too long');
     });
     socket.on('drain', this.#flush);
     // If a name has several addresses, the error has a code but no message.

@@ -46,7 +46,12 @@ test('greeting: a listener without the key gets no frames, and a recorded greeti
 
 test('H96: a stranger that sends garbage, announces a long frame, or drips bytes is disconnected', async (t) => {
   const b = await openPeer(t, 'b', { silenceMs: 600_000 });
-  const garbage = [Buffer.from('GET / HTTP/1.1\r\n\r\n'), Buffer.from([0, 0, 4, 1]), framed(Buffer.alloc(200, 0xff))];
+  const garbage = [
+    Buffer.from('GET / HTTP/1.1\r\n\r\n'),
+    Buffer.from([0, 0, 4, 1]),
+    Buffer.alloc(4_000),
+    framed(Buffer.alloc(200, 0xff)),
+  ];
   const sockets = garbage.map((bytes) =>
     stranger(t, b.port).once('connect', function (this: Socket) {
       this.write(bytes);

@@ -73,7 +73,9 @@ export class MemberBus {
     if (!this.#isOpen || received.type !== 'channel' || received.channel !== channel || cluster === undefined) return;
     const message = decodeMemberMessage(received.bytes);
     if (message === undefined) return;
-    if (this.clusterId === undefined && message.type === 'welcome' && this.choice.ids.includes(id)) this.#pin(cluster);
+    // Other clients know the cluster's id, too. A false round from one of them would make every member look outdated.
+    if (!this.choice.ids.includes(id)) return;
+    if (this.clusterId === undefined && message.type === 'welcome') this.#pin(cluster);
     if (cluster !== this.clusterId) return;
     this.#hasAnswer = true;
     this.sender.receive(id, message);

@@ -9,7 +9,7 @@ import {
   ShutDownError,
   type Status,
 } from '@paxakos/core/contracts';
-import { wireErrorOf } from '@paxakos/core/plugin-kit';
+import { forwardedEntry, wireErrorOf } from '@paxakos/core/plugin-kit';
 import {
   type AppendRequest,
   channelName,
@@ -22,6 +22,11 @@ import { type ClientTable, clientIdleMs, type KnownClient } from './client-table
 import type { QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
+/** For each entry type of locks and maps, a service that exists only if the members handle the type. */
+const serviceOfEntries: ReadonlyMap<string, string> = new Map([
+  ...['take', 'extend', 'release', 'end', 'clear'].map((name) => [`lease/${name}`, 'locks/session'] as const),
+  ...['transact', 'expire'].map((name) => [`map/${name}`, 'maps/keys'] as const),
+]);
 /** A stamp expires before the member forgets a client. So a delayed copy of an append cannot run again after its failure was reported. */
 const stampMsMax = clientIdleMs - 10_000;
 
@@ -122,11 +127,14 @@ export class ClientServer {
   }
 
   #entryOf({ entryId, payload }: AppendRequest): AnyLogEntry {
-    try {
-      return { ...(this.#host.codec.decode(payload) as AnyLogEntry), id: entryId };
-    } catch {
-      throw new InvalidError('entry', undefined, 'pass the codec of the members to connect()', 'cannot be decoded');
-    }
+    const entry = forwardedEntry(entryId, payload, this.#host.codec);
+    const service = serviceOfEntries.get(entry.type);
+    if (service === undefined) return entry;
+    // In the log, an entry that the members cannot apply would stop all of them.
+    this.#queries.serviceOf(service);
+    const { version = 1 } = entry as { readonly version?: unknown };
+    if (version === 1) return entry;
+    throw new InvalidError('entry.version', version, 'upgrade the members before their clients');
   }
 
   #send(client: NodeId, statement: MemberStatement, hasRoom = true): void {

@@ -8,6 +8,10 @@ import type { Answer } from '../wire/member-message.ts';
 /** A client asks this service for a recent round. */
 const roundService: ClientService = { prepare: () => () => null, isAffectedBy: () => false };
 
+/** A member pauses after this many bytes of answers, because a short query can have a long answer, and many can arrive at once. */
+const answerBytesMax = 4 * 1024 * 1024;
+const answerPauseMs = 10;
+
 /** Answers the queries of clients. A query that has to wait is answered as soon as an entry or a snapshot provides its answer. */
 export class QueryRunner {
   readonly #node: DecorationHost['node'];
@@ -16,7 +20,12 @@ export class QueryRunner {
   readonly #running = new Map<ClientService, Set<() => void>>();
   #unlisten: (() => void) | undefined;
 
-  constructor({ node, onEvent }: DecorationHost) {
+  /** The size of the answers since the last pause. */
+  #answerBytes = 0;
+  readonly #clock: DecorationHost['clock'];
+
+  constructor({ clock, node, onEvent }: DecorationHost) {
+    this.#clock = clock;
     this.#node = node;
     for (const type of ['install', 'eject', 'outdated'] as const) onEvent(type, () => this.#wake(() => true));
   }
@@ -26,15 +35,20 @@ export class QueryRunner {
     this.#services.set(name, service);
   }
 
-  async run({ service: name, minRound, isLinearizable, payload }: QueryRequest, signal: AbortSignal): Promise<Answer> {
+  /** Returns a service. Throws an `InvalidError` if this member does not have it. */
+  serviceOf(name: string): ClientService {
     const service = this.#services.get(name);
-    if (service === undefined)
-      throw new InvalidError(
-        'service',
-        name,
-        `switch ${name.split('/', 1)[0]} on for all members`,
-        `"${name}" does not exist`,
-      );
+    if (service !== undefined) return service;
+    throw new InvalidError(
+      'service',
+      name,
+      `switch ${name.split('/', 1)[0]} on for all members`,
+      `"${name}" does not exist`,
+    );
+  }
+
+  async run({ service: name, minRound, isLinearizable, payload }: QueryRequest, signal: AbortSignal): Promise<Answer> {
+    const service = this.serviceOf(name);
     const look = service.prepare(jsonCodec.decode(payload));
     let isSeen = false;
     let wake = (): void => {};
@@ -44,8 +58,8 @@ export class QueryRunner {
     };
     const read = (state: unknown, round: number): Answer | undefined => {
       isSeen = true;
-      const value = look(state);
-      return value === undefined ? undefined : { type: 'value', round, value: jsonCodec.encode(value) };
+      const value = this.#answerBytes < answerBytesMax ? look(state) : undefined;
+      return value === undefined ? undefined : { type: 'value', round, value: this.#encode(value) };
     };
     const ends = [this.#watch(service, onChange), whenAborted(signal, onChange)];
     try {
@@ -66,6 +80,18 @@ export class QueryRunner {
     } finally {
       for (const end of ends) end();
     }
+  }
+
+  /** Encodes an answer. Once the answers reach their limit, all other queries wait for a moment. */
+  #encode(value: unknown): Uint8Array {
+    const bytes = jsonCodec.encode(value);
+    this.#answerBytes += bytes.length;
+    if (this.#answerBytes < answerBytesMax) return bytes;
+    this.#clock.after(answerPauseMs, () => {
+      this.#answerBytes = 0;
+      this.#wake(() => true);
+    });
+    return bytes;
   }
 
   /** Listens to `apply` events only while queries are running, so that a node without clients pays nothing for each entry. */

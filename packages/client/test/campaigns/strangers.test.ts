@@ -126,3 +126,33 @@ test('messages: decoding never throws, whatever the bytes are', (t) => {
   const decode = (each: Uint8Array): void => void [decodeClientMessage(each), decodeMemberMessage(each)];
   t.notThrows(() => fc.assert(fc.property(bytes, decode), { numRuns: 2_000 }));
 });
+
+test('P16: a member refuses a lease entry of another version and a payload that is not an object, and keeps applying', async (t) => {
+  const cluster = await startedCluster();
+  const { send } = await stranger(cluster, 'w');
+  const [welcome] = await send({ type: 'hello' });
+  const end = { type: 'lease/end', session: 'x' };
+  const payloads = [{ ...end, version: 2 }, { ...end, version: { toString: 0 } }, 'text'].map((value) =>
+    jsonCodec.encode(value),
+  );
+  for (const [index, payload] of payloads.entries()) {
+    const [answer] = await send({ ...appendOf(cluster, welcome?.stamp), id: index + 1, payload } as ClientMessage);
+    t.like(answer, { answer: { type: 'failure', error: { code: 'PAXAKOS_INVALID' } } });
+  }
+  t.true(cluster.nodes.every(({ status }) => status === 'leading' || status === 'following'));
+});
+
+test('P16: a member spreads long answers over time, and answers all queries', async (t) => {
+  const cluster = await startedCluster();
+  const maps = (
+    cluster.node('a') as unknown as { maps: Record<string, { set(key: string, value: string): Promise<unknown> }> }
+  ).maps;
+  const [map = ''] = Object.keys(maps);
+  await cluster.clock.run(maps[map]?.set('k', 'x'.repeat(70_000)) as Promise<unknown>);
+  const { send } = await stranger(cluster, 'w');
+  const queries = Array.from({ length: 100 }, (_, id) => queryOf(id + 1, 'maps/changes', { map, key: 'k', after: 0 }));
+  const first = await send(...queries);
+  t.true(first.length > 0 && first.length < 60, `${first.length} answers at once`);
+  await cluster.clock.pass(100);
+  t.is(first.length + (await send()).length, 100);
+});

@@ -7,6 +7,7 @@ import {
   type Commit,
   type DecorationHost,
   InvalidError,
+  isPaxakosError,
   LostError,
   type NodeId,
   type RetryContext,
@@ -124,7 +125,10 @@ export class DelegatedAppend {
       return this.#doubt === undefined ? commit : (this.#found ?? commit);
     } catch (error) {
       if (this.#found !== undefined) return this.#found;
-      if (this.#doubt === undefined || (isAppendError(error) && error.effect === 'unknown')) throw error;
+      // A caller may replace a ticket that has expired unused. So the caller must not get this code if an attempt may have used the ticket.
+      const isMisleading = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && this.#session === undefined;
+      if (this.#doubt === undefined || (isAppendError(error) && error.effect === 'unknown' && !isMisleading))
+        throw error;
       // The last attempt had no effect, but an earlier one may still take effect.
       const { signal } = this.#options;
       throw signal?.aborted ? new AbortedError('unknown', signal.reason, this.#lastError ?? this.#doubt) : this.#doubt;

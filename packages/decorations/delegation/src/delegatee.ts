@@ -1,16 +1,13 @@
 import {
   AbortedError,
-  type AnyLogEntry,
   type AppendError,
   type AppendOptions,
   type Channel,
-  type Codec,
   type DecorationHost,
-  InvalidError,
   type NodeId,
   type NodeInfo,
 } from '@paxakos/core/contracts';
-import { isAppendError, randomId, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { forwardedEntry, isAppendError, randomId, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import { RequestTable } from './request-table.ts';
@@ -153,7 +150,7 @@ export class Delegatee {
         // therefore long enough to outlast this node's wait for the commit.
         doubt.about(error) ? pauseMs : undefined;
       const options = { retry, signal: controller.signal, ...this.#optionsOf(item) };
-      const { round } = await node.append(entryOf(item, codec), options);
+      const { round } = await node.append(forwardedEntry(item.entryId, item.payload, codec), options);
       answer = { type: 'committed', round };
     } catch (error) {
       const isOver = controller.signal.reason === giveUp && isAppendError(error) && error.effect === 'unknown';
@@ -228,26 +225,4 @@ class Doubt {
 
 function refused({ codec }: DecorationHost): Answer {
   return { type: 'failed', error: wireErrorOf(new AbortedError('none', undefined), codec) };
-}
-
-/** Rebuilds an entry in the same way as core does. The codec decodes everything except the id. */
-function entryOf({ entryId, payload }: AppendItem, codec: Codec): AnyLogEntry {
-  let rest: unknown;
-  try {
-    rest = codec.decode(payload);
-  } catch (error) {
-    throw new InvalidError(
-      'entry',
-      undefined,
-      'use the same codec on all nodes',
-      `cannot be decoded (${String(error)})`,
-    );
-  }
-  // A string, an array or bytes must not be spread. Each character, item or byte would become a property of the entry.
-  if (typeof rest !== 'object' || rest === null || Array.isArray(rest) || ArrayBuffer.isView(rest))
-    throw new InvalidError('entry', rest, 'use the same codec on all nodes', 'is not an object');
-  // If a new key followed the spread, V8 would create a hidden class for each entry.
-  const entry = { id: '', ...(rest as Omit<AnyLogEntry, 'id'>) };
-  entry.id = entryId;
-  return entry;
 }

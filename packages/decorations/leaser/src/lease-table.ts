@@ -144,7 +144,8 @@ export class LeaseTable {
 
   #begin({ type, version = 1 }: LeaseEntry): this {
     // If this node ignored an entry that newer nodes apply, their tables would differ.
-    if (version !== 1) throw new UnknownEntryError(`${type}, version ${String(version)}`);
+    if (version !== 1)
+      throw new UnknownEntryError(`${type}, version ${typeof version === 'number' ? version : 'unknown'}`);
     this.#changed = [];
     return this;
   }
@@ -153,6 +154,7 @@ export class LeaseTable {
     const isDuration = typeof durationMs === 'number' && durationMs > 0 && durationMs <= durationMsMax;
     if (!isText(session) || !isText(holder) || !isDuration || !Array.isArray(claims) || !claims.every(isClaimRequest))
       return [];
+    if (!this.#areConsistent(claims)) return [];
     const known = this.#sessions.get(session);
     if (known === undefined && this.#sessions.size >= sessionsMax) return claims.map(() => 'full');
     if (known !== undefined && (known.about.holder !== holder || known.about.durationMs !== durationMs)) return [];
@@ -161,6 +163,16 @@ export class LeaseTable {
     const results = claims.map((request) => this.#takeOne(request, about));
     if (this.claimsOf(session).size === 0) this.#sessions.delete(session);
     return results;
+  }
+
+  /** Returns false if a request reuses the id of a claim for other names. A short entry could otherwise have a huge outcome. */
+  #areConsistent(claims: readonly ClaimRequest[]): boolean {
+    const earlier = new Map<string, readonly string[]>();
+    return claims.every(({ claim, names }) => {
+      const known = this.#claims.get(claim)?.names ?? earlier.get(claim) ?? names;
+      earlier.set(claim, known);
+      return known.length === names.length && known.every((name, index) => name === names[index]);
+    });
   }
 
   #takeOne({ names, claim, limit, value, queue }: ClaimRequest, { session, holder }: LeaseSession): TakeResult {

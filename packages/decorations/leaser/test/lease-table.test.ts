@@ -228,3 +228,22 @@ test('LeaseTable: throws an error if the frozen table has an unknown version', (
       message: /^FrozenLeases\.version is (2|undefined): .*update @paxakos\/leaser/,
     });
 });
+
+test('LeaseTable: ignores an entry that reuses the id of a claim for other names', (t) => {
+  const table = new LeaseTable();
+  taken(table, 'c', { names: ['long', 'list'] });
+  t.deepEqual(table.apply(take([{ claim: 'c', names: ['x'] }], 's')), []);
+  t.deepEqual(
+    table.apply(
+      take(
+        [
+          { claim: 'd', names: ['y', 'z'] },
+          { claim: 'd', names: ['x'] },
+        ],
+        's',
+      ),
+    ),
+    [],
+  );
+  t.deepEqual(idsOf(table.claims()), ['c']);
+});
