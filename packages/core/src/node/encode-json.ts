@@ -15,6 +15,16 @@ const bytesMapKey = `${bytesKey}Map`;
 const likeSpecialKey = /^\$+(bytes|map|bytesMap)$/;
 const likeEscapedKey = /^\$\$+(bytes|map|bytesMap)$/;
 
+/**
+ * Stands for `-0` until the value is a text, because `JSON.stringify` drops the sign. The text of this object cannot occur otherwise: keys of
+ * the application are escaped, and so are the quotes in strings.
+ */
+const negativeZero = { [bytesKey]: 0 };
+const negativeZeroText = JSON.stringify(negativeZero);
+
+/** The greatest length of an array that is checked for extra properties. The check visits all items in one step, and blocks other work. */
+const checkedItemsMax = 100_000;
+
 /** The maximum nesting of values. It is far below the depth at which the stack overflows. */
 export const depthMax = 500;
 
@@ -23,7 +33,13 @@ export type Path = (string | number)[];
 
 /** Encodes a value as JSON. Error messages contain `path`, the value's location. */
 export function encodeJson(value: unknown, path: Path = []): Uint8Array {
-  return encodeUtf8(JSON.stringify(escaped(value, path)));
+  return stringified(escaped(value, path));
+}
+
+/** Returns the JSON text of a value whose contents come from `escaped`. */
+export function stringified(plain: unknown): Uint8Array {
+  const text = JSON.stringify(plain);
+  return encodeUtf8(text.includes(bytesKey) ? text.replaceAll(negativeZeroText, '-0') : text);
 }
 
 /** Decodes JSON. `depth` is the nesting level of the value itself. */
@@ -51,15 +67,19 @@ export function escaped(value: unknown, path: Path): unknown {
     case 'boolean':
       return value;
     case 'number':
-      if (Number.isFinite(value)) return value;
+      if (Number.isFinite(value)) return Object.is(value, -0) ? negativeZero : value;
       throw refused(value, path, 'JSON has no such number; use null or a string');
     case 'object':
       if (value === null) return value;
       if (path.length >= depthMax) throw refused(value, path, `it is nested deeper than ${depthMax} levels`);
+      if (Array.isArray(value)) return escapedArray(value, path);
+      // Most objects are literals, which need none of the slower checks below.
+      if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path);
       if (isBytes(value)) return { [bytesKey]: toBase64(value) };
       if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path) };
       if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path) };
-      return Array.isArray(value) ? escapedArray(value, path) : escapedObject(value, path);
+      if (isPlain(value)) return escapedObject(value, path);
+      throw refused(value, path, 'only plain objects, arrays, StateMap, BytesMap and Uint8Array are allowed');
     case 'undefined':
       throw refused(value, path, 'leave the property out, or use null');
     case 'bigint':
@@ -81,16 +101,17 @@ function escapedArray(array: readonly unknown[], path: Path): unknown {
     copy ??= array.slice();
     copy[index] = plain;
   }
+  checkKeys(array, path);
   return copy ?? array;
 }
 
 function escapedObject(object: object, path: Path): unknown {
-  if (!isPlain(object))
-    throw refused(object, path, 'only plain objects, arrays, StateMap, BytesMap and Uint8Array are allowed');
+  checkKeys(object, path);
   const properties = object as Readonly<Record<string, unknown>>;
   let changes: Map<string, [string, unknown]> | undefined;
   for (const key in properties) {
-    if (!Object.hasOwn(properties, key)) continue;
+    // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
+    if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const item = properties[key];
     const isSpecial = key.startsWith('$') || key === '__proto__';
     if (isLeaf(item) && !isSpecial) continue;
@@ -98,7 +119,7 @@ function escapedObject(object: object, path: Path): unknown {
     if (key === '__proto__') throw refused(item, path, 'this key is not safe to decode; rename it');
     const plain = escaped(item, path);
     path.pop();
-    const plainKey = likeSpecialKey.test(key) ? `$${key}` : key;
+    const plainKey = isSpecial && likeSpecialKey.test(key) ? `$${key}` : key;
     if (plain === item && plainKey === key) continue;
     changes ??= new Map();
     changes.set(key, [plainKey, plain]);
@@ -107,13 +128,25 @@ function escapedObject(object: object, path: Path): unknown {
   return Object.fromEntries(Object.entries(properties).map((property) => changes.get(property[0]) ?? property));
 }
 
+/** Throws an `InvalidError` if JSON would lose an enumerable property: one with a symbol as its key, or an extra one of an array. */
+export function checkKeys(value: object, path: Path): void {
+  for (const symbol of Object.getOwnPropertySymbols(value)) {
+    if (Object.prototype.propertyIsEnumerable.call(value, symbol))
+      throw refused(Reflect.get(value, symbol), [...path, String(symbol)], 'JSON has no symbol keys; use a string');
+  }
+  // `Object.keys` would be much slower, because it creates a string for each index.
+  if (!Array.isArray(value) || value.length > checkedItemsMax || Object.values(value).length <= value.length) return;
+  const key = Object.keys(value).at(-1) as string;
+  throw refused(Reflect.get(value, key), [...path, key], 'JSON keeps only the items of an array; use an object');
+}
+
 /** Returns whether a value is encoded unchanged and contains no other values. */
 function isLeaf(value: unknown): boolean {
   return (
     typeof value === 'string' ||
     typeof value === 'boolean' ||
     value === null ||
-    (typeof value === 'number' && Number.isFinite(value))
+    (typeof value === 'number' && Number.isFinite(value) && !Object.is(value, -0))
   );
 }
 

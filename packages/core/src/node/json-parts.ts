@@ -1,8 +1,17 @@
-import { encodeUtf8 } from '../communicator/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
 import { BytesMap } from './bytes-map.ts';
-import { decodeJson, depthMax, escaped, frozenMap, isPlain, type Path, refused } from './encode-json.ts';
+import {
+  checkKeys,
+  decodeJson,
+  depthMax,
+  escaped,
+  frozenMap,
+  isPlain,
+  type Path,
+  refused,
+  stringified,
+} from './encode-json.ts';
 import { isBytes } from './is-bytes.ts';
 import { StateMap } from './state-map.ts';
 
@@ -29,13 +38,14 @@ const stepDepth = 3;
 
 /** Encodes a value in parts of about 32 KiB. A part is longer only if it contains a single longer string or `Uint8Array`. */
 export function* encodeJsonParts(value: unknown): Generator<Uint8Array> {
-  for (const step of stepsOf(value, [])) yield isBytes(step) ? step : encodeUtf8(JSON.stringify(step));
+  for (const step of stepsOf(value, [])) yield isBytes(step) ? step : stringified(step);
 }
 
 function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
   const container = containerOf(value);
   if (container === undefined || path.length >= depthMax || weigh(value) < partWeight)
     return yield ['=', escaped(value, path)];
+  if (!isMap(value)) checkKeys(value as object, path);
   yield [container];
   yield* value instanceof BytesMap
     ? binaryPartsOf(frozenMap(value, path))

@@ -16,7 +16,8 @@ const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 5 },
     fc.oneof(fc.string(), fc.string({ unit: 'binary' }), fc.boolean(), fc.constant(null), fc.maxSafeInteger()),
-    fc.double({ noNaN: true, noDefaultInfinity: true }).map((number) => number + 0),
+    fc.double({ noNaN: true, noDefaultInfinity: true }),
+    fc.constantFrom(-0, '{"$bytes":0}', { $bytes: 0 }),
     fc.uint8Array().map((array) => new Uint8Array(array)),
     fc.array(tie('value'), { maxLength: 4 }),
     fc.dictionary(key, tie('value'), { maxKeys: 4, noNullPrototype: true }),
@@ -74,6 +75,28 @@ test('H63: jsonCodec: refuses values that would not round-trip, and reports thei
     [JSON.parse('{"a":{"__proto__":1}}'), /^value\.a\.__proto__ is 1: this key is not safe/],
   ];
   for (const [value, message] of cases) t.throws(() => jsonCodec.encode(value), { code: 'PAXAKOS_INVALID', message });
+});
+
+test('jsonCodec: keeps the sign of -0, and changes no other value for it', (t) => {
+  t.is(textOf([-0, 0, { a: -0 }]), '[-0,0,{"a":-0}]');
+  for (const value of [-0, [-0, '{"$bytes":0}', { $bytes: 0 }, { $bytes: -0 }, { '{"$bytes': 0 }, Uint8Array.of(0)]])
+    t.deepEqual(again(value), value);
+});
+
+test('jsonCodec: refuses symbol keys and extra properties of arrays, in small and in large values', (t) => {
+  for (const length of [1, 20_000]) {
+    const items = () => Array.from({ length }, (_, index) => index);
+    const cases: readonly (readonly [unknown, RegExp])[] = [
+      [{ a: { items: items(), [Symbol('s')]: 1 } }, /^value\.a\.Symbol\(s\) is 1: JSON has no symbol keys/],
+      [{ a: Object.assign(items(), { [Symbol('s')]: 1 }) }, /^value\.a\.Symbol\(s\) is 1: /],
+      [{ a: Object.assign(items(), { total: 2 }) }, /^value\.a\.total is 2: JSON keeps only the items of an array/],
+    ];
+    for (const [value, message] of cases) {
+      t.throws(() => jsonCodec.encode(value), { code: 'PAXAKOS_INVALID', message });
+      t.throws(() => [...jsonCodec.encodeParts(value)], { code: 'PAXAKOS_INVALID', message });
+    }
+  }
+  t.is(textOf(Object.defineProperty({}, Symbol('hidden'), { value: 1 })), '{}');
 });
 
 test('jsonCodec: refuses cycles and values that are nested too deeply', (t) => {

@@ -26,6 +26,7 @@ const cases: readonly (readonly [string, unknown])[] = [
     { $bytes: Array.from({ length: 500 }, () => special), $map: Array.from({ length: 99 }, () => text) },
   ],
   ['an array of long strings and bytes', [text.repeat(100), bytes(200_000), { a: text.repeat(50) }, null, true, 1.5]],
+  ['an array that contains -0', Array.from({ length: 9_000 }, (_, index) => (index % 2 === 0 ? -0 : { a: -0 }))],
   ['a list that is 300 levels deep', deepList(300)],
 ];
 
