@@ -1,3 +1,4 @@
+import type { StorageError } from './errors.ts';
 import type { RoundNum, RoundRange } from './numbers.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -69,6 +70,11 @@ export interface Storage {
   readonly retainedFrom: RoundNum;
   /** Returns every retained record that concerns one of these rounds, in append order. */
   read(rounds: RoundRange): AsyncIterable<Uint8Array>;
+  /**
+   * Sets the listener for a failure that the storage finds by itself, such as a deleted directory. The node then fails at once, and not only
+   * at its next write. If the storage is already poisoned, calls the listener immediately.
+   */
+  onFailure?(listener: (error: StorageError) => void): void;
   /** Makes all appended records durable and releases the storage. Idempotent. */
   close(): Promise<void>;
 }

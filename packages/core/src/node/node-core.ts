@@ -198,6 +198,7 @@ export class NodeCore {
     this.#refreshStatus();
     this.emit({ type: 'init', status: this.#status, round: this.applier.round });
     this.driver.begin();
+    this.options.storage.onFailure?.((error) => this.#fail(error));
     for (const call of this.#onStarted.splice(0)) call();
   }
 
