@@ -33,6 +33,7 @@ export const storageMutants = [
   ]),
   ...mutantsOf(`${src}/scan-log.ts`, [
     ['H43 a missing last segment goes unnoticed', 'if (end.isSealed) throw this.#missing(end.number + 1);', ''],
+    ['H43 a closed log with a zeroed end is accepted', 'end.endSequence <= closedRecords', 'closedRecords < 0'],
     ['H44 a truncated segment is accepted', 'if (length < header.capacityBytes)', 'if (length < 0)'],
     [
       'H50 a segment of another log is accepted',
@@ -113,13 +114,26 @@ export const storageMutants = [
   ...mutantsOf(`${src}/directory-lock.ts`, [
     [
       'H49 a node uses a directory that another process has locked',
-      "if ('holder' in claim) throw",
-      "if ('holder' in claim && flockResult === 'busy') throw",
+      "if (liveness === 'gone') return",
+      "if (liveness !== 'gone' || number >= 0n) return",
     ],
+    ['H49 a running holder is ignored if its claim was deleted', "(socket === 'answers' ? 'alive' : 'gone')", "'gone'"],
+  ]),
+  ...mutantsOf(`${src}/liveness-of.ts`, [
+    ['H97 a shared volume is treated as a local disk', 'if (holder.isLocal && self.isLocal)', 'if (self.isLocal)'],
+  ]),
+  ...mutantsOf(`${src}/guarded-files.ts`, [
     [
-      "H49 a node ignores the kernel's lock of another process",
-      "if (flockResult === 'busy') throw",
-      'if (descriptor < 0) throw',
+      'H98 a file is created in the directory of another holder',
+      'lock.check().then(() => files.open(path, how))',
+      'files.open(path, how)',
+    ],
+  ]),
+  ...mutantsOf(`${src}/held-lock.ts`, [
+    [
+      'H98 a write relies on an old check of the directory',
+      'now - this.#checkedAt < checkValidMs',
+      'this.#checkedAt > checkValidMs',
     ],
   ]),
 ];

@@ -1,7 +1,7 @@
 // Goal: program options, names and copies of disks do not change who a node is, or whether it votes (rules P9 and P13 to P16).
 // Method: nodes in their own processes over one NATS server. Each test repeats a common mistake of operators, and then compares
 // the logs.
-import { cp } from 'node:fs/promises';
+import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { dataFolder, until } from '@paxakos/testing';
@@ -122,7 +122,8 @@ test('a node that runs on a copied disk alongside the original is detected, and 
   await a.commit('before');
   await c.kill();
   const copied = join(dataFolder(t), 'c');
-  await cp(join(folder, 'c'), copied, { recursive: true });
+  // A socket cannot be copied.
+  await cp(join(folder, 'c'), copied, { recursive: true, filter: (path) => !path.endsWith('.sock') });
   const both = await Promise.all([start('c'), start('c', { data: copied })]);
   const load = (async () => {
     for (let count = 0; count < 20; count += 1) await b.commit(`${count}`);
@@ -135,4 +136,23 @@ test('a node that runs on a copied disk alongside the original is detected, and 
   t.true(both.every(({ failure }) => failure === undefined || failure === 'PAXAKOS_CLONED'));
   t.deepEqual([again.failure, b.failure], [undefined, undefined], 'the other nodes are not affected');
   await areOneLog(t, [again, b, ...both.filter(({ failure }) => failure === undefined)]);
+});
+
+test('H9, H43: a killed node whose log has a zeroed end learns from its peer that it has lost votes', async (t) => {
+  const { url } = await brokers.NATS.start(t);
+  const folder = dataFolder(t);
+  const start = launcher(t, url, folder);
+  const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
+  await a.commit('before');
+  // From now on, each commit needs the vote of c.
+  await b.kill();
+  await a.commit('kept');
+  const segment = join(folder, 'c', 'log-0000000000000001.seg');
+  const end = (await readFile(segment)).findLastIndex((byte) => byte !== 0) + 1;
+  for (let count = 0; count < 5; count += 1) await a.commit(`${count}`);
+  await c.kill();
+  await writeFile(segment, (await readFile(segment)).fill(0, end));
+  const again = await start('c');
+  await until('c fails', () => again.failure !== undefined);
+  t.is(again.failure, 'PAXAKOS_ROLLED_BACK');
 });

@@ -1,3 +1,5 @@
+import type { StorageError } from '@paxakos/core/contracts';
+
 /** One open file. Positions and lengths are in bytes. */
 export interface OpenFile {
   /** Reads into `target`, beginning at `position`. Resolves to the number of bytes read, or 0 at the end of the file. */
@@ -12,6 +14,10 @@ export interface OpenFile {
 
 /** The exclusive lock on a directory. */
 export interface DirectoryLock {
+  /** Rejects with a `StorageError` if the path of the directory no longer leads to the directory that this lock holds. */
+  check(): Promise<void>;
+  /** Checks like `check`, and also that `file` exists. Returns undefined if the last such check is recent enough. */
+  checkIfDue(file: string): Promise<void> | undefined;
   release(): Promise<void>;
 }
 
@@ -32,8 +38,11 @@ export interface FileSystem {
   remove(path: string): Promise<void>;
   /** Resolves when a directory's entries would survive a power cut. */
   syncDirectory(path: string): Promise<void>;
-  /** Locks a directory until `release` is called, or until the process ends. */
-  lock(directory: string): Promise<DirectoryLock>;
+  /**
+   * Locks a directory until `release` is called, or until the process ends. Calls `onLost` once if a check fails. The lock may also start
+   * checks by itself.
+   */
+  lock(directory: string, onLost: (error: StorageError) => void): Promise<DirectoryLock>;
   /** Returns 16 bytes that uniquely identify a log. */
   uniqueId(): Uint8Array;
   /** Calls `callback` after all other work of this turn of the event loop. */

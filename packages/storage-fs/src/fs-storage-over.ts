@@ -1,4 +1,5 @@
 import { InvalidError, type Storage } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
 import type { FileSystem } from './file-system.ts';
 import { StableStorage } from './stable-storage.ts';
 
@@ -41,6 +42,7 @@ const segmentBytesMin = 4_096;
  */
 export function fsStorageOver(files: FileSystem, options: FsStorageOptions): Storage {
   const { directory, segmentBytes = 16 * mebibyte, retain = {} } = options;
+  checkNames('retain', retain, ['entries', 'bytes']);
   const { entries = 1_000_000, bytes = 256 * mebibyte } = retain;
   if (typeof directory !== 'string' || directory === '' || directory.includes('\0')) {
     throw new InvalidError('directory', directory, 'pass the path of a directory that no other node uses');

@@ -1,5 +1,6 @@
 import type { LogRecord, StorageError } from '@paxakos/core/contracts';
-import type { FileSystem, OpenFile } from './file-system.ts';
+import { moveCloseMark } from './close-mark.ts';
+import type { DirectoryLock, FileSystem, OpenFile } from './file-system.ts';
 import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
 import { FrameEncoder } from './frame-encoder.ts';
 import type { RecoveredLog } from './recover-log.ts';
@@ -32,7 +33,9 @@ export class LogWriter {
   /** The segments in order. New frames are written to the last one. */
   readonly segments: Segment[];
   readonly #files: FileSystem;
+  readonly #lock: DirectoryLock;
   readonly #directory: string;
+  readonly #closedRecords: number;
   readonly #encoder: FrameEncoder = new FrameEncoder();
   readonly #preallocator: SegmentPreallocator;
   #file: OpenFile;
@@ -44,9 +47,11 @@ export class LogWriter {
   #nextSequence: number;
   #isClean: boolean;
 
-  constructor(files: FileSystem, directory: string, log: RecoveredLog, capacityBytes: number) {
+  constructor(files: FileSystem, lock: DirectoryLock, directory: string, log: RecoveredLog, capacityBytes: number) {
     this.#files = files;
+    this.#lock = lock;
     this.#directory = directory;
+    this.#closedRecords = log.closedRecords;
     this.segments = [...log.segments];
     this.#file = log.file;
     this.#preallocator = new SegmentPreallocator(files, directory, log.logId, capacityBytes, log.spare);
@@ -101,6 +106,10 @@ export class LogWriter {
       await this.#write([], frameKinds.close, frameHeaderBytes).catch(() => {});
     }
     await this.#preallocator.close();
+    if (this.#failure === undefined) {
+      // If this fails, the previous mark remains true.
+      await moveCloseMark(this.#files, this.#directory, this.#closedRecords, this.#nextSequence - 1).catch(() => {});
+    }
     await this.#file.close().catch(() => {});
   }
 
@@ -140,7 +149,10 @@ export class LogWriter {
   }
 
   async #write(records: readonly LogRecord[], kind: LogFrameKind, bytesLength: number): Promise<void> {
-    const { endOffset, firstFrame, endFrame, header } = this.#active;
+    const { endOffset, firstFrame, endFrame, header, path } = this.#active;
+    // Writes and syncs of an open file succeed even if the file was deleted.
+    const checked = this.#lock.checkIfDue(path);
+    if (checked !== undefined) await checked;
     // Each segment reserves space for the frame that marks its end. A frame that is larger than a segment makes its segment longer.
     const isFull = endOffset + bytesLength + frameHeaderBytes > header.capacityBytes;
     if (isFull && endFrame > firstFrame && kind === frameKinds.records) await this.#startNextSegment();

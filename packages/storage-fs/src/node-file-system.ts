@@ -15,7 +15,7 @@ import {
   writev,
 } from 'node:fs';
 import { lockDirectory } from './directory-lock.ts';
-import type { DirectoryLock, FileSystem, OpenFile } from './file-system.ts';
+import type { FileSystem, OpenFile } from './file-system.ts';
 
 const flags = {
   read: constants.O_RDONLY,
@@ -101,7 +101,7 @@ export const nodeFileSystem: FileSystem = {
   rename: (from, to) => done((end) => rename(from, to, end)),
   remove: (path) => done((end) => unlink(path, end)),
   syncDirectory,
-  lock: (directory): Promise<DirectoryLock> => lockDirectory(directory),
+  lock: lockDirectory,
   uniqueId: () => randomBytes(16),
   atEndOfTurn: (callback) => void setImmediate(callback),
 };

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { readCloseMark } from './close-mark.ts';
 import type { FileSystem, OpenFile } from './file-system.ts';
 import { frameKinds, type SnapshotHeader } from './format.ts';
 import { syncPath } from './make-directories.ts';
@@ -19,6 +20,8 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   readonly file: OpenFile;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
   readonly isClean: boolean;
+  /** The number of records that the log had when it was last closed. */
+  readonly closedRecords: number;
 }
 
 /**
@@ -27,12 +30,14 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
  */
 export async function recoverLog(files: FileSystem, directory: string, capacityBytes: number): Promise<RecoveredLog> {
   const names = await files.list(directory);
-  const newest = Math.max(0, ...names.map((name) => snapshotNumber(name) ?? 0));
+  const newest = names.reduce((highest, name) => Math.max(highest, snapshotNumber(name) ?? 0), 0);
   const snapshot = newest === 0 ? undefined : await readSnapshotHeader(files, directory, newest);
   const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
   const first = snapshot?.firstSegment ?? 1;
-  if (numbers.length === 0 && snapshot === undefined) return await beginLog(files, directory, names, capacityBytes);
-  const found = await scanLog(files, directory, numbers, snapshot);
+  const closedRecords = readCloseMark(names);
+  const isNew = numbers.length === 0 && snapshot === undefined && closedRecords === 0;
+  if (isNew) return await beginLog(files, directory, names, capacityBytes);
+  const found = await scanLog(files, directory, numbers, snapshot, closedRecords);
   const file = await repairEnd(files, found);
   try {
     await removeLeftovers(files, directory, names, first, newest);
@@ -43,7 +48,7 @@ export async function recoverLog(files: FileSystem, directory: string, capacityB
   const { last, retainedFrom, segments, spare } = found;
   const { logId } = (segments[0] as Segment).header;
   const isClean = last === undefined || last.frame.kind !== frameKinds.records;
-  return { logId, snapshot, segments, file, spare, isClean, retainedFrom };
+  return { logId, snapshot, segments, file, spare, isClean, closedRecords, retainedFrom };
 }
 
 async function beginLog(
@@ -59,7 +64,16 @@ async function beginLog(
   const file = (await makeSegment(files, directory, header, () => false)) as OpenFile;
   const segments = [new Segment(directory, header, beginning)];
   const { logId } = header;
-  return { logId, snapshot: undefined, segments, file, spare: undefined, isClean: true, retainedFrom: 1 };
+  return {
+    logId,
+    snapshot: undefined,
+    segments,
+    file,
+    spare: undefined,
+    isClean: true,
+    closedRecords: 0,
+    retainedFrom: 1,
+  };
 }
 
 /**

@@ -36,19 +36,25 @@ export interface ScannedLog {
 /**
  * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if such a
  * record has damage that a crash cannot explain. If only covered records are damaged, the log begins after them.
+ *
+ * `numbers` are the numbers of the segments, in ascending order. `closedRecords` is the number in the close mark.
  */
 export async function scanLog(
   files: FileSystem,
   directory: string,
   numbers: readonly number[],
   snapshot: SnapshotHeader | undefined,
+  closedRecords: number,
 ): Promise<ScannedLog> {
   const scanner = new LogScanner(files, directory, snapshot);
   const first = snapshot?.firstSegment ?? 1;
-  const last = Math.max(first, ...numbers);
-  const existing = new Set(numbers);
-  for (let number = first; number <= last; number += 1) await scanner.scan(number, existing.has(number));
-  scanner.checkEnd();
+  let next = first;
+  for (const number of numbers.filter((each) => each >= first)) {
+    if (number > next) scanner.skip(next, number);
+    await scanner.scan(number);
+    next = number + 1;
+  }
+  scanner.checkEnd(first, closedRecords);
   return scanner;
 }
 
@@ -80,9 +86,14 @@ class LogScanner implements ScannedLog {
     this.retainedFrom = header?.retainedFrom ?? 1;
   }
 
-  async scan(number: number, exists: boolean): Promise<void> {
+  /** Notes that the segments from `missing` up to, but not including, `found` do not exist. */
+  skip(missing: number, found: number): void {
+    const what = `this segment of the log is missing, but ${segmentPath(this.#directory, found)} exists`;
+    this.#damage ??= storageErrors.corrupt(segmentPath(this.#directory, missing), 0, what);
+  }
+
+  async scan(number: number): Promise<void> {
     try {
-      if (!exists) throw this.#missing(number);
       await this.#scan(segmentPath(this.#directory, number), number);
     } catch (error) {
       if (!(error instanceof StorageError) && codeOf(error) !== 'EIO') throw error;
@@ -136,10 +147,15 @@ class LogScanner implements ScannedLog {
   }
 
   /** Throws if records may be missing at the end of the log. */
-  checkEnd(): void {
+  checkEnd(firstSegment: number, closedRecords: number): void {
     if (this.#damage !== undefined) throw this.#damage;
-    const end = this.segments.at(-1) as Segment;
+    const end = this.segments.at(-1);
+    if (end === undefined) throw this.#missing(firstSegment);
     if (end.isSealed) throw this.#missing(end.number + 1);
+    if (end.endSequence <= closedRecords) {
+      const what = `the log ends after record ${end.endSequence - 1}, but had ${closedRecords} records when it was closed`;
+      throw storageErrors.corrupt(end.path, end.endOffset, what);
+    }
     if (this.#position <= end.endSequence) return;
     const what = `the log ends before record ${this.#position}, the first one that the snapshot does not cover`;
     throw storageErrors.corrupt(end.path, end.endOffset, what);

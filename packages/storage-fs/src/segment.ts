@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { RoundRange } from '@paxakos/core/contracts';
 import { type FrameHeader, type SegmentHeader, seedOf, segmentHeaderBytes } from './format.ts';
+import { numberIn, paddedNumber } from './number-in.ts';
 
 /** Several consecutive frames that are read together. */
 export interface Block {
@@ -105,11 +106,10 @@ export class Segment {
 const segmentName = /^log-(\d{16})\.seg$/;
 
 export function segmentPath(directory: string, number: number): string {
-  return join(directory, `log-${String(number).padStart(16, '0')}.seg`);
+  return join(directory, `log-${paddedNumber(number)}.seg`);
 }
 
 /** Returns the number in the name of a segment, or undefined for any other name. */
 export function segmentNumber(name: string): number | undefined {
-  const digits = segmentName.exec(name)?.[1];
-  return digits === undefined ? undefined : Number(digits);
+  return numberIn(segmentName, name);
 }

@@ -14,6 +14,7 @@ import {
   startsWith,
   viewOf,
 } from './format.ts';
+import { numberIn, paddedNumber } from './number-in.ts';
 import { readFully } from './read-fully.ts';
 import { storageErrors } from './storage-errors.ts';
 import { writeAll } from './write-all.ts';
@@ -26,13 +27,12 @@ const blocksPerSync = 128;
 const snapshotName = /^snapshot-(\d{16})\.snap$/;
 
 export function snapshotPath(directory: string, number: number): string {
-  return join(directory, `snapshot-${String(number).padStart(16, '0')}.snap`);
+  return join(directory, `snapshot-${paddedNumber(number)}.snap`);
 }
 
 /** Returns the number in the name of a snapshot, or undefined for any other name. */
 export function snapshotNumber(name: string): number | undefined {
-  const digits = snapshotName.exec(name)?.[1];
-  return digits === undefined ? undefined : Number(digits);
+  return numberIn(snapshotName, name);
 }
 
 /** Identifies the file of a snapshot. */

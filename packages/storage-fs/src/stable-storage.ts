@@ -10,6 +10,7 @@ import type {
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
 import type { DirectoryLock, FileSystem } from './file-system.ts';
+import { guardedFiles } from './guarded-files.ts';
 import { LogWriter } from './log-writer.ts';
 import { makeDirectories } from './make-directories.ts';
 import { type RecordSelection, readRecords, type SegmentBlocks } from './read-records.ts';
@@ -30,6 +31,8 @@ export interface StableStorageOptions {
 /** The parts of a storage that exist while it is open. */
 interface OpenLog {
   readonly lock: DirectoryLock;
+  /** The file system for all changes to the directory. */
+  readonly files: FileSystem;
   readonly logId: Uint8Array;
   readonly writer: LogWriter;
   readonly snapshots: SnapshotStore;
@@ -46,6 +49,7 @@ export class StableStorage implements Storage {
   #opening: Promise<StoredLog> | undefined;
   #closing: Promise<void> | undefined;
   #retainedFrom: RoundNum = 1;
+  #onFailure: ((error: StorageError) => void) | undefined;
   /** Resolves when the last snapshot is stored. Snapshots are stored one after another. */
   #saving: Promise<void> = Promise.resolve();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
@@ -63,6 +67,12 @@ export class StableStorage implements Storage {
 
   get retainedFrom(): RoundNum {
     return this.#retainedFrom;
+  }
+
+  onFailure(listener: (error: StorageError) => void): void {
+    this.#onFailure = listener;
+    const failure = this.#log?.writer.failure;
+    if (failure !== undefined) listener(failure);
   }
 
   open(): Promise<StoredLog> {
@@ -125,16 +135,23 @@ export class StableStorage implements Storage {
     let lock: DirectoryLock | undefined;
     try {
       await makeDirectories(this.#files, this.#directory);
-      lock = await this.#files.lock(this.#directory);
-      const recovered = await recoverLog(this.#files, this.#directory, this.#options.segmentBytes);
-      const writer = new LogWriter(this.#files, this.#directory, recovered, this.#options.segmentBytes);
-      const snapshots = new SnapshotStore(this.#files, this.#directory, recovered.snapshot);
-      this.#log = { lock, logId: recovered.logId, writer, snapshots };
+      lock = await this.#files.lock(this.#directory, (error) => this.#lost(error));
+      const files = guardedFiles(this.#files, lock);
+      const recovered = await recoverLog(files, this.#directory, this.#options.segmentBytes);
+      const writer = new LogWriter(files, lock, this.#directory, recovered, this.#options.segmentBytes);
+      const snapshots = new SnapshotStore(files, this.#directory, recovered.snapshot);
+      this.#log = { lock, files, logId: recovered.logId, writer, snapshots };
       return this.#stored(recovered);
     } catch (error) {
       await lock?.release().catch(() => {});
       throw storageErrors.failed(this.#directory, error);
     }
+  }
+
+  /** If the directory is lost while the storage opens, `open` or the first append fails at its own check. */
+  #lost(error: StorageError): void {
+    const failure = this.#log?.writer.poison(error);
+    if (failure !== undefined) this.#onFailure?.(failure);
   }
 
   #stored({ retainedFrom, snapshot, segments }: RecoveredLog): StoredLog {
@@ -156,7 +173,7 @@ export class StableStorage implements Storage {
     }
   }
 
-  async #save({ logId, snapshots, writer }: OpenLog, snapshot: Snapshot, position: number): Promise<void> {
+  async #save({ files, logId, snapshots, writer }: OpenLog, snapshot: Snapshot, position: number): Promise<void> {
     // The records that the snapshot covers must be durable first.
     await writer.append([]);
     const sourceErrors: unknown[] = [];
@@ -173,7 +190,7 @@ export class StableStorage implements Storage {
       let dropped: readonly Segment[] = [];
       const { round } = snapshot;
       const identity = { logId, number: snapshots.lastNumber + 1 };
-      const header = await writeSnapshot(this.#files, this.#directory, identity, data(), () => {
+      const header = await writeSnapshot(files, this.#directory, identity, data(), () => {
         dropped = writer.segments.slice(0, countDropped(writer.segments, round, position, this.#options.retain));
         const { number, firstFrame, firstSequence } = writer.segments[dropped.length] as Segment;
         const retainedFrom = Math.max(this.#retainedFrom, ...dropped.map(({ highestRound }) => highestRound + 1));
@@ -198,7 +215,7 @@ export class StableStorage implements Storage {
 
   async #removeIfThere(path: string): Promise<void> {
     try {
-      await this.#files.remove(path);
+      await this.#log?.files.remove(path);
     } catch (error) {
       if (codeOf(error) !== 'ENOENT') throw error;
     }

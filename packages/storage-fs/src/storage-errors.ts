@@ -35,6 +35,13 @@ function poisoned(directory: string, cause: unknown): StorageError {
   });
 }
 
+/** Returns the error for a directory that the storage no longer holds. From then on, nothing is acknowledged. */
+function lost(directory: string, what: string, cause?: unknown): StorageError {
+  const remedy = 'make sure that nothing else uses or deletes it, then restart the node';
+  const message = `${directory}: ${what} while the node was running: ${remedy}; until then nothing is acknowledged`;
+  return new StorageError('PAXAKOS_STORAGE_POISONED', message, cause === undefined ? undefined : { cause });
+}
+
 /** Returns the error for a directory or a file that cannot be opened or read. */
 function failed(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
@@ -69,5 +76,6 @@ export const storageErrors: {
   readonly unknownVersion: typeof unknownVersion;
   readonly notOpen: typeof notOpen;
   readonly poisoned: typeof poisoned;
+  readonly lost: typeof lost;
   readonly failed: typeof failed;
-} = { corrupt, unknownVersion, notOpen, poisoned, failed };
+} = { corrupt, unknownVersion, notOpen, poisoned, lost, failed };

@@ -1,5 +1,5 @@
-// Opens the storage in a directory, appends forever, and prints the number of the last durable record. With `hold` or
-// `hold-without-flock`, only takes the lock.
+// Opens the storage in a directory, appends forever, and prints the number of the last durable record. With `hold`, only takes the
+// lock. With `leave`, takes the lock and has nothing more to do.
 import { writeSync } from 'node:fs';
 import { lockDirectory } from '../src/directory-lock.ts';
 import { fsStorage } from '../src/index.ts';
@@ -7,10 +7,13 @@ import { bytesOf, numberOf, openedLog, snapshotOf } from './model.ts';
 
 const [directory = '', what = 'append'] = process.argv.slice(2);
 
-if (what === 'hold' || what === 'hold-without-flock') {
-  await lockDirectory(directory, { flock: what === 'hold' ? 'flock' : undefined });
-  writeSync(1, 'held\n');
-  setInterval(() => {}, 1_000);
+if (what === 'hold' || what === 'leave') {
+  const said = await lockDirectory(directory, () => {}).then(
+    () => 'held',
+    (error: Error) => error.message,
+  );
+  console.log(said);
+  if (said === 'held' && what === 'hold') setInterval(() => {}, 1_000);
 } else {
   const storage = fsStorage({ directory, segmentBytes: 65_536 });
   let number = 0;

@@ -1,17 +1,11 @@
 // Goal: on a real file system, the storage follows its options, handles errors of the operating system, and keeps the right files.
 import { execFileSync } from 'node:child_process';
-import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import test, { type ExecutionContext } from 'ava';
+import test from 'ava';
 import { type FsStorageOptions, fsStorage } from '../src/index.ts';
 import { bytesOf, openedLog, snapshotOf } from './model.ts';
-
-async function temporaryDirectory(t: ExecutionContext): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), 'paxakos-'));
-  t.teardown(() => rm(directory, { recursive: true }));
-  return directory;
-}
+import { temporaryDirectory } from './temporary-directory.ts';
 
 test('fsStorage: the error for an invalid option names the option, its value and the remedy', (t) => {
   const cases: [unknown, RegExp][] = [
@@ -20,6 +14,9 @@ test('fsStorage: the error for an invalid option names the option, its value and
     [{ directory: 'a\0b' }, /directory is /],
     [{ directory: 'a', segmentBytes: 100 }, /segmentBytes is 100: pass a whole number of bytes, 4096 or more/],
     [{ directory: 'a', segmentBytes: 1.5e9 + 0.5 }, /segmentBytes/],
+    [{ directory: 'a', retain: 0 }, /retain is 0: pass an object with any of entries, bytes/],
+    [{ directory: 'a', retain: null }, /retain is null: pass an object/],
+    [{ directory: 'a', retain: { rounds: 0 } }, /retain.rounds is 0: this option does not exist/],
     [{ directory: 'a', retain: { entries: -1 } }, /retain.entries is -1: /],
     [{ directory: 'a', retain: { bytes: Number.NaN } }, /retain.bytes is NaN: /],
   ];

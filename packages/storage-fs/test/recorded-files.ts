@@ -23,7 +23,7 @@ export class RecordedFiles implements FileSystem {
   onStep: () => void = () => {};
   readonly makeDirectory: FileSystem['makeDirectory'] = (path) => nodeFileSystem.makeDirectory(path);
   readonly list: FileSystem['list'] = (path) => nodeFileSystem.list(path);
-  readonly lock: FileSystem['lock'] = (directory) => nodeFileSystem.lock(directory);
+  readonly lock: FileSystem['lock'] = (directory, onLost) => nodeFileSystem.lock(directory, onLost);
   readonly uniqueId: FileSystem['uniqueId'] = () => nodeFileSystem.uniqueId();
   readonly atEndOfTurn: FileSystem['atEndOfTurn'] = (callback) => nodeFileSystem.atEndOfTurn(callback);
   readonly #files = new Map<string, number>();

@@ -140,6 +140,8 @@ export class SimulatedDisk implements FileSystem {
     if (this.#locked.has(directory)) throw new StorageError('PAXAKOS_STORAGE_LOCKED', `${directory} is in use`);
     this.#locked.add(directory);
     return {
+      check: async () => {},
+      checkIfDue: () => undefined,
       release: async () => {
         this.#locked.delete(directory);
       },

@@ -2,12 +2,12 @@ import type { FileSystem } from '../src/file-system.ts';
 import { nodeFileSystem } from '../src/node-file-system.ts';
 
 /**
- * Real files, without two slow parts: the process that takes the lock, and the wait for the disk. Tests that open thousands of
+ * Real files, without two slow parts: the lock, and the wait for the disk. Tests that open thousands of
  * directories one after another in the same process need neither.
  */
 export const unsyncedFiles: FileSystem = {
   ...nodeFileSystem,
-  lock: async () => ({ release: async () => {} }),
+  lock: async () => ({ check: async () => {}, checkIfDue: () => undefined, release: async () => {} }),
   open: async (path, how) => Object.assign(await nodeFileSystem.open(path, how), { sync: async () => {} }),
   syncDirectory: async () => {},
 };

@@ -202,6 +202,9 @@ export class SimulatedDisk {
           if (this.#holder !== undefined) throw new StorageError('PAXAKOS_STORAGE_LOCKED', 'the disk is in use');
           this.#holder = life;
           return {
+            // A simulated disk is wiped or replaced only while its node is down.
+            check: async () => {},
+            checkIfDue: () => undefined,
             release: async () => {
               if (this.#holder === life) this.#holder = undefined;
             },

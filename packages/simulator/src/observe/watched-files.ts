@@ -23,7 +23,7 @@ export function watchedFiles(files: FileSystem, onError: (code: string | undefin
     rename: (from, to) => files.rename(from, to).catch(told),
     remove: (path) => files.remove(path).catch(told),
     syncDirectory: (path) => files.syncDirectory(path).catch(told),
-    lock: (directory) => files.lock(directory).catch(told),
+    lock: (directory, onLost) => files.lock(directory, onLost).catch(told),
     uniqueId: () => files.uniqueId(),
     atEndOfTurn: (callback) => files.atEndOfTurn(callback),
   };

@@ -3,15 +3,13 @@
 // sets the first seed.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import test, { type ExecutionContext } from 'ava';
 import { fsStorage } from '../../src/index.ts';
 import { AcceptorLog } from '../acceptor-log.ts';
 import { randomOf } from '../model.ts';
+import { temporaryDirectory } from '../temporary-directory.ts';
 
 const program = fileURLToPath(new URL('../acceptor-child.js', import.meta.url));
 const kills = Number(process.env.PAXAKOS_KILLS ?? 20);
@@ -33,12 +31,6 @@ function start(t: ExecutionContext, directory: string, seed: number): Child {
   });
   t.teardown(() => void child.kill('SIGKILL'));
   return { process: child, lines };
-}
-
-async function temporaryDirectory(t: ExecutionContext): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), 'paxakos-'));
-  t.teardown(() => rm(directory, { recursive: true }));
-  return directory;
 }
 
 async function until(condition: () => boolean): Promise<void> {

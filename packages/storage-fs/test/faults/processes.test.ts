@@ -1,28 +1,30 @@
-// Goal: a killed process loses nothing that was acknowledged (H8), and two processes never open one directory (H49). Method: kill
-// or suspend child processes that append records or hold the lock.
-import { type ChildProcess, spawn } from 'node:child_process';
+// Goal: a killed process loses nothing that was acknowledged (H8), and a directory has one holder at a time, in every kind of container
+// (H49, H97). Method: kill or suspend child processes that append records or hold the lock.
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { Worker } from 'node:worker_threads';
 import test, { type ExecutionContext } from 'ava';
 import { lockDirectory } from '../../src/directory-lock.ts';
 import { fsStorage } from '../../src/index.ts';
-import { encodeIdentity, thisProcess } from '../../src/process-identity.ts';
 import { numberOf, openedLog } from '../model.ts';
+import { temporaryDirectory } from '../temporary-directory.ts';
 
 const program = fileURLToPath(new URL('../append-child.js', import.meta.url));
+const locked = { code: 'PAXAKOS_STORAGE_LOCKED' };
+const lock = (directory: string) => lockDirectory(directory, () => {});
 
-async function temporaryDirectory(t: ExecutionContext): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), 'paxakos-'));
-  t.teardown(() => rm(directory, { recursive: true }));
-  return directory;
+interface Child {
+  readonly child: ChildProcess;
+  readonly said: () => string;
 }
 
-function start(t: ExecutionContext, directory: string, what: string): { child: ChildProcess; said: () => string } {
-  const child = spawn(process.execPath, [program, directory, what], { stdio: ['ignore', 'pipe', 'inherit'] });
+function start(t: ExecutionContext, directory: string, what: string, runner = [process.execPath]): Child {
+  const [command = '', ...rest] = runner;
+  const child = spawn(command, [...rest, program, directory, what], { stdio: ['ignore', 'pipe', 'inherit'] });
   let text = '';
   child.stdout?.on('data', (data: Buffer) => {
     text += data.toString();
@@ -31,8 +33,9 @@ function start(t: ExecutionContext, directory: string, what: string): { child: C
   return { child, said: () => text };
 }
 
-async function untilSaid(said: () => string): Promise<void> {
+async function untilSaid(said: () => string): Promise<string> {
   for (let waited = 0; said() === '' && waited < 60_000; waited += 5) await pause(5);
+  return said().trim();
 }
 
 async function kill(child: ChildProcess): Promise<void> {
@@ -41,33 +44,28 @@ async function kill(child: ChildProcess): Promise<void> {
   await gone;
 }
 
-const ways: Record<string, { flock: string | undefined }> = {
-  'with flock': { flock: 'flock' },
-  'without flock': { flock: undefined },
-  'flock not installed': { flock: 'no-such-program' },
-};
+/** Waits until no thread of a killed process runs. The main thread may be a zombie while other threads can still write. */
+async function untilEnded(pid: number): Promise<void> {
+  const isZombie = async (): Promise<boolean> =>
+    /^\S+ \(.*\) Z/.test(await readFile(`/proc/${pid}/stat`, 'utf8')) &&
+    (await readdir(`/proc/${pid}/task`)).length <= 1;
+  while (!(await isZombie().catch(() => true))) await pause(5);
+}
 
 test.serial('H49 a killed process that its parent has not reaped holds no lock', async (t) => {
-  for (const what of ['hold', 'hold-without-flock']) {
-    const directory = await temporaryDirectory(t);
-    // The shell starts the child, and then becomes a program that does not reap children.
-    const line = '"$0" "$1" "$2" "$3" & echo "pid $!"; exec sleep 60';
-    const parent = spawn('sh', ['-c', line, process.execPath, program, directory, what], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    t.teardown(() => void parent.kill('SIGKILL'));
-    let text = '';
-    parent.stdout?.on('data', (data: Buffer) => {
-      text += data.toString();
-    });
-    await untilSaid(() => (text.includes('held') ? text : ''));
-    const pid = Number(/pid (\d+)/.exec(text)?.[1]);
-    process.kill(pid, 'SIGKILL');
-    while (!/^\S+ \(.*\) Z/.test(await readFile(`/proc/${pid}/stat`, 'utf8'))) await pause(5);
-    // The main thread may already be a zombie while other threads of the process still run, and could write.
-    while ((await readdir(`/proc/${pid}/task`)).length > 1) await pause(5);
-    await t.notThrowsAsync(async () => (await lockDirectory(directory, {})).release());
-  }
+  const directory = await temporaryDirectory(t);
+  // The shell starts the child, and then becomes a program that does not reap children.
+  const { said } = start(t, directory, 'hold', [
+    'sh',
+    '-c',
+    '"$0" "$@" & echo "pid $!"; exec sleep 60',
+    process.execPath,
+  ]);
+  await untilSaid(() => (said().includes('held') ? said() : ''));
+  const pid = Number(/pid (\d+)/.exec(said())?.[1]);
+  process.kill(pid, 'SIGKILL');
+  await untilEnded(pid);
+  await t.notThrowsAsync(async () => (await lock(directory)).release());
 });
 
 test.serial(
@@ -95,95 +93,101 @@ test.serial(
   },
 );
 
-for (const [name, options] of Object.entries(ways)) {
+const runtimes = { Node: [process.execPath], Bun: ['bun'], Deno: ['deno', 'run', '--allow-all'] };
+
+for (const [name, runner] of Object.entries(runtimes)) {
   test.serial(
     `H49 ${name}: a directory is locked until its holder is killed, and the error names the pid`,
     async (t) => {
-      for (const what of ['hold', 'hold-without-flock']) {
-        const directory = await temporaryDirectory(t);
-        const { child, said } = start(t, directory, what);
-        await untilSaid(said);
-        const error = await t.throwsAsync(lockDirectory(directory, options), { code: 'PAXAKOS_STORAGE_LOCKED' });
-        t.regex(error?.message ?? '', new RegExp(`process ${child.pid}\\b`));
+      if (spawnSync(runner[0] as string, ['--version']).status !== 0) return void t.pass(`${name} is not installed`);
+      for (const path of ['short', 'long'.repeat(50)]) {
+        const directory = join(await temporaryDirectory(t), path);
+        await mkdir(directory);
+        const { child, said } = start(t, directory, 'hold', runner);
+        t.is(await untilSaid(said), 'held');
+        const isInUse = new RegExp(`is in use by process ${child.pid}\\b`);
+        await t.throwsAsync(lock(directory), { ...locked, message: isInUse });
         child.kill('SIGSTOP');
-        await t.throwsAsync(
-          lockDirectory(directory, options),
-          { code: 'PAXAKOS_STORAGE_LOCKED' },
-          'a suspended holder keeps the lock',
-        );
+        // Each attempt leaves a connection in the queue of the paused holder. Node.js limits this queue to 511 connections.
+        const attempts = path === 'short' ? 600 : 1;
+        for (let count = 0; count < attempts; count += 1) await t.throwsAsync(lock(directory), { message: isInUse });
+        t.regex(await untilSaid(start(t, directory, 'leave', runner).said), isInUse);
         await kill(child);
-        const lock = await lockDirectory(directory, options);
-        await lock.release();
-      }
-    },
-  );
-
-  test.serial(`H49 ${name}: a process cannot lock a directory again before it has released the lock`, async (t) => {
-    const directory = await temporaryDirectory(t);
-    for (let turn = 0; turn < 3; turn += 1) {
-      const lock = await lockDirectory(directory, options);
-      for (const other of Object.values(ways)) {
-        const error = await t.throwsAsync(lockDirectory(directory, other), { code: 'PAXAKOS_STORAGE_LOCKED' });
-        t.regex(error?.message ?? '', /this process/);
-      }
-      await lock.release();
-    }
-  });
-
-  test.serial(
-    `H49 ${name}: exactly one of many concurrent attempts locks a directory whose holder is gone`,
-    async (t) => {
-      const directory = await temporaryDirectory(t);
-      for (let turn = 0; turn < 15; turn += 1) {
-        const self = await thisProcess(false);
-        const stale = { ...self, startTime: '1' };
-        if (turn % 2 === 0) {
-          for (const old of await readdir(directory)) await rm(join(directory, old));
-          await writeFile(join(directory, 'claim-5'), encodeIdentity(stale));
-        }
-        const tries = await Promise.allSettled(Array.from({ length: 12 }, () => lockDirectory(directory, options)));
-        const locks = tries.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
-        t.is(locks.length, 1);
-        for (const lock of locks) await lock.release();
+        const next = start(t, directory, 'leave', runner);
+        t.deepEqual(await once(next.child, 'close'), [0, null], 'the lock does not keep the process alive');
+        t.is(next.said().trim(), 'held');
+        await (await lock(directory)).release();
       }
     },
   );
 }
 
-test("H49 each of the two locks keeps other processes out, even if the other lock's file is deleted", async (t) => {
-  for (const isClaimDeleted of [true, false]) {
-    const directory = await temporaryDirectory(t);
-    const lock = await lockDirectory(directory);
-    for (const name of await readdir(directory)) {
-      if (name.startsWith('claim') === isClaimDeleted) await rm(join(directory, name));
-    }
-    await t.throwsAsync(lockDirectory(directory), { code: 'PAXAKOS_STORAGE_LOCKED' });
-    await lock.release().catch(() => {});
-    await (await lockDirectory(directory)).release();
+test.serial('H49 a worker thread holds the lock until it ends, although its process continues', async (t) => {
+  const directory = await temporaryDirectory(t);
+  const worker = new Worker(program, { argv: [directory, 'hold'], execArgv: [], stdout: true });
+  t.teardown(async () => void (await worker.terminate()));
+  t.is(String((await once(worker.stdout, 'data'))[0]).trim(), 'held');
+  await t.throwsAsync(lock(directory), locked);
+  await worker.terminate();
+  await (await lock(directory)).release();
+});
+
+test.serial('H49 exactly one of several processes that start at once locks a directory', async (t) => {
+  const directory = await temporaryDirectory(t);
+  for (let turn = 0; turn < 3; turn += 1) {
+    const children = Array.from({ length: 5 }, () => start(t, directory, 'hold'));
+    const answers = await Promise.all(children.map(({ said }) => untilSaid(said)));
+    t.is(answers.filter((answer) => answer.includes('is in use')).length, 4, answers.join('\n'));
+    await kill((children[answers.indexOf('held')] as Child).child);
   }
 });
 
-test('H49 without flock: a holder on another machine or in another container counts as alive', async (t) => {
-  const self = await thisProcess(false);
-  for (const other of [{ host: 'elsewhere' }, { pidSpace: 'pid:[1]' }]) {
-    const directory = await temporaryDirectory(t);
-    await writeFile(join(directory, 'claim-1'), encodeIdentity({ ...self, pid: 999_999, ...other }));
-    const error = await t.throwsAsync(lockDirectory(directory, { flock: undefined }), {
-      code: 'PAXAKOS_STORAGE_LOCKED',
-    });
-    t.regex(error?.message ?? '', /if you are sure that this process is gone, delete .*claim-1/);
-  }
-});
+const unshare = [
+  'unshare',
+  '--map-root-user',
+  '--pid',
+  '--net',
+  '--uts',
+  '--mount',
+  '--fork',
+  '--kill-child',
+  '--mount-proc',
+];
+const hasNamespaces = spawnSync('unshare', [...unshare.slice(1), 'true']).status === 0;
 
-test('H49 a directory can be locked if its claim file is incomplete or names a process that is gone', async (t) => {
-  const self = await thisProcess(false);
-  const texts = [{ boot: 'earlier' }, { startTime: '1' }, { pid: 2 ** 22 + 5 }].map((other) =>
-    encodeIdentity({ ...self, ...other }),
-  );
-  for (const text of [...texts, '', '{"pid":']) {
-    const directory = await temporaryDirectory(t);
-    await writeFile(join(directory, 'claim-3'), text);
-    await (await lockDirectory(directory, { flock: undefined })).release();
-  }
-  t.pass();
-});
+/** Returns a command that runs `setup`, and then Node.js as PID 1 in new namespaces. Like a distroless image, it finds no other program. */
+function containerOf(setup: string): string[] {
+  return [...unshare, 'sh', '-c', `${setup} && PATH=/none exec "$0" "$@"`, process.execPath];
+}
+
+/** Each function returns the setup of a container. `file` contains a random boot id. */
+const containers: Record<string, (name: string, file: string) => string> = {
+  'the same host name': () => 'hostname pod',
+  'different host names': (name) => `hostname ${name}`,
+  'the same host name and different boot ids': (_, file) =>
+    `hostname pod && mount --bind ${file} /proc/sys/kernel/random/boot_id`,
+  'no /proc': () => 'mount -t tmpfs none /proc',
+};
+
+for (const [what, setupOf] of Object.entries(containers)) {
+  test.serial(`H97 containers with ${what} never share a directory, and a killed one leaves no lock`, async (t) => {
+    if (!hasNamespaces)
+      return void t.pass('namespaces are not permitted here; lock.test.ts checks the same rules on claims');
+    const folder = await temporaryDirectory(t);
+    const directory = join(folder, 'long'.repeat(50));
+    await mkdir(directory);
+    const run = async (name: string): Promise<Child> => {
+      await writeFile(join(folder, name), crypto.randomUUID());
+      return start(t, directory, 'hold', containerOf(setupOf(name, join(folder, name))));
+    };
+    const first = await run('first');
+    t.is(await untilSaid(first.said), 'held');
+    t.regex(await untilSaid((await run('second')).said), /is in use by process 1 on /);
+    const pid = Number(
+      await readFile(`/proc/${first.child.pid}/task/${first.child.pid}/children`, 'utf8').catch(() => 0),
+    );
+    await kill(first.child);
+    if (pid > 0) await untilEnded(pid);
+    t.is(await untilSaid((await run('third')).said), 'held');
+  });
+}

@@ -1,7 +1,7 @@
 // Goal: if any single byte of a log is wrong, or a file is cut off anywhere, the storage returns what was appended, or refuses to
 // open (H43, H44). Only the last record group of a log that was not closed may be missing. Method: damage every byte of every
 // real file in turn.
-import { closeSync, ftruncateSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, ftruncateSync, openSync, readdirSync, readFileSync, unlinkSync, writeSync } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,7 +32,8 @@ async function makeLog(t: ExecutionContext, closes: boolean): Promise<string> {
   }
   if (closes) await storage.close();
   const names = await readdir(directory);
-  t.deepEqual(names.map((name) => name.replace(/\d/g, '')).sort(), ['log-.seg', 'log-.seg', 'snapshot-.snap']);
+  const kinds = [...(closes ? ['closed-'] : []), 'log-.seg', 'log-.seg', 'snapshot-.snap'];
+  t.deepEqual(names.map((name) => name.replace(/\d/g, '')).sort(), kinds);
   return directory;
 }
 
@@ -92,6 +93,8 @@ async function atEachByte(
       // If the storage refuses the log, it changes no file. Then only the damaged file must be restored.
       for (const [other, original] of files)
         if (other === name || result !== 'refused') restore(join(directory, other), original);
+      // Closing the storage has added a close mark, if the log had none.
+      for (const other of readdirSync(directory)) if (!files.has(other)) unlinkSync(join(directory, other));
     }
   }
   return tally;

@@ -2,24 +2,18 @@
 // whichever unsynced sectors and file names survive it (H2, H3, H8, H44, H48). Method: record a run on real files. For each prefix
 // of the run and each subset of its unsynced changes (a sample if there are many), write the directory that the crash would leave,
 // and open it.
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import test, { type ExecutionContext } from 'ava';
+import test from 'ava';
 import type { FileSystem } from '../../src/file-system.ts';
 import { StableStorage } from '../../src/stable-storage.ts';
 import { Model, randomOf } from '../model.ts';
 import { leftAfter, RecordedFiles } from '../recorded-files.ts';
+import { temporaryDirectory } from '../temporary-directory.ts';
 import { unsyncedFiles } from '../unsynced-files.ts';
 
 /** Up to this number of pending changes, the test tries every subset. If there are more, it tries a sample. */
 const wholeUpTo = 7;
-
-async function temporaryDirectory(t: ExecutionContext): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), 'paxakos-'));
-  t.teardown(() => rm(directory, { recursive: true }));
-  return directory;
-}
 
 function storageIn(files: FileSystem, directory: string): StableStorage {
   return new StableStorage(files, { directory, segmentBytes: 4_096, retain: { entries: 4, bytes: 8_000 } });

@@ -1,0 +1,70 @@
+import { readFile, stat, statfs } from 'node:fs/promises';
+import { hostname } from 'node:os';
+
+/** A process that claims a directory, and its view of this directory. */
+export interface Claimant {
+  /** A random id for one attempt to lock the directory. */
+  readonly id: string;
+  readonly hasSocket: boolean;
+  readonly pid: number;
+  readonly host: string;
+  /** The value of `process.platform`. */
+  readonly platform: string;
+  /** The boot id of Linux, which all containers on a machine share. Empty if it is unknown. */
+  readonly boot: string;
+  /** The device and inode numbers of the directory. A copy of the directory has other numbers. */
+  readonly inode: string;
+  /** True if only one machine at a time can mount the file system. */
+  readonly isLocal: boolean;
+}
+
+/** The `statfs` types of Linux for file systems that only one machine at a time can mount. Any other type may be shared. */
+const localTypes: ReadonlySet<number> = new Set(
+  Object.values({
+    bcachefs: 0xca451a4e,
+    btrfs: 0x9123683e,
+    ext: 0xef53,
+    f2fs: 0xf2f52010,
+    jffs2: 0x72b6,
+    jfs: 0x3153464a,
+    overlay: 0x794c7630,
+    ramfs: 0x858458f6,
+    tmpfs: 0x01021994,
+    ubifs: 0x24051905,
+    xfs: 0x58465342,
+    zfs: 0x2fc12fc1,
+  }),
+);
+
+/** Describes this process as a claimant of a directory. */
+export async function thisClaimant(directory: string, id: string, hasSocket: boolean): Promise<Claimant> {
+  const { dev, ino } = await stat(directory, { bigint: true });
+  const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '');
+  const type = (await statfs(directory).catch(() => undefined))?.type ?? 0;
+  return {
+    id,
+    hasSocket,
+    pid: process.pid,
+    host: hostname(),
+    platform: process.platform,
+    boot: boot.trim(),
+    inode: `${dev}:${ino}`,
+    isLocal: process.platform === 'linux' && localTypes.has(type >>> 0),
+  };
+}
+
+export function encodeClaimant(claimant: Claimant): string {
+  return `${JSON.stringify(claimant)}\n`;
+}
+
+/** Returns undefined if the text is not a complete claim. */
+export function decodeClaimant(text: string): Claimant | undefined {
+  try {
+    const { id, hasSocket, pid, host, platform, boot, inode, isLocal } = JSON.parse(text) as Claimant;
+    const hasTexts = [id, host, platform, boot, inode].every((each) => typeof each === 'string');
+    if (!hasTexts || !/^[0-9a-f]{16}$/.test(id) || !Number.isSafeInteger(pid)) return undefined;
+    return { id, hasSocket: hasSocket === true, pid, host, platform, boot, inode, isLocal: isLocal === true };
+  } catch {
+    return undefined;
+  }
+}

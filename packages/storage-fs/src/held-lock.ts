@@ -1,0 +1,85 @@
+import { stat } from 'node:fs/promises';
+import type { StorageError } from '@paxakos/core/contracts';
+import { type ClaimFile, isAbsence } from './claim-file.ts';
+import type { DirectoryLock } from './file-system.ts';
+import type { HolderSocket } from './holder-socket.ts';
+import { storageErrors } from './storage-errors.ts';
+
+/** A write relies on a check that began at most this many ms earlier. A check for each write would slow down every append. */
+const checkValidMs = 100;
+/** The time between two checks that no write has caused, in ms. */
+const idleCheckMs = 1_000;
+
+/** The lock that this process holds. Its checks read only metadata: they write and sync nothing. */
+export class HeldLock implements DirectoryLock {
+  readonly #directory: string;
+  readonly #claim: ClaimFile;
+  readonly #socket: HolderSocket;
+  readonly #onLost: (error: StorageError) => void;
+  #checkedAt = Number.NEGATIVE_INFINITY;
+  #loss: StorageError | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #isReleased = false;
+
+  constructor(directory: string, claim: ClaimFile, socket: HolderSocket, onLost: (error: StorageError) => void) {
+    this.#directory = directory;
+    this.#claim = claim;
+    this.#socket = socket;
+    this.#onLost = onLost;
+    this.#watch();
+  }
+
+  check(): Promise<void> {
+    return this.#check(undefined);
+  }
+
+  checkIfDue(file: string): Promise<void> | undefined {
+    const now = performance.now();
+    if (now - this.#checkedAt < checkValidMs) return undefined;
+    return this.#check(file).then(() => {
+      this.#checkedAt = now;
+    });
+  }
+
+  async release(): Promise<void> {
+    if (this.#isReleased) return;
+    this.#isReleased = true;
+    clearTimeout(this.#timer);
+    const isInPlace = await this.#claim.isInPlace().catch(() => false);
+    try {
+      await this.#claim.release();
+    } finally {
+      await this.#socket.close(!isInPlace);
+    }
+  }
+
+  #watch(): void {
+    if (this.#isReleased || this.#loss !== undefined) return;
+    const next = (): void => this.#watch();
+    // The next check is scheduled only after this one, so that a hanging disk does not block more and more threads.
+    this.#timer = setTimeout(() => void this.check().then(next, next), idleCheckMs).unref();
+  }
+
+  async #check(file: string | undefined): Promise<void> {
+    const loss = this.#loss ?? (await this.#findLoss(file));
+    if (loss === undefined) return;
+    if (this.#loss === undefined && !this.#isReleased) {
+      this.#loss = loss;
+      this.#onLost(loss);
+    }
+    throw loss;
+  }
+
+  async #findLoss(file: string | undefined): Promise<StorageError | undefined> {
+    try {
+      if (this.#isReleased) return storageErrors.notOpen(this.#directory);
+      if (!(await this.#claim.isInPlace()))
+        return storageErrors.lost(this.#directory, 'the directory was deleted, replaced, or taken over');
+      if (file !== undefined) await stat(file);
+      return undefined;
+    } catch (error) {
+      const what = isAbsence(error) ? `${file} was deleted` : `the directory cannot be checked (${String(error)})`;
+      return storageErrors.lost(this.#directory, what, error);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+import type { Claimant } from './claimant.ts';
+import type { SocketState } from './holder-socket.ts';
+import { codeOf } from './storage-errors.ts';
+
+/** Tells whether the holder of a claim is running. `doubt` is the reason why this process cannot find out. */
+export type Liveness = 'alive' | 'gone' | { readonly doubt: string };
+
+/**
+ * Decides from the state of its socket whether a holder is running. An answer always proves that the holder runs. A refusal proves the
+ * opposite only on the holder's own machine, because a socket on a shared volume refuses all other machines.
+ */
+export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState): Liveness {
+  if (socket === 'answers') return 'alive';
+  if (holder.platform !== 'linux' || self.platform !== 'linux') return livenessByPid(holder, self);
+  const knowsBoots = holder.boot !== '' && self.boot !== '';
+  const isSameInode = holder.inode === self.inode;
+  if (holder.isLocal && self.isLocal) {
+    // No other machine has this disk now. Another boot means a restart or a moved disk, and another inode means a copy.
+    if (socket === 'refuses' || (knowsBoots && holder.boot !== self.boot) || !isSameInode) return 'gone';
+  } else if (!knowsBoots || holder.boot !== self.boot || !isSameInode) {
+    return { doubt: 'the volume may be shared with another machine, on which this process cannot reach a socket' };
+  }
+  return socket === 'refuses' ? 'gone' : { doubt: 'its socket in the directory is missing or cannot be reached' };
+}
+
+/** Other systems have no boot id and no PID namespaces. Windows has no socket, and macOS also refuses if a paused holder's queue is full. */
+function livenessByPid(holder: Claimant, self: Claimant): Liveness {
+  if (holder.host !== self.host || holder.platform !== self.platform) return { doubt: 'it ran on another machine' };
+  try {
+    process.kill(holder.pid, 0);
+  } catch (error) {
+    if (codeOf(error) === 'ESRCH') return 'gone';
+  }
+  return { doubt: 'a process with this id exists' };
+}
