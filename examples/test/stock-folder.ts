@@ -127,10 +127,16 @@ export class StockNode {
   }
 
   /** Waits until the node votes. */
-  async votes(): Promise<void> {
+  votes(): Promise<void> {
+    return this.reaches('node.participation.type', 'active');
+  }
+
+  /** Waits until an expression has this value. */
+  async reaches(expression: string, value: string): Promise<void> {
     const until = performance.now() + livenessMs;
-    while (!(await this.type('node.participation.type')).includes("'active'")) {
-      if (performance.now() > until) throw new Error(`node ${this.#id} has not begun to vote within ${livenessMs} ms`);
+    while (!(await this.type(expression)).includes(`'${value}'`)) {
+      if (performance.now() > until)
+        throw new Error(`${expression} of node ${this.#id} is not ${value} after ${livenessMs} ms`);
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
@@ -191,6 +197,11 @@ export class StockFolder {
   /** Deletes the directory of a node. */
   async loseDisk(id: string): Promise<void> {
     await rm(join(this.#path, 'stock-data', id), { recursive: true });
+  }
+
+  /** Runs a line in a shell in this folder. Resolves to its output. */
+  async shell(line: string): Promise<string> {
+    return (await promisify(execFile)('sh', ['-c', line], { cwd: this.#path })).stdout;
   }
 
   /** Changes the program of all nodes that start from now on. */

@@ -1,0 +1,46 @@
+// Goal: every command in the guide to locked directories does what the guide says. Method: kill real processes, change their directories,
+// and run the commands.
+import test from 'ava';
+import { commandsOf, StockFolder } from '../stock-folder.ts';
+
+const guide = 'docs/guides/locked-directories.md';
+const startA = 'node stock.ts a 7101';
+
+test('locked directories guide: a directory that is in use opens once its holder is killed', async (t) => {
+  const folder = await StockFolder.create(t);
+  const holder = await folder.start(startA);
+  const commands = await commandsOf(guide, 'The directory is in use');
+  const message = /is in use by process \d+ on .*, which is running or paused: stop the other node/;
+  await t.throwsAsync(folder.run(commands), { message });
+  await holder.kill();
+  t.is((await folder.run(commands)).length, 1);
+});
+
+test('locked directories guide: a directory that may be in use opens once its claim is deleted', async (t) => {
+  const folder = await StockFolder.create(t);
+  await (await folder.start(startA)).kill();
+  await folder.shell('rm stock-data/a/holder.sock');
+  const message = /may be in use by process .*: make sure that it has ended, and only then delete .*a\/claim-1/;
+  await t.throwsAsync(folder.start(startA), { message });
+  const [show, remove, ...rest] = await commandsOf(guide, 'The directory may be in use');
+  t.regex(await folder.shell(show?.line ?? ''), /"pid":\d+,"host":.*"boot":/);
+  await folder.shell(remove?.line ?? '');
+  t.is((await folder.run(rest)).length, 1);
+});
+
+test('H98: an idle node fails if its directory is deleted, and votes again after a restart', async (t) => {
+  const folder = await StockFolder.create(t);
+  const startC = 'node stock.ts c 7103';
+  const [a, , c] = await Promise.all([
+    folder.start(startA),
+    folder.start('node stock.ts b 7102'),
+    folder.start(startC),
+  ]);
+  t.is(await a.putApples(5), 5);
+  await c.applies(1);
+  await folder.loseDisk('c');
+  await c.reaches('node.status', 'failed');
+  t.regex(await c.type('node.failure.code'), /PAXAKOS_STORAGE_POISONED/);
+  await c.kill();
+  await (await folder.start(startC)).votes();
+});
