@@ -20,7 +20,7 @@ export class FailingCluster extends DecoratedCluster<object> {
 
   /** Resolves to a cluster that has a leader, and is under load. */
   static async loaded(seed: number): Promise<FailingCluster> {
-    const cluster = new FailingCluster({ ids: [...(seed % 5 === 0 ? 'abcde' : 'abc')], seed, decorate });
+    const cluster = new FailingCluster({ ids: (seed % 5 === 0 ? 'abcde' : 'abc').split(''), seed, decorate });
     cluster.network.setAll({ delayMs: 0.2 + cluster.random() * 5, jitterMs: cluster.random() * 5 });
     for (const id of cluster.ids) await cluster.startFromDisk(id);
     await cluster.clock.until(() => agreedLeader(cluster.nodes) !== undefined);

@@ -15,7 +15,8 @@ function wrongAppends(appends: readonly Append[], log: readonly string[], former
     const place = log.indexOf(id) + 1;
     if (log.lastIndexOf(id) + 1 !== place) return [`${id} has taken effect twice`];
     if (result === undefined) return [];
-    if ('outcome' in result) return result.outcome === place ? [] : [`${id} returns ${result.outcome}, not ${place}`];
+    if ('outcome' in result)
+      return result.outcome === place ? [] : [`${id} returns ${String(result.outcome)}, not ${place}`];
     const mayFail =
       node === former && !hasTicket && (place === 0 || (result.error as { effect?: string }).effect !== 'none');
     return mayFail ? [] : [`${id} fails on ${node}: ${String(result.error)}`];

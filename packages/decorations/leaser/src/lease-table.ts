@@ -11,6 +11,8 @@ import { LeaseLine } from './lease-line.ts';
 
 /** The maximum number of claims in a table. A claim for several leases counts once for each of them. */
 const placesMax = 65_536;
+/** An entry is ignored if the names in its outcome would have more characters. Each node may have to encode the outcome. */
+const outcomeTextMax = 4_194_304;
 const sessionsMax = 4_096;
 /** The longest duration that timers support, in milliseconds. */
 const durationMsMax = 2 ** 31 - 1;
@@ -154,7 +156,7 @@ export class LeaseTable {
     const isDuration = typeof durationMs === 'number' && durationMs > 0 && durationMs <= durationMsMax;
     if (!isText(session) || !isText(holder) || !isDuration || !Array.isArray(claims) || !claims.every(isClaimRequest))
       return [];
-    if (!this.#areConsistent(claims)) return [];
+    if (this.#outcomeText(claims) > outcomeTextMax) return [];
     const known = this.#sessions.get(session);
     if (known === undefined && this.#sessions.size >= sessionsMax) return claims.map(() => 'full');
     if (known !== undefined && (known.about.holder !== holder || known.about.durationMs !== durationMs)) return [];
@@ -165,14 +167,15 @@ export class LeaseTable {
     return results;
   }
 
-  /** Returns false if a request reuses the id of a claim for other names. A short entry could otherwise have a huge outcome. */
-  #areConsistent(claims: readonly ClaimRequest[]): boolean {
-    const earlier = new Map<string, readonly string[]>();
-    return claims.every(({ claim, names }) => {
-      const known = this.#claims.get(claim)?.names ?? earlier.get(claim) ?? names;
-      earlier.set(claim, known);
-      return known.length === names.length && known.every((name, index) => name === names[index]);
-    });
+  /** Returns the total length of the names in the outcome of these requests. A short request for a known claim returns all its names. */
+  #outcomeText(claims: readonly ClaimRequest[]): number {
+    const texts = new Map<string, number>();
+    return claims.reduce((sum, { claim, names }) => {
+      const text =
+        texts.get(claim) ?? (this.#claims.get(claim)?.names ?? names).reduce((all, name) => all + name.length, 0);
+      texts.set(claim, text);
+      return sum + text;
+    }, 0);
   }
 
   #takeOne({ names, claim, limit, value, queue }: ClaimRequest, { session, holder }: LeaseSession): TakeResult {

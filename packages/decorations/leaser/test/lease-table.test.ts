@@ -229,21 +229,10 @@ test('LeaseTable: throws an error if the frozen table has an unknown version', (
     });
 });
 
-test('LeaseTable: ignores an entry that reuses the id of a claim for other names', (t) => {
+test('LeaseTable: ignores a short entry whose outcome would repeat a long claim many times', (t) => {
   const table = new LeaseTable();
-  taken(table, 'c', { names: ['long', 'list'] });
-  t.deepEqual(table.apply(take([{ claim: 'c', names: ['x'] }], 's')), []);
-  t.deepEqual(
-    table.apply(
-      take(
-        [
-          { claim: 'd', names: ['y', 'z'] },
-          { claim: 'd', names: ['x'] },
-        ],
-        's',
-      ),
-    ),
-    [],
-  );
-  t.deepEqual(idsOf(table.claims()), ['c']);
+  taken(table, 'c', { names: Array.from({ length: 64 }, (_, index) => `${index}`.padEnd(1_024)) });
+  const requests = (length: number) => Array.from({ length }, () => ({ claim: 'c', names: ['x'] }));
+  t.is(table.apply(take(requests(64), 's')).length, 64);
+  t.deepEqual(table.apply(take(requests(65), 's')), []);
 });
