@@ -203,6 +203,18 @@ importers:
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../testing
+      '@paxakos/transport-nats':
+        specifier: workspace:^
+        version: link:../packages/transport-nats
+      '@paxakos/transport-redis':
+        specifier: workspace:^
+        version: link:../packages/transport-redis
+      '@paxakos/transport-tcp':
+        specifier: workspace:^
+        version: link:../packages/transport-tcp
+      '@paxakos/transport-zmq':
+        specifier: workspace:^
+        version: link:../packages/transport-zmq
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -938,6 +950,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
+      '@paxakos/servers':
+        specifier: workspace:^
+        version: link:../../servers
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

@@ -7,3 +7,4 @@ export { redisCluster } from './redis-cluster.ts';
 export { type RedisServer, type RedisServerOptions, redisServer } from './redis-server.ts';
 export { ServerProcess, type ServerProgram } from './server-process.ts';
 export { TcpProxy } from './tcp-proxy.ts';
+export { TestResolver } from './test-resolver.ts';

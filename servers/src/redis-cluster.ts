@@ -1,10 +1,7 @@
-import { execFile } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { freePort } from './free-port.ts';
 import { type RedisServer, redisServer } from './redis-server.ts';
 
-const run = promisify(execFile);
 const slots = 16_384;
 const joinMsMax = 60_000;
 
@@ -36,9 +33,8 @@ export async function redisCluster(size = 3, args: readonly string[] = []): Prom
   return servers;
 }
 
-async function cli({ port }: RedisServer, ...command: string[]): Promise<string> {
-  const { stdout } = await run('redis-cli', ['-e', '-p', `${port}`, 'cluster', ...command]);
-  return stdout;
+function cli(server: RedisServer, ...words: string[]): Promise<string> {
+  return server.command('cluster', ...words);
 }
 
 /** Waits until a server knows all other servers and their slots. */

@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import type { Certificates } from './certificates.ts';
 import { freePort } from './free-port.ts';
 import { ServerProcess } from './server-process.ts';
@@ -28,6 +30,12 @@ export class RedisServer extends ServerProcess {
     this.port = port;
     this.url = `${tls === undefined ? 'redis' : 'rediss'}://127.0.0.1:${port}`;
     this.#folder = folder;
+  }
+
+  /** Runs a command over a connection without TLS or login. Resolves to the reply. */
+  async command(...words: string[]): Promise<string> {
+    const { stdout } = await promisify(execFile)('redis-cli', ['-e', '-p', `${this.port}`, ...words]);
+    return stdout.trim();
   }
 
   override async [Symbol.asyncDispose](): Promise<void> {

@@ -5,7 +5,7 @@ import { Flow, type FlowSettings } from './flow.ts';
 
 /** A proxy in front of a server. It can break, freeze, delay and slow down connections. */
 export class TcpProxy implements AsyncDisposable {
-  readonly #target: number;
+  #target: number;
   readonly #server: Server;
   readonly #pairs = new Map<readonly [client: Socket, upstream: Socket], readonly Flow[]>();
   readonly #settings: FlowSettings = { isHeld: false, delayMs: 0, bytesPerSecond: Number.POSITIVE_INFINITY };
@@ -43,6 +43,11 @@ export class TcpProxy implements AsyncDisposable {
   mend(): void {
     this.#isCut = false;
     this.#set({ isHeld: false });
+  }
+
+  /** Sends new connections to the server at another port, like a name that moves. Existing connections stay where they are. */
+  retarget(port: number): void {
+    this.#target = port;
   }
 
   /** Delays all data in each direction by this time, in ms. */
