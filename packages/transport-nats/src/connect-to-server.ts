@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { connect, type NatsConnectionImpl, type NodeConnectionOptions } from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
 import type { BusConnection } from './bus-connection.ts';
+import { ignoreClockSteps } from './ignore-clock-steps.ts';
 import { reconnectIfSilent } from './reconnect-if-silent.ts';
 import { withSocketCleanup } from './with-socket-cleanup.ts';
 
@@ -35,6 +36,7 @@ export async function connectToServer(
     try {
       const timeout = Math.max(1, Math.min(client.timeout ?? 3_000, end - performance.now()));
       const connection = await withSocketCleanup((current) => connect(optionsOf(client, timeout, current)), signal);
+      ignoreClockSteps(connection);
       void reconnectIfSilent(connection, client.maxPingOut ?? maxPingOutDefault);
       return connection;
     } catch (cause) {

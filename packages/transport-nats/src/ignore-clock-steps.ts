@@ -1,0 +1,16 @@
+import type { NatsConnection, NatsConnectionImpl } from '@nats-io/transport-node';
+
+/**
+ * Keeps the client reconnecting if the wall clock steps back (H95). The client records each attempt with `Date.now()`, and makes no
+ * further attempt until the clock has passed that time. It asks for the delay before each of these checks, so a record that lies in the
+ * future can be corrected then. The delay itself uses a monotonic timer.
+ */
+export function ignoreClockSteps(connection: NatsConnection): void {
+  const { options, servers } = (connection as NatsConnectionImpl).protocol;
+  const { reconnectDelayHandler: delayMs } = options;
+  if (delayMs === undefined) return;
+  options.reconnectDelayHandler = () => {
+    for (const server of servers.getServers()) server.lastConnect = Math.min(server.lastConnect, Date.now());
+    return delayMs();
+  };
+}
