@@ -4,16 +4,18 @@ import { type NodeId, TransportError } from '@paxakos/core/contracts';
 import type { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { type Event, Pull, type SocketOptions } from 'zeromq';
 import { unpack } from './batch.ts';
+import { Inbox } from './inbox.ts';
 import { readEvents } from './read-events.ts';
 import type { SenderCheck } from './sender-check.ts';
 
 /**
- * The maximum number of received messages per connection that ZeroMQ holds for this process. At this limit, ZeroMQ stops reading
- * from the connection, and the peer must wait. The limit is high so that a suspended process does not reach it. Otherwise, ZeroMQ
- * could abort the process: this can happen when ZeroMQ answers a probe on a lost connection from which it has stopped reading
- * (libzmq issue 4364).
+ * ZeroMQ must never stop reading from a connection, so its own queue has no limit. If a connection that it has stopped reading from is
+ * reset, ZeroMQ aborts the process at the next probe among the unread bytes (libzmq issue 4364, H96). The inbox limits the backlog instead.
  */
-const receiveHighWaterMark = 1_000;
+const receiveHighWaterMark = 0;
+
+/** The maximum number of messages that move into the inbox between two deliveries. */
+const readsAtOnceMax = 4_096;
 
 /** The limits for one turn of the event loop. Even a few frames can take a long time if each is expensive to handle. */
 const framesPerTurnMax = 1_000;
@@ -26,6 +28,9 @@ export type Deliver = (frame: Uint8Array, sender?: NodeId) => void;
 /** The socket that receives the frames from all peers. */
 export class ListeningSocket {
   readonly endpoint: string;
+  /** Called for each connection that the socket accepts. */
+  onAccept: (() => void) | undefined;
+  readonly #inbox = new Inbox();
   readonly #socket: Pull;
   readonly #trouble: TroubleReporter;
   readonly #senders: SenderCheck | undefined;
@@ -58,27 +63,31 @@ export class ListeningSocket {
     let frames = 0;
     let turnAt = performance.now();
     while (!this.#isClosed) {
-      // `receive` rejects when the socket is closed.
-      const messages = await this.#receiveWaiting().catch(() => undefined);
-      if (messages === undefined) return;
-      for (const parts of messages) {
+      try {
+        await this.#readWaiting();
+      } catch {
+        return; // `receive` rejects when the socket is closed
+      }
+      // Waiting messages are delivered together, so that a node that has fallen behind answers them with one frame and one write.
+      for (let count = 0; count < messagesAtOnceMax; count += 1) {
+        const parts = this.#inbox.shift();
+        if (parts === undefined) break;
         frames += this.#take(parts, deliver);
         if (frames < framesPerTurnMax && performance.now() < turnAt + turnMsMax) continue;
         frames = 0;
         await nextTurn(); // a flood must not keep timers and other sockets waiting
         turnAt = performance.now();
+        break;
       }
     }
   }
 
-  /**
-   * Resolves to the next message and any already queued behind it. They are delivered together, so that a node that has fallen behind
-   * answers them with one frame and one write.
-   */
-  async #receiveWaiting(): Promise<Buffer[][]> {
-    const messages = [await this.#socket.receive()];
-    while (messages.length < messagesAtOnceMax && this.#socket.readable) messages.push(await this.#socket.receive());
-    return messages;
+  /** Moves the messages that ZeroMQ holds into the inbox. If the inbox is empty, waits for a message. */
+  async #readWaiting(): Promise<void> {
+    for (let count = 0; count < readsAtOnceMax && (this.#inbox.length === 0 || this.#socket.readable); count += 1) {
+      const dropped = this.#inbox.push(await this.#socket.receive());
+      if (dropped > 0) this.#trouble.dropped(undefined, dropped, 'this node does not keep up');
+    }
   }
 
   /** Delivers the frames of a message and returns how many there were. A message that is dropped counts as one frame. */
@@ -109,6 +118,7 @@ export class ListeningSocket {
   }
 
   #onEvent(event: Event): void {
+    if (event.type === 'accept' && !this.#isClosed) this.onAccept?.();
     if (!event.type.startsWith('handshake:error')) return;
     const now = performance.now();
     if (this.#refusedAt !== 0 && now - this.#refusedAt < 100) return; // an unknown peer may keep trying

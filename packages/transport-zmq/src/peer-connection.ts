@@ -2,6 +2,7 @@ import type { NodeId } from '@paxakos/core/contracts';
 import type { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { type Event, Push, type SocketOptions } from 'zeromq';
 import { pack } from './batch.ts';
+import { NamedEndpoint } from './named-endpoint.ts';
 import { readEvents } from './read-events.ts';
 import { SendQueue } from './send-queue.ts';
 import type { ResolvedZmqOptions } from './zmq-transport-options.ts';
@@ -30,7 +31,12 @@ export class PeerConnection {
   readonly #trouble: TroubleReporter;
   readonly #queue: SendQueue;
   readonly #done: () => void = () => this.#onDone();
+  readonly #name: NamedEndpoint | undefined;
   #socket: Push | undefined;
+  /** The endpoint to which the socket connects. It contains no host name. */
+  #dialled: string | undefined;
+  /** True while ZeroMQ waits between two attempts to connect. */
+  #isWaiting = false;
   #proof: readonly Uint8Array[] = [];
   #isBusy = false;
   #state: 'new' | 'up' | 'down' = 'new';
@@ -43,7 +49,7 @@ export class PeerConnection {
     peer: NodeId,
     endpoint: string,
     options: () => PeerConnectionOptions,
-    limits: Pick<ResolvedZmqOptions, 'peerQueueBytesMax' | 'peerQueueFramesMax'>,
+    limits: Pick<ResolvedZmqOptions, 'peerQueueBytesMax' | 'peerQueueFramesMax' | 'reconnectMs' | 'reconnectMsMax'>,
     trouble: TroubleReporter,
   ) {
     this.endpoint = endpoint;
@@ -51,7 +57,20 @@ export class PeerConnection {
     this.#socketOptions = options;
     this.#trouble = trouble;
     this.#queue = new SendQueue(limits.peerQueueBytesMax, limits.peerQueueFramesMax);
+    this.#name = NamedEndpoint.of(endpoint, {
+      reconnectMs: limits.reconnectMs,
+      reconnectMsMax: limits.reconnectMsMax,
+      onChange: () => this.#dial(),
+      onError: (reason) => this.#reportDown(reason),
+    });
     this.#connect();
+  }
+
+  /** If the connection is down and waits for its next attempt, makes this attempt now. */
+  retryNow(): void {
+    if (!this.#isWaiting) return;
+    this.#dial();
+    this.#name?.resolve();
   }
 
   send(frame: Uint8Array): void {
@@ -68,6 +87,7 @@ export class PeerConnection {
   close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#retry);
+    this.#name?.close();
     this.#disconnect();
     return this.#ended;
   }
@@ -79,16 +99,35 @@ export class PeerConnection {
       this.#socket = socket;
       this.#proof = proof === undefined ? [] : [proof];
       this.#ended = readEvents(socket.events, (event) => socket === this.#socket && this.#onEvent(event));
-      socket.connect(this.endpoint);
     } catch (error) {
       this.#onRefused(`cannot connect to ${this.endpoint}: ${(error as Error).message}`);
       return;
     }
-    this.#onDone();
+    this.#dial();
+    this.#name?.resolve();
+    if (this.#socket !== undefined) this.#onDone();
+  }
+
+  /** Ends any earlier attempt, and connects. The socket stays open, so it keeps the message that waits for the connection. */
+  #dial(): void {
+    const socket = this.#socket;
+    const endpoint = this.#name === undefined ? this.endpoint : this.#name.current;
+    if (socket === undefined || endpoint === undefined) return;
+    this.#isWaiting = false;
+    try {
+      if (this.#dialled !== undefined) socket.disconnect(this.#dialled);
+      this.#dialled = endpoint;
+      socket.ipv6 = endpoint.includes('[');
+      socket.connect(endpoint);
+    } catch (error) {
+      this.#onRefused(`cannot connect to ${this.endpoint}: ${(error as Error).message}`);
+    }
   }
 
   #disconnect(): void {
     const socket = this.#socket;
+    this.#dialled = undefined;
+    this.#isWaiting = false;
     this.#socket = undefined;
     socket?.close();
   }
@@ -114,10 +153,12 @@ export class PeerConnection {
   }
 
   #onEvent(event: Event): void {
+    this.#isWaiting = event.type === 'connect:retry';
     switch (event.type) {
       case 'handshake':
         if (this.#state === 'down') this.#trouble.report({ type: 'reconnected', peer: this.#peer });
         this.#state = 'up';
+        this.#name?.noteUp();
         break;
       case 'disconnect':
         this.#onDown('the connection was lost');
@@ -138,6 +179,11 @@ export class PeerConnection {
   }
 
   #onDown(reason: string): void {
+    this.#name?.noteDown();
+    this.#reportDown(reason);
+  }
+
+  #reportDown(reason: string): void {
     if (this.#state !== 'down') this.#trouble.report({ type: 'disconnected', peer: this.#peer, reason });
     this.#state = 'down';
   }

@@ -52,6 +52,9 @@ export function zmqTransport(options: ZmqTransportOptions = {}): ZmqTransport {
 /** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
 const heartbeatTimeToLiveMax = 6_553_599;
 
+/** The minimum time between two rounds of early connection attempts, in ms. Anyone who can connect to this node can cause a round. */
+const earlyRetryMs = 100;
+
 class Zmq implements ZmqTransport {
   readonly frameBytesMax: number;
   readonly #options: ResolvedZmqOptions;
@@ -61,6 +64,8 @@ class Zmq implements ZmqTransport {
   #listeningSocket: ListeningSocket | undefined;
   #domain: string | undefined;
   #sweeper: NodeJS.Timeout | undefined;
+  #earlyRetry: NodeJS.Timeout | undefined;
+  #isEarlyRetryDue = false;
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -107,7 +112,8 @@ class Zmq implements ZmqTransport {
     if (bind === undefined) throw new InvalidError('bind', bind, `set it, or the address of node "${self.id}"`);
     await checkIpcFree(bind);
     const options: SocketOptions<Pull> = {
-      ...this.#common(bind),
+      ...this.#common(),
+      ipv6: bind.includes('['),
       // A part contains one frame, several frames, or their lengths. Encryption adds 33 bytes.
       maxMessageSize: Math.max(frameBytesMax, batchBytesMax, 4 * batchFramesMax) + 64,
     };
@@ -119,6 +125,7 @@ class Zmq implements ZmqTransport {
     }
     if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');
     const listeningSocket = new ListeningSocket(bind, options, this.#trouble, curve && new SenderCheck(curve));
+    listeningSocket.onAccept = () => this.#retryEarly();
     this.#self = self.id;
     this.#listeningSocket = listeningSocket;
     this.#sweeper = setInterval(() => this.#closeUnused(), peerIdleMs).unref();
@@ -131,6 +138,7 @@ class Zmq implements ZmqTransport {
     this.#connections.clear();
     this.#listeningSocket = undefined;
     clearInterval(this.#sweeper);
+    clearTimeout(this.#earlyRetry);
     this.#trouble.close();
     await this.#opening?.catch(() => {});
     await allEnded(ended);
@@ -175,7 +183,7 @@ class Zmq implements ZmqTransport {
     const connection = new PeerConnection(
       id,
       endpoint,
-      () => this.#connectionOptions(id, endpoint),
+      () => this.#connectionOptions(id),
       this.#options,
       this.#trouble,
     );
@@ -183,10 +191,21 @@ class Zmq implements ZmqTransport {
     return connection;
   }
 
-  #connectionOptions(id: NodeId, endpoint: string): PeerConnectionOptions {
+  /** Retries the connections that are down. An incoming connection may come from a restarted peer, which now waits for answers. */
+  #retryEarly(): void {
+    this.#isEarlyRetryDue = this.#earlyRetry !== undefined;
+    if (this.#isEarlyRetryDue) return;
+    this.#earlyRetry = setTimeout(() => {
+      this.#earlyRetry = undefined;
+      if (this.#isEarlyRetryDue) this.#retryEarly();
+    }, earlyRetryMs).unref();
+    for (const connection of this.#connections.values()) connection.retryNow();
+  }
+
+  #connectionOptions(id: NodeId): PeerConnectionOptions {
     const { curve, reconnectMs, reconnectMsMax, heartbeatMs, heartbeatMsMax } = this.#options;
     const socket: PeerConnectionOptions['socket'] = {
-      ...this.#common(endpoint),
+      ...this.#common(),
       reconnectInterval: reconnectMs,
       reconnectMaxInterval: Math.max(reconnectMs, reconnectMsMax),
       connectTimeout: heartbeatMsMax,
@@ -208,12 +227,11 @@ class Zmq implements ZmqTransport {
     };
   }
 
-  #common(endpoint: string) {
+  #common() {
     const { heartbeatMsMax } = this.#options;
     return {
       context: zmqContext(),
       linger: 0,
-      ipv6: endpoint.includes('['),
       handshakeInterval: heartbeatMsMax,
     };
   }

@@ -5,9 +5,10 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { isPaxakosError, type NodeInfo, type Transport } from '@paxakos/core/contracts';
+import { freePort } from '@paxakos/servers';
 import test, { type ExecutionContext } from 'ava';
 import { transportFromUrl } from '../src/index.ts';
-import { freePort, temporaryFolder } from './zmq-fixture.ts';
+import { temporaryFolder } from './zmq-fixture.ts';
 
 /** Opens one transport for each node, and waits until each node has received a frame from every other node. */
 async function talk(t: ExecutionContext, nodes: readonly (readonly [NodeInfo, Transport])[]): Promise<void> {

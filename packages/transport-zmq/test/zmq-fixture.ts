@@ -1,7 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,6 +8,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { RemoteNode, TransportCapability, TransportFixture } from '@paxakos/conformance/transport';
 import type { NodeInfo } from '@paxakos/core/contracts';
+import { freePort } from '@paxakos/servers';
 import { type CurveKeyPair, curveKeyPair, zmqTransport } from '../src/index.ts';
 
 /** The capabilities that this transport declares in the conformance suite. */
@@ -24,22 +24,6 @@ export const zmqCapabilities: readonly TransportCapability[] = [
 
 /** The longest time that a test waits for an expected event, in ms. */
 export const livenessMs = 60_000;
-
-const given = new Set<number>();
-
-/** Returns a free port below the range of ephemeral ports, so that no client socket takes it in the meantime. */
-export async function freePort(): Promise<number> {
-  for (;;) {
-    const port = 10_240 + Math.floor(Math.random() * 20_000);
-    const server = createServer();
-    const isFree = await new Promise<boolean>((resolve) => {
-      server.once('error', () => resolve(false)).listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-    });
-    if (!isFree || given.has(port)) continue;
-    given.add(port);
-    return port;
-  }
-}
 
 /** Makes a folder with a short path, because the path of a socket must be short. */
 export function temporaryFolder(): Promise<string> {

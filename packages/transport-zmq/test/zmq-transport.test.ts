@@ -1,14 +1,16 @@
 // Goal: cover the behaviour that is specific to ZeroMQ, and therefore not in the conformance suite: endpoints, errors and
 // reports.
+import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
-import { createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { isPaxakosError, type TransportTrouble } from '@paxakos/core/contracts';
+import { freePort } from '@paxakos/servers';
 import test, { type ExecutionContext } from 'ava';
 import { Pull, Push } from 'zeromq';
 import { zmqTransport } from '../src/index.ts';
 import { anyPort, bytes, openNode, pause, reach, until } from './open-node.ts';
-import { freePort, temporaryFolder } from './zmq-fixture.ts';
+import { livenessMs, temporaryFolder } from './zmq-fixture.ts';
 
 test.serial('endpoint: contains the real port while the transport is open, and is undefined after close', async (t) => {
   const { transport, info } = await openNode(t, 'a');
@@ -73,6 +75,41 @@ test.serial('frames to a peer that has moved arrive at its new address', async (
   await reach(a, b, 'before');
   await reach(a, moved, 'after');
   t.false(b.frames.includes('after'));
+});
+
+test.serial('a node reconnects to a restarted peer as soon as that peer connects to the node', async (t) => {
+  // The regular retry would come long after the time limit of the test.
+  const a = await openNode(t, 'a', { reconnectMs: 100 * livenessMs });
+  const address = `tcp://127.0.0.1:${await freePort()}`;
+  a.transport.send([{ id: 'b', address }], bytes('x'));
+  for (const life of [1, 2]) {
+    await until(() => a.troubles.some(({ type }) => type === 'disconnected'));
+    const b = await openNode(t, 'b', { bind: address });
+    await reach(b, a, `from life ${life}`);
+    await reach(a, b, `to life ${life}`);
+    a.troubles.length = 0;
+    await b.transport.close();
+  }
+  t.pass();
+});
+
+test.serial('a flood of incoming connections causes at most one early attempt to reconnect in 100 ms', async (t) => {
+  let attempts = 0;
+  const refusing = createServer((socket) => {
+    attempts += 1;
+    socket.destroy();
+  }).listen(await freePort(), '127.0.0.1');
+  t.teardown(() => refusing.close());
+  await once(refusing, 'listening');
+  const a = await openNode(t, 'a', { reconnectMs: 100 * livenessMs });
+  const from = performance.now();
+  a.transport.send([{ id: 'b', address: `tcp://127.0.0.1:${(refusing.address() as AddressInfo).port}` }], bytes('x'));
+  const knock = () => {
+    const socket = connect(Number(new URL(a.info.address).port), '127.0.0.1');
+    socket.on('connect', () => socket.destroy()).on('error', () => {});
+  };
+  await until(() => attempts >= 5, knock);
+  t.true(attempts <= 3 + (performance.now() - from) / 100);
 });
 
 test.serial('addressOf: frames go to the returned endpoint, and are dropped if the function throws', async (t) => {

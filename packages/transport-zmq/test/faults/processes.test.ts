@@ -2,10 +2,11 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePort } from '@paxakos/servers';
 import test, { type ExecutionContext } from 'ava';
 import { Pull } from 'zeromq';
 import { zmqTransport } from '../../src/index.ts';
-import { freePort, livenessMs, memoryBytes, temporaryFolder } from '../zmq-fixture.ts';
+import { livenessMs, memoryBytes, temporaryFolder } from '../zmq-fixture.ts';
 
 const script = fileURLToPath(new URL('../peer-process.js', import.meta.url));
 const mebibyte = 1024 * 1024;
