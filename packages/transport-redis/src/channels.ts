@@ -35,6 +35,11 @@ export class Channels {
     this.pattern = `${this.#base}:*`;
   }
 
+  /** Returns the channel for the transport's own messages to one node. */
+  controlOf(id: NodeId): string {
+    return `${this.#base}:control:${part(id)}`;
+  }
+
   /** Returns the channel for frames to one node. */
   of(id: NodeId): string {
     let channel = this.#ofNode.get(id);

@@ -31,6 +31,12 @@ export async function checkServer(redis: Redis, server: string, isSharded: boole
   }
 }
 
+/** Resolves to true if the server says that it is a replica. A replica does not pass published messages on to other servers. */
+export async function isReplica(redis: Redis): Promise<boolean> {
+  const { role } = await helloOf(redis);
+  return role === 'replica';
+}
+
 /** Returns the information that a server provides about itself. The user needs no permission for `HELLO`. */
 async function helloOf(redis: Redis): Promise<Readonly<Record<string, string | undefined>>> {
   const reply: unknown = await redis.call('HELLO').catch(() => []);

@@ -1,12 +1,15 @@
 import { TransportError } from '@paxakos/core/contracts';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
+import type { ReadCredentials } from './credentials.ts';
 import type { ResolvedRedisOptions } from './redis-transport-options.ts';
 import { ServerSelector } from './server-selector.ts';
 
 /** The settings for connections to Redis. */
 export interface ConnectionTarget {
   readonly options: RedisOptions;
+  /** Returns the settings that may differ for each connection. */
+  readonly credentials: ReadCredentials;
   /** Finds the server that serves the channels. Undefined unless the target is a Redis Cluster. */
   readonly selector: ServerSelector | undefined;
   /** The address of the first server, for error messages. */
@@ -21,15 +24,15 @@ export async function connectionTargetOf(
   options: ResolvedRedisOptions,
   signal: AbortSignal,
 ): Promise<ConnectionTarget> {
-  const { client, address, connection } = options;
+  const { client, address, connection, credentials } = options;
   if (client === undefined) {
     const { endpoints, isCluster } = address;
     const selector = isCluster ? new ServerSelector(endpoints) : undefined;
-    return { options: { ...connection, ...endpoints[0] }, selector, server: textOf(endpoints[0]) };
+    return { options: { ...connection, ...endpoints[0] }, credentials, selector, server: textOf(endpoints[0]) };
   }
   if (!isCluster(client)) {
     const { options } = client;
-    return { options, selector: undefined, server: options.path ?? textOf(options) };
+    return { options, credentials, selector: undefined, server: options.path ?? textOf(options) };
   }
   await untilReady(client, signal);
   const known = client.nodes().map(({ options }): Endpoint => endpointOf(options));
@@ -37,7 +40,7 @@ export async function connectionTargetOf(
   const [node] = client.nodes();
   if (first === undefined || node === undefined) throw notConnected();
   const selector = new ServerSelector([first, ...others], client.options.natMap);
-  return { options: node.options, selector, server: textOf(first) };
+  return { options: node.options, credentials, selector, server: textOf(first) };
 }
 
 function isCluster(client: Redis | Cluster): client is Cluster {

@@ -26,7 +26,7 @@ const permanentErrors: readonly Explanation[] = [
     /^NOPERM/,
     ({ server, channels, isSharded }) => {
       const rights = isSharded ? '+ssubscribe +spublish' : '+subscribe +publish';
-      return `${server} does not let this user use the channels ${channels}: grant the user ${rights} +ping &${channels}`;
+      return `${server} does not let this user use the channels ${channels}: grant the user ${rights} &${channels}`;
     },
   ],
   [
@@ -44,13 +44,14 @@ const permanentErrors: readonly Explanation[] = [
     ({ server, isSharded }) =>
       isSharded
         ? `${server} is too old for sharded channels, or forbids them: run Redis 7 or newer, or use a single server`
-        : `${server} has disabled a command: enable subscribe, publish and ping`,
+        : `${server} has disabled a command: enable subscribe and publish`,
   ],
   [
     /CERT|SELF_SIGNED|UNABLE_TO_|ERR_TLS_CERT/,
     ({ server }) =>
       `${server} has an untrusted certificate: set tls.ca to its certificate authority, or add ?ca=/path to the bus address`,
   ],
+  [/^ERR_OSSL/, ({ server }) => `${server} cannot be used with this certificate and key: check tls.cert and tls.key`],
   [
     /EPROTO|ERR_SSL|wrong version number/i,
     ({ server }) => `${server} does not speak TLS: write redis:// and leave out tls, or use its port for TLS`,
@@ -70,6 +71,9 @@ export function openTimeoutError(error: unknown, context: OpenErrorContext): Tra
   const { server, isTls, openMsMax } = context;
   const sign = signOf(error);
   const late = `within ${openMsMax} ms (openMsMax)`;
+  if (sign.startsWith('REPLICA')) {
+    return openError(`${server} did not become a primary ${late}: set url to the address of the primary`, error);
+  }
   if (isTls && /^(CLOSED|ECONNRESET|ETIMEDOUT|$)/.test(sign)) {
     return openError(
       `${server} did not begin TLS ${late}: use its port for TLS, or write redis:// and leave out tls`,

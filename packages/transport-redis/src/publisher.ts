@@ -1,12 +1,13 @@
 import type { NodeId } from '@paxakos/core/contracts';
 import type { TroubleReporter } from '@paxakos/core/plugin-kit';
-import type { Redis, RedisOptions } from 'ioredis';
+import type { Redis } from 'ioredis';
+import { isReplica } from './check-server.ts';
+import type { ConnectionTarget } from './connection-target.ts';
 import { redactArguments } from './redact-arguments.ts';
 import { type ConnectionCallbacks, RedisConnection } from './redis-connection.ts';
-import type { ServerSelector } from './server-selector.ts';
 
 /** The approximate memory overhead of a message, in bytes. */
-const overheadBytes = 512;
+export const overheadBytes = 512;
 /** The lowest expected throughput of a connection, in bytes per second. */
 const bytesPerSecondMin = 1024 * 1024;
 
@@ -23,19 +24,36 @@ export class Publisher {
   #isClosed = false;
 
   constructor(
-    { options, selector, bytesMax, probe }: PublisherParts,
+    { target, bytesMax, greeting, probe }: PublisherParts,
     callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onError'>,
     trouble: TroubleReporter,
   ) {
-    this.#isSharded = selector !== undefined;
+    this.#isSharded = target.selector !== undefined;
     this.#bytesMax = bytesMax;
     this.#trouble = trouble;
-    this.connection = new RedisConnection(options, selector, {
+    this.connection = new RedisConnection(target, {
       ...callbacks,
-      prepare: (redis) => this.#send(redis, probe.channel, probe.message),
-      probe: (redis) => redis.ping(),
+      prepare: async (redis) => {
+        await this.#send(redis, greeting.channel, greeting.message);
+        await this.#checkRole(redis);
+      },
+      probe: (redis) => {
+        probe();
+        return this.#checkRole(redis);
+      },
       graceSeconds: () => this.#oldestBytes / bytesPerSecondMin,
     });
+  }
+
+  /**
+   * Reconnects and rejects if the server is a replica. After a failover, other nodes would not hear this node there (H93). In a Redis
+   * Cluster, a replica does pass messages on.
+   */
+  async #checkRole(redis: Redis): Promise<void> {
+    if (!(await isReplica(redis)) || this.#isSharded) return;
+    const error = Object.assign(new Error('it is a replica'), { code: 'REPLICA' });
+    this.connection.reconnect(error.message);
+    throw error;
   }
 
   get #oldestBytes(): number {
@@ -43,17 +61,25 @@ export class Publisher {
     return 0;
   }
 
-  /** Publishes a message for these nodes. If that is not possible, reports it as dropped. Never throws. */
-  publish(channel: string, message: Buffer, ids: readonly NodeId[]): void {
+  /**
+   * Publishes a message for these nodes. If that is not possible, reports it as dropped, and returns false. Never throws. Once the server
+   * has acknowledged the message, calls `onPublished` with the number of subscribers.
+   */
+  publish(
+    channel: string,
+    message: Buffer,
+    ids: readonly NodeId[],
+    onPublished?: (subscribers: unknown) => void,
+  ): boolean {
     const { connection } = this;
     if (connection.downReason !== undefined) {
       this.#drop(ids, connection.downReason);
-      return;
+      return false;
     }
     const bytes = message.length + overheadBytes;
     if (this.#bytes > 0 && this.#bytes + bytes > this.#bytesMax) {
       this.#drop(ids, 'the Redis server does not keep up');
-      return;
+      return false;
     }
     const pending = { bytes };
     this.#unanswered.add(pending);
@@ -64,6 +90,7 @@ export class Publisher {
         this.#forget(pending);
         // If a message is for several nodes, the number of subscribers does not show which node is absent.
         if (subscribers === 0 && ids.length === 1) this.#drop(ids, 'no node with this id is listening');
+        onPublished?.(subscribers);
       },
       (error: Error) => {
         this.#forget(pending);
@@ -76,6 +103,7 @@ export class Publisher {
         connection.followRedirect(error);
       },
     );
+    return true;
   }
 
   close(): Promise<void> {
@@ -112,9 +140,10 @@ export class Publisher {
 
 /** The settings of a publisher. */
 export interface PublisherParts {
-  readonly options: RedisOptions;
-  readonly selector: ServerSelector | undefined;
+  readonly target: ConnectionTarget;
   readonly bytesMax: number;
   /** A message that every node ignores. It shows whether the server permits this user to publish. */
-  readonly probe: { readonly channel: string; readonly message: Buffer };
+  readonly greeting: { readonly channel: string; readonly message: Buffer };
+  /** Called every second while the connection is usable. */
+  readonly probe: () => void;
 }

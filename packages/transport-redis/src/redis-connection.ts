@@ -1,4 +1,7 @@
+import { TransportError } from '@paxakos/core/contracts';
 import { Redis, type RedisOptions } from 'ioredis';
+import type { ConnectionTarget } from './connection-target.ts';
+import type { ReadCredentials } from './credentials.ts';
 import { redactArguments } from './redact-arguments.ts';
 import type { ServerSelector } from './server-selector.ts';
 
@@ -19,50 +22,86 @@ const probeMs = 1_000;
 const silentProbesMax = 3;
 const retryMsMin = 20;
 const retryMsMax = 500;
+const credentialsMsMax = 10_000;
 
 /** A connection that always reconnects. It sends probes to detect a server that no longer answers. */
 export class RedisConnection {
   readonly redis: Redis;
   /** The reason why the connection cannot be used; undefined if it can be used. */
   downReason: string | undefined = 'not connected to the Redis server yet';
+  readonly #credentials: ReadCredentials;
   readonly #selector: ServerSelector | undefined;
   readonly #callbacks: ConnectionCallbacks;
   readonly #probeTimer: NodeJS.Timeout;
   /** The last error of the current connection or attempt. */
   #failure: string | undefined;
   #wasReady = false;
+  /** The number of losses and failed attempts since the connection was last usable. */
+  #losses = 0;
+  /** Starts the next attempt, or ends the wait for the credentials. */
+  #timer: NodeJS.Timeout | undefined;
   #heardBytes = 0;
   #silentProbes = 0;
 
-  constructor(options: RedisOptions, selector: ServerSelector | undefined, callbacks: ConnectionCallbacks) {
+  constructor({ options, credentials, selector }: ConnectionTarget, callbacks: ConnectionCallbacks) {
+    this.#credentials = credentials;
     this.#selector = selector;
     this.#callbacks = callbacks;
     const redis = new Redis({
       ...options,
-      ...selector?.current,
       ...fixedOptions,
       // The ready check waits until the server has loaded its data, but channels work before that. With sentinels, the check is
       // needed, because it also verifies that the server has the expected role.
       enableReadyCheck: (options.sentinels ?? null) !== null,
-      retryStrategy: (times) => this.#onLost(times),
     });
     this.redis = redis;
     redis.on('ready', () => this.#onReady());
     redis.on('error', (error: Error) => this.#onError(error));
+    redis.on('end', () => this.#onLost());
     this.#probeTimer = setInterval(() => this.#onProbeTimer(), probeMs).unref();
   }
 
+  /** Reads the credentials, and then connects. */
   connect(): void {
-    this.redis.connect().catch(() => {}); // an 'error' event reports the failure
+    const { redis } = this;
+    // This attempt is over once the timer has been replaced or removed.
+    const isCurrent = () => this.#timer === timer;
+    const fail = (error: unknown): void => {
+      if (!isCurrent()) return;
+      this.#onError(error);
+      this.#onLost();
+    };
+    const timer = setTimeout(() => {
+      fail(
+        new TransportError(`password or tls gave no result within ${credentialsMsMax} ms: check its function or file`),
+      );
+    }, credentialsMsMax);
+    this.#timer = timer;
+    this.#credentials().then((credentials) => {
+      if (!isCurrent()) return;
+      clearTimeout(timer);
+      Object.assign(redis.options, credentials, this.#selector?.current);
+      redis.connect().catch(() => {}); // an 'error' event reports the failure
+    }, fail);
+  }
+
+  /** Replaces a connection that is open but useless. The new connection may reach another server. */
+  reconnect(reason: string): void {
+    if (this.redis.status !== 'ready' && this.redis.status !== 'connect') return;
+    this.#failure = reason;
+    this.#down(`no connection to the Redis server: ${reason}`);
+    this.redis.disconnect(true);
   }
 
   /** Closes the connection. Resolves when its socket is closed. */
   async close(): Promise<void> {
     clearInterval(this.#probeTimer);
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     const { redis } = this;
     redis.removeAllListeners();
     redis.on('error', () => {});
-    const isOpen = redis.status !== 'reconnecting' && redis.status !== 'end';
+    const isOpen = redis.status !== 'end';
     const ended = new Promise<void>((resolve) => {
       redis.once('end', resolve);
     });
@@ -83,6 +122,7 @@ export class RedisConnection {
       () => {
         if (!isCurrent() || this.downReason === undefined) return;
         this.downReason = undefined;
+        this.#losses = 0;
         this.#callbacks.onChange();
       },
       (error: unknown) => {
@@ -110,27 +150,23 @@ export class RedisConnection {
     if (wasUp) this.#callbacks.onChange();
   }
 
-  /**
-   * Called by the client library when a connection is lost or cannot be made. Returns the delay before the next attempt, in ms.
-   */
-  #onLost(times: number): number {
+  /** Called when a connection is lost or cannot be made. Schedules the next attempt. */
+  #onLost(): void {
     if (this.#failure === undefined && !this.#wasReady) {
       const error = new Error('the server closed the connection immediately');
       this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }));
     }
     const detail = this.#failure === undefined ? '' : `: ${this.#failure}`;
     this.#down(`no connection to the Redis server${detail}`);
-    const { redis } = this;
-    if (this.#selector !== undefined) {
-      if (!this.#wasReady) this.#selector.next();
-      Object.assign(redis.options, this.#selector.current);
-    }
+    if (!this.#wasReady) this.#selector?.next();
     this.#failure = undefined;
     this.#wasReady = false;
     this.#heardBytes = 0;
     this.#silentProbes = 0;
-    const most = Math.min(retryMsMin * 2 ** Math.min(times, 10), retryMsMax);
-    return Math.round(most * (0.5 + Math.random() / 2));
+    this.#losses += 1;
+    const most = Math.min(retryMsMin * 2 ** this.#losses, retryMsMax);
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.connect(), most * (0.5 + Math.random() / 2));
   }
 
   /**
@@ -144,9 +180,7 @@ export class RedisConnection {
     this.#silentProbes = bytesRead === this.#heardBytes ? this.#silentProbes + 1 : 0;
     this.#heardBytes = bytesRead;
     if (this.#silentProbes > silentProbesMax + (this.#callbacks.graceSeconds?.() ?? 0)) {
-      this.#failure = 'it does not answer';
-      this.#down(`no connection to the Redis server: ${this.#failure}`);
-      redis.disconnect(true);
+      this.reconnect('it does not answer');
     } else if (redis.status !== 'ready') return;
     else if (this.downReason === undefined)
       this.#callbacks.probe(redis).catch((error: unknown) => this.followRedirect(error));
@@ -156,7 +190,7 @@ export class RedisConnection {
 
 /**
  * Settings that the application cannot change. With them, the client library does not queue, repeat or time out commands, and does
- * not renew subscriptions by itself.
+ * not reconnect or renew subscriptions by itself.
  */
 const fixedOptions = {
   autoResendUnfulfilledCommands: false,
@@ -170,12 +204,11 @@ const fixedOptions = {
   enableOfflineQueue: false,
   keyPrefix: '',
   lazyConnect: true,
-  // With any other value, commands that were pending when the connection was lost would never settle.
-  maxRetriesPerRequest: 0,
   monitor: false,
   readOnly: false,
   reconnectOnError: null,
   replyMapping: 'legacy',
+  retryStrategy: null,
   socketTimeout: undefined,
   stringNumbers: false,
 } as const satisfies RedisOptions;

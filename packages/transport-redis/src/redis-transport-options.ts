@@ -2,6 +2,7 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, receiverListBytesMax } from '@paxakos/core/plugin-kit';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import { type Address, readAddress } from './address.ts';
+import { credentialsOf, type ReadCredentials, type RedisTlsOptions, type Renewable } from './credentials.ts';
 
 /** The options of `redisTransport`. */
 export interface RedisTransportOptions {
@@ -17,15 +18,21 @@ export interface RedisTransportOptions {
    */
   readonly username?: string;
   /**
-   * The password.
+   * The password, or a function that returns it. The transport calls the function before each connection attempt.
    * @defaultValue the password in `url`, if there is one
    */
-  readonly password?: string;
+  readonly password?: Renewable<string>;
   /**
-   * The settings for TLS, such as `{ ca }`. If they are set, the connection uses TLS.
+   * The path of a file that contains the password. The transport reads the file before each connection attempt, and ignores a final line
+   * break.
+   * @defaultValue none
+   */
+  readonly passwordFile?: string;
+  /**
+   * The settings for TLS, such as `{ caFile }`. If they are set, the connection uses TLS.
    * @defaultValue the TLS defaults of Node.js if `url` begins with `rediss`, otherwise no TLS
    */
-  readonly tls?: NonNullable<RedisOptions['tls']>;
+  readonly tls?: RedisTlsOptions;
   /**
    * The version of the RESP protocol.
    * @defaultValue 3, or 2 if the server supports only that
@@ -49,8 +56,8 @@ export interface RedisTransportOptions {
    */
   readonly frameBytesMax?: number;
   /**
-   * The maximum number of sent bytes that the server has not acknowledged yet. Beyond this limit, frames are dropped. The value
-   * must be at least `frameBytesMax`.
+   * The maximum number of sent bytes that the server has not acknowledged yet. The frames that wait for slow nodes have a separate
+   * limit of the same size. Beyond these limits, frames are dropped. The value must be at least `frameBytesMax`.
    * @defaultValue 32 MiB, or `frameBytesMax` if that is larger
    */
   readonly queueBytesMax?: number;
@@ -66,7 +73,8 @@ export interface ResolvedRedisOptions {
   readonly address: Address;
   readonly client: Redis | Cluster | undefined;
   /** The settings of a connection, for the client library. */
-  readonly connection: Pick<RedisOptions, 'username' | 'password' | 'tls' | 'protocol'>;
+  readonly connection: Pick<RedisOptions, 'username' | 'tls' | 'protocol'>;
+  readonly credentials: ReadCredentials;
   readonly prefix: string;
   readonly frameBytesMax: number;
   readonly queueBytesMax: number;
@@ -76,7 +84,7 @@ export interface ResolvedRedisOptions {
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
 const int32Max = 2 ** 31 - 1;
-const connectionNames = ['url', 'username', 'password', 'tls', 'protocol'] as const;
+const connectionNames = ['url', 'username', 'password', 'passwordFile', 'tls', 'protocol'] as const;
 const names: readonly string[] = [
   ...connectionNames,
   'client',
@@ -98,9 +106,11 @@ function checkClient(options: RedisTransportOptions): void {
 }
 
 function checkConnection({ username, password, tls, protocol }: RedisTransportOptions): void {
-  for (const [name, value] of Object.entries({ username, password })) {
-    if (value !== undefined && typeof value !== 'string')
-      throw new InvalidError(name, undefined, 'pass a string', 'is not a string');
+  if (username !== undefined && typeof username !== 'string') {
+    throw new InvalidError('username', undefined, 'pass a string', 'is not a string');
+  }
+  if (password !== undefined && typeof password !== 'string' && typeof password !== 'function') {
+    throw new InvalidError('password', undefined, 'pass a string, or a function that returns one', 'is not a string');
   }
   if (tls !== undefined && (typeof tls !== 'object' || tls === null)) {
     throw new InvalidError('tls', undefined, 'pass TLS options, such as { ca }, or {}', 'is not an object');
@@ -111,13 +121,11 @@ function checkConnection({ username, password, tls, protocol }: RedisTransportOp
 }
 
 function connectionOf(options: RedisTransportOptions, address: Address): ResolvedRedisOptions['connection'] {
-  const { username = address.username, password = address.password, protocol } = options;
-  const tls = options.tls ?? (address.isTls ? {} : undefined);
+  const { username = address.username, protocol } = options;
   return {
     ...(username === undefined ? {} : { username }),
-    ...(password === undefined ? {} : { password }),
     ...(protocol === undefined ? {} : { protocol }),
-    ...(tls === undefined ? {} : { tls }),
+    ...(address.isTls || options.tls !== undefined ? { tls: {} } : {}),
   };
 }
 
@@ -145,5 +153,6 @@ export function resolveOptions(options: RedisTransportOptions): ResolvedRedisOpt
     throw new InvalidError('queueBytesMax', queueBytesMax, `pass at least frameBytesMax, ${frameBytesMax}`);
   }
   const connection = connectionOf(options, address);
-  return { address, client, connection, prefix, frameBytesMax, queueBytesMax, openMsMax };
+  const credentials = credentialsOf(options, address.password);
+  return { address, client, connection, credentials, prefix, frameBytesMax, queueBytesMax, openMsMax };
 }

@@ -6,11 +6,13 @@ import {
   TransportError,
   type TransportTrouble,
 } from '@paxakos/core/contracts';
-import { messageToNobody, ReceiverLists, readMulticast, TroubleReporter } from '@paxakos/core/plugin-kit';
+import { messageToNobody, readMulticast, TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { Redis } from 'ioredis';
 import { Channels } from './channels.ts';
 import { checkServer } from './check-server.ts';
 import { type ConnectionTarget, connectionTargetOf } from './connection-target.ts';
+import { EchoCheck, echoMessage } from './echo-check.ts';
+import { FlowControl } from './flow-control.ts';
 import { OpenAttempt } from './open-attempt.ts';
 import { Publisher } from './publisher.ts';
 import { type ConnectionCallbacks, RedisConnection } from './redis-connection.ts';
@@ -40,10 +42,10 @@ class OverRedis implements RedisTransport {
   readonly frameBytesMax: number;
   readonly #options: ResolvedRedisOptions;
   readonly #trouble = new TroubleReporter();
-  readonly #lists = new ReceiverLists();
+  readonly #echo = new EchoCheck(() => this.#onEchoesLost());
   readonly #aborting = new AbortController();
   #self: NodeId | undefined;
-  #channels: Channels | undefined;
+  #flow: FlowControl | undefined;
   #publisher: Publisher | undefined;
   #subscriber: RedisConnection | undefined;
   /** True if both connections were usable at the last check; undefined until `open` has succeeded. */
@@ -72,9 +74,7 @@ class OverRedis implements RedisTransport {
   }
 
   send(receivers: readonly NodeInfo[], frame: Uint8Array): void {
-    const publisher = this.#publisher;
-    const channels = this.#channels;
-    if (this.#isUp === undefined || publisher === undefined || channels === undefined) return;
+    if (this.#isUp === undefined) return;
     const ids = this.#othersAmong(receivers);
     if (ids.length === 0) return;
     if (frame.byteLength > this.frameBytesMax) {
@@ -82,10 +82,7 @@ class OverRedis implements RedisTransport {
       for (const id of ids) this.#trouble.dropped(id, 1, reason);
       return;
     }
-    const bytes = Buffer.from(frame.buffer, frame.byteOffset, frame.byteLength);
-    const list = ids.length === 1 ? undefined : this.#lists.of(ids);
-    if (list !== undefined) publisher.publish(channels.all, Buffer.concat([list, bytes]), ids);
-    else for (const id of ids) publisher.publish(channels.of(id), bytes, [id]);
+    this.#flow?.send(ids, Buffer.from(frame.buffer, frame.byteOffset, frame.byteLength));
   }
 
   close(): Promise<void> {
@@ -119,7 +116,6 @@ class OverRedis implements RedisTransport {
     const { prefix, openMsMax, queueBytesMax } = this.#options;
     const { options, selector, server } = target;
     const channels = new Channels(prefix, cluster, selector !== undefined);
-    this.#channels = channels;
     this.#self = self;
     const isTls = options.tls !== undefined && options.tls !== null;
     const context = { server, isTls, isSharded: selector !== undefined, channels: channels.pattern, openMsMax };
@@ -130,29 +126,28 @@ class OverRedis implements RedisTransport {
       },
       onError: (error: unknown) => attempt.fail(error),
     };
-    const subscriber = subscriberTo([channels.of(self), channels.all], target, callbacks);
+    const control = channels.controlOf(self);
+    const subscriber = subscriberTo([channels.of(self), channels.all, control], target, callbacks, this.#echo);
     this.#subscriber = subscriber;
-    this.#receive(subscriber, self, deliver);
+    this.#receive(subscriber, channels, self, deliver);
     subscriber.connect();
     await attempt.until(() => subscriber.downReason === undefined, context);
-    const publisher = new Publisher(
-      {
-        options,
-        selector,
-        bytesMax: queueBytesMax,
-        probe: { channel: channels.all, message: Buffer.from(messageToNobody) },
-      },
-      callbacks,
-      this.#trouble,
-    );
+    const greeting = { channel: channels.all, message: Buffer.from(messageToNobody) };
+    const probe = (): void => {
+      publisher.publish(control, echoMessage, [], () => this.#echo.notePublished());
+      this.#flow?.repeatMarks();
+    };
+    const publisher = new Publisher({ target, bytesMax: queueBytesMax, greeting, probe }, callbacks, this.#trouble);
     this.#publisher = publisher;
+    this.#flow = new FlowControl({ self, channels, publisher, queueBytesMax, trouble: this.#trouble });
     publisher.connection.connect();
     await attempt.until(() => publisher.connection.downReason === undefined, context);
   }
 
-  #receive({ redis }: RedisConnection, self: NodeId, deliver: (frame: Uint8Array) => void): void {
+  #receive({ redis }: RedisConnection, channels: Channels, self: NodeId, deliver: (frame: Uint8Array) => void): void {
     const selfId = Buffer.from(self, 'utf8');
-    const all = Buffer.from(this.#channels?.all ?? '');
+    const all = Buffer.from(channels.all);
+    const control = Buffer.from(channels.controlOf(self));
     const deliverSafely = (frame: Uint8Array): void => {
       try {
         deliver(frame);
@@ -162,11 +157,23 @@ class OverRedis implements RedisTransport {
     };
     const receive = (channel: Buffer, message: Buffer): void => {
       if (this.#closing !== undefined) return;
+      if (channel.equals(control)) return this.#onControl(message);
       const decoded = channel.equals(all) ? readMulticast(message, selfId) : message;
       if (decoded === 'malformed') this.#trouble.dropped(undefined, 1, 'a message has an unknown format');
       else if (decoded !== 'others') deliverSafely(decoded);
     };
     redis.on('messageBuffer', receive).on('smessageBuffer', receive);
+  }
+
+  #onControl(message: Buffer): void {
+    if (message.equals(echoMessage)) this.#echo.noteReceived();
+    else this.#flow?.take(message);
+  }
+
+  #onEchoesLost(): void {
+    const reason = 'the messages of this node do not come back to it';
+    this.#subscriber?.reconnect(reason);
+    this.#publisher?.connection.reconnect(reason);
   }
 
   #othersAmong(receivers: readonly NodeInfo[]): readonly NodeId[] {
@@ -178,7 +185,9 @@ class OverRedis implements RedisTransport {
   /** Reports when one of the connections is lost, and when both are back. */
   #onChange(): void {
     if (this.#isUp === undefined) return;
-    const reason = this.#subscriber?.downReason ?? this.#publisher?.connection.downReason;
+    const publisherReason = this.#publisher?.connection.downReason;
+    if (publisherReason !== undefined) this.#flow?.clear(publisherReason);
+    const reason = this.#subscriber?.downReason ?? publisherReason;
     const isUp = reason === undefined;
     if (isUp === this.#isUp) return;
     this.#isUp = isUp;
@@ -195,6 +204,7 @@ class OverRedis implements RedisTransport {
   async #release(): Promise<void> {
     const publisher = this.#publisher;
     const subscriber = this.#subscriber;
+    this.#flow = undefined;
     this.#publisher = undefined;
     this.#subscriber = undefined;
     await Promise.all([publisher?.close(), subscriber?.close()]);
@@ -203,17 +213,19 @@ class OverRedis implements RedisTransport {
 
 function subscriberTo(
   names: string[],
-  { options, selector, server }: ConnectionTarget,
+  target: ConnectionTarget,
   callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onError'>,
+  echo: EchoCheck,
 ): RedisConnection {
+  const { selector, server } = target;
   const subscribe = (redis: Redis) => (selector === undefined ? redis.subscribe(...names) : redis.ssubscribe(...names));
-  return new RedisConnection(options, selector, {
+  return new RedisConnection(target, {
     ...callbacks,
     prepare: async (redis) => {
       await checkServer(redis, server, selector !== undefined);
       await subscribe(redis);
     },
     // Subscribes again to probe the connection. If the server accepts the subscription, it still serves the channels.
-    probe: subscribe,
+    probe: (redis) => echo.check(subscribe(redis)),
   });
 }

@@ -28,6 +28,9 @@ test('redisTransport: the error for an invalid option names the option and the r
   t.regex(told({ url: 'redis://h1,h2' }), /^url contains several hosts: write one host, or redis\+cluster/);
   t.regex(told({ url: 'redis://h?prefix=x' }), /^url has a query: remove the \?/);
   t.regex(told({ password: 1 }), /^password is not a string: pass a string/);
+  t.regex(told({ passwordFile: 1 }), /^passwordFile is 1: pass the path of a file/);
+  t.regex(told({ password: 's3cret', passwordFile: '/x' }), /^passwordFile cannot be combined with password/);
+  t.regex(told({ tls: { key: 's3cret', keyFile: '/x' } }), /^tls\.keyFile cannot be combined with tls\.key/);
   t.regex(told({ tls: true }), /^tls is not an object: pass TLS options/);
   t.regex(told({ protocol: 4 }), /^protocol is 4: pass 2 or 3/);
   t.regex(told({ prefix: 'a b' }), /^prefix is "a b": pass letters/);

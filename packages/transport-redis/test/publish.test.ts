@@ -20,20 +20,24 @@ test.after.always(async () => {
   await server?.[Symbol.asyncDispose]();
 });
 
-async function publishes(): Promise<number> {
-  return Number(/cmdstat_publish:calls=(\d+)/.exec(await admin.info('commandstats'))?.[1] ?? 0);
-}
-
 test.serial('send: publishes a frame for several nodes only once, and only those nodes receive it', async (t) => {
   const [a, b, c, d] = await Promise.all(['a', 'b', 'c', 'd'].map((id) => openNode(t, id, { url: server.url })));
   if (a === undefined || b === undefined || c === undefined || d === undefined) return t.fail();
-  const before = await publishes();
+  const observer = new Redis(server.url);
+  t.teardown(() => observer.disconnect());
+  let published = 0;
+  observer.on('pmessage', () => {
+    published += 1;
+  });
+  await observer.psubscribe('paxakos:main:all', 'paxakos:main:node:*');
+  // The answer arrives behind all messages that were published before.
+  const publishes = () => observer.ping().then(() => published);
   for (let times = 0; times < 10; times += 1) a.send([a, b, c], `to two, ${times}`);
   await until(t, 'both receive all frames', () => b.frames.length === 10 && c.frames.length === 10);
-  t.is((await publishes()) - before, 10);
+  t.is(await publishes(), 10);
   a.send([b, c, d], 'to three');
   await until(t, 'all three receive the frame', () => [b, c, d].every(({ frames }) => frames.at(-1) === 'to three'));
-  t.is((await publishes()) - before, 11);
+  t.is(await publishes(), 11);
   t.deepEqual(d.frames, ['to three']);
   t.deepEqual(a.frames, []);
 });
@@ -85,9 +89,11 @@ test.serial('channels: special characters in the names of nodes and clusters are
   const channels = await admin.pubsub('CHANNELS', 'paxakos:*');
   t.true(channels.includes('paxakos:a%3aall:node:a%3aall'));
   t.true(
-    channels.every((channel) => typeof channel === 'string' && /^paxakos:[\w%-]+:(all|node:[\w%-]+)$/.test(channel)),
+    channels.every(
+      (channel) => typeof channel === 'string' && /^paxakos:[\w%-]+:(all|(node|control):[\w%-]+)$/.test(channel),
+    ),
   );
-  t.is(channels.length, 2 * odd.length);
+  t.is(channels.length, 3 * odd.length);
   t.is(nodes.length, odd.length);
 });
 

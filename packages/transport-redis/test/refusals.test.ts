@@ -77,6 +77,18 @@ test('open: rejects after openMsMax if the address is unreachable, and the error
   t.regex(unknown, /no\.such\.host\.invalid:6379 cannot be reached.*check the url option/);
 });
 
+test('open: rejects immediately if a password or a key cannot be read or used, and names the option', async (t) => {
+  const told = (options: RedisTransportOptions) => refusalAtOnce(t, { url: plain.url, ...options });
+  t.is(await told({ passwordFile: '/no/such' }), 'cannot read /no/such (ENOENT): check passwordFile');
+  t.is(await told({ tls: { caFile: '/no/such' } }), 'cannot read /no/such (ENOENT): check tls.caFile');
+  t.regex(
+    await told({ password: () => Promise.reject(new Error('no token')) }),
+    /function in password failed.*no token/,
+  );
+  t.regex(await told({ password: () => undefined as never }), /function in password did not return a string/);
+  t.regex(await told({ tls: { cert: certs.certificate, key: () => 's3cret' } }), /check tls\.cert and tls\.key/);
+});
+
 test('open: succeeds if the server starts within openMsMax', async (t) => {
   const server = await serve(t, {});
   await server.kill();
@@ -132,17 +144,17 @@ test('open: succeeds with the permissions in the README, and rejects immediately
   const user = (name: string, ...rules: string[]) => ['--user', name, 'on', '>p', '-@all', 'resetchannels', ...rules];
   const { url } = await serve(t, {
     args: [
-      ...user('enough', '&paxakos:*', '+subscribe', '+publish', '+ping'),
-      ...user('foreign', '&other:*', '+subscribe', '+publish', '+ping'),
-      ...user('publisher', '&paxakos:*', '+publish', '+ping'),
-      ...user('subscriber', '&paxakos:*', '+subscribe', '+ping'),
+      ...user('enough', '&paxakos:*', '+subscribe', '+publish'),
+      ...user('foreign', '&other:*', '+subscribe', '+publish'),
+      ...user('publisher', '&paxakos:*', '+publish'),
+      ...user('subscriber', '&paxakos:*', '+subscribe'),
     ],
   });
   for (const protocol of [2, 3] as const) await opens(t, { url, protocol, username: 'enough', password: 'p' });
   const admin = new Redis(url);
   t.teardown(() => admin.disconnect());
   t.deepEqual(await admin.call('ACL', 'LOG'), [], 'the transport used only permitted commands');
-  const remedy = /use the channels paxakos:orders:\*: grant the user \+subscribe \+publish \+ping &paxakos:orders:\*/;
+  const remedy = /use the channels paxakos:orders:\*: grant the user \+subscribe \+publish &paxakos:orders:\*/;
   for (const username of ['foreign', 'publisher', 'subscriber']) {
     t.regex(await refusalAtOnce(t, { url, username, password: 'p' }), remedy, username);
   }
@@ -151,14 +163,14 @@ test('open: succeeds with the permissions in the README, and rejects immediately
 test('open, Redis Cluster: succeeds with the permissions in the README, and rejects if they are for other channels', async (t) => {
   const client = new Redis(cluster.url);
   t.teardown(() => client.disconnect());
-  const rules = ['on', '>p', '-@all', 'resetchannels', '+ssubscribe', '+spublish', '+ping'];
+  const rules = ['on', '>p', '-@all', 'resetchannels', '+ssubscribe', '+spublish'];
   await client.call('ACL', 'SETUSER', 'enough', ...rules, '&{paxakos:*');
   await client.call('ACL', 'SETUSER', 'foreign', ...rules, '&{other:*');
   const url = clusterUrl(cluster);
   await opens(t, { url, username: 'enough', password: 'p' });
   t.regex(
     await refusalAtOnce(t, { url, username: 'foreign', password: 'p' }),
-    /grant the user \+ssubscribe \+spublish \+ping &\{paxakos:orders\}:\*/,
+    /grant the user \+ssubscribe \+spublish &\{paxakos:orders\}:\*/,
   );
 });
 
@@ -238,6 +250,6 @@ test('open: the error for a server without AUTH does not reveal the username or 
 test('open: the error for a server without PUBLISH does not reveal the published message', async (t) => {
   const { url } = await serve(t, { args: ['--rename-command', 'PUBLISH', ''] });
   const message = await refusalAtOnce(t, { url });
-  t.regex(message, /has disabled a command: enable subscribe, publish and ping/);
+  t.regex(message, /has disabled a command: enable subscribe and publish/);
   t.notRegex(message, /with args|paxakos:/);
 });

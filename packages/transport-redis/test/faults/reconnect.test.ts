@@ -137,7 +137,11 @@ test('a slow subscriber reports the lost connection and reconnects if the server
   const frame = 'x'.repeat(1_000_000);
   const absent = () =>
     a.troubles.some(({ peer, reason }) => peer === 'r' && reason === 'no node with this id is listening');
-  await until(t, 'the server disconnects the slow node', absent, () => a.send([r], frame));
+  // Another client fills the buffer, because a node would wait for the slow one.
+  await until(t, 'the server disconnects the slow node', absent, () => {
+    admin.publish('paxakos:main:node:r', frame).catch(() => {});
+    a.send([r], 'are you there?');
+  });
   t.deepEqual(await admin.pubsub('NUMSUB', 'paxakos:main:node:r'), ['paxakos:main:node:r', 0]);
   child.kill('SIGCONT');
   await until(t, 'the loss is reported', tells(troubles, 'disconnected'));
@@ -210,7 +214,7 @@ test('frames in flight when the connection breaks are reported as dropped, and n
 test('frames are dropped and reported while the permission to publish is revoked', async (t) => {
   const server = await serve(t);
   const admin = client(t, server.url);
-  const rules = ['on', '>p', '-@all', 'resetchannels', '&paxakos:*', '+subscribe', '+ping'];
+  const rules = ['on', '>p', '-@all', 'resetchannels', '&paxakos:*', '+subscribe'];
   await admin.call('ACL', 'SETUSER', 'u', ...rules, '+publish');
   const a = await openNode(t, 'a', { url: server.url, username: 'u', password: 'p' });
   const b = await openNode(t, 'b', { url: server.url });
@@ -226,7 +230,7 @@ test('frames are dropped and reported while the permission to publish is revoked
 test('reconnect: retries a subscription that the server refuses, over the same connection', async (t) => {
   const server = await serve(t);
   const admin = client(t, server.url);
-  const rules = ['on', '>p', '-@all', 'resetchannels', '&paxakos:*', '+subscribe', '+publish', '+ping'];
+  const rules = ['on', '>p', '-@all', 'resetchannels', '&paxakos:*', '+subscribe', '+publish'];
   await admin.call('ACL', 'SETUSER', 'u', ...rules);
   const a = await openNode(t, 'a', { url: server.url, username: 'u', password: 'p' });
   const b = await openNode(t, 'b', { url: server.url });

@@ -1,0 +1,112 @@
+// Goal: nodes stay on the bus if the server's role, password or certificates change, or if its buffers are small. Method: real servers,
+// which the test reconfigures.
+import { copyFile, rm } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Certificates, certificates, type RedisServerOptions, redisServer, TcpProxy } from '@paxakos/servers';
+import test, { type ExecutionContext } from 'ava';
+import { redisTransport } from '../../src/index.ts';
+import { type OpenNode, openNode, reach, until } from '../open-node.ts';
+import { endProcess, forkEcho } from '../redis-fixture.ts';
+
+async function serve(t: ExecutionContext, options: RedisServerOptions = {}) {
+  const server = await redisServer(options);
+  t.teardown(() => server[Symbol.asyncDispose]());
+  return server;
+}
+
+/** Starts two unrelated servers, and an address that leads to the first one. */
+async function twoServers(t: ExecutionContext) {
+  const [first, second] = [await serve(t), await serve(t, { args: ['--repl-diskless-sync-delay', '0'] })];
+  const name = await TcpProxy.start(first.port);
+  t.teardown(() => name[Symbol.asyncDispose]());
+  return { first, second, name, url: `redis://127.0.0.1:${name.port}` };
+}
+
+const firstLoss = ({ troubles }: OpenNode) => troubles.find(({ type }) => type === 'disconnected')?.reason ?? '';
+
+test('H93 a node leaves a primary that has become a replica, and is heard again', async (t) => {
+  const { first, second, name, url } = await twoServers(t);
+  const [a, b] = [await openNode(t, 'a', { url }), await openNode(t, 'b', { url: second.url })];
+  name.retarget(second.port);
+  await first.command('replicaof', '127.0.0.1', `${second.port}`);
+  await reach(t, a, b);
+  await reach(t, b, a);
+  t.regex(firstLoss(a), /it is a replica/);
+});
+
+for (const [moved, type] of [
+  ['publishes', 'normal'],
+  ['subscribes', 'pubsub'],
+] as const) {
+  test(`H93 a node reconnects if only the connection that ${moved} has moved to another primary`, async (t) => {
+    const { first, second, name, url } = await twoServers(t);
+    const [a, b] = [await openNode(t, 'a', { url }), await openNode(t, 'b', { url: second.url })];
+    name.retarget(second.port);
+    await first.command('client', 'kill', 'type', type);
+    await reach(t, a, b);
+    await reach(t, b, a);
+    t.true(a.troubles.some(({ reason = '' }) => reason.endsWith('do not come back to it')));
+  });
+}
+
+test('open: rejects after openMsMax if the server stays a replica', async (t) => {
+  const { url } = await serve(t, { args: ['--replicaof', '127.0.0.1 1'] });
+  const opening = redisTransport({ url, openMsMax: 4_000 }).open({ id: 'a' }, () => {}, 'main');
+  await t.throwsAsync(opening, {
+    code: 'PAXAKOS_TRANSPORT',
+    message: /did not become a primary.*address of the primary/,
+  });
+});
+
+test('H94 a node calls the password function for each attempt, even after the function has failed or hung', async (t) => {
+  const server = await serve(t);
+  await server.command('acl', 'setuser', 'u', 'on', '>old', '+@all', 'allchannels');
+  let current = () => Promise.resolve('old');
+  const a = await openNode(t, 'a', { url: server.url, username: 'u', password: () => current() });
+  const b = await openNode(t, 'b', { url: server.url });
+  const failures = [() => Promise.reject(new Error('no token')), () => new Promise<string>(() => {})];
+  current = () => failures.shift()?.() ?? Promise.resolve('new');
+  await server.command('acl', 'setuser', 'u', 'resetpass', '>new');
+  await server.command('client', 'kill', 'user', 'u');
+  await until(t, 'the recovery is reported', () => a.troubles.some(({ type }) => type === 'reconnected'));
+  await reach(t, a, b);
+  await reach(t, b, a);
+});
+
+test('H94 nodes use a new authority, certificate and key from their files or functions', async (t) => {
+  const [files, next] = [await certificates(), await certificates()];
+  for (const { folder } of [files, next]) t.teardown(() => rm(folder, { recursive: true, force: true }));
+  const server = await serve(t, { tls: files, args: ['--tls-auth-clients', 'yes'] });
+  const { certificateFile, keyFile } = files;
+  let current: Certificates = files;
+  const { url } = server;
+  const a = await openNode(t, 'a', { url, tls: { caFile: certificateFile, certFile: certificateFile, keyFile } });
+  const certificate = () => current.certificate;
+  const b = await openNode(t, 'b', { url, tls: { ca: certificate, cert: certificate, key: async () => current.key } });
+  await server.kill();
+  // For a while, the certificate does not match the key.
+  await copyFile(next.certificateFile, certificateFile);
+  await delay(1_000);
+  await copyFile(next.keyFile, keyFile);
+  current = next;
+  await server.start();
+  await reach(t, a, b);
+  await reach(t, b, a);
+});
+
+test('a burst of 24 MiB to a node that pauses does not overflow a server buffer of 8 MB, and arrives completely', async (t) => {
+  const server = await serve(t, { args: ['--client-output-buffer-limit', 'pubsub 8mb 0 0'] });
+  const [a, b] = [await openNode(t, 'a', { url: server.url }), await openNode(t, 'b', { url: server.url })];
+  const child = await forkEcho({ url: server.url }, 'r', a.id);
+  t.teardown(() => endProcess(child));
+  child.kill('SIGSTOP');
+  // The node echoes only the small frames.
+  const numbers = Array.from({ length: 384 }, (_, index) => `${index}`);
+  for (const number of numbers) for (const text of ['x'.repeat(65_536), number]) a.send([{ id: 'r' }], text);
+  await reach(t, a, b);
+  t.notRegex(server.output, /output buffer limits/);
+  child.kill('SIGCONT');
+  await until(t, 'all numbers are echoed', () => a.frames.length === numbers.length);
+  t.deepEqual(a.frames, numbers);
+  t.deepEqual(a.troubles, []);
+});
