@@ -11,6 +11,8 @@ export interface Broker {
   start(t: ExecutionContext, how?: { readonly isHarsh: boolean }): Promise<NatsServer | RedisServer>;
   /** Matches the message that the server prints when it disconnects a client that has stopped reading. */
   readonly cutOff: RegExp;
+  /** Adds to the data that waits for each client, if the nodes themselves never send enough to a client that has stopped reading. */
+  fill?(server: NatsServer | RedisServer): Promise<void>;
 }
 
 /** The brokers that all faults are tested with. */
@@ -29,10 +31,17 @@ export const brokers: Readonly<Record<'NATS' | 'Redis', Broker>> = {
     start: async (t, { isHarsh = false } = { isHarsh: false }) =>
       endsWith(t, await redisServer(isHarsh ? { args: ['--client-output-buffer-limit', 'pubsub 256kb 128kb 1'] } : {})),
     cutOff: /output buffer limits/,
+    async fill(server) {
+      const redis = server as RedisServer;
+      // Every node drops this message, because its list of receivers names only `x`.
+      const message = '\x01\x01\x01x'.padEnd(120 * 1_024);
+      await redis.command('publish', await redis.command('pubsub', 'channels', '*:all'), message);
+    },
   },
 };
 
-function endsWith<T extends AsyncDisposable>(t: ExecutionContext, server: T): T {
+/** Disposes of the server at the end of the test. */
+export function endsWith<T extends AsyncDisposable>(t: ExecutionContext, server: T): T {
   t.teardown(() => server[Symbol.asyncDispose]());
   return server;
 }

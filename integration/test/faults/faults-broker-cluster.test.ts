@@ -1,15 +1,11 @@
 // Goal: if a cluster of brokers loses a server, appends continue as long as the other servers carry the messages. If they do not,
 // appends resume by themselves once the server is back. Method: three real servers, killed and restarted one after the other
 // under load.
-import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
-import { natsCluster, type RedisServer, redisCluster } from '@paxakos/servers';
+import { natsCluster, redisCluster } from '@paxakos/servers';
 import test from 'ava';
 import { hasJoined, rotations } from './fault-brokers.ts';
 import { FaultCluster } from './fault-cluster.ts';
-
-const run = promisify(execFile);
 
 test.serial('NATS cluster: appends continue while any one of three servers is down for 2 s', async (t) => {
   const servers = await natsCluster(3);
@@ -37,7 +33,7 @@ test.serial('Redis Cluster: appends resume once the master that carries all chan
     t,
     rotations(servers).map((ports) => `redis+cluster://${ports}`),
   );
-  const carriers = await Promise.all(servers.map(channels));
+  const carriers = await Promise.all(servers.map((server) => server.command('pubsub', 'shardchannels')));
   const [carrier] = servers.filter((_, index) => carriers[index] !== '');
   t.is(carriers.filter((text) => text !== '').length, 1, 'one master carries all channels of a cluster');
   await carrier?.kill();
@@ -52,8 +48,3 @@ test.serial('Redis Cluster: appends resume once the master that carries all chan
   await cluster.assertProgress('that master is back');
   await cluster.verify();
 });
-
-async function channels({ port }: RedisServer): Promise<string> {
-  const { stdout } = await run('redis-cli', ['-p', `${port}`, 'pubsub', 'shardchannels']);
-  return stdout.trim();
-}

@@ -1,16 +1,15 @@
 // Goal: over every bus, if one node is killed or suspended, the others continue, and the node catches up afterwards. Method: the
 // leader is killed and restarted on its disk, the next leader is suspended, and then all nodes are killed at once.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { brokers } from './fault-brokers.ts';
+import { buses } from './fault-buses.ts';
 import { FaultCluster } from './fault-cluster.ts';
 
-for (const name of ['ZeroMQ', 'NATS', 'Redis'] as const) {
+for (const [name, { address }] of Object.entries(buses)) {
   test.serial(
     `${name}: appends resume after the leader is killed, the next leader is suspended, and all nodes are killed`,
     async (t) => {
-      const bus = name === 'ZeroMQ' ? `zmq+ipc://${dataFolder(t)}` : (await brokers[name].start(t)).url;
+      const bus = await address(t);
       const cluster = await FaultCluster.start(t, [bus]);
       const first = await cluster.leader();
       await first.kill();

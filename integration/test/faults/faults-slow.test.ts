@@ -56,6 +56,7 @@ for (const [name, broker] of Object.entries(brokers)) {
     // The broker disconnects the node once too many bytes wait for it, however long that takes.
     while (!broker.cutOff.test(server.output)) {
       await cluster.load.progress();
+      await broker.fill?.(server);
       t.true(cluster.load.acknowledged.size < cutOffAppendsMax, `not cut off:\n${server.output}`);
     }
     const ms = Math.round(performance.now() - from);

@@ -1,12 +1,12 @@
 // Goal: a large entry is committed over real connections of 1 MB/s, even if it is appended on a node that does not lead, and
-// other appends continue (H83). Method: three nodes with the default features of `startNode`, in this process, over ZeroMQ and a
-// proxy in front of each node.
-import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
-import { TcpProxy } from '@paxakos/servers';
+// other appends continue (H83). Method: three nodes with the default features of `startNode`, in this process, over a bus without a
+// broker, and with a proxy in front of each node. Over Redis, many large entries must not overflow the buffers of the server.
+import { freePort, type RedisServer, TcpProxy } from '@paxakos/servers';
 import { freshId, until } from '@paxakos/testing';
 import test from 'ava';
-import { isPaxakosError, type LogEntry, type State, startNode, type Transport, zmqTransport } from 'paxakos';
+import { indefinitely, isPaxakosError, type LogEntry, type State, startNode, type Transport } from 'paxakos';
+import { brokers } from './fault-brokers.ts';
+import { directBuses } from './fault-buses.ts';
 
 type Op = LogEntry<'count', { note: string }, number>;
 
@@ -27,16 +27,9 @@ class Count implements State<Op, number> {
   }
 }
 
+const state = { create: () => new Count(), thaw: (value: number) => new Count(value) };
+const op = (note = ''): Op => ({ id: freshId(), type: 'count', note });
 const largeBytes = 6 * 1_024 * 1_024;
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
-}
 
 /** Returns a transport that passes the size of each frame to `onSend`. */
 function observed(inner: Transport, onSend: (to: string, bytes: number) => void): Transport {
@@ -65,42 +58,61 @@ async function appended<C>(append: () => Promise<C>): Promise<C> {
   }
 }
 
-test('a large entry is committed over slow connections while other appends continue', async (t) => {
-  const ports = await Promise.all(['a', 'b', 'c'].map(freePort));
-  const proxies = await Promise.all(ports.map((port) => TcpProxy.start(port)));
-  for (const proxy of proxies) t.teardown(() => proxy[Symbol.asyncDispose]());
-  const members = ['a', 'b', 'c'].map((id, at) => ({ id, address: `tcp://127.0.0.1:${proxies[at]?.port}` }));
-  const sentBytes = new Map<string, number>();
-  const nodes = await Promise.all(
-    members.map(async ({ id }, at) => {
-      const transport = observed(zmqTransport({ bind: `tcp://127.0.0.1:${ports[at]}` }), (to, bytes) => {
-        sentBytes.set(to, (sentBytes.get(to) ?? 0) + bytes);
-      });
-      const state = { create: () => new Count(), thaw: (value: number) => new Count(value) };
-      const node = await startNode({ id, members, state, transport });
-      t.teardown(() => node.stop());
-      return node;
-    }),
-  );
-  const op = (note = ''): Op => ({ id: freshId(), type: 'count', note });
-  const append = (at: number, entry: Op) => appended(() => (nodes[at] as (typeof nodes)[number]).append(entry));
-  await append(0, op());
-  await until('one node leads', () => nodes.some(({ status }) => status === 'leading'));
-  for (const proxy of proxies) proxy.limitRate(1_000_000);
-  const follower = nodes.findIndex(({ status }) => status !== 'leading');
-  let isCommitted = false;
-  const large = append(follower, op('x'.repeat(largeBytes))).then(() => {
-    isCommitted = true;
+for (const [name, bus] of Object.entries(directBuses)) {
+  test(`${name}: a large entry is committed over slow connections while other appends continue`, async (t) => {
+    const ports = await Promise.all(['a', 'b', 'c'].map(freePort));
+    const proxies = await Promise.all(ports.map((port) => TcpProxy.start(port)));
+    for (const proxy of proxies) t.teardown(() => proxy[Symbol.asyncDispose]());
+    const members = ['a', 'b', 'c'].map((id, at) => ({ id, address: `tcp://127.0.0.1:${proxies[at]?.port}` }));
+    const sentBytes = new Map<string, number>();
+    const nodes = await Promise.all(
+      members.map(async ({ id }, at) => {
+        const transport = observed(bus.listeningAt(`tcp://127.0.0.1:${ports[at]}`), (to, bytes) => {
+          sentBytes.set(to, (sentBytes.get(to) ?? 0) + bytes);
+        });
+        const node = await startNode({ id, members, state, transport });
+        t.teardown(() => node.stop());
+        return node;
+      }),
+    );
+    const append = (at: number, entry: Op) => appended(() => (nodes[at] as (typeof nodes)[number]).append(entry));
+    await append(0, op());
+    await until('one node leads', () => nodes.some(({ status }) => status === 'leading'));
+    for (const proxy of proxies) proxy.limitRate(1_000_000);
+    const follower = nodes.findIndex(({ status }) => status !== 'leading');
+    let isCommitted = false;
+    const large = append(follower, op('x'.repeat(largeBytes))).then(() => {
+      isCommitted = true;
+    });
+    let beside = 0;
+    for (; !isCommitted; beside += 1) {
+      const commit = await append(beside % 3, op());
+      await commit.applied();
+    }
+    await large;
+    t.log(`${beside} other appends; sent to each node: ${[...sentBytes].join(' ')}`);
+    t.true(beside > 20, `${beside}`);
+    // The entry is sent three times: to the leader as a request, and then to the two other nodes.
+    const total = [...sentBytes.values()].reduce((sum, bytes) => sum + bytes, 0);
+    t.true(total < largeBytes * 3 * 1.5, `${total}`);
   });
-  let beside = 0;
-  for (; !isCommitted; beside += 1) {
-    const commit = await append(beside % 3, op());
-    await commit.applied();
-  }
-  await large;
-  t.log(`${beside} other appends; sent to each node: ${[...sentBytes].join(' ')}`);
-  t.true(beside > 20, `${beside}`);
-  // The entry is sent three times: to the leader as a request, and then to the two other nodes.
-  const total = [...sentBytes.values()].reduce((sum, bytes) => sum + bytes, 0);
-  t.true(total < largeBytes * 3 * 1.5, `${total}`);
-});
+}
+
+test.serial(
+  'Redis: large entries from all nodes at once are committed, and the server disconnects no node',
+  async (t) => {
+    const server = await brokers.Redis.start(t);
+    // A quarter of the default limit needs only a quarter of the data.
+    await (server as RedisServer).command('config', 'set', 'client-output-buffer-limit', 'pubsub 8mb 0 0');
+    const members = ['a', 'b', 'c'].map((id) => ({ id }));
+    const nodes = await Promise.all(members.map(({ id }) => startNode({ id, members, state, transport: server.url })));
+    for (const node of nodes) t.teardown(() => node.stop());
+    await nodes[0]?.append(op());
+    const sizes = [largeBytes, ...Array.from({ length: 60 }, () => 100_000)];
+    const options = { retry: indefinitely() };
+    const appends = nodes.flatMap((node) => sizes.map((bytes) => node.append(op('x'.repeat(bytes)), options)));
+    const commits = await Promise.all(appends);
+    t.is(new Set(await Promise.all(commits.map((commit) => commit.applied()))).size, commits.length);
+    t.notRegex(server.output, brokers.Redis.cutOff);
+  },
+);
