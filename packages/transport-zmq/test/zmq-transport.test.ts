@@ -108,7 +108,7 @@ test.serial('a flood of incoming connections causes at most one early attempt to
     const socket = connect(Number(new URL(a.info.address).port), '127.0.0.1');
     socket.on('connect', () => socket.destroy()).on('error', () => {});
   };
-  await until(() => attempts >= 5, knock);
+  await until(() => attempts >= 15, knock);
   t.true(attempts <= 3 + (performance.now() - from) / 100);
 });
 
