@@ -750,9 +750,9 @@ importers:
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../decorations/track-leadership
-      '@paxakos/transport-zmq':
+      '@paxakos/transport-tcp':
         specifier: workspace:^
-        version: link:../transport-zmq
+        version: link:../transport-tcp
       '@paxakos/verify':
         specifier: workspace:^
         version: link:../decorations/verify
@@ -778,6 +778,9 @@ importers:
       '@paxakos/transport-redis':
         specifier: workspace:^
         version: link:../transport-redis
+      '@paxakos/transport-zmq':
+        specifier: workspace:^
+        version: link:../transport-zmq
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

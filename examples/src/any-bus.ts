@@ -11,7 +11,7 @@ class Sum implements State<Op, number> {
   freeze = () => this.value;
 }
 
-// The address of the bus, such as nats://…, redis://… or zmq+tcp://…. By default, it is a network within this process.
+// The address of the bus, such as nats://…, redis://… or tcp://…. By default, it is a network within this process.
 const bus = process.env['PAXAKOS_BUS'] ?? 'memory:';
 
 const start = async (id: string) =>

@@ -5,7 +5,7 @@ const [id = 'a'] = process.argv.slice(2);
 const node = await startNode({
   id,
   members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-  transport: 'zmq+tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203',
+  transport: 'tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203',
   storage: `job-data/${id}`,
   elections: true,
   stopOnSignals: true,

@@ -1,7 +1,8 @@
+import { once } from 'node:events';
 import { start } from 'node:repl';
 import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
 import { fsStorage } from '@paxakos/storage-fs';
-import { zmqTransport } from '@paxakos/transport-zmq';
+import { tcpTransport } from '@paxakos/transport-tcp';
 
 // The entries of the log. Each entry has a type, fields, and an outcome that the appender receives.
 type Op =
@@ -30,6 +31,9 @@ class Stock implements State<Op, Record<string, number>> {
   freeze = () => Object.fromEntries(this.#counts);
 }
 
+// The listener exists before the node starts, so that no signal is lost.
+const terminated = new Promise((resolve) => process.on('SIGTERM', resolve));
+
 const [id = 'a', port = '7101'] = process.argv.slice(2);
 const node = await createNode({
   id,
@@ -41,7 +45,7 @@ const node = await createNode({
     { id: 'c', address: 'tcp://127.0.0.1:7103' },
   ],
   state: { create: () => new Stock(), thaw: (counts) => new Stock(counts) },
-  transport: zmqTransport({}),
+  transport: tcpTransport({}),
   storage: fsStorage({ directory: `stock-data/${id}` }),
 }).start();
 
@@ -54,6 +58,8 @@ async function put(item: string, count: number) {
 }
 
 // A prompt at which you can call `put`. Ctrl-D or SIGTERM stops the node.
-const prompt = start(`${id}> `).once('exit', () => void node.stop());
-process.once('SIGTERM', () => prompt.close());
+const prompt = start(`${id}> `);
 Object.assign(prompt.context, { node, put });
+await Promise.race([once(prompt, 'exit'), terminated]);
+await node.stop();
+process.exit();

@@ -80,6 +80,9 @@ const pluginEntryPoints = ['@paxakos/core/contracts', '@paxakos/core/plugin-kit'
 /** The only file of core/plugin-kit that may use a timer. Transports use it, and they run in real time. */
 const troubleReporter = 'packages/core/src/plugin-kit/trouble-reporter.ts';
 
+/** The only file of `paxakos` that may import an optional package. It handles the case that the package is missing. */
+const packageLoader = 'packages/paxakos/src/bus/load-package.ts';
+
 /** Every package imports this AVA configuration, although it is outside the package. */
 const sharedConfiguration = 'ava.base.js';
 
@@ -257,6 +260,19 @@ export const importRules = [
       ['packages/paxakos/src/a.ts', "const a = await import('@paxakos/simulator');"],
     ],
     good: [['packages/paxakos/src/a.ts', "import { a } from '@paxakos/leaser';"]],
+  }),
+  importRule({
+    title: 'paxakos imports no transport but transport-tcp, except in the file that loads optional packages',
+    where: (path) => isOf('paxakos')(path) && path !== packageLoader,
+    refuses: ({ specifier }) => /^@paxakos\/transport-(?!tcp$)/.test(specifier),
+    bad: [
+      ['packages/paxakos/src/index.ts', "export { a } from '@paxakos/transport-zmq';"],
+      ['packages/paxakos/src/a.ts', "import type { a } from '@paxakos/transport-nats';"],
+    ],
+    good: [
+      ['packages/paxakos/src/index.ts', "export { a } from '@paxakos/transport-tcp';"],
+      [packageLoader, "const a = await import('@paxakos/transport-nats');"],
+    ],
   }),
   importRule({
     title: 'only integration imports the command line',

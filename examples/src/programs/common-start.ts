@@ -19,7 +19,7 @@ export interface ProgramNode {
 const {
   PAXAKOS_ID: id = 'a',
   PAXAKOS_MEMBERS: members = 'a,b,c',
-  PAXAKOS_BUS: bus = 'zmq+tcp://a@127.0.0.1:7301,b@127.0.0.1:7302,c@127.0.0.1:7303',
+  PAXAKOS_BUS: bus = 'tcp://a@127.0.0.1:7301,b@127.0.0.1:7302,c@127.0.0.1:7303',
   PAXAKOS_DATA: directory = `data/${id}`,
 } = process.env;
 

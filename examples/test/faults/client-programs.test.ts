@@ -1,6 +1,6 @@
 // Goal: the lock, the cron leader and the configuration store also run as clients, and survive the loss of a member. Method: run the same
 // files as client processes, and check everything that they print.
-import { natsServer } from '@paxakos/servers';
+import { freePort, natsServer } from '@paxakos/servers';
 import { until } from '@paxakos/testing';
 import test from 'ava';
 import { ProgramCluster, programIds } from './program-cluster.ts';
@@ -79,10 +79,18 @@ test.serial(
   },
 );
 
-test.serial('programs: a client runs over zmq+ipc, although no member knows its address', async (t) => {
-  const cluster = new ProgramCluster(t, 'config');
+test.serial('programs: a client runs over tcp without an address, and survives the loss of each member', async (t) => {
+  const members = await Promise.all(programIds.map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
+  const cluster = new ProgramCluster(t, 'config', `tcp://${members.join()}`);
   await change(cluster, 'a', 1, programIds);
   cluster.start('worker');
   await change(cluster, 'worker', 2, ['worker', ...programIds]);
+  let limit = 2;
+  for (const member of programIds) {
+    await cluster.end(member, 'SIGKILL');
+    await change(cluster, 'worker', ++limit, ['worker']);
+    cluster.start(member);
+    await change(cluster, member, ++limit, ['worker', ...programIds]);
+  }
   t.is(await cluster.end('worker', 'SIGTERM'), 0);
 });

@@ -21,7 +21,7 @@ export class ProgramCluster {
   constructor(t: ExecutionContext, name: string, bus?: string) {
     this.#program = name;
     this.#folder = dataFolder(t);
-    this.#bus = bus ?? `zmq+ipc://${this.#folder}`;
+    this.#bus = bus ?? `tcp+unix://${this.#folder}`;
     this.#output = join(this.#folder, 'output');
     t.teardown(() => Promise.all([...this.#children.keys()].map((id) => this.end(id, 'SIGKILL'))));
     for (const id of programIds) this.start(id);

@@ -28,7 +28,7 @@ if (moment === 'with a listener of its own') process.once(signal, () => void set
 const starting = startNode({
   id: 'a',
   members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-  transport: `zmq+ipc://${storage}`,
+  transport: `tcp+unix://${storage}`,
   storage: `${storage}/a`,
   locks: true,
   maps: { config: true },

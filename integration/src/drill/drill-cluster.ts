@@ -12,7 +12,7 @@ const program = new URL('./drill-process.js', import.meta.url);
 const pollMs = 10;
 const agreementMsMax = 60_000;
 
-/** Three processes that communicate over ZeroMQ, each with one node. */
+/** Three processes that communicate over Unix sockets, each with one node. */
 export class DrillCluster {
   readonly ids: readonly string[] = ['a', 'b', 'c'];
   readonly #root = mkdtempSync(join(tmpdir(), 'paxakos-drill-'));
@@ -30,7 +30,7 @@ export class DrillCluster {
 
   async start(id: string): Promise<void> {
     this.#processes.set(id, new ChildProgram(id, program));
-    const places = { bus: `zmq+ipc://${this.#root}`, directory: join(this.#root, id) };
+    const places = { bus: `tcp+unix://${this.#root}`, directory: join(this.#root, id) };
     await this.process(id).ask({ type: 'start', setup: { id, ids: this.ids, perSecond: this.#perSecond, ...places } });
   }
 

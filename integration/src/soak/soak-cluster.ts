@@ -72,7 +72,7 @@ export class SoakCluster {
   async #start(id: string): Promise<void> {
     const { root, ...state } = this.#options;
     this.#processes.set(id, new ChildProgram(id, program));
-    const setup = { id, ids, bus: `zmq+ipc://${root}`, directory: join(root, id), ...state };
+    const setup = { id, ids, bus: `tcp+unix://${root}`, directory: join(root, id), ...state };
     await this.#ask(id, { type: 'start', setup });
   }
 

@@ -1,5 +1,5 @@
 // Goal: `node.locks` is a safe lock (H26). A resource that checks fencing tokens never sees two owners at once, even if holders are
-// killed, or suspended until their lease has expired. Method: eight workers in three processes over ZeroMQ compete for one lease.
+// killed, or suspended until their lease has expired. Method: eight workers in three processes compete for one lease.
 // Each process is suspended after it has checked its lease, but before it uses the resource. It is resumed once another worker
 // has used the resource. Some holders are killed with SIGKILL. A second resource does not check tokens, and shows that owners
 // would otherwise overlap.
@@ -28,7 +28,7 @@ class LockCluster {
 
   constructor(t: ExecutionContext) {
     const data = dataFolder(t);
-    const bus = `zmq+ipc://${dataFolder(t)}`;
+    const bus = `tcp+unix://${dataFolder(t)}`;
     const listener = (report: LockReport, from: LockProcess): void => this.#on(report, from);
     this.processes = lockMembers.map(
       ({ id }, at) => new LockProcess(t, { id, data, bus, workers: workers[at] ?? [] }, listener),

@@ -14,8 +14,8 @@ test.serial('demo: rejects an invalid or unsuitable bus address in one line', as
   t.regex(await refusal(t, 2, ['--bus', 'memory:']), /address is "memory:": each node is a process of its own: use/);
   t.regex(await refusal(t, 2, ['--bus', 'nats://me:secret@host:port']), /--bus cannot be used: address/);
   t.regex(
-    await refusal(t, 1, ['--bus', 'foo://me:secret@host']),
-    /: the package for foo: addresses is not installed: npm/,
+    await refusal(t, 2, ['--bus', 'foo://me:secret@host']),
+    /: address has the unknown scheme "foo": pass a bus address/,
   );
   const port = await freePort();
   t.regex(await refusal(t, 1, ['--bus', `zmq+tcp://n1@127.0.0.1:${port}`]), /node is "n[23]": add this node, as/);

@@ -47,6 +47,9 @@ test('connectTransport: returns an unopened transport for each built-in address 
     'redis://127.0.0.1:1',
     'rediss://127.0.0.1:1',
     'redis+cluster://127.0.0.1:1',
+    'tcp://127.0.0.1:1',
+    'TCP://a@127.0.0.1:1,b@[::1]:2',
+    'tcp+unix:///run/app',
     'zmq+tcp://127.0.0.1:1',
     'zmq+ipc:///run/app',
   ]) {
@@ -86,6 +89,20 @@ test('connectTransport: rejects an invalid address, and keeps secrets out of the
   }
 });
 
+test('connectTransport: refuses an unknown scheme, and names no package that a stranger could publish', async (t) => {
+  for (const address of [
+    'http://me:secret@host:80',
+    'https://host',
+    'nast://host:4222',
+    'foo+bar://x',
+    'constructor://x',
+  ]) {
+    const { message } = await t.throwsAsync(connectTransport(address), { code: 'PAXAKOS_INVALID' });
+    t.regex(message, /^address has the unknown scheme "[a-z]+": pass a bus address, such as /);
+    t.notRegex(message, /install|transport-|secret/);
+  }
+});
+
 test('connectTransport: if a package is missing, the error contains the command that installs it', (t) => {
   const application = new ApplicationFolder(t);
   t.is(
@@ -96,7 +113,8 @@ test('connectTransport: if a package is missing, the error contains the command 
     application.connect('rediss://:secret@host'),
     /^PAXAKOS_TRANSPORT: .*: npm install @paxakos\/transport-redis$/,
   );
-  t.regex(application.connect('foo+bar://x'), /foo: .*: npm install paxakos-transport-foo, or npm install @pax/);
+  t.regex(application.connect('zmq+ipc:///run/app'), /^PAXAKOS_TRANSPORT: .*: npm install @paxakos\/transport-zmq$/);
+  t.regex(application.connect('tcp://127.0.0.1:7000'), /^\d+$/);
   application.link('@paxakos/transport-nats');
   t.regex(application.connect('nats://127.0.0.1:4222'), /^\d+$/);
 });

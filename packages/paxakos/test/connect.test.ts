@@ -5,6 +5,15 @@ import { connect, startNode } from '../src/index.ts';
 
 const members = [{ id: 'a' }];
 
+test('connect: over tcp, a client needs no id and no address', async (t) => {
+  const transport = `tcp://a@127.0.0.1:${await freePort()}`;
+  await using node = await startNode({ id: 'a', members, transport, maps: { config: true } });
+  await using client = await connect({ members, transport, maps: { config: true } });
+  await client.maps.config.set('limit', 10);
+  t.is((await node.maps.config.get('limit'))?.value, 10);
+  t.is(node.clients.count, 1);
+});
+
 test('connect: over zmq+tcp, a client works if the address lists it', async (t) => {
   const transport = `zmq+tcp://a@127.0.0.1:${await freePort()},w@127.0.0.1:${await freePort()}`;
   await using node = await startNode({ id: 'a', members, transport, maps: { config: true } });

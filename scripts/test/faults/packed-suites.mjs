@@ -1,6 +1,6 @@
 // Runs the conformance suites over one bus. A test copies this file into a folder that contains only the packed packages:
 //
-//   node packed-suites.mjs memory|zmq|nats|redis [URL]
+//   node packed-suites.mjs memory|tcp|zmq|nats|redis [URL]
 //
 // Prints how many cases passed, first with plain frames, and then with `authenticated` frames. The process ends only if no case has left a
 // socket or timer open.
@@ -32,22 +32,25 @@ async function freePort() {
   }
 }
 
+/** Returns a function that creates the nodes of a bus without a server. A restarted node keeps its address. */
+function withAddresses(createTransport) {
+  const addresses = new Map();
+  return async (id, cluster = 'main') => {
+    const name = JSON.stringify([cluster, id]);
+    const address = addresses.get(name) ?? `tcp://127.0.0.1:${await freePort()}`;
+    addresses.set(name, address);
+    return { info: { id, address }, transport: createTransport() };
+  };
+}
+
 /** For each bus, a function that prepares one fixture. It returns another function, which creates the nodes of the fixture. */
 const makers = {
   memory() {
     const network = memoryNetwork();
     return (id) => ({ info: { id }, transport: network.transport(id) });
   },
-  async zmq() {
-    const { zmqTransport } = await importEntryPoint('transport-zmq');
-    const addresses = new Map();
-    return async (id, cluster = 'main') => {
-      const name = JSON.stringify([cluster, id]);
-      const address = addresses.get(name) ?? `tcp://127.0.0.1:${await freePort()}`;
-      addresses.set(name, address);
-      return { info: { id, address }, transport: zmqTransport() };
-    };
-  },
+  tcp: async () => withAddresses((await importEntryPoint('transport-tcp')).tcpTransport),
+  zmq: async () => withAddresses((await importEntryPoint('transport-zmq')).zmqTransport),
   async nats() {
     const { natsTransport } = await importEntryPoint('transport-nats');
     const prefix = `packed-${fixtures}`;

@@ -19,7 +19,7 @@ test.before('every public package can be packed', async (t) => {
 
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 
-const servers = { memory: undefined, zmq: undefined, nats: natsServer, redis: redisServer };
+const servers = { memory: undefined, tcp: undefined, zmq: undefined, nats: natsServer, redis: redisServer };
 
 for (const [bus, start] of Object.entries(servers)) {
   test.serial(

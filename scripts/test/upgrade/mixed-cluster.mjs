@@ -65,8 +65,11 @@ export class MixedCluster {
   #appended = new Set();
   #problems = new Set();
   #leader;
+  #bus;
 
-  constructor(t) {
+  /** `scheme` selects a bus whose address is a directory. */
+  constructor(t, scheme) {
+    this.#bus = `${scheme}://${join(this.#folder, 'bus')}`;
     mkdirSync(join(this.#folder, 'bus'));
     t.teardown(async () => {
       await Promise.all([...this.#nodes.values()].map((node) => node.end(true)));
@@ -81,7 +84,7 @@ export class MixedCluster {
   }
 
   async #start(id, release) {
-    const node = new MixedNode(id, release, join(this.#folder, id), `zmq+ipc://${join(this.#folder, 'bus')}`, {
+    const node = new MixedNode(id, release, join(this.#folder, id), this.#bus, {
       onAppended: (entry) => this.#appended.add(entry),
       onProblem: (problem) => this.#problems.add(problem),
     });

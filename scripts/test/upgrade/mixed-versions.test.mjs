@@ -2,7 +2,7 @@
 // earlier commit. Run both releases in one cluster of real processes while entries are appended. Each release must read the log, the
 // snapshots and the messages of the other release, and nodes of both releases must be able to lead. `npm run test:upgrade -- COMMIT`
 // chooses the earlier commit.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
@@ -26,7 +26,8 @@ test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: tr
 
 /** Replaces the release of each node, one node at a time, while all nodes append entries. */
 async function roll(t, from, to) {
-  const cluster = new MixedCluster(t);
+  const hasTcp = existsSync(join(former.folder, 'node_modules/@paxakos/transport-tcp'));
+  const cluster = new MixedCluster(t, hasTcp ? 'tcp+unix' : 'zmq+ipc');
   await cluster.startAll(from);
   await cluster.everyoneLeads();
   // The new release can start with a snapshot from the old one.

@@ -17,7 +17,9 @@ function withDependencies(name, packages, found = new Set()) {
 /** Packs the packages of a workspace, which must be built. Returns a folder in which programs can import them. */
 export async function packWorkspace(t, workspace, scratch) {
   const folder = join(scratch, 'consumer');
-  const packages = [...withDependencies('paxakos', publicPackagesOf(workspace))];
+  const all = publicPackagesOf(workspace);
+  // ZeroMQ connects a release to one that has no TCP transport yet.
+  const packages = [...withDependencies('@paxakos/transport-zmq', all, withDependencies('paxakos', all))];
   await packPackages(t, { scratch, consumer: folder, packages });
   copyFileSync(join(root, 'scripts/test/upgrade/upgrade-node.mjs'), join(folder, 'upgrade-node.mjs'));
   return folder;

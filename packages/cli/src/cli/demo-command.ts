@@ -12,7 +12,7 @@ const operationsDefault = 100_000;
 export const busArgument: StringArgDef = {
   type: 'string',
   valueHint: 'ADDRESS',
-  description: `Address of the bus, such as nats://host:4222 or redis://host:6379 (Default: ${busVariable}, or else ZeroMQ)`,
+  description: `Address of the bus, such as nats://host:4222 or redis://host:6379 (Default: ${busVariable}, or else local sockets)`,
 };
 
 /** The `--fast` option of every command that starts a node. */

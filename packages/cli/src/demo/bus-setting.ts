@@ -32,7 +32,7 @@ export class BusSetting {
    * address until its former process has ended.
    */
   get isListenedAt(): boolean {
-    return this.#address === undefined || /^zmq\+/i.test(this.#address);
+    return this.#address === undefined || /^(tcp|zmq)[:+]/i.test(this.#address);
   }
 
   /** Rejects with a `DemoError` if the address is invalid or its package is missing. Does not open the bus. */

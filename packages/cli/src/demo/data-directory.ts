@@ -43,11 +43,11 @@ export class DataDirectory {
   }
 
   /**
-   * The address of the default bus: ZeroMQ over sockets in this directory. The log does not contain the paths of the sockets, so the
+   * The address of the default bus: Unix sockets in this directory. The log does not contain the paths of the sockets, so the
    * directory can be moved while no node is running.
    */
   get busDefault(): string {
-    return `zmq+ipc://${this.#socketFolder.split('/').map(encodeURIComponent).join('/')}`;
+    return `tcp+unix://${this.#socketFolder.split('/').map(encodeURIComponent).join('/')}`;
   }
 
   /**

@@ -98,10 +98,11 @@ test.serial('demo over NATS: reports an untrusted certificate, and accepts it wi
   await job(t, { bus: `${bus}?ca=${encodeURIComponent(files.certificateFile)}`, operations: 100 });
 });
 
-test.serial('demo over ZeroMQ with TCP: completes with one bus address for all nodes', async (t) => {
-  const ports = [await freePort(), await freePort(), await freePort()];
-  await job(t, { bus: `zmq+tcp://${ports.map((port, at) => `n${at + 1}@127.0.0.1:${port}`).join()}` });
-});
+for (const scheme of ['tcp', 'zmq+tcp'])
+  test.serial(`demo over ${scheme}: completes with one bus address for all nodes`, async (t) => {
+    const ports = [await freePort(), await freePort(), await freePort()];
+    await job(t, { bus: `${scheme}://${ports.map((port, at) => `n${at + 1}@127.0.0.1:${port}`).join()}` });
+  });
 
 test.serial(
   'paxakos node: reads the bus address from PAXAKOS_BUS, and continues with data that a demo wrote over a different bus',

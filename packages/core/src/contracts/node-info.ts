@@ -1,6 +1,6 @@
 import type { ClusterId, LifeId, NodeId } from './numbers.ts';
 
-/** A node, with its address if the transport needs one, such as `tcp://10.0.0.1:7000` for ZeroMQ. */
+/** A node, with its address if the transport needs one, such as `tcp://10.0.0.1:7000`. */
 export interface NodeInfo {
   readonly id: NodeId;
   readonly address?: string;

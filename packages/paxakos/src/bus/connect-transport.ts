@@ -1,8 +1,9 @@
 import { InvalidError, type Transport, TransportError } from '@paxakos/core';
-import { loadPackage } from './load-package.ts';
+import { transportFromUrl as tcpTransportFromUrl } from '@paxakos/transport-tcp';
+import { type LoadedPackage, loadPackage } from './load-package.ts';
 import { namedMemoryTransport } from './named-memory-transport.ts';
 
-/** The transport package for each address scheme. Other schemes belong to third-party packages. */
+/** The optional package for each address scheme. Other schemes belong to third-party packages. */
 const packages: Readonly<Record<string, string>> = {
   zmq: '@paxakos/transport-zmq',
   nats: '@paxakos/transport-nats',
@@ -10,19 +11,20 @@ const packages: Readonly<Record<string, string>> = {
   rediss: '@paxakos/transport-redis',
 };
 
-const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, zmq+tcp://0.0.0.0:7000 or memory:';
+const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
 
 /**
  * Creates the transport for a bus address. The node opens the transport when it starts.
  *
- * `nats:` addresses need the package `@paxakos/transport-nats`, and `redis:` addresses need `@paxakos/transport-redis`. The package
- * for `zmq+…:` addresses is installed together with `paxakos`. `memory:NAME` is a network within this process, and each name is a
- * separate network. Any other scheme, such as `foo:` or `foo+x:`, needs the package `paxakos-transport-foo` or
- * `@paxakos/transport-foo`, which must export `transportFromUrl`. These packages can be installed next to `paxakos` or in the
+ * `tcp:` and `tcp+unix:` addresses need no other package. `nats:` addresses need `@paxakos/transport-nats`, `redis:` addresses need
+ * `@paxakos/transport-redis`, and `zmq+…:` addresses need `@paxakos/transport-zmq`. `memory:NAME` is a network within this process,
+ * and each name is a separate network. Any other scheme, such as `foo:` or `foo+x:`, is known only if `paxakos-transport-foo` or
+ * `@paxakos/transport-foo` is installed, and exports `transportFromUrl`. These packages can be installed next to `paxakos` or in the
  * application.
  *
- * @throws `InvalidError` (`PAXAKOS_INVALID`) if the string is not a bus address. The message never includes the password.
- * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the package is missing or does not load. The message says what to install.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if the string is not a bus address, or if its scheme is unknown. The message never
+ * includes the password.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the package is missing or does not load. The message says what to do.
  * @example
  * ```ts
  * const transport = await connectTransport('nats://10.0.0.1:4222');
@@ -33,9 +35,8 @@ export async function connectTransport(address: string): Promise<Transport> {
   if (scheme === 'memory') return namedMemoryTransport(rest);
   // `foo+x:` needs the same package as `foo:`. The package reads the part after `+` itself.
   const [name = ''] = scheme.split('+', 1);
-  const known = Object.hasOwn(packages, name) ? packages[name] : undefined;
-  const names = known === undefined ? [`paxakos-transport-${name}`, `@paxakos/transport-${name}`] : [known];
-  const { name: from, exports } = await loadPackage(names, `${name}:`);
+  if (name === 'tcp') return tcpTransportFromUrl(`${scheme}:${rest}`);
+  const { name: from, exports } = await packageFor(name);
   const { transportFromUrl } = exports;
   if (typeof transportFromUrl !== 'function') {
     throw new TransportError(
@@ -43,6 +44,22 @@ export async function connectTransport(address: string): Promise<Transport> {
     );
   }
   return (await transportFromUrl(`${scheme}:${rest}`)) as Transport;
+}
+
+async function packageFor(scheme: string): Promise<LoadedPackage> {
+  const known = Object.hasOwn(packages, scheme) ? packages[scheme] : undefined;
+  const names = known === undefined ? [`paxakos-transport-${scheme}`, `@paxakos/transport-${scheme}`] : [known];
+  const loaded = await loadPackage(names);
+  if (loaded !== undefined) return loaded;
+  if (known !== undefined)
+    throw new TransportError(`the package for ${scheme}: addresses is not installed: npm install ${known}`);
+  // The message must not name a package: anyone can publish one under the name that a mistyped scheme leads to.
+  throw new InvalidError(
+    'address',
+    scheme,
+    `${remedy}; for a third-party bus, pass its transport instead of an address`,
+    `has the unknown scheme "${scheme}"`,
+  );
 }
 
 function partsOf(address: unknown): readonly [scheme: string, rest: string] {

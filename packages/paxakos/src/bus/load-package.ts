@@ -11,24 +11,26 @@ export interface LoadedPackage {
 }
 
 /**
- * Loads the first package in `names` that is installed, either next to `paxakos` or in the application. `scheme` appears in the error
- * message.
+ * Loads the first package in `names` that is installed, either next to `paxakos` or in the application. Resolves to `undefined` if no
+ * package is installed.
  *
- * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if no package is installed, or if a package does not load. In the first case,
- * the message says which one to install. In the second case, `cause` is the reason.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if a package does not load. `cause` is the reason.
  */
-export async function loadPackage(names: readonly string[], scheme: string): Promise<LoadedPackage> {
+export async function loadPackage(names: readonly string[]): Promise<LoadedPackage | undefined> {
   for (const name of names) {
     const exports = (await importBeside(name)) ?? (await importForApplication(name));
     if (exports !== undefined) return { name, exports };
   }
-  throw new TransportError(
-    `the package for ${scheme} addresses is not installed: npm install ${names.join(', or npm install ')}`,
-  );
+  return undefined;
 }
 
 async function importBeside(name: string): Promise<LoadedPackage['exports'] | undefined> {
   try {
+    // A bundler includes a package only if its name is a literal. Inside `try`, a bundler also accepts that the package is missing.
+    if (name === '@paxakos/transport-nats') return await import('@paxakos/transport-nats');
+    if (name === '@paxakos/transport-redis') return await import('@paxakos/transport-redis');
+    // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
+    if ('bun' in process.versions && !name.startsWith('@paxakos/')) return undefined;
     return (await import(name)) as LoadedPackage['exports'];
   } catch (error) {
     if (isMissing(error, name)) return undefined;
@@ -77,13 +79,23 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
+/** Matches the messages with which Node.js, Bun, Deno and Yarn report a missing package. */
+const missingPackage = /(?:(?:Cannot|Could not) find (?:package|module) '|tried to access )([^\s',]+)/;
+
 /** Returns `true` if the package itself is missing, and `false` if one of its dependencies is. */
 function isMissing(error: unknown, name: string): boolean {
-  const { code, message } = error as NodeJS.ErrnoException;
-  return code === 'ERR_MODULE_NOT_FOUND' && message.startsWith(`Cannot find package '${name}'`);
+  return missingPackage.exec(reasonOf(error))?.[1] === name;
 }
 
+/** The clients of NATS and Redis are CommonJS modules. In an ES module bundle, they need a `require` function. */
+const bundleRemedy = `bundle with --banner:js="import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"`;
+
 function doesNotLoad(name: string, cause: unknown): TransportError {
-  const reason = cause instanceof Error ? cause.message : String(cause);
-  return new TransportError(`${name} is installed, but does not load (${reason}): reinstall it`, { cause });
+  const reason = reasonOf(cause);
+  const remedy = reason.startsWith('Dynamic require') ? bundleRemedy : 'reinstall it';
+  return new TransportError(`${name} is installed, but does not load (${reason}): ${remedy}`, { cause });
+}
+
+function reasonOf(error: unknown): string {
+  return String(isRecord(error) && 'message' in error ? error.message : error);
 }

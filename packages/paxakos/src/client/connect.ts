@@ -35,7 +35,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
   if (typeof mustStop !== 'boolean') throw new InvalidError('stopOnSignals', mustStop, 'pass true or false');
   if (typeof transport === 'string' && /^zmq\+tcp:/i.test(transport) && rest.id === undefined) {
     const remedy =
-      'members reach a client only if their address lists it; list the client there and pass its id, or use another bus';
+      'members reach a client only if their address lists it; list the client there and pass its id, or use tcp://';
     throw new InvalidError('transport', transport, remedy, 'is a zmq+tcp address');
   }
   const start = async (): Promise<Client<Values, E>> => {
