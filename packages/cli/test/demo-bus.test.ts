@@ -18,7 +18,7 @@ test.serial('demo: rejects an invalid or unsuitable bus address in one line', as
     /: address has the unknown scheme "foo": pass a bus address/,
   );
   const port = await freePort();
-  t.regex(await refusal(t, 1, ['--bus', `zmq+tcp://n1@127.0.0.1:${port}`]), /node is "n[23]": add this node, as/);
+  t.regex(await refusal(t, 1, ['--bus', `tcp://n1@127.0.0.1:${port}`]), /node is "n[23]": add this node, as/);
 });
 
 test.serial('demo: if the package for a bus is missing, prints the command that installs it', (t) => {

@@ -14,6 +14,21 @@ test('connect: over tcp, a client needs no id and no address', async (t) => {
   t.is(node.clients.count, 1);
 });
 
+test('startNode: over tcp, refuses a member that has no address, unlike a client', async (t) => {
+  const options = {
+    id: 'b',
+    members: [...members, { id: 'b' }],
+    transport: `tcp://a@127.0.0.1:${await freePort()}`,
+    locks: true,
+  } as const;
+  await t.throwsAsync(startNode(options), {
+    code: 'PAXAKOS_INVALID',
+    message: /node is "b": add this node, as id@host:port/,
+  });
+  await using node = await startNode({ ...options, address: `tcp://127.0.0.1:${await freePort()}` });
+  t.is(node.id, 'b');
+});
+
 test('connect: over zmq+tcp, a client works if the address lists it', async (t) => {
   const transport = `zmq+tcp://a@127.0.0.1:${await freePort()},w@127.0.0.1:${await freePort()}`;
   await using node = await startNode({ id: 'a', members, transport, maps: { config: true } });

@@ -12,6 +12,7 @@ import {
   type Transport,
 } from '@paxakos/core';
 import { fsStorage } from '@paxakos/storage-fs';
+import type { TcpTransport } from '@paxakos/transport-tcp';
 import { connectTransport } from '../bus/connect-transport.ts';
 import type { AddedApis, AddedDecoration, NeedsMet } from './added-decoration.ts';
 import { checkedFlags, type FlagsOf } from './checked-flags.ts';
@@ -134,16 +135,20 @@ async function start(options: AnyOptions): Promise<{ stop(): Promise<unknown> }>
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   const coordination = await loadCoordination({ state, locks, elections, maps });
   const all = [...(await loadFeatures(features as Features)), ...coordination.decorations, ...decorations];
+  const bus = typeof transport === 'string' ? await connectTransport(transport) : transport;
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
     flags: checkedFlags(flags, all),
     state: coordination.state as StateFactory<AnyState>,
-    ...(transport !== undefined && {
-      transport: typeof transport === 'string' ? await connectTransport(transport) : transport,
-    }),
+    ...(bus !== undefined && { transport: bus }),
     ...(storage !== undefined && {
       storage: typeof storage === 'string' ? fsStorage({ directory: storage }) : storage,
     }),
   });
-  return await all.reduce((below, decoration) => below.with(decoration as never), builder).start();
+  const node = await all.reduce((below, decoration) => below.with(decoration as never), builder).start();
+  // The TCP transport takes a process without an address for a client. As a member, such a process would wait for its peers forever.
+  if (typeof transport !== 'string' || !/^tcp:/i.test(transport) || (bus as TcpTransport).address !== undefined)
+    return node;
+  await node.stop();
+  throw new InvalidError('address: node', rest.id, 'add this node, as id@host:port, or set its address option');
 }
