@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
+import { createServer as createTlsServer, type TLSSocket, type Server as TlsServer } from 'node:tls';
 import type { NodeId } from '@paxakos/core/contracts';
 import { listenAt } from './listen-at.ts';
 import type { Endpoint } from './parse-endpoint.ts';
@@ -44,7 +44,12 @@ export class TcpListener {
       this.#accept(socket);
     });
     this.#server.on('connection', (socket: Socket) => this.#beginHandshake(socket));
-    this.#server.on('tlsClientError', (_: Error, socket: Socket) => socket.destroy());
+    this.#server.on('tlsClientError', (_: Error, socket: TLSSocket) => {
+      // Other failures are not reported, because any port scan causes them.
+      if (socket.authorizationError)
+        this.#refused(`the certificate is not trusted (${String(socket.authorizationError)})`);
+      socket.destroy();
+    });
   }
 
   /** Begins to listen. Resolves to the address, which contains the actual port. */

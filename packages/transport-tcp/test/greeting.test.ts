@@ -81,6 +81,7 @@ test('tls: a node can neither send nor listen under a name that its certificate 
   const b = await openPeer(t, 'b', { tls: ofB });
   await refused(await openPeer(t, 'c', { tls: ofA }), b.info, /certificate of the connecting node/);
   await refused(await openPeer(t, 'a', { tls: { ...(await other.issue('a')), ca: ofA.ca } }), b.info, /./);
+  await until(() => b.troubles.some(({ reason }) => reason?.includes('the certificate is not trusted')));
   await refused(await openPeer(t, 'a', { silenceMs: 200 }), b.info, /./);
   const a = await openPeer(t, 'a', { tls: ofA });
   const posing = await openPeer(t, 'c', { tls: ofB });
