@@ -33,6 +33,7 @@ const quiet: Features<AnyState> = {
   ensureLeadership: { intervalMs: quietMs },
   catchUp: { stalledMs: 86_400_000 },
   verify: { intervalMs: Number.POSITIVE_INFINITY },
+  leadership: false,
   delegation: { delegatee: ({ leader, attempts }) => (attempts > 3 ? leader : undefined) },
 };
 

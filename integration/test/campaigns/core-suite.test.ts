@@ -47,6 +47,7 @@ const differences: ReadonlyMap<string, string> = new Map([
 ]);
 
 const lands = 'delegation: an append on a node that does not lead goes to the leader';
+const handsOver = 'leadership: a stopping leader first waits for a successor, which appends a no-op';
 
 /** The tests that pass only if no decoration appends anything, and if each append stays on the node where it is made. */
 const quietOnly: ReadonlyMap<string, string> = new Map([
@@ -81,9 +82,14 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
   ['membership › H30: a minority that missed membership changes commits nothing', lands],
   ['membership › H34: a leader that is removed under load is exiled, and the other nodes continue', lands],
   ['membership › a membership change takes effect even without appends, because the leader adds no-ops', lands],
+  ['members › add: the new member votes once it has started, and the other nodes need no restart', lands],
+  ['starting › join: a new node follows the log, and votes once the log lists it as a member', lands],
+  ['health › append: an aborted append says what it waited for', lands],
+  ['starting › H62: resume: a whole cluster continues from the bytes of its final snapshots', handsOver],
+  ['stop › stop: the final snapshot contains all committed entries', handsOver],
   [
-    'membership › a cluster grows from one node to three and shrinks back to one',
-    'delegation: an append is in doubt if its leader is cut off',
+    'decoration-host › dueTimer: fires at the current due time, even if that time has changed, and ends when the node stops',
+    handsOver,
   ],
   [
     'outdated › H85: no node loses its state if a rolling upgrade in the order cba introduces a new entry type',
