@@ -199,18 +199,18 @@ test('H82: the nodes of a cluster do not all store a snapshot of the same round'
 });
 
 for (const [entries, behaviour, isPostponed] of [
-  [300, 'stores no snapshot until it has caught up', true],
-  [1_500, 'stores a snapshot if its log grows eight times as much as usual', false],
+  [400, 'stores no snapshot until it has caught up', true],
+  [2_000, 'stores a snapshot if its log grows eight times as much as usual', false],
 ] as const) {
   test(`H82: a lagging node ${behaviour}`, async (t) => {
     const cluster = await largeCluster(10);
     cluster.network.cut('c');
-    for (let count = 0; count < entries; count += 1) await cluster.put(`${count % 7}`, 'y'.repeat(150));
+    for (let count = 0; count < entries; count += 1) await cluster.put(`${count % 7}`, 'y'.repeat(100));
     const c = cluster.nodes.get('c') as PaxakosNode<Op, Items>;
     const disk = cluster.disks.get('c') as TestDisk;
     const before = disk.snapshot;
     cluster.network.heal();
-    cluster.network.setAll({ delayMs: 20 });
+    cluster.network.setAll({ delayMs: 80 });
     const { round } = await cluster.clock.run(
       (cluster.nodes.get('a') as PaxakosNode<Op, Items>).append({ id: 'last', type: 'put', key: '', text: '' }),
     );
