@@ -221,6 +221,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   channel(this: void, name: string): Channel;
   /** Returns the channel with the given name for processes that are not members. */
   clientChannel(this: void, name: string): ClientChannel;
+  /** Returns true while this node has bid for leadership, and has neither won nor lost yet. */
+  isBidding(this: void): boolean;
   /** Ends this node's leadership or its bid. Appends that have no round yet fail with a `LostError`. */
   stepDown(this: void): void;
   /** Reports whether this node is cut off from a majority. While it is, its status is `cutOff` instead of `leading` or `following`. */

@@ -67,6 +67,7 @@ export class CoreDecorationHost implements DecorationHost {
     this.sendHeartbeat = this.sendHeartbeat.bind(this);
     this.channel = this.channel.bind(this);
     this.clientChannel = this.clientChannel.bind(this);
+    this.isBidding = this.isBidding.bind(this);
     this.stepDown = this.stepDown.bind(this);
     this.reportCutOff = this.reportCutOff.bind(this);
     this.beforeStop = this.beforeStop.bind(this);
@@ -168,6 +169,11 @@ export class CoreDecorationHost implements DecorationHost {
       send: (id, bytes) => communicator.send([{ id }], { type: 'channel', channel, bytes }),
       onMessage: (listener) => clientChannels.add(channel, listener),
     };
+  }
+
+  isBidding(): boolean {
+    const { bid, mandate } = this.#core.replica;
+    return bid !== undefined && mandate === undefined;
   }
 
   stepDown(): void {

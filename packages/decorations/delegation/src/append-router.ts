@@ -29,6 +29,7 @@ export class AppendRouter {
   #greatest: { readonly number: CoordNum | undefined; readonly at: number } = { number: undefined, at: 0 };
   #guessesUntil = Number.NEGATIVE_INFINITY;
   #guesses = 0;
+  #localAttempts = 0;
 
   constructor(
     host: DecorationHost,
@@ -43,15 +44,24 @@ export class AppendRouter {
     });
     leadership.lax.onChange(({ ranges }) => {
       const number = ranges.at(-1)?.number;
-      if (number !== this.#greatest.number) this.#greatest = { number, at: host.clock.now() };
+      if (number === this.#greatest.number) return;
+      this.#greatest = { number, at: host.clock.now() };
+      // Appends that still wait here would make this node depose the new leader. After `stepDown`, they go to that leader instead.
+      if (this.#localAttempts > 0 && choose === undefined && !this.isLocal) host.stepDown();
     });
+  }
+
+  /** Counts an attempt to append an entry on this node. `change` is 1 when the attempt begins, and -1 when it ends. */
+  countLocalAttempt(change: 1 | -1): void {
+    this.#localAttempts += change;
   }
 
   /** True if this node appends every entry itself, without delegation. */
   get isLocal(): boolean {
     const { status } = this.#host.node;
     if (status === 'failed' || status === 'stopped') return true;
-    return this.#choose === undefined && (status === 'leading' || this.leader === undefined);
+    // `trackLeadership` does not show this node's own bid, so `leader` may name a candidate that has already lost to this node.
+    return this.#choose === undefined && (status === 'leading' || this.leader === undefined || this.#host.isBidding());
   }
 
   /** Another node that leads or seems to lead; `undefined` if none is known. */
@@ -71,6 +81,11 @@ export class AppendRouter {
     if (lax.leader === strict.leader) return lax.leader;
     const last = strict.ranges.at(-1);
     return strict.leader !== undefined && (last?.lastDirectiveAt ?? 0) > this.#greatest.at ? strict.leader : lax.leader;
+  }
+
+  /** The greatest coordination number that this node has seen. It changes with each new bid. */
+  get lastBid(): CoordNum | undefined {
+    return this.#greatest.number;
   }
 
   /** Returns true if appends for the leader may stay with this peer. */
@@ -110,7 +125,8 @@ export class AppendRouter {
 
   get #mayGuess(): boolean {
     const { clock, node } = this.#host;
-    return (node.status === 'following' || node.status === 'lagging') && clock.now() < this.#guessesUntil;
+    const isFollower = (node.status === 'following' || node.status === 'lagging') && !this.#host.isBidding();
+    return isFollower && clock.now() < this.#guessesUntil;
   }
 
   #ask(context: DelegateeContext): NodeId | undefined {

@@ -5,6 +5,7 @@ import {
   type AppendFunction,
   type AppendOptions,
   type Commit,
+  type CoordNum,
   type DecorationHost,
   InvalidError,
   isPaxakosError,
@@ -86,6 +87,8 @@ export class DelegatedAppend {
   readonly #startedAt: number;
   #attempts = 0;
   #redirects = 0;
+  /** The delegatee that last named another leader during this attempt, and the last bid at that time. */
+  #refused: { readonly peer: NodeId; readonly bid: CoordNum | undefined } | undefined;
   /** The error of the last attempt that failed. */
   #lastError: AppendError | undefined;
   readonly #attempt: Attempt;
@@ -167,6 +170,7 @@ export class DelegatedAppend {
       }
       await this.#pause(result.error);
       this.#redirects = 0;
+      this.#refused = undefined;
       destination = this.#choose(result.error);
     }
   }
@@ -185,6 +189,7 @@ export class DelegatedAppend {
       return this.#ask(context.error, context.attempts);
     };
     const { ticket } = this.#attempt;
+    this.#router.countLocalAttempt(1);
     try {
       return await this.#next(this.#entry, Object.assign({}, this.#options, { retry }, ticket && { session: ticket }));
     } catch (error) {
@@ -192,6 +197,8 @@ export class DelegatedAppend {
       if (error.code === 'PAXAKOS_ABORTED')
         throw this.#lastError === undefined ? error : new AbortedError(error.effect, error.cause, this.#lastError);
       return { error: error.effect === 'none' ? error : this.#inDoubt(error) };
+    } finally {
+      this.#router.countLocalAttempt(-1);
     }
   }
 
@@ -220,8 +227,7 @@ export class DelegatedAppend {
       case 'left':
       case 'moved':
         if (result.type === 'left') this.#doubt ??= result.error;
-        this.#redirects += 1;
-        return { destination: this.#redirects > redirectsMax ? undefined : this.#choose(undefined) };
+        return this.#move();
       case 'failed': {
         const { error } = result;
         if (!isAppendError(error)) throw error;
@@ -229,6 +235,18 @@ export class DelegatedAppend {
         return destination.mustLead ? this.#redirect(destination, error) : { error };
       }
     }
+  }
+
+  /** Returns the next destination after the previous one has ceased to be the likely leader. */
+  #move(): { readonly error: AppendError } | { readonly destination: Destination | undefined } {
+    const destination = this.#choose(undefined);
+    const refused = this.#refused;
+    // Without a new bid, that delegatee would only name the same wrong leader again.
+    if (destination === undefined || (destination.peer === refused?.peer && this.#router.lastBid === refused.bid))
+      return { destination: undefined };
+    this.#redirects += 1;
+    // If the leader changes this often, a bid of this node would only make matters worse.
+    return this.#redirects > redirectsMax ? { error: new LostError('none', destination.peer) } : { destination };
   }
 
   /** Handles an attempt whose effect is unknown. Returns the error for the retry policy. Throws if another attempt is not safe. */
@@ -250,13 +268,14 @@ export class DelegatedAppend {
     if (unable.has(error.code)) return { destination: undefined };
     if (error.code !== 'PAXAKOS_LOST') return { error };
     const named = (error as LostError).leader;
-    // The error names the last bidder, whose bid may have failed. If that bidder is the delegatee or the local node, it is certainly not
-    // the leader.
+    // The error names the last leader that the delegatee has seen. If that is the delegatee or the local node, it certainly no longer
+    // leads.
     const leader = named === destination.peer || named === this.#host.node.id ? this.#router.leader : named;
     this.#redirects += 1;
     if (leader === undefined || leader === this.#host.node.id || leader === destination.peer)
       return { destination: undefined };
     if (this.#redirects > redirectsMax || this.#sender.isGone(leader)) return { error };
+    this.#refused = { peer: destination.peer, bid: this.#router.lastBid };
     return { destination: { peer: leader, mustLead: true } };
   }
 

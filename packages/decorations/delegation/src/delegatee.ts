@@ -165,9 +165,10 @@ export class Delegatee {
   }
 
   #optionsOf({ leadership, mustLead, from, to, ticket }: AppendItem): AppendOptions {
-    const { node } = this.#host;
-    // An append that was meant for the leader may acquire leadership here only if no other node is known to lead.
-    const mayAcquire = !mustLead || (node.leader === node.id && this.#leader() === undefined);
+    const { node, isBidding } = this.#host;
+    // An append that was meant for the leader may start a bid here only if no other node is known to lead. It waits for a bid that is in
+    // progress, because its sender would otherwise send it back and forth, or depose this node.
+    const mayAcquire = !mustLead || isBidding() || (node.leader === node.id && this.#leader() === undefined);
     const round = { ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
     const isRanged = from !== undefined || to !== undefined;
     return {

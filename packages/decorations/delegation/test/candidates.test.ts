@@ -1,7 +1,7 @@
 // Goal: appends still go to the leader after the bid of another node has failed. Method: voters that support one node only.
 import { type AppendFunction, indefinitely, never, type Voter } from '@paxakos/core';
 import test from 'ava';
-import { TestCluster } from './test-cluster.ts';
+import { ledCluster, TestCluster } from './test-cluster.ts';
 import { add, type Op } from './test-state.ts';
 
 /** Supports only `a` as a candidate. */
@@ -52,5 +52,83 @@ test('delegation: an append that begins while there is no leader goes to the nex
   t.is(cluster.landed.at(-1)?.at, 'a');
   await cluster.level();
   t.is(await cluster.count('c', entry.id), 1);
+  await cluster.stopAll();
+});
+
+/** Returns a cluster whose leader `a` has died, and in which messages take 50 ms. Also returns the ids of the next leaders. */
+async function leaderlessCluster(): Promise<{ cluster: TestCluster; elected: string[] }> {
+  const cluster = await ledCluster();
+  cluster.kill('a');
+  cluster.network.setAll({ delayMs: 50 });
+  const elected: string[] = [];
+  for (const node of cluster.nodes)
+    node.on('statusChange', ({ to }) => {
+      if (to === 'leading') elected.push(node.id);
+    });
+  return { cluster, elected };
+}
+
+test('delegation: a candidate holds the appends of other nodes until it has won', async (t) => {
+  const { cluster, elected } = await leaderlessCluster();
+  // The promise of `c` is lost, so the append reaches `b` during its bid.
+  cluster.network.link('c', 'b').set({ loss: 1 });
+  const bid = cluster.bid('b');
+  await cluster.clock.pass(60);
+  cluster.network.link('c', 'b').set({ loss: 0, delayMs: 1 });
+  cluster.network.link('b', 'c').set({ delayMs: 1 });
+  await cluster.append('c', add(), { retry: never });
+  await cluster.clock.run(bid);
+  t.deepEqual(
+    cluster.landed.map(({ at }) => at),
+    ['b'],
+  );
+  t.deepEqual(elected, ['b']);
+  await cluster.stopAll();
+});
+
+test('delegation: a candidate keeps its own appends, although it has seen an earlier bid', async (t) => {
+  const { cluster, elected } = await leaderlessCluster();
+  cluster.network.link('c', 'b').set({ loss: 1 });
+  cluster.bid('b', { retry: never }).catch(() => {});
+  await cluster.clock.pass(100);
+  cluster.network.link('c', 'b').set({ loss: 0 });
+  const bid = cluster.bid('c');
+  await cluster.clock.pass(1);
+  const append = cluster.node('c').append(add());
+  t.is(cluster.node('c').delegation.inFlight, 0);
+  await cluster.clock.run(Promise.all([bid, append]));
+  t.deepEqual(elected, ['c']);
+  await cluster.stopAll();
+});
+
+test('delegation: an append that waits for a bid of its own node does not depose a new leader', async (t) => {
+  const cluster = new TestCluster();
+  for (const id of cluster.ids) await cluster.start(id, id === 'c' ? { tuning: { backoffMs: 1_000 } } : {});
+  await cluster.lead('c');
+  // A leader that steps down does not bid again for at least 500 ms.
+  cluster.stepDown('c');
+  const append = cluster.node('c').append(add());
+  await cluster.clock.pass(100);
+  t.deepEqual(
+    cluster.landed.map(({ at }) => at),
+    ['c'],
+  );
+  await cluster.clock.run(Promise.all([cluster.bid('b'), append]));
+  await cluster.clock.pass(3_000);
+  t.is(cluster.node('b').status, 'leading');
+  await cluster.stopAll();
+});
+
+test('delegation: an append does not go back and forth between a failed candidate and a dead leader', async (t) => {
+  const { cluster, elected } = await leaderlessCluster();
+  cluster.network.link('c', 'b').set({ loss: 1 });
+  await cluster.clock.failure(cluster.bid('b', { retry: never }));
+  cluster.network.link('c', 'b').set({ loss: 0 });
+  await cluster.append('c', add(), { retry: never });
+  t.deepEqual(
+    cluster.landed.map(({ at }) => at),
+    ['b', 'c'],
+  );
+  t.deepEqual(elected, ['c']);
   await cluster.stopAll();
 });

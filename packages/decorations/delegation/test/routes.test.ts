@@ -165,7 +165,7 @@ test('AppendRouter: a lagging node chooses the node with the greatest coordinati
     onChange: () => () => {},
   };
   const router = new AppendRouter(
-    { node, clock: { now: () => 0 }, onEvent: () => {} } as never,
+    { node, clock: { now: () => 0 }, onEvent: () => {}, isBidding: () => false } as never,
     { lax: suspended, strict: suspended },
     undefined,
   );

@@ -3,6 +3,7 @@ import {
   type AppendOptions,
   type Channel,
   createNode,
+  type DecorationHost,
   defineDecoration,
   type NodeOptions,
   type PaxakosEvent,
@@ -41,7 +42,7 @@ export interface Landed {
 export class TestCluster extends RunningCluster<Ledger, { readonly delegation: Delegation }, StartOptions> {
   /** The appends that have reached the layers below the `delegation` decoration, on any node. */
   readonly landed: Landed[] = [];
-  readonly #appendNoop = new Map<string, () => Promise<unknown>>();
+  readonly #hosts = new Map<string, Pick<DecorationHost, 'appendNoop' | 'stepDown'>>();
   /** Called for each frame that is sent. Returns false to drop it. */
   onFrame: (from: string, to: string, frame: Uint8Array) => boolean = () => true;
 
@@ -69,8 +70,8 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
     const events: PaxakosEvent<Op>[] = [];
     const landing = defineDecoration()({
       name: 'landing',
-      install: ({ aroundAppend, appendNoop }) => {
-        this.#appendNoop.set(id, appendNoop);
+      install: ({ aroundAppend, appendNoop, stepDown }) => {
+        this.#hosts.set(id, { appendNoop, stepDown });
         aroundAppend((next) => {
           const inner = below(next);
           return (entry, appendOptions) => {
@@ -120,7 +121,16 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
 
   /** Makes a node lead, although the application appends nothing. */
   async elect(id: string): Promise<void> {
-    await this.clock.run(this.#appendNoop.get(id)?.() ?? Promise.reject(new Error(`${id} is not running`)));
+    await this.clock.run(this.bid(id));
+  }
+
+  /** Makes a node bid for leadership. Resolves when the node has committed a no-op. */
+  bid(id: string, options?: AppendOptions): Promise<unknown> {
+    return this.#hosts.get(id)?.appendNoop(options) ?? Promise.reject(new Error(`${id} is not running`));
+  }
+
+  stepDown(id: string): void {
+    this.#hosts.get(id)?.stepDown();
   }
 
   /** Makes a node lead, and waits until the others know. */
