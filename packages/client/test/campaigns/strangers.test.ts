@@ -5,7 +5,7 @@ import { randomId, TicketIssuer } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import fc from 'fast-check';
 import { type ClientMessage, decodeClientMessage, encodeClientMessage } from '../../src/wire/client-message.ts';
-import { decodeMemberMessage, type MemberMessage } from '../../src/wire/member-message.ts';
+import { decodeMemberMessage, encodeMemberMessage, type MemberMessage } from '../../src/wire/member-message.ts';
 import { type ClientCluster, startedCluster } from '../client-cluster.ts';
 
 /** Opens a process that sends to member a. It names the cluster only if `isPinned` is true. */
@@ -28,10 +28,10 @@ async function stranger(cluster: ClientCluster, id: string, isPinned = true) {
     await cluster.clock.pass(5);
     return received.splice(0);
   };
-  return { post, send };
+  return { communicator, post, send };
 }
 
-function appendOf(cluster: ClientCluster, stamp = 0): ClientMessage {
+function appendOf(cluster: ClientCluster, stamp = 0, entry: object = { type: 'add', amount: 1 }): ClientMessage {
   const ticket = new TicketIssuer(cluster.random, cluster.node('a').round, true).next();
   return {
     type: 'append',
@@ -40,7 +40,7 @@ function appendOf(cluster: ClientCluster, stamp = 0): ClientMessage {
     stamp,
     ticket,
     entryId: 'x',
-    payload: jsonCodec.encode({ type: 'add', amount: 1 }),
+    payload: jsonCodec.encode(entry),
   };
 }
 
@@ -85,6 +85,26 @@ test('P11: a copy of an append that has failed without effect never takes effect
   t.is(cluster.node('a').clients.count, 0);
   await send(append);
   t.is(await cluster.sumAt('a'), 0);
+});
+
+test('P13: a member refuses an entry of locks if the locks are switched off', async (t) => {
+  const cluster = await startedCluster(7, { flags: { locks: false, elections: false } });
+  const { send } = await stranger(cluster, 'w');
+  const stamp = (await send({ type: 'hello' }))[0]?.stamp;
+  const { round } = cluster.node('a');
+  const answers = await send(appendOf(cluster, stamp, { type: 'lease/end', session: 's' }));
+  t.like(answers, [{ answer: { error: { code: 'PAXAKOS_INVALID', effect: 'none' } } }]);
+  t.is(cluster.node('a').round, round);
+});
+
+test('P13: a client ignores the messages of another client', async (t) => {
+  const cluster = await startedCluster();
+  const client = await cluster.connect('w');
+  const { communicator } = await stranger(cluster, 'v');
+  const bytes = encodeMemberMessage({ type: 'welcome', applied: 1e9, stamp: 0, isServing: true, members: [] });
+  communicator.send([{ id: 'w' }], { type: 'channel', channel: 'clients/clients/calls', bytes });
+  await cluster.clock.pass(5);
+  t.is(await cluster.clock.run(client.maps.config.get('k', { consistency: 'stale' })), undefined);
 });
 
 test('P14: a member limits the number and the size of the requests, and frees them when their client is silent', async (t) => {

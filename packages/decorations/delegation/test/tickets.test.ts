@@ -80,3 +80,22 @@ test('delegation: a node whose session has expired begins a new one, and the cal
   t.is(await cluster.count('b', entry.id), 1);
   await cluster.stopAll();
 });
+
+test("delegation: an append does not report that the caller's ticket has expired if an earlier attempt may have used it", async (t) => {
+  const cluster = await usedCluster();
+  const ticket = (await cluster.clock.run(cluster.node('b').session())).next();
+  cluster.onFrame = (_, to) => to !== 'b';
+  const entry = add();
+  // The second attempt begins after the session has expired.
+  const retry = ({ attempts }: { readonly attempts: number }): number | undefined =>
+    attempts === 1 ? 10_000 : undefined;
+  const append = cluster.node('b').append(entry, { session: ticket, retry });
+  const failure = append.catch((error: unknown) => error);
+  await cluster.clock.pass(3_000);
+  await expireSessions(cluster, 'a');
+  // The node gets the leader's answer, but not the log.
+  cluster.onFrame = (_, to, frame) => to !== 'b' || Buffer.from(frame).includes('delegation');
+  t.like(await cluster.clock.run(failure), { code: 'PAXAKOS_DECORATION', effect: 'unknown' });
+  t.is(await cluster.count('a', entry.id), 1);
+  await cluster.stopAll();
+});
