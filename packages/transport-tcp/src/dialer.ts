@@ -5,15 +5,18 @@ import type { NodeId } from '@paxakos/core/contracts';
 import { FrameQueue } from './frame-queue.ts';
 import type { Endpoint } from './parse-endpoint.ts';
 import { sharedLookup } from './shared-lookup.ts';
-import { frameBytesMax, type TcpConnection } from './tcp-connection.ts';
+import type { TcpConnection } from './tcp-connection.ts';
 import type { TcpContext } from './tcp-context.ts';
 
 /** The first and the longest pause between two attempts to connect, in milliseconds. */
 const retryMsMin = 20;
 const retryMsMax = 1_000;
 
-/** The maximum size of the frames that wait for a peer that is down, in bytes. Most of them are outdated when it is back. */
-const downBytesMax = 2 * frameBytesMax;
+/**
+ * The maximum size of the frames that wait for a peer that is down, in bytes, unless a single frame is larger. A restarted node fetches the
+ * entries that it has missed much faster than it could handle the outdated frames.
+ */
+const downBytesMax = 32_768;
 
 /** The maximum number of different reasons to report for one outage. */
 const reasonsMax = 8;
@@ -54,8 +57,8 @@ export class Dialer {
     const bytesMax = this.#isReportedDown ? downBytesMax : options.queuedBytesMax;
     if (this.#queue.add(frame, bytesMax)) return;
     // The newest frames are the most useful ones.
-    trouble.dropped(this.#id, this.#queue.take().length, 'the peer is not connected');
-    this.#queue.add(frame, bytesMax);
+    if (this.#queue.size > 0) trouble.dropped(this.#id, this.#queue.take().length, 'the peer is not connected');
+    this.#queue.add(frame, Number.POSITIVE_INFINITY);
   }
 
   /** Ends the pause between two attempts, because the peer has shown that it is running. */
