@@ -46,6 +46,40 @@ export function measure(target: BenchTarget, loads: readonly BenchLoad[]): Promi
   });
 }
 
+/** The number of turns that do not count, because the compiler is still optimising the code. */
+const warmUpTurns = 3;
+
+/**
+ * Measures several clusters that run at the same time. The clusters take short turns, so that a busy period of the machine affects all of
+ * them alike. Resolves to the results by target, turn and load.
+ */
+export function measureInTurns(
+  targets: readonly BenchTarget[],
+  loads: readonly BenchLoad[],
+  turns: number,
+  leaders: readonly Runner[] = [],
+): Promise<BenchResult[][][]> {
+  const next = targets[leaders.length];
+  if (next === undefined) return takeTurns(leaders, loads, turns);
+  return withNodes(next, 'bare', ([leader]) => measureInTurns(targets, loads, turns, [...leaders, leader as Runner]));
+}
+
+async function takeTurns(
+  leaders: readonly Runner[],
+  loads: readonly BenchLoad[],
+  turns: number,
+): Promise<BenchResult[][][]> {
+  const results = leaders.map(() => Array.from({ length: warmUpTurns + turns }, (): BenchResult[] => []));
+  for (let turn = 0; turn < warmUpTurns + turns; turn += 1)
+    for (const load of loads)
+      for (const place of leaders.keys()) {
+        // The order rotates, because the first cluster of a load follows a different load.
+        const index = (place + turn) % leaders.length;
+        results[index]?.[turn]?.push(await (leaders[index] as Runner).run(load));
+      }
+  return results.map((ofLeader) => ofLeader.slice(warmUpTurns));
+}
+
 /** The time to wait before the measurement, so that the nodes can elect a leader, in milliseconds. */
 const settleMs = 5_000;
 

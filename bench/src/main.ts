@@ -1,5 +1,5 @@
 import type { BusName } from './bench-bus.ts';
-import { measure, measureIdle } from './bench-cluster.ts';
+import { measure, measureIdle, measureInTurns } from './bench-cluster.ts';
 import type { BenchLoad, BenchResult } from './bench-node.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { printHandOver } from './print-hand-over.ts';
@@ -10,7 +10,7 @@ import type { NodeUsage } from './usage-meter.ts';
 const rawFrames = 200_000;
 
 /** The number of measurements of which the table shows the median. */
-const tableTurns = 3;
+const tableTurns = 15;
 
 function loadsOf(scale: number): readonly BenchLoad[] {
   return [
@@ -49,16 +49,12 @@ async function printIdle(options: BenchOptions): Promise<void> {
 async function printTable(buses: readonly BusName[], { isDurable, scale }: BenchOptions): Promise<void> {
   console.log(`| bus | frames | 1 in flight: median | p99 | 16 in flight | 256 in flight | raw client | 256 : raw |`);
   console.log('| --- | --- | --- | --- | --- | --- | --- | --- |');
-  const rows = buses.flatMap((bus) =>
-    [false, true].map((isAuthenticated) => ({ bus, isAuthenticated, runs: [] as (readonly BenchResult[])[] })),
-  );
-  // The buses take turns, so that a busy period of the machine does not affect only one of them.
-  for (let turn = 0; turn < tableTurns; turn += 1)
-    for (const { bus, isAuthenticated, runs } of rows)
-      runs.push(await measure({ bus, isAuthenticated, isDurable }, loadsOf(scale / tableTurns)));
+  const targets = buses.flatMap((bus) => [false, true].map((isAuthenticated) => ({ bus, isAuthenticated, isDurable })));
+  const results = await measureInTurns(targets, loadsOf(scale / tableTurns), tableTurns);
   const raws = new Map<BusName, number>();
   for (const bus of buses) raws.set(bus, await rawRate(bus, rawFrames * scale));
-  for (const { bus, isAuthenticated, runs } of rows) {
+  for (const [index, { bus, isAuthenticated }] of targets.entries()) {
+    const runs = results[index] as readonly (readonly BenchResult[])[];
     const median = (load: number, figure: 'medianMs' | 'p99Ms' | 'perSecond'): number =>
       runs.map((run) => (run[load] as BenchResult)[figure]).sort((a, b) => a - b)[tableTurns >> 1] as number;
     const raw = raws.get(bus) as number;

@@ -4,6 +4,7 @@ import type { Mix, MixResult } from './bench-node.ts';
 import type { Pace } from './run-paced.ts';
 
 const inFlight = 256;
+const turns = 10;
 const appendLoads: readonly (readonly [string, Pace])[] = [
   ['2,000/s offered', { inFlight, perSecond: 2_000 }],
   [`${inFlight} in flight`, { inFlight }],
@@ -25,20 +26,25 @@ export function printReads(target: BenchTarget, ms: number): Promise<void> {
     await runMix(nodes, { inFlight }, [{ inFlight }, { inFlight }, { inFlight }], ms);
     console.log('| appends | reads | reads/s | appends/s | share of the rate without reads | changes of leader |');
     console.log('| --- | --- | --- | --- | --- | --- |');
-    for (const [appendName, appends] of appendLoads) {
-      let alone: number | undefined;
-      for (const [readName, reads] of readLoads) {
-        const results = await runMix(nodes, appends, reads, ms);
-        const sum = (of: (result: MixResult) => number | undefined): number =>
-          Math.round(results.reduce((total, result) => total + (of(result) ?? 0), 0));
-        const rate = sum((result) => result.appends?.perSecond);
-        alone ??= rate;
-        const figures = [sum((result) => result.reads?.perSecond), rate, `${Math.round((rate / alone) * 100)} %`];
-        console.log(`| ${[appendName, readName, ...figures, sum(({ elected }) => elected)].join(' | ')} |`);
-      }
-    }
+    for (const [name, appends] of appendLoads) await printRows(nodes, name, appends, ms);
     await printLoneRead(nodes, ms);
   });
+}
+
+/** Prints one row for each load of reads. The loads take short turns, so that a busy period of the machine affects all of them alike. */
+async function printRows(nodes: readonly Runner[], appendName: string, appends: Pace, ms: number): Promise<void> {
+  const rows = readLoads.map(([readName, reads]) => ({ readName, reads, results: [] as MixResult[] }));
+  for (let turn = 0; turn < turns; turn += 1)
+    for (const { reads, results } of rows) results.push(...(await runMix(nodes, appends, reads, ms / turns)));
+  let alone: number | undefined;
+  for (const { readName, results } of rows) {
+    const sum = (of: (result: MixResult) => number | undefined): number =>
+      results.reduce((total, result) => total + (of(result) ?? 0), 0);
+    const rateOf = (load: 'appends' | 'reads'): number => Math.round(sum((result) => result[load]?.perSecond) / turns);
+    alone ??= rateOf('appends');
+    const figures = [rateOf('reads'), rateOf('appends'), `${Math.round((rateOf('appends') / alone) * 100)} %`];
+    console.log(`| ${[appendName, readName, ...figures, sum(({ elected }) => elected)].join(' | ')} |`);
+  }
 }
 
 async function leaderFirst(nodes: readonly Runner[]): Promise<readonly Runner[]> {
