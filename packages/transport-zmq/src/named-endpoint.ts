@@ -1,6 +1,8 @@
 import { lookup } from 'node:dns';
 import { isIP } from 'node:net';
 
+const recheckMs = 5_000;
+
 /** The settings and callbacks of a named endpoint. */
 export interface NamedEndpointParts {
   readonly reconnectMs: number;
@@ -27,6 +29,7 @@ export class NamedEndpoint {
   #isResolving = false;
   #failures = 0;
   #timer: NodeJS.Timeout | undefined;
+  #recheckTimer: NodeJS.Timeout | undefined;
 
   /** Returns undefined if the endpoint contains no host name. */
   static of(endpoint: string, parts: NamedEndpointParts): NamedEndpoint | undefined {
@@ -57,6 +60,7 @@ export class NamedEndpoint {
   noteDown(): void {
     if (this.#state === 'closed' || this.#timer !== undefined) return;
     this.#state = 'down';
+    clearInterval(this.#recheckTimer);
     const { reconnectMs, reconnectMsMax } = this.#parts;
     const delayMs = Math.min(reconnectMs * 2 ** this.#failures, Math.max(reconnectMs, reconnectMsMax));
     this.#failures += 1;
@@ -67,21 +71,25 @@ export class NamedEndpoint {
     }, delayMs).unref();
   }
 
+  /** Records a working connection. The name is still resolved at intervals, because another node may have taken over the address. */
   noteUp(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#state = 'up';
     this.#failures = 0;
+    clearInterval(this.#recheckTimer);
+    this.#recheckTimer = setInterval(() => this.resolve(), recheckMs).unref();
   }
 
   close(): void {
     clearTimeout(this.#timer);
+    clearInterval(this.#recheckTimer);
     this.#state = 'closed';
   }
 
   #onAnswer(addresses: readonly string[]): void {
     this.#endpoints = addresses.map((ip) => `tcp://${ip.includes(':') ? `[${ip}]` : ip}:${this.#port}`);
-    if (this.#state === 'down' && !this.#endpoints.includes(this.current ?? '')) this.#next();
+    if (this.#state !== 'closed' && !this.#endpoints.includes(this.current ?? '')) this.#next();
   }
 
   #onError({ code, message }: NodeJS.ErrnoException): void {
