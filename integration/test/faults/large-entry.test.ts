@@ -2,9 +2,9 @@
 // other appends continue (H83). Method: three nodes with the default features of `startNode`, in this process, over a bus without a
 // broker, and with a proxy in front of each node. Over Redis, many large entries must not overflow the buffers of the server.
 import { freePort, type RedisServer, TcpProxy } from '@paxakos/servers';
-import { freshId, until } from '@paxakos/testing';
+import { freshId, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
-import { indefinitely, isPaxakosError, type LogEntry, type State, startNode, type Transport } from 'paxakos';
+import { backoff, isPaxakosError, type LogEntry, type State, startNode, type Transport } from 'paxakos';
 import { brokers } from './fault-brokers.ts';
 import { directBuses } from './fault-buses.ts';
 
@@ -108,11 +108,21 @@ test.serial(
     const nodes = await Promise.all(members.map(({ id }) => startNode({ id, members, state, transport: server.url })));
     for (const node of nodes) t.teardown(() => node.stop());
     await nodes[0]?.append(op());
+    await until('one node leads', () => nodes.some(({ status }) => status === 'leading'));
+    const options = { retry: backoff({ elapsedMsMax: livenessMs }) };
+    const follower = nodes.find(({ status }) => status !== 'leading') as (typeof nodes)[number];
+    const alone = await Promise.allSettled([follower.append(op('x'.repeat(largeBytes)), options)]);
     const sizes = [largeBytes, ...Array.from({ length: 60 }, () => 100_000)];
-    const options = { retry: indefinitely() };
     const appends = nodes.flatMap((node) => sizes.map((bytes) => node.append(op('x'.repeat(bytes)), options)));
-    const commits = await Promise.all(appends);
+    const results = [...alone, ...(await Promise.allSettled(appends))];
+    t.notRegex(server.output, brokers.Redis.cutOff);
+    const rejections = results.flatMap((result) => (result.status === 'rejected' ? [String(result.reason)] : []));
+    t.deepEqual(rejections, []);
+    const commits = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
     t.is(new Set(await Promise.all(commits.map((commit) => commit.applied()))).size, commits.length);
+    for (const node of nodes) {
+      t.is(await node.read(({ value }) => value, { consistency: 'linearizable' }), 1 + commits.length);
+    }
     t.notRegex(server.output, brokers.Redis.cutOff);
   },
 );
