@@ -31,15 +31,27 @@ export async function checkServer(redis: Redis, server: string, isSharded: boole
   }
 }
 
+/** Returns true if the server has refused a command because the connection is not logged in. */
+export function demandsLogin(error: unknown): error is Error {
+  return error instanceof Error && error.message.startsWith('NOAUTH');
+}
+
 /** Resolves to true if the server says that it is a replica. A replica does not pass published messages on to other servers. */
 export async function isReplica(redis: Redis): Promise<boolean> {
   const { role } = await helloOf(redis);
   return role === 'replica';
 }
 
-/** Returns the information that a server provides about itself. The user needs no permission for `HELLO`. */
+/**
+ * Returns the information that a server provides about itself. The user needs no permission for `HELLO`. Rejects only if the server
+ * demands a login.
+ */
 async function helloOf(redis: Redis): Promise<Readonly<Record<string, string | undefined>>> {
-  const reply: unknown = await redis.call('HELLO').catch(() => []);
+  // Redis 6.0 requires the protocol version. Any version but the negotiated one would switch the protocol of the connection.
+  const reply: unknown = await redis.call('HELLO', redis.condition?.protocol ?? 2).catch((error: unknown) => {
+    if (demandsLogin(error)) throw error;
+    return [];
+  });
   const words = Array.isArray(reply) ? reply.map(String) : [];
   return Object.fromEntries(words.flatMap((word, index) => (index % 2 === 0 ? [[word, words[index + 1]]] : [])));
 }

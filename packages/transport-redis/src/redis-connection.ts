@@ -1,5 +1,6 @@
 import { TransportError } from '@paxakos/core/contracts';
 import { Redis, type RedisOptions } from 'ioredis';
+import { demandsLogin } from './check-server.ts';
 import type { ConnectionTarget } from './connection-target.ts';
 import type { ReadCredentials } from './credentials.ts';
 import { redactArguments } from './redact-arguments.ts';
@@ -23,6 +24,8 @@ const silentProbesMax = 3;
 const retryMsMin = 20;
 const retryMsMax = 500;
 const credentialsMsMax = 10_000;
+const connectMsMin = 3_000;
+const connectMsMax = 30_000;
 
 /** A connection that always reconnects. It sends probes to detect a server that no longer answers. */
 export class RedisConnection {
@@ -52,7 +55,7 @@ export class RedisConnection {
       ...fixedOptions,
       // The ready check waits until the server has loaded its data, but channels work before that. With sentinels, the check is
       // needed, because it also verifies that the server has the expected role.
-      enableReadyCheck: (options.sentinels ?? null) !== null,
+      enableReadyCheck: hasSentinels(options),
     });
     this.redis = redis;
     redis.on('ready', () => this.#onReady());
@@ -105,12 +108,15 @@ export class RedisConnection {
     const ended = new Promise<void>((resolve) => {
       redis.once('end', resolve);
     });
-    redis.disconnect();
+    // If the socket is already closed, `disconnect` starts a timer that keeps the process alive. With sentinels, the call is still
+    // needed, because it also closes the connections to them.
+    if (isOpen || hasSentinels(redis.options)) redis.disconnect();
     if (isOpen) await ended;
   }
 
   #onReady(): void {
     this.#wasReady = true;
+    this.redis.options.connectTimeout = connectMsMin;
     this.#prepare();
   }
 
@@ -126,15 +132,32 @@ export class RedisConnection {
         this.#callbacks.onChange();
       },
       (error: unknown) => {
-        if (isCurrent()) this.#onError(error);
+        if (!isCurrent()) return;
+        this.#onError(error);
+        this.#renewLogin(error);
       },
     );
   }
 
   #onError(error: unknown): void {
     this.#failure = error instanceof Error && error.message !== '' ? redactArguments(error.message) : undefined;
+    if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
     this.#callbacks.onError(error);
     this.followRedirect(error);
+  }
+
+  /** The timeout includes the DNS lookup. With a fixed timeout, a slow resolver would make every attempt fail. */
+  #extendConnectTimeout(): void {
+    const { options } = this.redis;
+    options.connectTimeout = Math.min((options.connectTimeout ?? connectMsMin) * 2, connectMsMax);
+  }
+
+  /**
+   * Reconnects if the server demands a login, because only a new connection reads the password again. `NOPERM` needs no new
+   * connection: the user stays the same, and new permissions apply to open connections.
+   */
+  #renewLogin(error: unknown): void {
+    if (demandsLogin(error)) this.reconnect(redactArguments(error.message));
   }
 
   /** If the error says that another server now serves the channels, reconnects to that server. */
@@ -182,10 +205,20 @@ export class RedisConnection {
     if (this.#silentProbes > silentProbesMax + (this.#callbacks.graceSeconds?.() ?? 0)) {
       this.reconnect('it does not answer');
     } else if (redis.status !== 'ready') return;
-    else if (this.downReason === undefined)
-      this.#callbacks.probe(redis).catch((error: unknown) => this.followRedirect(error));
+    else if (this.downReason === undefined) this.#probe();
     else this.#prepare();
   }
+
+  #probe(): void {
+    this.#callbacks.probe(this.redis).catch((error: unknown) => {
+      this.followRedirect(error);
+      this.#renewLogin(error);
+    });
+  }
+}
+
+function hasSentinels({ sentinels }: RedisOptions): boolean {
+  return (sentinels ?? null) !== null;
 }
 
 /**
@@ -196,7 +229,7 @@ const fixedOptions = {
   autoResendUnfulfilledCommands: false,
   autoResubscribe: false,
   commandTimeout: undefined,
-  connectTimeout: 3_000,
+  connectTimeout: connectMsMin,
   db: 0,
   disableClientInfo: true,
   disconnectTimeout: 200,

@@ -1,6 +1,8 @@
 // Goal: nodes stay on the bus if the server's role, password or certificates change, or if its buffers are small. Method: real servers,
 // which the test reconfigures.
+import { once } from 'node:events';
 import { copyFile, rm } from 'node:fs/promises';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Certificates, certificates, type RedisServerOptions, redisServer, TcpProxy } from '@paxakos/servers';
 import test, { type ExecutionContext } from 'ava';
@@ -20,6 +22,34 @@ async function twoServers(t: ExecutionContext) {
   const name = await TcpProxy.start(first.port);
   t.teardown(() => name[Symbol.asyncDispose]());
   return { first, second, name, url: `redis://127.0.0.1:${name.port}` };
+}
+
+/**
+ * Starts a proxy, and returns its URL. If `refusalOf` returns an error reply for some commands, the proxy sends this reply for each of
+ * them instead of passing them on. Connections are numbered from 1.
+ */
+async function refusingProxy(
+  t: ExecutionContext,
+  port: number,
+  refusalOf: (commands: string, connection: number) => string | undefined,
+): Promise<string> {
+  let connections = 0;
+  const proxy = createServer((client) => {
+    connections += 1;
+    const connection = connections;
+    const upstream = connect(port, '127.0.0.1');
+    upstream.on('error', () => client.destroy()).pipe(client);
+    client.on('error', () => {}).on('close', () => upstream.destroy());
+    client.on('data', (chunk) => {
+      const commands = chunk.toString();
+      const refusal = refusalOf(commands, connection);
+      if (refusal === undefined) upstream.write(chunk);
+      else client.write(`-${refusal}\r\n`.repeat(commands.match(/^\*\d+\r\n/gm)?.length ?? 0));
+    });
+  }).listen(0, '127.0.0.1');
+  t.teardown(() => proxy.close());
+  await once(proxy, 'listening');
+  return `redis://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
 
 const firstLoss = ({ troubles }: OpenNode) => troubles.find(({ type }) => type === 'disconnected')?.reason ?? '';
@@ -57,6 +87,54 @@ test('open: rejects after openMsMax if the server stays a replica', async (t) =>
     message: /did not become a primary.*address of the primary/,
   });
 });
+
+for (const protocol of [2, 3] as const) {
+  test(`open, RESP${protocol}: rejects a replica even if HELLO needs an argument, as in Redis 6.0`, async (t) => {
+    const { port } = await serve(t, { args: ['--replicaof', '127.0.0.1 1'] });
+    const url = await refusingProxy(t, port, (commands) =>
+      /^\*1\r\n\$5\r\nhello/i.test(commands) ? "ERR wrong number of arguments for 'hello' command" : undefined,
+    );
+    const transport = redisTransport({ url, protocol, openMsMax: 4_000 });
+    t.teardown(() => transport.close());
+    await t.throwsAsync(
+      transport.open({ id: 'a' }, () => {}, 'main'),
+      { message: /did not become a primary/ },
+    );
+  });
+}
+
+test('H94 a node reads the password again if it has reconnected with an empty password over RESP2', async (t) => {
+  const server = await serve(t, { args: ['--requirepass', 'p'] });
+  let emptyReads = 0;
+  const password = () => {
+    emptyReads -= 1;
+    return emptyReads >= 0 ? '' : 'p';
+  };
+  const a = await openNode(t, 'a', { url: server.url, protocol: 2, password });
+  emptyReads = Number.POSITIVE_INFINITY;
+  await server.kill();
+  await server.start();
+  // At least one connection reaches the restarted server without a password.
+  emptyReads = 2;
+  await until(t, 'the recovery is reported', () => a.troubles.some(({ type }) => type === 'reconnected'));
+});
+
+for (const [verb, expired] of [
+  ['subscribes', 1],
+  ['publishes', 2],
+] as const) {
+  test(`H94 a node reconnects if the login of the connection that ${verb} expires`, async (t) => {
+    const server = await serve(t);
+    let isExpired = false;
+    const url = await refusingProxy(t, server.port, (_, connection) =>
+      isExpired && connection === expired ? 'NOAUTH Authentication required.' : undefined,
+    );
+    const a = await openNode(t, 'a', { url });
+    isExpired = true;
+    await until(t, 'the recovery is reported', () => a.troubles.some(({ type }) => type === 'reconnected'));
+    t.regex(firstLoss(a), /NOAUTH/);
+  });
+}
 
 test('H94 a node calls the password function for each attempt, even after the function has failed or hung', async (t) => {
   const server = await serve(t);
