@@ -33,7 +33,7 @@ export const storageMutants = [
   ]),
   ...mutantsOf(`${src}/scan-log.ts`, [
     ['H43 a missing last segment goes unnoticed', 'if (end.isSealed) throw this.#missing(end.number + 1);', ''],
-    ['H43 a closed log with a zeroed end is accepted', 'end.endSequence <= closedRecords', 'closedRecords < 0'],
+    ['H43 a log with a zeroed end is accepted', 'end.endSequence <= markedRecords', 'markedRecords < 0'],
     ['H44 a truncated segment is accepted', 'if (length < header.capacityBytes)', 'if (length < 0)'],
     [
       'H50 a segment of another log is accepted',

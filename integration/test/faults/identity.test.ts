@@ -1,7 +1,7 @@
 // Goal: program options, names and copies of disks do not change who a node is, or whether it votes (rules P9 and P13 to P16).
 // Method: nodes in their own processes over one NATS server. Each test repeats a common mistake of operators, and then compares
 // the logs.
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { dataFolder, until } from '@paxakos/testing';
@@ -152,6 +152,9 @@ test('H9, H43: a killed node whose log has a zeroed end learns from its peer tha
   for (let count = 0; count < 5; count += 1) await a.commit(`${count}`);
   await c.kill();
   await writeFile(segment, (await readFile(segment)).fill(0, end));
+  // On a slow machine, the sync mark may already cover the zeroed records. The storage itself would then refuse the log.
+  for (const name of await readdir(join(folder, 'c')))
+    if (name.startsWith('synced-')) await rm(join(folder, 'c', name));
   const again = await start('c');
   await until('c fails', () => again.failure !== undefined);
   t.is(again.failure, 'PAXAKOS_ROLLED_BACK');

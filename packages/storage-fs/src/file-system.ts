@@ -47,4 +47,9 @@ export interface FileSystem {
   uniqueId(): Uint8Array;
   /** Calls `callback` after all other work of this turn of the event loop. */
   atEndOfTurn(callback: () => void): void;
+  /**
+   * Calls `callback` after `delayMs`, without keeping the process alive. Returns a function that cancels the call. Without this method, the
+   * storage records the length of its log only when it closes.
+   */
+  after?(delayMs: number, callback: () => void): () => void;
 }

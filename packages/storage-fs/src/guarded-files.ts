@@ -15,5 +15,6 @@ export function guardedFiles(files: FileSystem, lock: DirectoryLock): FileSystem
     lock: (directory, onLost) => files.lock(directory, onLost),
     uniqueId: () => files.uniqueId(),
     atEndOfTurn: (callback) => files.atEndOfTurn(callback),
+    ...(files.after !== undefined && { after: files.after.bind(files) }),
   };
 }

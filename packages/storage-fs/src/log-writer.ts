@@ -1,5 +1,4 @@
 import type { LogRecord, StorageError } from '@paxakos/core/contracts';
-import { moveCloseMark } from './close-mark.ts';
 import type { DirectoryLock, FileSystem, OpenFile } from './file-system.ts';
 import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
 import { FrameEncoder } from './frame-encoder.ts';
@@ -7,6 +6,7 @@ import type { RecoveredLog } from './recover-log.ts';
 import { Segment } from './segment.ts';
 import { SegmentPreallocator } from './segment-preallocator.ts';
 import { storageErrors } from './storage-errors.ts';
+import { SyncMark } from './sync-mark.ts';
 import { writeAll } from './write-all.ts';
 
 /** Records that are written together. All calls to `append` that added records to a group return the same `Promise`. */
@@ -35,7 +35,7 @@ export class LogWriter {
   readonly #files: FileSystem;
   readonly #lock: DirectoryLock;
   readonly #directory: string;
-  readonly #closedRecords: number;
+  readonly #mark: SyncMark;
   readonly #encoder: FrameEncoder = new FrameEncoder();
   readonly #preallocator: SegmentPreallocator;
   #file: OpenFile;
@@ -51,12 +51,12 @@ export class LogWriter {
     this.#files = files;
     this.#lock = lock;
     this.#directory = directory;
-    this.#closedRecords = log.closedRecords;
     this.segments = [...log.segments];
     this.#file = log.file;
     this.#preallocator = new SegmentPreallocator(files, directory, log.logId, capacityBytes, log.spare);
     this.#nextSequence = this.#active.endSequence;
     this.#isClean = log.isClean;
+    this.#mark = new SyncMark(files, directory, log.markedRecords, this.#active.endSequence - 1);
   }
 
   /** The sequence number of the next record. */
@@ -93,6 +93,7 @@ export class LogWriter {
   /** Rejects all pending and future appends, and returns the error that they reject with. The first call determines this error. */
   poison(cause: unknown): StorageError {
     this.#failure ??= storageErrors.poisoned(this.#directory, cause);
+    this.#mark.stop();
     for (const group of this.#groups.splice(0)) group.reject(this.#failure);
     return this.#failure;
   }
@@ -106,10 +107,7 @@ export class LogWriter {
       await this.#write([], frameKinds.close, frameHeaderBytes).catch(() => {});
     }
     await this.#preallocator.close();
-    if (this.#failure === undefined) {
-      // If this fails, the previous mark remains true.
-      await moveCloseMark(this.#files, this.#directory, this.#closedRecords, this.#nextSequence - 1).catch(() => {});
-    }
+    await this.#mark.close();
     await this.#file.close().catch(() => {});
   }
 
@@ -143,6 +141,8 @@ export class LogWriter {
   #endGroup(): void {
     this.#isBusy = false;
     if (this.#failure !== undefined) return; // already rejected
+    // `#nextSequence` also counts the records of later groups, which are not durable yet.
+    this.#mark.advance(this.#active.endSequence - 1);
     this.#groups.shift()?.resolve();
     // Callers that were waiting may append again in this turn. Their records share the next group.
     if (this.#groups.length > 0) this.#files.atEndOfTurn(() => this.#startGroup());

@@ -104,4 +104,8 @@ export const nodeFileSystem: FileSystem = {
   lock: lockDirectory,
   uniqueId: () => randomBytes(16),
   atEndOfTurn: (callback) => void setImmediate(callback),
+  after(delayMs, callback) {
+    const timer = setTimeout(callback, delayMs).unref();
+    return () => clearTimeout(timer);
+  },
 };

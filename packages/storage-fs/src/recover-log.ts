@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { readCloseMark } from './close-mark.ts';
 import type { FileSystem, OpenFile } from './file-system.ts';
 import { frameKinds, type SnapshotHeader } from './format.ts';
 import { syncPath } from './make-directories.ts';
@@ -9,6 +8,7 @@ import { beginning, type ScannedLog, scanLog } from './scan-log.ts';
 import type { LastFrame } from './scan-segment.ts';
 import { Segment, segmentNumber, segmentPath } from './segment.ts';
 import { readSnapshotHeader, snapshotNumber, snapshotPath } from './snapshot-file.ts';
+import { readSyncMark } from './sync-mark.ts';
 import { writeAll } from './write-all.ts';
 
 /** The log after recovery. The remains of an incomplete last write have been cleared. */
@@ -20,8 +20,8 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   readonly file: OpenFile;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
   readonly isClean: boolean;
-  /** The number of records that the log had when it was last closed. */
-  readonly closedRecords: number;
+  /** The number of records that the sync mark states. */
+  readonly markedRecords: number;
 }
 
 /**
@@ -34,10 +34,10 @@ export async function recoverLog(files: FileSystem, directory: string, capacityB
   const snapshot = newest === 0 ? undefined : await readSnapshotHeader(files, directory, newest);
   const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
   const first = snapshot?.firstSegment ?? 1;
-  const closedRecords = readCloseMark(names);
-  const isNew = numbers.length === 0 && snapshot === undefined && closedRecords === 0;
+  const markedRecords = readSyncMark(names);
+  const isNew = numbers.length === 0 && snapshot === undefined && markedRecords === 0;
   if (isNew) return await beginLog(files, directory, names, capacityBytes);
-  const found = await scanLog(files, directory, numbers, snapshot, closedRecords);
+  const found = await scanLog(files, directory, numbers, snapshot, markedRecords);
   const file = await repairEnd(files, found);
   try {
     await removeLeftovers(files, directory, names, first, newest);
@@ -48,7 +48,7 @@ export async function recoverLog(files: FileSystem, directory: string, capacityB
   const { last, retainedFrom, segments, spare } = found;
   const { logId } = (segments[0] as Segment).header;
   const isClean = last === undefined || last.frame.kind !== frameKinds.records;
-  return { logId, snapshot, segments, file, spare, isClean, closedRecords, retainedFrom };
+  return { logId, snapshot, segments, file, spare, isClean, markedRecords, retainedFrom };
 }
 
 async function beginLog(
@@ -71,7 +71,7 @@ async function beginLog(
     file,
     spare: undefined,
     isClean: true,
-    closedRecords: 0,
+    markedRecords: 0,
     retainedFrom: 1,
   };
 }

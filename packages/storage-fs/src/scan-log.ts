@@ -37,14 +37,14 @@ export interface ScannedLog {
  * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if such a
  * record has damage that a crash cannot explain. If only covered records are damaged, the log begins after them.
  *
- * `numbers` are the numbers of the segments, in ascending order. `closedRecords` is the number in the close mark.
+ * `numbers` are the numbers of the segments, in ascending order. `markedRecords` is the number in the sync mark.
  */
 export async function scanLog(
   files: FileSystem,
   directory: string,
   numbers: readonly number[],
   snapshot: SnapshotHeader | undefined,
-  closedRecords: number,
+  markedRecords: number,
 ): Promise<ScannedLog> {
   const scanner = new LogScanner(files, directory, snapshot);
   const first = snapshot?.firstSegment ?? 1;
@@ -54,7 +54,7 @@ export async function scanLog(
     await scanner.scan(number);
     next = number + 1;
   }
-  scanner.checkEnd(first, closedRecords);
+  scanner.checkEnd(first, markedRecords);
   return scanner;
 }
 
@@ -147,13 +147,13 @@ class LogScanner implements ScannedLog {
   }
 
   /** Throws if records may be missing at the end of the log. */
-  checkEnd(firstSegment: number, closedRecords: number): void {
+  checkEnd(firstSegment: number, markedRecords: number): void {
     if (this.#damage !== undefined) throw this.#damage;
     const end = this.segments.at(-1);
     if (end === undefined) throw this.#missing(firstSegment);
     if (end.isSealed) throw this.#missing(end.number + 1);
-    if (end.endSequence <= closedRecords) {
-      const what = `the log ends after record ${end.endSequence - 1}, but had ${closedRecords} records when it was closed`;
+    if (end.endSequence <= markedRecords) {
+      const what = `the log ends after record ${end.endSequence - 1}, but ${markedRecords} records had been synced`;
       throw storageErrors.corrupt(end.path, end.endOffset, what);
     }
     if (this.#position <= end.endSequence) return;

@@ -137,7 +137,7 @@ const oddFiles: readonly (readonly [string, (path: string) => unknown])[] = [
   ['log-9999999999999999.seg', file],
   ['log-0000000000000000.seg', file],
   ['snapshot-9007199254740993.snap', file],
-  ['closed-9007199254740993', file],
+  ['synced-9007199254740993', file],
 ];
 
 for (const [name, make] of oddFiles) {

@@ -36,6 +36,9 @@ export class SimulatedDisk implements FileSystem {
   openFiles = 0;
   /** If true, each call takes a turn of the event loop, so that other work can happen in the meantime. */
   isSlow = false;
+  /** The timers that have not fired yet. Only `pass` fires them. */
+  readonly timers: Set<{ readonly at: number; readonly callback: () => void }> = new Set();
+  #now = 0;
   #isOff = false;
   readonly #directories: Map<string, Names> = new Map();
   /** Directories whose names in their parents are not durable yet. */
@@ -155,6 +158,19 @@ export class SimulatedDisk implements FileSystem {
 
   atEndOfTurn(callback: () => void): void {
     setImmediate(callback);
+  }
+
+  after(delayMs: number, callback: () => void): () => void {
+    const timer = { at: this.#now + delayMs, callback };
+    this.timers.add(timer);
+    return () => void this.timers.delete(timer);
+  }
+
+  /** Advances the clock, and fires the timers that are due. Unless the disk is slow, their calls have ended when this resolves. */
+  async pass(ms: number): Promise<void> {
+    this.#now += ms;
+    for (const timer of [...this.timers]) if (timer.at <= this.#now && this.timers.delete(timer)) timer.callback();
+    await new Promise(setImmediate);
   }
 
   #file(path: string, inode: Inode): OpenFile {

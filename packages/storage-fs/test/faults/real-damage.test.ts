@@ -32,7 +32,7 @@ async function makeLog(t: ExecutionContext, closes: boolean): Promise<string> {
   }
   if (closes) await storage.close();
   const names = await readdir(directory);
-  const kinds = [...(closes ? ['closed-'] : []), 'log-.seg', 'log-.seg', 'snapshot-.snap'];
+  const kinds = ['log-.seg', 'log-.seg', 'snapshot-.snap', ...(closes ? ['synced-'] : [])];
   t.deepEqual(names.map((name) => name.replace(/\d/g, '')).sort(), kinds);
   return directory;
 }
@@ -93,7 +93,7 @@ async function atEachByte(
       // If the storage refuses the log, it changes no file. Then only the damaged file must be restored.
       for (const [other, original] of files)
         if (other === name || result !== 'refused') restore(join(directory, other), original);
-      // Closing the storage has added a close mark, if the log had none.
+      // Closing the storage has added a sync mark, if the log had none.
       for (const other of readdirSync(directory)) if (!files.has(other)) unlinkSync(join(directory, other));
     }
   }
