@@ -9,15 +9,20 @@ export interface OpenFile {
   /** Resolves when the written bytes and the file's length would survive a power cut. */
   sync(): Promise<void>;
   length(): Promise<number>;
+  /** Resolves to false if `path` leads to another file, such as a copy. Without this method, a lock checks only that `path` exists. */
+  isAt?(path: string): Promise<boolean>;
   close(): Promise<void>;
 }
 
 /** The exclusive lock on a directory. */
 export interface DirectoryLock {
-  /** Rejects with a `StorageError` if the path of the directory no longer leads to the directory that this lock holds. */
-  check(): Promise<void>;
-  /** Checks like `check`, and also that `file` exists. Returns undefined if the last such check is recent enough. */
-  checkIfDue(file: string): Promise<void> | undefined;
+  /**
+   * Rejects with a `StorageError` if the path of the directory no longer leads to the directory that this lock holds. If a file is given,
+   * also rejects if `path` no longer leads to `file`.
+   */
+  check(path?: string, file?: OpenFile): Promise<void>;
+  /** Checks like `check`. Returns undefined if the last call that did so is recent enough. */
+  checkIfDue(path: string, file: OpenFile): Promise<void> | undefined;
   release(): Promise<void>;
 }
 

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import type { StorageError } from '@paxakos/core/contracts';
 import { type ClaimFile, isAbsence } from './claim-file.ts';
-import type { DirectoryLock } from './file-system.ts';
+import type { DirectoryLock, OpenFile } from './file-system.ts';
 import type { HolderSocket } from './holder-socket.ts';
 import { storageErrors } from './storage-errors.ts';
 
@@ -29,14 +29,20 @@ export class HeldLock implements DirectoryLock {
     this.#watch();
   }
 
-  check(): Promise<void> {
-    return this.#check(undefined);
+  async check(path?: string, file?: OpenFile): Promise<void> {
+    const loss = this.#loss ?? (await this.#findLoss(path, file));
+    if (loss === undefined) return;
+    if (this.#loss === undefined && !this.#isReleased) {
+      this.#loss = loss;
+      this.#onLost(loss);
+    }
+    throw loss;
   }
 
-  checkIfDue(file: string): Promise<void> | undefined {
+  checkIfDue(path: string, file: OpenFile): Promise<void> | undefined {
     const now = performance.now();
     if (now - this.#checkedAt < checkValidMs) return undefined;
-    return this.#check(file).then(() => {
+    return this.check(path, file).then(() => {
       this.#checkedAt = now;
     });
   }
@@ -60,25 +66,17 @@ export class HeldLock implements DirectoryLock {
     this.#timer = setTimeout(() => void this.check().then(next, next), idleCheckMs).unref();
   }
 
-  async #check(file: string | undefined): Promise<void> {
-    const loss = this.#loss ?? (await this.#findLoss(file));
-    if (loss === undefined) return;
-    if (this.#loss === undefined && !this.#isReleased) {
-      this.#loss = loss;
-      this.#onLost(loss);
-    }
-    throw loss;
-  }
-
-  async #findLoss(file: string | undefined): Promise<StorageError | undefined> {
+  async #findLoss(path: string | undefined, file: OpenFile | undefined): Promise<StorageError | undefined> {
     try {
       if (this.#isReleased) return storageErrors.notOpen(this.#directory);
       if (!(await this.#claim.isInPlace()))
         return storageErrors.lost(this.#directory, 'the directory was deleted, replaced, or taken over');
-      if (file !== undefined) await stat(file);
+      if (path === undefined) return undefined;
+      if (file?.isAt === undefined) await stat(path);
+      else if (!(await file.isAt(path))) return storageErrors.lost(this.#directory, `${path} was replaced`);
       return undefined;
     } catch (error) {
-      const what = isAbsence(error) ? `${file} was deleted` : `the directory cannot be checked (${String(error)})`;
+      const what = isAbsence(error) ? `${path} was deleted` : `the directory cannot be checked (${String(error)})`;
       return storageErrors.lost(this.#directory, what, error);
     }
   }

@@ -3,7 +3,7 @@ import type { DirectoryLock, FileSystem, OpenFile } from './file-system.ts';
 import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
 import { FrameEncoder } from './frame-encoder.ts';
 import type { RecoveredLog } from './recover-log.ts';
-import { Segment } from './segment.ts';
+import { Segment, segmentPath } from './segment.ts';
 import { SegmentPreallocator } from './segment-preallocator.ts';
 import { storageErrors } from './storage-errors.ts';
 import { SyncMark } from './sync-mark.ts';
@@ -150,8 +150,8 @@ export class LogWriter {
 
   async #write(records: readonly LogRecord[], kind: LogFrameKind, bytesLength: number): Promise<void> {
     const { endOffset, firstFrame, endFrame, header, path } = this.#active;
-    // Writes and syncs of an open file succeed even if the file was deleted.
-    const checked = this.#lock.checkIfDue(path);
+    // Writes and syncs of an open file succeed even if the file was deleted or replaced.
+    const checked = this.#lock.checkIfDue(path, this.#file);
     if (checked !== undefined) await checked;
     // Each segment reserves space for the frame that marks its end. A frame that is larger than a segment makes its segment longer.
     const isFull = endOffset + bytesLength + frameHeaderBytes > header.capacityBytes;
@@ -169,6 +169,8 @@ export class LogWriter {
     const { number } = this.#active;
     const next = await this.#preallocator.take(number + 1);
     try {
+      // The next segment may have been open for a long time. If its file is gone, a seal would make the whole log unreadable.
+      await this.#lock.check(segmentPath(this.#directory, number + 1), next.file);
       await this.#writeFrame([], frameKinds.seal);
       await this.#file.close();
     } catch (error) {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import {
+  type BigIntStats,
   close,
   constants,
   fdatasync,
@@ -10,6 +11,7 @@ import {
   read,
   readdir,
   rename,
+  stat,
   unlink,
   write,
   writev,
@@ -67,6 +69,13 @@ class NodeFile implements OpenFile {
   async length(): Promise<number> {
     const { size } = await promised<{ size: number }>((end) => fstat(this.#descriptor, end));
     return size;
+  }
+
+  async isAt(path: string): Promise<boolean> {
+    // Inode numbers can exceed 2^53.
+    const named = await promised<BigIntStats>((end) => stat(path, { bigint: true }, end));
+    const own = await promised<BigIntStats>((end) => fstat(this.#descriptor, { bigint: true }, end));
+    return named.ino === own.ino && named.dev === own.dev;
   }
 
   close(): Promise<void> {

@@ -1,6 +1,6 @@
 // Goal: a storage that has lost its directory acknowledges nothing, and harms no later holder (H98). Method: take real directories away
 // in several ways.
-import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Storage, StorageError } from '@paxakos/core/contracts';
@@ -24,6 +24,12 @@ async function opened(t: ExecutionContext, directory: string): Promise<Storage> 
   return storage;
 }
 
+/** Replaces a file in the same way as rsync does. */
+async function replaceByCopy(path: string): Promise<void> {
+  await cp(path, `${path}.copy`);
+  await rename(`${path}.copy`, path);
+}
+
 const losses: Record<string, (directory: string) => Promise<unknown>> = {
   'its directory was deleted': (directory) => rm(directory, { recursive: true }),
   'its directory was moved': (directory) => rename(directory, `${directory}.old`),
@@ -34,6 +40,7 @@ const losses: Record<string, (directory: string) => Promise<unknown>> = {
   'another machine has taken its directory over': (directory) =>
     rename(join(directory, 'claim-1'), join(directory, 'claim-2')),
   'its log file was deleted': (directory) => rm(join(directory, 'log-0000000000000001.seg')),
+  'its log file was replaced by a copy': (directory) => replaceByCopy(join(directory, 'log-0000000000000001.seg')),
 };
 
 for (const [what, lose] of Object.entries(losses)) {
@@ -44,6 +51,21 @@ for (const [what, lose] of Object.entries(losses)) {
     await pause(boundMs);
     await t.throwsAsync(storage.append(records), poisoned);
     await t.throwsAsync(storage.saveSnapshot(snapshotOf(1, bytesOf(1, 10))), poisoned);
+  });
+}
+
+for (const [what, lose] of Object.entries({ deleted: (path: string) => rm(path), replaced: replaceByCopy })) {
+  test(`H98 a storage does not continue its log in a prepared file that was ${what}`, async (t) => {
+    const directory = join(await temporaryDirectory(t), 'log');
+    const storage = await opened(t, directory);
+    const large = [{ parts: [bytesOf(2, 2_000)] }];
+    await storage.append(large);
+    const next = 'log-0000000000000002.seg';
+    while (!(await readdir(directory)).includes(next)) await pause(5);
+    await lose(join(directory, next));
+    const before = await readFile(join(directory, 'log-0000000000000001.seg'));
+    await t.throwsAsync(storage.append(large), { ...poisoned, message: new RegExp(`${next} was ${what}`) });
+    t.deepEqual(await readFile(join(directory, 'log-0000000000000001.seg')), before, 'the first file is not sealed');
   });
 }
 
