@@ -25,9 +25,17 @@ export async function lockDirectory(directory: string, onLost: (error: StorageEr
     return new HeldLock(directory, claim, socket, onLost);
   } catch (error) {
     await claim?.release().catch(() => {});
-    await socket.close(false);
+    await socket.close(await mayHaveClaim(directory, id));
     throw error;
   }
+}
+
+/** Resolves to false only if it is certain that the valid claim does not name this claimant. */
+function mayHaveClaim(directory: string, id: string): Promise<boolean> {
+  return highestClaim(directory).then(
+    ({ holder }) => holder?.id === id,
+    () => true,
+  );
 }
 
 /** Resolves to undefined if another process has changed the claims in the meantime. */

@@ -52,10 +52,12 @@ export class HeldLock implements DirectoryLock {
     this.#isReleased = true;
     clearTimeout(this.#timer);
     const isInPlace = await this.#claim.isInPlace().catch(() => false);
+    let isEmptied = false;
     try {
       await this.#claim.release();
+      isEmptied = true;
     } finally {
-      await this.#socket.close(!isInPlace);
+      await this.#socket.close(!isInPlace || !isEmptied);
     }
   }
 

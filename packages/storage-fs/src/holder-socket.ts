@@ -62,11 +62,14 @@ export class HolderSocket {
     }
   }
 
-  /** Closes the socket. If the directory is lost, the file remains, because its path may belong to another holder now. */
-  async close(isDirectoryLost: boolean): Promise<void> {
+  /**
+   * Closes the socket. The file must remain if the directory is lost, because its path may belong to another holder now. The file must also
+   * remain if a claim may still name this process, because only a refusal proves that the claim is void.
+   */
+  async close(keepsFile: boolean): Promise<void> {
     const server = this.#server;
     if (server === undefined) return;
-    if (!isDirectoryLost) await this.#remove(this.#name);
+    if (!keepsFile) await this.#remove(this.#name);
     await new Promise((resolve) => server.close(resolve));
   }
 
