@@ -138,8 +138,9 @@ export class SharedState {
   checkVote(peer: NodeId, { accepted = 0, incarnation, life, number }: SeenVote): void {
     const { promised } = this.acceptor;
     if (incarnation !== this.incarnation) return;
-    // An accepted proposal is kept until its round is known to be committed.
-    const holds = this.learner.knows(accepted) || this.acceptor.acceptedIn(accepted) !== undefined;
+    // An accepted proposal is kept until its round is known to be committed, or until a proposal with a greater number replaces it.
+    const held = this.acceptor.acceptedIn(accepted);
+    const holds = this.learner.knows(accepted) || (held !== undefined && compareCoordNums(held.number, number) >= 0);
     if (holds && promised !== undefined && compareCoordNums(promised, number) >= 0) return;
     if (life === this.settings.life || !this.settings.createdLife(life))
       return this.distrust(peer, `the peer reports a vote that this node never cast, in life ${life}`);

@@ -203,3 +203,36 @@ test('H9: a leader whose disk was rolled back learns this from a peer, even if i
   world.runFor(10_000);
   t.is(world.node('a').conflict?.kind, 'rolledBack');
 });
+
+/** Node b accepts x in round 3, promises a greater number, and accepts y there. Then b restarts, and hears of its vote for x or y. */
+function conflictAfterSecondAcceptance(losesIt: boolean, reported: 'x' | 'y'): string | undefined {
+  const world = World.led('a', { founders: 'abc', concurrency: 8 });
+  world.checker.idle = true;
+  world.partition('b', 'ac');
+  const numbers = { x: number(5, 'a'), y: number(6, 'c') };
+  world.forge('a', 'b', propose(numbers.x, 3, 'x'));
+  // An acceptance in another round also promises the number.
+  world.forge('c', 'b', propose(numbers.y, 2, 'w'));
+  world.run();
+  const { disk, replica } = world.node('b');
+  const { incarnation } = replica.view;
+  const before = [...(disk?.records ?? [])];
+  world.forge('c', 'b', propose(numbers.y, 3, 'y'));
+  world.run();
+  world.crash('b');
+  if (losesIt && disk !== undefined) disk.records = before;
+  world.start('b');
+  world.run();
+  const seen = { incarnation, life: 'B1', number: numbers[reported], accepted: 3 };
+  world.forge('c', 'b', { type: 'progress', committed: 1, retained: 1, reply: false, seen });
+  return world.node('b').conflict?.kind;
+}
+
+test('H9: a node that lost its second acceptance in a round learns this from a peer, although it holds the first one', (t) => {
+  t.is(conflictAfterSecondAcceptance(true, 'y'), 'rolledBack');
+});
+
+test('H9: a node that holds a reported acceptance, or a later one in the same round, keeps running', (t) => {
+  t.is(conflictAfterSecondAcceptance(false, 'y'), undefined);
+  t.is(conflictAfterSecondAcceptance(false, 'x'), undefined);
+});
