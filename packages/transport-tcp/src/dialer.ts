@@ -32,6 +32,8 @@ export class Dialer {
   readonly #queue = new FrameQueue();
   #connection: TcpConnection | undefined;
   #isUp = false;
+  /** True from a failed attempt until the peer shows that it is running. */
+  #isDown = false;
   #isReportedDown = false;
   /** The reasons that were reported during the current outage. */
   readonly #reasons = new Set<string>();
@@ -54,7 +56,7 @@ export class Dialer {
     const { options, trouble } = this.#context;
     this.idleTicks = 0;
     if (this.#isUp) return this.#context.send(this.#connection as TcpConnection, this.#id, frame);
-    const bytesMax = this.#isReportedDown ? downBytesMax : options.queuedBytesMax;
+    const bytesMax = this.#isDown ? downBytesMax : options.queuedBytesMax;
     if (this.#queue.add(frame, bytesMax)) return;
     // The newest frames are the most useful ones.
     if (this.#queue.size > 0) trouble.dropped(this.#id, this.#queue.take().length, 'the peer is not connected');
@@ -63,6 +65,7 @@ export class Dialer {
 
   /** Ends the pause between two attempts, because the peer has shown that it is running. */
   wake(): void {
+    this.#isDown = false;
     if (this.#retry === undefined) return;
     clearTimeout(this.#retry);
     this.#dial();
@@ -117,6 +120,7 @@ export class Dialer {
 
   #lost(reason: string): void {
     this.#isUp = false;
+    this.#isDown = true;
     this.#connection = undefined;
     if (this.#isClosed) return;
     // The jitter keeps many clients from reconnecting at the same moment.

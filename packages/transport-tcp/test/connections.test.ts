@@ -31,6 +31,30 @@ test('H92: tcp: a name is resolved again for each connection, and an address tha
   t.true(a.troubles.some(({ type }) => type === 'reconnected'));
 });
 
+test('tcp: few frames wait for a peer that is down, but the answers to a peer that is back all arrive', async (t) => {
+  const b = await openPeer(t, 'b');
+  let resolve: (() => void) | undefined;
+  let lookups = 0;
+  const lookup: LookupFunction = (_name, _options, done) => {
+    lookups += 1;
+    if (lookups === 1) process.nextTick(done, new Error('no such name'), []);
+    else resolve = () => done(null, [{ address: '127.0.0.1', family: 4 }]);
+  };
+  const a = await openPeer(t, 'a', { lookup, silenceMs: 600_000 });
+  const info = { id: 'b', address: `tcp://b.example:${b.port}` };
+  const send = (letters: string): void => {
+    for (const letter of letters) a.transport.send([info], Buffer.alloc(20_000, letter));
+  };
+  await refused(a, info, /no such name/);
+  await until(() => resolve !== undefined);
+  send('abc');
+  await reach(b, a, 'question');
+  send('xyz');
+  resolve?.();
+  await until(() => b.received.at(-1)?.text[0] === 'z');
+  t.is(b.received.map(({ text }) => text[0]).join(''), 'cxyz');
+});
+
 test('H92: tcp: a resolver that does not answer gets one request, and delays no other peer', async (t) => {
   const requests: string[] = [];
   const a = await openPeer(t, 'a', { silenceMs: 500, lookup: (name) => void requests.push(name) });
