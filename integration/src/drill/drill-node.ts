@@ -101,9 +101,10 @@ export class DrillNode {
     this.#link.isCut = isCut;
   }
 
-  /** Resolves once all other members answer this node. */
-  async untilConnected(): Promise<void> {
-    for (;;) if ((await this.#node.health()).members.every(({ hasAnswered }) => hasAnswered)) return;
+  /** Resolves once all other members answer this node, and it has caught up. */
+  async untilReady(): Promise<void> {
+    while (!(await this.#node.health()).members.every(({ hasAnswered }) => hasAnswered));
+    await this.#node.read(() => {}, { consistency: 'linearizable' });
   }
 
   view(): DrillView {

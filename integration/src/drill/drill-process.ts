@@ -5,7 +5,7 @@ import { DrillNode, type DrillSetup } from './drill-node.ts';
 export type DrillRequest =
   | { readonly type: 'start'; readonly setup: DrillSetup }
   | { readonly type: 'cut'; readonly isCut: boolean }
-  | { readonly type: 'load' | 'connect' | 'view' | 'drain' | 'stop' };
+  | { readonly type: 'load' | 'ready' | 'view' | 'drain' | 'stop' };
 
 let node: DrillNode | undefined;
 
@@ -13,7 +13,7 @@ answerRequests(async (request: DrillRequest) => {
   if (request.type === 'start') node = await DrillNode.start(request.setup);
   else if (request.type === 'cut') node?.cut(request.isCut);
   else if (request.type === 'load') node?.load();
-  else if (request.type === 'connect') await node?.untilConnected();
+  else if (request.type === 'ready') await node?.untilReady();
   else if (request.type === 'view') return node?.view();
   else if (request.type === 'drain') return await node?.drain();
   else await node?.stop();

@@ -4,18 +4,18 @@ import type { DrillCluster } from './drill-cluster.ts';
 import type { DrillReport } from './drill-node.ts';
 
 /** The time between the start of one node and the stop of the next one, in milliseconds. */
-const settleMs = 1_000;
+const settleMs = 3_000;
 
 /**
  * Restarts all nodes one after another, `count` times, and prints the slowest append. A node has no load of its own while it stops. Its
- * load begins as soon as `startNode` has resolved.
+ * load begins again once it is ready, as behind a readiness probe. An earlier append would wait until the node has caught up.
  */
 export async function drillRestart(cluster: DrillCluster, count: number): Promise<void> {
   if (count === 0) return;
   const stayed: DrillReport[] = [];
-  const connecting: DrillReport[] = [];
   const restarted: DrillReport[] = [];
   let leaders = 0;
+  let readyMs = 0;
   // The first election of a new cluster is not part of a restart.
   await cluster.load(cluster.ids);
   await sleep(settleMs);
@@ -28,18 +28,18 @@ export async function drillRestart(cluster: DrillCluster, count: number): Promis
     await cluster.process(id).ask({ type: 'stop' });
     await cluster.process(id).ended;
     await cluster.start(id);
-    await cluster.load([id]);
-    await cluster.process(id).ask({ type: 'connect' });
-    connecting.push(...(await cluster.drain([id])));
+    const startedAt = performance.now();
+    await cluster.process(id).ask({ type: 'ready' });
+    readyMs = Math.max(readyMs, performance.now() - startedAt);
     await cluster.load([id]);
     await sleep(settleMs);
     const [ofOthers, own] = await Promise.all([cluster.drain(others), cluster.drain([id])]);
     stayed.push(...ofOthers);
     restarted.push(...own);
   }
-  const elections = [...stayed, ...connecting, ...restarted].reduce((sum, { elected }) => sum + elected, 0);
+  const elections = [...stayed, ...restarted].reduce((sum, { elected }) => sum + elected, 0);
   console.log(`rolling restart, ${count} times: ${leaders} stops of a leader, ${elections} elections`);
   console.log(`  on the nodes that stay up: ${describeAppends(stayed)}`);
-  console.log(`  on the restarted node, until all members answer it: ${describeAppends(connecting)}`);
-  console.log(`  on the restarted node, from then on: ${describeAppends(restarted)}`);
+  console.log(`  on the restarted node: ${describeAppends(restarted)}`);
+  console.log(`  the restarted node was ready at most ${Math.round(readyMs)} ms after its start`);
 }
