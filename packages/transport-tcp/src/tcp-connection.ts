@@ -72,16 +72,25 @@ export class TcpConnection {
     this.#onFrame = onFrame;
   }
 
-  /** Sends a frame together with the other frames of this turn of the event loop. Returns false if the queue is full. */
+  /**
+   * Sends a frame. Returns false if the queue is full. The first frames of a turn of the event loop leave at once, because a peer may be
+   * waiting for them. The others leave together at the end of the turn, because each write is expensive.
+   */
   send(frame: Uint8Array): boolean {
     if (!this.#queue.add(frame, this.#queuedBytesMax - this.socket.writableLength)) return false;
-    if (!this.#isFlushDue) process.nextTick(this.#flush);
+    if (this.#isFlushDue) return true;
     this.#isFlushDue = true;
+    process.nextTick(this.#flush);
+    setImmediate(this.#endTurn);
     return true;
   }
 
-  readonly #flush = (): void => {
+  readonly #endTurn = (): void => {
     this.#isFlushDue = false;
+    this.#flush();
+  };
+
+  readonly #flush = (): void => {
     // While the socket is busy, the frames stay in the queue, which counts their true memory.
     if (!this.socket.writableNeedDrain) this.#write();
   };
