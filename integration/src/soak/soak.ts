@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,11 @@ import { SoakCluster } from './soak-cluster.ts';
 import type { SoakReport } from './soak-node.ts';
 
 const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)} MB`;
+
+/** Returns the processor time that the host of a virtual machine has withheld from it so far, in ms. Returns 0 except on Linux. */
+function stolenMs(): number {
+  return existsSync('/proc/stat') ? Number(readFileSync('/proc/stat', 'latin1').split(/\s+/)[8]) * 10 : 0;
+}
 
 function describe(id: string, report: SoakReport): string {
   const { appends, failed, medianMs, p99Ms, slowestMs } = report;
@@ -61,7 +67,9 @@ export async function soak(args: readonly string[]): Promise<void> {
     let hasLostDisk = false;
     const reports: SoakReport[] = [];
     for (;;) {
+      const stolenBefore = stolenMs();
       await sleep(reportMs);
+      console.log(`the host has withheld ${stolenMs() - stolenBefore} ms of processor time`);
       for (const [id, report] of await cluster.reports()) {
         console.log(describe(id, report));
         reports.push(report);

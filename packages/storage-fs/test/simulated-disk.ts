@@ -169,7 +169,8 @@ export class SimulatedDisk implements FileSystem {
   /** Advances the clock, and fires the timers that are due. Unless the disk is slow, their calls have ended when this resolves. */
   async pass(ms: number): Promise<void> {
     this.#now += ms;
-    for (const timer of [...this.timers]) if (timer.at <= this.#now && this.timers.delete(timer)) timer.callback();
+    for (const timer of Array.from(this.timers))
+      if (timer.at <= this.#now && this.timers.delete(timer)) timer.callback();
     await new Promise(setImmediate);
   }
 
