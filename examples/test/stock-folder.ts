@@ -134,9 +134,9 @@ export class StockNode {
   /** Waits until an expression has this value. */
   async reaches(expression: string, value: string): Promise<void> {
     const until = performance.now() + livenessMs;
-    while (!(await this.type(expression)).includes(`'${value}'`)) {
+    for (let seen = await this.type(expression); !seen.includes(`'${value}'`); seen = await this.type(expression)) {
       if (performance.now() > until)
-        throw new Error(`${expression} of node ${this.#id} is not ${value} after ${livenessMs} ms`);
+        throw new Error(`${expression} of node ${this.#id} is not ${value} after ${livenessMs} ms: ${seen}`);
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }

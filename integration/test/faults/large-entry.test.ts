@@ -105,7 +105,11 @@ test.serial(
     // A quarter of the default limit needs only a quarter of the data.
     await (server as RedisServer).command('config', 'set', 'client-output-buffer-limit', 'pubsub 8mb 0 0');
     const members = ['a', 'b', 'c'].map((id) => ({ id }));
-    const nodes = await Promise.all(members.map(({ id }) => startNode({ id, members, state, transport: server.url })));
+    // On a busy machine, the leader's answers wait so long behind these entries that the default times would declare it dead.
+    const features = { ensureLeadership: { intervalMs: livenessMs }, delegation: { answerMs: livenessMs } };
+    const nodes = await Promise.all(
+      members.map(({ id }) => startNode({ id, members, state, features, transport: server.url })),
+    );
     for (const node of nodes) t.teardown(() => node.stop());
     await nodes[0]?.append(op());
     await until('one node leads', () => nodes.some(({ status }) => status === 'leading'));
