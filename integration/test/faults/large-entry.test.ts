@@ -1,6 +1,7 @@
 // Goal: a large entry is committed over real connections of 1 MB/s, even if it is appended on a node that does not lead, and
 // other appends continue (H83). Method: three nodes with the default features of `startNode`, in this process, over a bus without a
 // broker, and with a proxy in front of each node. Over Redis, many large entries must not overflow the buffers of the server.
+import { volatileStorage } from '@paxakos/core/memory';
 import { freePort, type RedisServer, TcpProxy } from '@paxakos/servers';
 import { freshId, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
@@ -107,8 +108,11 @@ test.serial(
     const members = ['a', 'b', 'c'].map((id) => ({ id }));
     // On a busy machine, the leader's answers wait so long behind these entries that the default times would declare it dead.
     const features = { ensureLeadership: { intervalMs: livenessMs }, delegation: { answerMs: livenessMs } };
+    // Without a storage, peers keep only 16 MiB of these 42 MB. The slowest node would then need a snapshot, which has no outcomes.
     const nodes = await Promise.all(
-      members.map(({ id }) => startNode({ id, members, state, features, transport: server.url })),
+      members.map(({ id }) =>
+        startNode({ id, members, state, features, storage: volatileStorage(), transport: server.url }),
+      ),
     );
     for (const node of nodes) t.teardown(() => node.stop());
     await nodes[0]?.append(op());
