@@ -44,7 +44,8 @@ export class AppendRouter {
     });
     leadership.lax.onChange(({ ranges }) => {
       const number = ranges.at(-1)?.number;
-      if (number === this.#greatest.number) return;
+      // There are no ranges while this node lags, but that is not a new bid.
+      if (number === undefined || number === this.#greatest.number) return;
       this.#greatest = { number, at: host.clock.now() };
       // Appends that still wait here would make this node depose the new leader. After `stepDown`, they go to that leader instead.
       if (this.#localAttempts > 0 && choose === undefined && !this.isLocal) host.stepDown();

@@ -185,7 +185,7 @@ export class DelegatedAppend {
     const retry = (context: RetryContext): number | undefined => {
       // If an attempt's effect is unknown, it may only be retried locally. All other failures go back to `run`, which may choose another
       // node.
-      if (context.error.effect === 'none') return undefined;
+      if (context.error.effect === 'none' || this.#found !== undefined) return undefined;
       return this.#ask(context.error, context.attempts);
     };
     const { ticket } = this.#attempt;
@@ -246,7 +246,8 @@ export class DelegatedAppend {
       return { destination: undefined };
     this.#redirects += 1;
     // If the leader changes this often, a bid of this node would only make matters worse.
-    return this.#redirects > redirectsMax ? { error: new LostError('none', destination.peer) } : { destination };
+    if (this.#redirects <= redirectsMax) return { destination };
+    return { error: new LostError(this.#doubt === undefined ? 'none' : 'unknown', destination.peer) };
   }
 
   /** Handles an attempt whose effect is unknown. Returns the error for the retry policy. Throws if another attempt is not safe. */
