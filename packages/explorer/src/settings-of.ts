@@ -34,6 +34,8 @@ export function settingsOf(
     life,
     secret: id,
     createdLife: (other) => idOf(other).startsWith(id),
+    // The explorer never calls `forceActive`.
+    createdIncarnation: () => false,
     clusterId,
     origin,
     initial: { members: foundersOf(world), concurrency: world.concurrency },

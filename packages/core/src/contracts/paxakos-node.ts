@@ -179,8 +179,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    */
   eject(reason: unknown): Promise<void>;
   /**
-   * Makes a passive node vote immediately. Use this only as a last resort, and only if the node's forgotten votes no longer matter. DANGER:
-   * if any of them still matters, committed entries can be lost.
+   * Makes a node that has lost its data vote immediately, even if it is already partially active. Use this only as a last resort, and only
+   * if the node's forgotten votes no longer matter. DANGER: if any of them still matters, committed entries can be lost.
    *
    * @throws `PassiveError` (`PAXAKOS_PASSIVE`) if the log contains no incarnation of this node, or if the node is a learner.
    * @throws `ExiledError` (`PAXAKOS_EXILED`) if the node is not a member.

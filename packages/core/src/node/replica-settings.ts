@@ -2,7 +2,7 @@ import { changeOf, noopEntry, rejoinEntry, replacedBy, replacementEntry } from '
 import type { FoundingSnapshot, IncarnationId, LifeId, NodeInfo } from '../contracts/index.ts';
 import type { Origin, ReplicaSettings } from '../protocol/index.ts';
 import type { AnyState } from './any-state.ts';
-import { isLifeIdOf } from './life-id.ts';
+import { isMarkedId } from './marked-id.ts';
 import type { CheckedOptions } from './node-options.ts';
 
 /** The identity of a node, which is known before its replica is created. */
@@ -30,7 +30,8 @@ export function replicaSettings(
     initial: { members, concurrency, ...(snapshot && { snapshot }) },
     cluster,
     clusterId,
-    createdLife: (life) => isLifeIdOf(life, secret),
+    createdLife: (life) => isMarkedId('life', life, secret),
+    createdIncarnation: (incarnation) => isMarkedId('incarnation', incarnation, secret),
     random,
     entries: { noop: noopEntry, replacement: replacementEntry, rejoin: rejoinEntry, changeOf, replacedBy },
     tuning,

@@ -1,5 +1,5 @@
 import { crc32, overTransport } from '../communicator/index.ts';
-import type { Communicator, IncarnationId, SnapshotSource, StoredLog } from '../contracts/index.ts';
+import type { Communicator, IncarnationId, Random, SnapshotSource, StoredLog } from '../contracts/index.ts';
 import { InvalidError, SnapshotError, StorageError } from '../contracts/index.ts';
 import { randomId } from '../plugin-kit/index.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../protocol/index.ts';
 import type { AnyState } from './any-state.ts';
 import { thawState } from './frozen-state.ts';
-import { newLifeId } from './life-id.ts';
+import { markedId } from './marked-id.ts';
 import { NodeCore } from './node-core.ts';
 import type { CheckedOptions } from './node-options.ts';
 import { type OpenedSnapshot, openSnapshot } from './open-snapshot.ts';
@@ -82,9 +82,7 @@ async function newCore(options: CheckedOptions<AnyState>, communicator: Communic
   const given = await givenSnapshot(options);
   const snapshot = given && (await thawed(options, given));
   const isResumed = starting.as === 'resume' && snapshot !== undefined;
-  const identity = isResumed
-    ? identityIn(snapshot.image)
-    : { incarnation: randomId(random), secret: randomId(random), isNew: true };
+  const identity = isResumed ? identityIn(snapshot.image) : newIdentity(random);
   const isBackup = starting.as === 'founder';
   const core = createCore(options, communicator, { ...identity, [isBackup ? 'backup' : 'restored']: snapshot });
   // A resumed node stores its identity as part of the snapshot instead. An incarnation must never be stored without its promises.
@@ -128,6 +126,12 @@ async function thawed(options: CheckedOptions<AnyState>, { image, parts }: Opene
   return { image, state, checksum };
 }
 
+function newIdentity(random: Random): Identity {
+  const id = randomId(random);
+  const secret = randomId(random);
+  return { incarnation: markedId('incarnation', id, secret), secret, isNew: true };
+}
+
 function identityIn({ incarnation, secret }: SnapshotImage): Identity {
   return { incarnation, secret, isNew: false };
 }
@@ -148,7 +152,7 @@ function createCore(
     incarnation,
     isNewIncarnation: isNew,
     secret,
-    life: newLifeId(random, secret),
+    life: markedId('life', randomId(random), secret),
     origin: originOf(starting.as),
     snapshot: backup && { round: backup.image.round, checksum: backup.checksum },
   });

@@ -230,28 +230,6 @@ export class AppliedLog {
     this.#shared.refreshParticipation();
   }
 
-  /** Makes this node vote under the incarnation that the log records for it, although the node has lost that incarnation's promises. */
-  forceActive(): void {
-    const { acceptor, effects, self, settings, window } = this.#shared;
-    const incarnation = window.incarnationOf(self.id);
-    if (incarnation === undefined || incarnation === this.#shared.incarnation) return;
-    this.#shared.incarnation = incarnation;
-    this.#shared.isConfirmed = true;
-    // This number is far above every number that was promised and lost. The node therefore breaks no promise, and no peer accuses it of
-    // having forgotten a vote (H9). The identity record is written last, so that a torn write never stores it without the promise.
-    const number = { counter: (acceptor.greatest?.counter ?? 0) + 1_000_000, node: self.id, life: settings.life };
-    const promise = acceptor.promise(number);
-    const identity = {
-      type: 'identity',
-      cluster: settings.cluster,
-      node: self.id,
-      incarnation,
-      secret: settings.secret,
-    } as const;
-    effects.persist(promise === undefined ? [identity] : [promise, identity]);
-    this.#shared.refreshParticipation();
-  }
-
   /**
    * Drops the accepted proposals of settled rounds. A round is settled once it is applied or, on a node that is not applying entries, once
    * it is committed. Otherwise, the proposals would fill an outdated node's memory until it could no longer vote.

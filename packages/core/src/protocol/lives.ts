@@ -62,6 +62,8 @@ export class Lives {
   /** The time at which the announcement had been acknowledged by a majority of the members. */
   #knownSince: number | undefined;
   #announcedAt = Number.NEGATIVE_INFINITY;
+  /** The incarnation that this life is announcing; `undefined` once the life is confirmed. */
+  #announcing: IncarnationId | undefined;
 
   constructor(shared: SharedState, onFinished: (node: NodeId, incarnation: IncarnationId) => void) {
     this.#shared = shared;
@@ -71,7 +73,15 @@ export class Lives {
   /** Announces this life until a majority of the members has answered. The node does not vote before that. */
   announce(): void {
     const { audience, incarnation, now, effects, settings, window } = this.#shared;
-    if (this.#shared.isConfirmed) return;
+    const announcing = this.#shared.isConfirmed ? undefined : incarnation;
+    // A forced node that returns to its own incarnation announces itself again, and earlier answers do not count.
+    if (announcing !== this.#announcing) {
+      this.#announcing = announcing;
+      this.#announcedAt = Number.NEGATIVE_INFINITY;
+      this.#knownBy.clear();
+      this.#knownSince = undefined;
+    }
+    if (announcing === undefined) return;
     const voters = window.latest?.members ?? [];
     const known = voters.filter(({ id }) => id === this.#shared.self.id || this.#knownBy.has(id)).length;
     const isKnown = voters.length > 0 && known >= majorityOf(voters.length);
@@ -266,6 +276,7 @@ export class Lives {
       '#nonce': this.#nonce,
       '#knownSince': this.#knownSince,
       '#announcedAt': this.#announcedAt,
+      '#announcing': this.#announcing,
     };
   }
 }

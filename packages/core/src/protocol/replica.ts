@@ -8,6 +8,7 @@ import type { DurableRecord } from './durable-record.ts';
 import type { Effect } from './effect.ts';
 import { Election } from './election.ts';
 import { Fetcher } from './fetcher.ts';
+import { endForcedVoting, forceActive } from './forced-voting.ts';
 import { Founder } from './founder.ts';
 import type { Input, StateReport } from './input.ts';
 import { bidEnd, isUnanswered } from './is-unanswered.ts';
@@ -238,7 +239,7 @@ export class Replica {
         break;
       case 'forceActive':
         this.#stepDown(false);
-        this.#appliedLog.forceActive();
+        forceActive(this.#shared);
         break;
       case 'time':
         this.#time();
@@ -352,6 +353,7 @@ export class Replica {
       if (this.#shared.participation.type === 'partiallyActive') this.#shared.refreshParticipation();
       if (this.#election.mandate?.established !== true) this.#election.requestPromises();
     }
+    if (endForcedVoting(this.#shared)) this.#stepDown(false);
     this.#shared.probeAddresses();
     this.#lives.announce();
     this.#reads.run();
@@ -370,7 +372,7 @@ export class Replica {
   #lead(): void {
     const { effects, writes } = this.#shared;
     if (this.#stopped) return;
-    if (this.#restartRecovery.due()) this.#mustBid = true;
+    if (this.#restartRecovery.due() || this.#startup.mustBid()) this.#mustBid = true;
     if (this.#proposer.isBlocked) this.#mustBid = !this.#election.renew();
     const isNeeded = this.#proposer.bidThrough > this.#shared.learner.committed;
     if (this.#election.mandate === undefined && (this.#queue.waiting > 0 || this.#mustBid || isNeeded)) {

@@ -159,6 +159,8 @@ export interface ReplicaSettings {
   readonly secret: string;
   /** Returns true if this node created the given life id with this storage, even if the storage has forgotten that life (H9). */
   readonly createdLife: (life: LifeId) => boolean;
+  /** Returns true if this storage created the incarnation, even if `forceActive` has replaced that incarnation since. */
+  readonly createdIncarnation: (incarnation: IncarnationId) => boolean;
   /** The only cluster that this node may join; `undefined` if it may join any cluster. */
   readonly clusterId: ClusterId | undefined;
   readonly origin: Origin;

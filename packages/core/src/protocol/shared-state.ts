@@ -137,7 +137,8 @@ export class SharedState {
    */
   checkVote(peer: NodeId, { accepted = 0, incarnation, life, number }: SeenVote): void {
     const { promised } = this.acceptor;
-    if (incarnation !== this.incarnation) return;
+    // A forced node may return to the incarnation that its storage created, so the votes of that incarnation matter, too.
+    if (incarnation !== this.incarnation && !this.settings.createdIncarnation(incarnation)) return;
     // An accepted proposal is kept until its round is known to be committed, or until a proposal with a greater number replaces it.
     const held = this.acceptor.acceptedIn(accepted);
     const holds = this.learner.knows(accepted) || (held !== undefined && compareCoordNums(held.number, number) >= 0);

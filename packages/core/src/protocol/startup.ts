@@ -1,4 +1,5 @@
 import type { NodeInfo } from '../contracts/index.ts';
+import { ActivationWatch } from './activation-watch.ts';
 import type { DurableRecord } from './durable-record.ts';
 import type { Fetcher } from './fetcher.ts';
 import type { Founder } from './founder.ts';
@@ -16,6 +17,7 @@ export class Startup {
   readonly #rejoining: Rejoining;
   readonly #progressProbe: ProgressProbe;
   readonly #optionsCheck: OptionsCheck;
+  readonly #activationWatch: ActivationWatch;
   /** This node's peers at the time the startup roles finished; `undefined` until then. */
   #doneFor: readonly NodeInfo[] | undefined;
 
@@ -26,6 +28,7 @@ export class Startup {
     this.#rejoining = rejoining;
     this.#progressProbe = new ProgressProbe(shared, fetcher);
     this.#optionsCheck = new OptionsCheck(shared, fetcher, this.#progressProbe);
+    this.#activationWatch = new ActivationWatch(shared, fetcher);
   }
 
   /** Restores what the storage contains about the founding of the cluster. */
@@ -49,6 +52,11 @@ export class Startup {
     if (this.#optionsCheck.isDone && this.#progressProbe.hasContact) this.#doneFor = this.#shared.audience;
   }
 
+  /** Returns true if this node should bid for leadership now, because the log has stopped before the rounds in which this node votes. */
+  mustBid(): boolean {
+    return this.#activationWatch.due();
+  }
+
   privateFields(): object {
     return {
       '#founder': this.#founder,
@@ -56,6 +64,7 @@ export class Startup {
       '#rejoining': this.#rejoining,
       '#progressProbe': this.#progressProbe,
       '#optionsCheck': this.#optionsCheck,
+      '#activationWatch': this.#activationWatch,
       '#doneFor': this.#doneFor,
     };
   }

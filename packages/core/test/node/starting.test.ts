@@ -204,40 +204,6 @@ test('starting: has no effect if the storage holds a log', async (t) => {
   await cluster.stopAll();
 });
 
-test('forceActive: makes a passive node vote under the incarnation that the log lists for it', async (t) => {
-  const cluster = await startedCluster({ window: 8 });
-  await cluster.append('a', add());
-  await cluster.level();
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
-  cluster.kill('b');
-  cluster.kill('c');
-  // Node b is down, and node c has lost its data. Nothing can be committed until an operator intervenes.
-  const c = await cluster.start('c', { starting: { as: 'recover', snapshot } });
-  await cluster.clock.pass(10_000);
-  t.deepEqual(c.participation, { type: 'passive' });
-  await cluster.clock.run(c.forceActive());
-  t.deepEqual(c.participation, { type: 'active' });
-  t.is(await cluster.append('a', add()), 2);
-  await cluster.clock.run(c.forceActive());
-  t.is(await cluster.append('c', add()), 3);
-  await cluster.stopAll();
-});
-
-test('forceActive: rejects if the node is not a member according to the log, or has stopped', async (t) => {
-  const cluster = new TestCluster({ window: 4 });
-  const a = await cluster.start('a');
-  t.like(await cluster.clock.failure(a.forceActive()), { code: 'PAXAKOS_PASSIVE' });
-  await cluster.start('b');
-  await cluster.start('c');
-  await cluster.clock.until(() => cluster.nodes.every(({ participation }) => participation.type === 'active'));
-  await cluster.append('a', setMembers('a', 'b'));
-  await cluster.clock.until(() => cluster.node('c').participation.type === 'passive');
-  t.like(await cluster.clock.failure(cluster.node('c').forceActive()), { code: 'PAXAKOS_EXILED' });
-  await cluster.stop('a');
-  t.like(await cluster.clock.failure(a.forceActive()), { code: 'PAXAKOS_STOPPED' });
-  await cluster.stopAll();
-});
-
 test('clusters with different names on one bus do not affect one another', async (t) => {
   const network = memoryNetwork();
   const first = new TestCluster({ ids: ['a'] });

@@ -85,6 +85,7 @@ export function settingsOf(given: Partial<ReplicaSettings> & Pick<ReplicaSetting
     life: `${given.self.id.toUpperCase()}1`,
     secret: given.self.id.toUpperCase(),
     createdLife: (life) => life.startsWith(given.self.id.toUpperCase()),
+    createdIncarnation: () => false,
     clusterId: undefined,
     origin: 'founder',
     initial: { members: ['a', 'b', 'c'].map((id) => ({ id })), concurrency: 3 },
