@@ -3,7 +3,7 @@ import { hashId } from '../protocol/index.ts';
 /** The length of an id's mark, in digits. The mark is derived from the rest of the id and the storage's secret. */
 const markDigits = 8;
 
-/** What an id identifies. The id of an incarnation is public, so it must not pass as the id of a life. */
+/** The kind of an id. The id of an incarnation is public, so it must not pass as the id of a life. */
 export type IdKind = 'life' | 'incarnation';
 
 /** Turns a random id into one that the node can recognise by the storage's secret, even if the storage has forgotten the id. */

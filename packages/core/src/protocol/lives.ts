@@ -80,6 +80,7 @@ export class Lives {
       this.#announcedAt = Number.NEGATIVE_INFINITY;
       this.#knownBy.clear();
       this.#knownSince = undefined;
+      if (announcing !== undefined) this.#answered.clear();
     }
     if (announcing === undefined) return;
     const voters = window.latest?.members ?? [];
@@ -102,7 +103,8 @@ export class Lives {
 
   /** Handles a member's answer to the announcement of this life. */
   announced(sender: Sender, { life }: AnnouncedMessage): void {
-    if (life !== this.#shared.settings.life) return;
+    // A late answer may follow a challenge to the forced incarnation, and proves nothing about the current one.
+    if (life !== this.#shared.settings.life || ![...this.#answered.values()].includes(sender.id)) return;
     this.#knownBy.add(sender.id);
   }
 

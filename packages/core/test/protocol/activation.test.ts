@@ -76,6 +76,8 @@ test('P15: a forced node announces itself again before it votes under its own in
   world.node('b').feed({ type: 'forceActive' });
   world.append('b', 'x2');
   world.runFor(10_000);
+  world.forge('a', 'b', { type: 'announced', life: world.node('b').sender.life });
+  world.runFor(1_000);
   t.like(world.node('b').replica.view, { incarnation: 'b2', isConfirmed: false });
   world.heal();
   world.runFor(1_000);
