@@ -15,7 +15,7 @@ import { SessionTable } from './session-table.ts';
 
 /** The limits of one slice: a number of entries, and a time in milliseconds. Other work runs between slices. */
 const sliceEntries = 1_024;
-const sliceMs = 8;
+const sliceMs = 4;
 
 /** The dependencies of an applier. */
 export interface ApplierParts {

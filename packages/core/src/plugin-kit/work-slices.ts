@@ -5,6 +5,13 @@ const sliceBytes = 131_072;
 const sliceMs = 4;
 /** The longest pause, in milliseconds. Without this limit, a slice whose results are slow to store or send would cause a long pause. */
 const pauseMsMax = 8;
+/** If a pause ends later than planned by more than this many milliseconds, the event loop or the machine is busy. */
+const lateMs = 2;
+/** The length of each further pause while the event loop is busy, in milliseconds. */
+const busyPauseMs = 10;
+/** The time that each slice adds to the budget for further pauses, and the limit of this budget, in milliseconds. */
+const budgetPerSliceMs = 6;
+const budgetMsMax = 500;
 
 /** Pauses a node's long-running work, so that other work can run. */
 export class WorkPauses {
@@ -39,11 +46,15 @@ export class WorkPauses {
 /**
  * Divides long-running work into slices. After each slice, other work runs for as long as the slice took, but for at most 8 ms. The sliced
  * work therefore usually takes at most half of the time.
+ *
+ * If a pause ends late, the work waits until the event loop is no longer busy. This adds at most 6 ms per slice on average, so the work
+ * also finishes under lasting load.
  */
 export class WorkSlices {
   readonly #pauses: WorkPauses;
   #startedAt: number;
   #bytes = 0;
+  #budgetMs = 0;
 
   constructor(pauses: WorkPauses) {
     this.#pauses = pauses;
@@ -56,7 +67,17 @@ export class WorkSlices {
     this.#bytes += bytes;
     const tookMs = clock.now() - this.#startedAt;
     if (this.#bytes < sliceBytes && tookMs < sliceMs) return;
-    await this.#pauses.pause(Math.min(tookMs, pauseMsMax));
+    let pausedAt = clock.now();
+    let pauseMs = Math.min(tookMs, pauseMsMax);
+    await this.#pauses.pause(pauseMs);
+    this.#budgetMs = Math.min(this.#budgetMs + budgetPerSliceMs, budgetMsMax);
+    // Timers have a resolution of 1 ms.
+    while (clock.now() - pausedAt > Math.max(pauseMs, 1) + lateMs && this.#budgetMs > 0) {
+      pausedAt = clock.now();
+      pauseMs = busyPauseMs;
+      await this.#pauses.pause(pauseMs);
+      this.#budgetMs -= clock.now() - pausedAt;
+    }
     this.#bytes = 0;
     this.#startedAt = clock.now();
   }

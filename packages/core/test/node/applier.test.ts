@@ -41,7 +41,7 @@ test('Applier: stops before an unknown entry, reports its type once, and rejects
   t.true(isPaxakosError(error, 'PAXAKOS_OUTDATED'));
 });
 
-test('H82: Applier: lets other work run after 8 ms, no matter how few entries it has applied', async (t) => {
+test('H82: Applier: lets other work run after 4 ms, no matter how few entries it has applied', async (t) => {
   let now = 0;
   const slices: (() => void)[] = [];
   const applied: string[] = [];
@@ -62,7 +62,7 @@ test('H82: Applier: lets other work run after 8 ms, no matter how few entries it
     onHookError: () => {},
   });
   const apply = ({ id }: { readonly id: string }): void => {
-    now += 5;
+    now += 3;
     applied.push(id);
   };
   applier.install({ apply: apply as never, freeze: () => 0 }, 0);
