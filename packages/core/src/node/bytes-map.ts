@@ -1,13 +1,15 @@
 import { InvalidError } from '../contracts/index.ts';
 import { isBytes } from './is-bytes.ts';
-import { RecordBlocks, type RecordPosition } from './record-blocks.ts';
-import { StateMap } from './state-map.ts';
+import { RecordBlocks } from './record-blocks.ts';
+import { RecordIndex } from './record-index.ts';
 
 /**
- * A map from strings to bytes, for states of hundreds of megabytes. It works like a `StateMap`, but stores its values outside the
- * JavaScript heap. The values therefore do not prolong garbage collections, and a node copies them into snapshots without encoding them.
+ * A map from strings to bytes, for states of hundreds of megabytes. It works like a `StateMap`, but stores its keys and values outside
+ * the JavaScript heap. They therefore do not prolong garbage collections, and a node copies the values into snapshots without encoding
+ * them.
  *
- * Each entry needs about 150 bytes, its value, and two copies of its key. Replaced and deleted values add at most 25 %, plus 32 KiB.
+ * Each entry needs about 80 bytes, its value, and two bytes for each character of its key. Replaced and deleted values add at most 25 %,
+ * plus 32 KiB.
  *
  * @example
  * ```ts
@@ -18,14 +20,15 @@ import { StateMap } from './state-map.ts';
  * ```
  */
 export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
-  #positions: StateMap<RecordPosition>;
+  readonly #positions: RecordIndex;
   readonly #records: RecordBlocks;
+  #isFrozen = false;
 
   /** Copies the entries. A copy of another `BytesMap` shares the bytes of its values. */
   constructor(entries: Iterable<readonly [string, Uint8Array]> = []) {
     const isMap = entries instanceof BytesMap;
-    this.#positions = new StateMap(isMap ? entries.#positions : []);
     this.#records = new RecordBlocks(isMap ? entries.#records : undefined);
+    this.#positions = new RecordIndex(this.#records, isMap ? entries.#positions : undefined);
     if (!isMap) for (const [key, value] of entries) this.set(key, value);
   }
 
@@ -36,7 +39,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
 
   /** True if this map is the result of `freeze`, so that it never changes. */
   get isFrozen(): boolean {
-    return this.#positions.isFrozen;
+    return this.#isFrozen;
   }
 
   /** Returns a view of the stored bytes, which you must not modify. Later changes to the map do not affect the view. */
@@ -46,7 +49,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   }
 
   has(key: string): boolean {
-    return this.#positions.has(key);
+    return this.#positions.get(key) !== undefined;
   }
 
   /**
@@ -58,8 +61,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
     if (typeof key !== 'string') throw new InvalidError('key', key, 'pass a string');
     if (!isBytes(value)) throw new InvalidError('value', value, 'pass a Uint8Array, such as jsonCodec.encode(value)');
     this.#checkWritable();
-    const former = this.#positions.get(key);
-    this.#positions.set(key, this.#records.add(key, value));
+    const former = this.#positions.set(key, this.#records.add(key, value));
     if (former !== undefined) this.#records.release(former);
     this.#records.compact(this.#positions);
     return this;
@@ -84,7 +86,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   freeze(): BytesMap {
     if (this.isFrozen) return this;
     const copy = new BytesMap(this);
-    copy.#positions = copy.#positions.freeze();
+    copy.#isFrozen = true;
     return copy;
   }
 
@@ -94,7 +96,8 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   }
 
   *#entries(): IterableIterator<readonly [string, Uint8Array]> {
-    for (const [key, position] of this.#positions) yield [key, this.#records.valueAt(position)];
+    for (const position of this.#positions.positions())
+      yield [this.#records.keyAt(position), this.#records.valueAt(position)];
   }
 
   #checkWritable(): void {

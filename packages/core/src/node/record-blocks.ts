@@ -1,5 +1,3 @@
-import { decodeUtf8, encodeUtf8 } from '../communicator/index.ts';
-
 /** The size of a block that several records share, in bytes. */
 const blockBytes = 32_768;
 
@@ -9,7 +7,10 @@ const sharedBytesMax = blockBytes / 16;
 /** A block is sparse if fewer of its bytes are in use. */
 const usedBytesMin = blockBytes * 0.8;
 
-/** A record begins with the length of its key and the length of its value, in four bytes each. */
+/**
+ * A record begins with the offset of its value and the length of its value, in four bytes each. The key follows in UTF-16, which preserves
+ * every string, and can be compared without decoding it.
+ */
 const headerBytes = 8;
 
 /** A shorter record is padded. This limits the number of records in a block, and so the time that one compaction takes. */
@@ -17,6 +18,9 @@ const recordBytesMin = 64;
 
 /** Until there are this many blocks, a shared block starts small and grows, so that a small map needs little memory. */
 const smallMapBlocks = 4;
+
+/** A long key is decoded in pieces, because a call takes only a limited number of arguments. */
+const unitsPerCall = 1_024;
 
 /** The position of a record: the index of its block times `blockBytes`, plus its offset in the block. */
 export type RecordPosition = number;
@@ -48,23 +52,48 @@ export class RecordBlocks {
 
   /** Stores a copy of the key and the value. */
   add(key: string, value: Uint8Array): RecordPosition {
-    // JSON preserves lone surrogates, which UTF-8 alone would replace.
-    const keyBytes = encodeUtf8(JSON.stringify(key));
-    const position = this.#reserve(paddedBytes(keyBytes.length, value.length));
+    const valueOffset = headerBytes + key.length * 2;
+    const position = this.#reserve(paddedBytes(valueOffset, value.length));
     const block = this.#blockAt(position);
     const at = position % blockBytes;
-    writeLength(block, at, keyBytes.length);
+    writeLength(block, at, valueOffset);
     writeLength(block, at + 4, value.length);
-    block.set(keyBytes, at + headerBytes);
-    block.set(value, at + headerBytes + keyBytes.length);
+    for (let index = 0; index < key.length; index++) {
+      block[at + headerBytes + index * 2] = key.charCodeAt(index) >>> 8;
+      block[at + headerBytes + index * 2 + 1] = key.charCodeAt(index);
+    }
+    block.set(value, at + valueOffset);
     return position;
+  }
+
+  keyAt(position: RecordPosition): string {
+    const block = this.#blockAt(position);
+    const at = position % blockBytes;
+    const end = at + readLength(block, at);
+    let key = '';
+    for (let from = at + headerBytes; from < end; ) {
+      const units: number[] = [];
+      for (; from < end && units.length < unitsPerCall; from += 2) units.push(readUnit(block, from));
+      key += String.fromCharCode(...units);
+    }
+    return key;
+  }
+
+  /** Returns a negative number if the key of the record comes before `key`, 0 if they are equal, and a positive number otherwise. */
+  compareKey(position: RecordPosition, key: string): number {
+    const block = this.#blockAt(position);
+    const at = position % blockBytes;
+    let order = (readLength(block, at) - headerBytes) / 2 - key.length;
+    for (let index = 0; order === 0 && index < key.length; index++)
+      order = readUnit(block, at + headerBytes + index * 2) - key.charCodeAt(index);
+    return order;
   }
 
   /** Returns the value of a record, as a view of its block. */
   valueAt(position: RecordPosition): Uint8Array {
     const block = this.#blockAt(position);
     const at = position % blockBytes;
-    const from = at + headerBytes + readLength(block, at);
+    const from = at + readLength(block, at);
     return block.subarray(from, from + readLength(block, at + 4));
   }
 
@@ -84,9 +113,9 @@ export class RecordBlocks {
   compact(positions: Positions): void {
     for (const index of this.#sparse) {
       const block = this.#blocks[index] as Uint8Array;
-      // The free space at the end of a block is zero, and no key has the length zero.
+      // The free space at the end of a block is zero, and no value has the offset zero.
       for (let at = 0; at + headerBytes < block.length && readLength(block, at) > 0; at += recordBytes(block, at)) {
-        const key = JSON.parse(decodeUtf8(block, at + headerBytes, at + headerBytes + readLength(block, at))) as string;
+        const key = this.keyAt(index * blockBytes + at);
         if (positions.get(key) !== index * blockBytes + at) continue;
         const record = block.subarray(at, at + recordBytes(block, at));
         const position = this.#reserve(record.length);
@@ -150,8 +179,12 @@ function recordBytes(block: Uint8Array, at: number): number {
   return paddedBytes(readLength(block, at), readLength(block, at + 4));
 }
 
-function paddedBytes(keyBytes: number, valueBytes: number): number {
-  return Math.max(recordBytesMin, headerBytes + keyBytes + valueBytes);
+function paddedBytes(valueOffset: number, valueBytes: number): number {
+  return Math.max(recordBytesMin, valueOffset + valueBytes);
+}
+
+function readUnit(block: Uint8Array, at: number): number {
+  return ((block[at] as number) << 8) | (block[at + 1] as number);
 }
 
 function readLength(block: Uint8Array, at: number): number {

@@ -1,7 +1,5 @@
 import { InvalidError } from '../contracts/index.ts';
-
-/** The average number of entries per page. The first write to a page after a `freeze` copies the page. */
-const pageEntries = 64;
+import { hashOf, pageOf, pagesFor } from './page-of.ts';
 
 interface Page<V> {
   /** Identifies the map that may change this page. Any other map must first copy the page. */
@@ -31,7 +29,6 @@ interface Page<V> {
  * ```
  */
 export class StateMap<V> implements Iterable<readonly [string, V]> {
-  /** There is one page per 64 entries, so the page layout depends only on the entries, and not on the order of the changes. */
   readonly #pages: Page<V>[];
   #size = 0;
   #owner: object = {};
@@ -79,7 +76,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     const before = entries.size;
     entries.set(key, readOnly(value));
     this.#size += entries.size - before;
-    if (this.#size > this.#pages.length * pageEntries) this.#split();
+    if (pagesFor(this.#size) > this.#pages.length) this.#split();
     return this;
   }
 
@@ -92,7 +89,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     if (!this.has(key)) return false;
     this.#writable(this.#pageOf(key)).delete(key);
     this.#size -= 1;
-    if (this.#pages.length > 1 && this.#size <= (this.#pages.length - 1) * pageEntries) this.#merge();
+    if (pagesFor(this.#size) < this.#pages.length) this.#merge();
     return true;
   }
 
@@ -108,12 +105,8 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     return entriesOf(this.freeze().#pages);
   }
 
-  /** Returns the index of the page for a key. Adding or removing the last page affects only one other page. */
   #pageOf(key: string): number {
-    const hash = hashOf(key);
-    const mask = maskOf(this.#pages.length);
-    const index = hash & mask;
-    return index < this.#pages.length ? index : hash & (mask >>> 1);
+    return pageOf(hashOf(key), this.#pages.length);
   }
 
   /** Returns the entries of a page. If another map shares the page, copies it first. */
@@ -129,11 +122,10 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   /** Adds a page, and moves over the entries that now belong on it. */
   #split(): void {
     const added = this.#pages.length;
-    const mask = maskOf(added + 1);
-    const source = this.#writable(added & (mask >>> 1));
+    const source = this.#writable(pageOf(added, added));
     const entries = new Map<string, V>();
     for (const [key, value] of source) {
-      if ((hashOf(key) & mask) !== added) continue;
+      if (pageOf(hashOf(key), added + 1) !== added) continue;
       entries.set(key, value);
       source.delete(key);
     }
@@ -143,7 +135,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   /** Removes the last page, and moves its entries back. */
   #merge(): void {
     const removed = this.#pages.length - 1;
-    const target = this.#writable(removed & (maskOf(removed + 1) >>> 1));
+    const target = this.#writable(pageOf(removed, removed));
     for (const [key, value] of (this.#pages.pop() as Page<V>).entries) target.set(key, value);
   }
 }
@@ -151,20 +143,6 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
 /** Yields the entries of the pages. The order does not depend on the order in which the entries were set. */
 function* entriesOf<V>(pages: readonly Page<V>[]): IterableIterator<readonly [string, V]> {
   for (const { entries } of pages) for (const key of [...entries.keys()].sort()) yield [key, entries.get(key) as V];
-}
-
-/** Rounds `count` up to a power of two, and subtracts one. */
-function maskOf(count: number): number {
-  return 2 ** (32 - Math.clz32(count - 1)) - 1;
-}
-
-/** Returns a hash whose low bits depend on all characters (FNV-1a, with the last steps of MurmurHash3). */
-function hashOf(key: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return hash ^ (hash >>> 16);
 }
 
 /** Makes a value deeply read-only. Otherwise, a change would also affect frozen copies of the map. */

@@ -3,6 +3,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { BytesMap } from '../../src/index.ts';
+import { hashOf } from '../../src/node/page-of.ts';
 
 const filled = (length: number, byte = 1): Uint8Array => new Uint8Array(length).fill(byte);
 
@@ -44,6 +45,29 @@ test('BytesMap: a map and each of its copies contain the same entries as a Map a
     }),
     { numRuns: 20 },
   );
+});
+
+test('BytesMap: finds every key, and lists the keys in the same order, however the map has grown and shrunk', (t) => {
+  // The two keys of each pair have equal hashes.
+  const colliding = ['costarring', 'liquid', 'declinate', 'macallums', 'altarage', 'zinke'];
+  const keys = [...colliding, '', '\uffff'.repeat(200_000), ...Array.from({ length: 1_000 }, (_, index) => `${index}`)];
+  const extra = Array.from({ length: 3_000 }, (_, index) => `extra ${index}`);
+  const entryOf = (name: string) => [name, filled(1, keys.indexOf(name))] as const;
+  const direct = new BytesMap(keys.map(entryOf));
+  const shrunk = new BytesMap([...extra, ...keys.toReversed()].map(entryOf));
+  const before = shrunk.freeze();
+  for (const name of extra) t.true(shrunk.delete(name));
+  t.is(hashOf('declinate'), hashOf('macallums'));
+  t.deepEqual([...shrunk], [...direct]);
+  t.deepEqual([...direct].map(([name]) => name).sort(), keys.toSorted());
+  for (const map of [direct, shrunk, before])
+    t.deepEqual(
+      keys.map((name) => [name, map.get(name)]),
+      keys.map(entryOf),
+    );
+  t.true(extra.every((name) => before.has(name) && !shrunk.has(name)));
+  t.false(direct.delete([] as never));
+  t.is([...before].length, keys.length + extra.length);
 });
 
 test('BytesMap: stores a copy of a value, and never changes a value that it has returned', (t) => {
