@@ -83,10 +83,10 @@ const ofCore = [
   tests('core', 'protocol/rules*'),
   tests(
     'core',
-    'protocol/{claims,message-filter,strangers,lives,incarnations,numbers,learner,window,peers,promise,outdated,hazards,rejections,choose,slow-disk,reads}*',
+    'protocol/{activation,claims,message-filter,strangers,lives,incarnations,numbers,learner,window,peers,promise,outdated,hazards,rejections,choose,slow-disk,reads}*',
     'hazards/*',
   ),
-  tests('core', 'node/{base-snapshot,storage,snapshot*,starting,membership,members,read-history,reads}'),
+  tests('core', 'node/{base-snapshot,storage,snapshot*,starting,force-active,membership,members,read-history,reads}'),
   simulator,
   explorer(20_000),
   seeded('random runs', randomRuns, 'core', 300),
@@ -101,7 +101,7 @@ const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator',
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
   tests('storage-fs', 'poison', 'retention'),
-  tests('storage-fs', 'damage'),
+  tests('storage-fs', 'faults/damage'),
   tests('storage-fs', 'conformance*', 'fs-storage', 'golden'),
   tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),
   tests('storage-fs', 'faults/processes', 'faults/kill-loop'),

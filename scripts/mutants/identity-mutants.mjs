@@ -38,6 +38,14 @@ export const identityMutants = [
       'if (known?.incarnation === incarnation) {',
     ],
   ]),
+  ...mutantsOf('packages/core/src/protocol/forced-voting.ts', [
+    [
+      'P10 a node adopts the incarnation of another storage without being forced',
+      ' || !shared.settings.createdIncarnation(incarnation)',
+      '',
+    ],
+    ['P15 a forced node returns to its own incarnation without announcing itself', 'shared.isConfirmed = false;', ''],
+  ]),
   ...mutantsOf('packages/core/src/protocol/lives.ts', [
     [
       'P15 a new life is acknowledged without a challenge to its incarnation',

@@ -1,9 +1,9 @@
 // Goal: the causes of stale lease reads in other systems (H19, H22 to H27) cause none here, even with the worst timing.
 // Method: a leader keeps reading while others try to append. Once an append is acknowledged, a read must see it or be refused.
 import test from 'ava';
-import { type Contest, contest, eager } from './contest.ts';
-import { type ClusterOptions, leasingCluster, TestCluster } from './test-cluster.ts';
-import { add, setMembers } from './test-state.ts';
+import { type Contest, contest, eager } from '../contest.ts';
+import { type ClusterOptions, leasingCluster, TestCluster } from '../test-cluster.ts';
+import { add, setMembers } from '../test-state.ts';
 
 /** Renews the leases of `a`, cuts `a` off `offsetMs` later, and lets `b` and `c` try to lead. */
 async function deposed(options: ClusterOptions, offsetMs: number, forMs = 1_600): Promise<Contest> {

@@ -1,9 +1,9 @@
 // Goal: the explorer reports the goals that a world never reaches. Method: small worlds, each with some goals that are reached
 // and some that are not.
 import test from 'ava';
-import { explore } from '../src/explore.ts';
-import type { ExploredWorld } from '../src/explored-world.ts';
-import { Explorer } from '../src/explorer.ts';
+import { explore } from '../../src/explore.ts';
+import type { ExploredWorld } from '../../src/explored-world.ts';
+import { Explorer } from '../../src/explorer.ts';
 import {
   accepts,
   commits,
@@ -14,8 +14,8 @@ import {
   repeats,
   reports,
   yields,
-} from '../src/reachability-goal.ts';
-import { worlds } from '../src/worlds.ts';
+} from '../../src/reachability-goal.ts';
+import { worlds } from '../../src/worlds.ts';
 
 const peace: ExploredWorld = {
   name: 'peace',

@@ -2,11 +2,11 @@
 import { jsonCodec } from '@paxakos/core';
 import { flushMicrotasks } from '@paxakos/testing';
 import test from 'ava';
-import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
-import type { AppendItem, DelegationMessage } from '../src/delegation-message.ts';
-import { encodeDelegationMessage } from '../src/encode-delegation-message.ts';
-import { type Stranger, TestCluster } from './test-cluster.ts';
-import { add } from './test-state.ts';
+import { decodeDelegationMessage } from '../../src/decode-delegation-message.ts';
+import type { AppendItem, DelegationMessage } from '../../src/delegation-message.ts';
+import { encodeDelegationMessage } from '../../src/encode-delegation-message.ts';
+import { type Stranger, TestCluster } from '../test-cluster.ts';
+import { add } from '../test-state.ts';
 
 /** Starts a cluster in which `a` leads, `b` follows, and the test controls the messages that `c` sends. */
 async function withStranger(): Promise<{ cluster: TestCluster; c: Stranger }> {

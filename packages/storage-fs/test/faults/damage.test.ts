@@ -9,9 +9,9 @@ import {
   frameHeaderBytes,
   seedOf,
   segmentHeaderBytes,
-} from '../src/format.ts';
-import { bytesOf, directory, numberOf, openedLog, snapshotOf, storageOver } from './model.ts';
-import { SimulatedDisk } from './simulated-disk.ts';
+} from '../../src/format.ts';
+import { bytesOf, directory, numberOf, openedLog, snapshotOf, storageOver } from '../model.ts';
+import { SimulatedDisk } from '../simulated-disk.ts';
 
 const segment = (number: number): string => `${directory}/log-${String(number).padStart(16, '0')}.seg`;
 const snapshotFile = `${directory}/snapshot-${String(1).padStart(16, '0')}.snap`;

@@ -14,7 +14,7 @@ import {
   testStates,
 } from '@paxakos/testing';
 import test from 'ava';
-import { type EnsureLeadership, type EnsureLeadershipOptions, ensureLeadership } from '../src/index.ts';
+import { type EnsureLeadership, type EnsureLeadershipOptions, ensureLeadership } from '../../src/index.ts';
 
 type Apis = { readonly ensureLeadership: EnsureLeadership };
 
