@@ -126,7 +126,8 @@ export class RedisConnection {
     const isCurrent = () => stream === redis.stream && redis.status === 'ready';
     this.#callbacks.prepare(redis).then(
       () => {
-        if (!isCurrent() || this.downReason === undefined) return;
+        // After `reconnect`, the status stays `ready` until the socket is closed, and a check that could not be sent proves nothing.
+        if (!isCurrent() || !stream.writable || this.downReason === undefined) return;
         this.downReason = undefined;
         this.#losses = 0;
         this.#callbacks.onChange();
@@ -204,7 +205,7 @@ export class RedisConnection {
     this.#heardBytes = bytesRead;
     if (this.#silentProbes > silentProbesMax + (this.#callbacks.graceSeconds?.() ?? 0)) {
       this.reconnect('it does not answer');
-    } else if (redis.status !== 'ready') return;
+    } else if (redis.status !== 'ready' || !redis.stream.writable) return;
     else if (this.downReason === undefined) this.#probe();
     else this.#prepare();
   }

@@ -88,6 +88,37 @@ test('open: rejects after openMsMax if the server stays a replica', async (t) =>
   });
 });
 
+test('open: does not accept a replica that answers so slowly that two checks of its role overlap', async (t) => {
+  const { port } = await serve(t, { args: ['--replicaof', '127.0.0.1 1'] });
+  // The first check waits until the next greeting arrives. That greeting is answered after the node has begun to close the connection.
+  const proxy = createServer({ allowHalfOpen: true }, (client) => {
+    const upstream = connect(port, '127.0.0.1').on('error', () => {});
+    upstream.pipe(client);
+    let hasGreeted = false;
+    let held: Buffer | undefined;
+    client.on('error', () => {}).on('close', () => upstream.destroy());
+    client.on('data', (chunk: Buffer) => {
+      if (held !== undefined) {
+        upstream.write(held);
+        setTimeout(() => upstream.write(chunk), 50);
+      } else if (hasGreeted && /hello/i.test(chunk.toString())) held = chunk;
+      else upstream.write(chunk);
+      hasGreeted ||= /publish/i.test(chunk.toString());
+    });
+  }).listen(0, '127.0.0.1');
+  t.teardown(() => proxy.close());
+  await once(proxy, 'listening');
+  const transport = redisTransport({
+    url: `redis://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+    openMsMax: 5_000,
+  });
+  t.teardown(() => transport.close());
+  await t.throwsAsync(
+    transport.open({ id: 'a' }, () => {}, 'main'),
+    { code: 'PAXAKOS_TRANSPORT' },
+  );
+});
+
 for (const protocol of [2, 3] as const) {
   test(`open, RESP${protocol}: rejects a replica even if HELLO needs an argument, as in Redis 6.0`, async (t) => {
     const { port } = await serve(t, { args: ['--replicaof', '127.0.0.1 1'] });
