@@ -106,8 +106,13 @@ test.serial(
     // A quarter of the default limit needs only a quarter of the data.
     await (server as RedisServer).command('config', 'set', 'client-output-buffer-limit', 'pubsub 8mb 0 0');
     const members = ['a', 'b', 'c'].map((id) => ({ id }));
-    // On a busy machine, the leader's answers wait so long behind these entries that the default times would declare it dead.
-    const features = { ensureLeadership: { intervalMs: livenessMs }, delegation: { answerMs: livenessMs } };
+    // On a busy machine, answers wait so long behind these entries that the default times would declare the leader dead, or a follower
+    // stuck.
+    const features = {
+      ensureLeadership: { intervalMs: livenessMs },
+      delegation: { answerMs: livenessMs },
+      catchUp: { stalledMs: livenessMs },
+    };
     // Without a storage, peers keep only 16 MiB of these 42 MB. The slowest node would then need a snapshot, which has no outcomes.
     const nodes = await Promise.all(
       members.map(({ id }) =>

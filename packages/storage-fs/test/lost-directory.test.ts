@@ -21,6 +21,8 @@ async function opened(t: ExecutionContext, directory: string): Promise<Storage> 
   await storage.open();
   t.teardown(() => storage.close());
   await storage.append(records);
+  // The storage creates this file one second after a sync. The tests must not race with that.
+  while (!(await readdir(directory)).some((name) => name.startsWith('synced-'))) await pause(20);
   return storage;
 }
 
