@@ -44,6 +44,7 @@ export class FaultTrio {
   static async start(t: ExecutionContext, network: TrioNetwork): Promise<FaultTrio> {
     const trio = new FaultTrio(t, network);
     await trio.start(...ids);
+    await until('the founders meet', () => ids.every((id) => trio.node(id).waitingFor.length === 0));
     await trio.appendOn(...ids);
     return trio;
   }

@@ -194,8 +194,8 @@ export class AppendError extends PaxakosError {
 
   /**
    * True if `backoff` retries after this error: for `PAXAKOS_LOST`, `PAXAKOS_RAILROADED`, `PAXAKOS_NO_QUORUM` and
-   * `PAXAKOS_PASSIVE`, and for `PAXAKOS_UPGRADE` if no member is known to run an older version. The value does not depend on
-   * `effect`.
+   * `PAXAKOS_PASSIVE`; for `PAXAKOS_UNFOUNDED` if no founder is missing; and for `PAXAKOS_UPGRADE` if no member is known to run an older
+   * version. The value does not depend on `effect`.
    */
   get isRetryable(): boolean {
     return retryable.has(this.code);
@@ -300,6 +300,11 @@ export class UnfoundedError extends AppendError {
     const text = waitingFor.length === 0 ? 'the founders have not agreed yet' : `no message from the founders ${names}`;
     super('PAXAKOS_UNFOUNDED', 'none', `the cluster is not founded: ${text}`);
     this.waitingFor = waitingFor;
+  }
+
+  /** True if no founder is missing. The founders then only need more time, for example because a disk is slow. */
+  override get isRetryable(): boolean {
+    return this.waitingFor.length === 0;
   }
 }
 

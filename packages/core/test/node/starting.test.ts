@@ -267,6 +267,23 @@ test('founders with different backups report the difference, and do not form a c
   await cluster.stopAll();
 });
 
+test('unfounded: an append waits for a slow founding, but not for a missing founder', async (t) => {
+  const cluster = new TestCluster({ disks: true });
+  const a = await cluster.start('a');
+  await cluster.start('b');
+  t.like(await cluster.clock.failure(a.append(add())), { code: 'PAXAKOS_UNFOUNDED', isRetryable: false });
+  const disk = cluster.disks.get('b') as TestDisk;
+  disk.mode = 'hangs';
+  await cluster.start('c');
+  const append = a.append(add());
+  append.catch(() => {});
+  await cluster.clock.pass(10_000);
+  t.deepEqual([a.waitingFor, a.participation.type], [[], 'passive']);
+  disk.resume();
+  t.is((await cluster.clock.run(append)).round, 1);
+  await cluster.stopAll();
+});
+
 test('unfounded: the append error, node.waitingFor and the founding event all name the missing founders', async (t) => {
   const cluster = new TestCluster();
   const a = await cluster.start('a');
