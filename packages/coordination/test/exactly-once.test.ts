@@ -7,7 +7,7 @@ import { TestClock } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
 import test from 'ava';
 import { coordinated, maps } from '../src/index.ts';
-import { type CoordinationCluster, startedCluster } from './coordination-cluster.ts';
+import { CoordinationCluster, startedCluster } from './coordination-cluster.ts';
 
 /** Makes the next append of node a fail after its entry was committed. `meanwhile` runs before a copy is committed. */
 function failOnce(cluster: CoordinationCluster, meanwhile: () => Promise<unknown> = async () => {}): void {
@@ -138,4 +138,17 @@ test('maps: changes sent to a leader that then dies take effect exactly once, un
   t.is((await clock.run(c.maps.stock.get('sum')))?.value, 50);
   t.is((await clock.run(c.maps.stock.entries())).length, 51);
   await clock.run(Promise.all([a, b, c].map((node) => node.stop())));
+});
+
+test('maps: a change waits up to 30 s for the founders of a new cluster', async (t) => {
+  const cluster = new CoordinationCluster();
+  const { maps: ofA } = await cluster.start('a');
+  t.like(await cluster.clock.failure(ofA.stock.set('lamp', 1)), { code: 'PAXAKOS_UNFOUNDED' });
+  const setting = ofA.stock.set('lamp', 2);
+  setting.catch(() => {});
+  await cluster.clock.pass(20_000);
+  for (const id of ['b', 'c']) await cluster.start(id);
+  await t.notThrowsAsync(cluster.clock.run(setting));
+  t.is(cluster.events('a', 'apply').filter(({ entry }) => entry !== undefined).length, 1);
+  await cluster.stopAll();
 });

@@ -3,6 +3,7 @@ import {
   type Consistency,
   type DecorationHost,
   isPaxakosError,
+  type Session,
   type SessionTicket,
 } from '@paxakos/core/contracts';
 import { TicketQueue, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
@@ -14,7 +15,7 @@ import { MapCompactedError } from './map-errors.ts';
 import type { MapStore, MapWatch, Transaction } from './map-store.ts';
 import type { MapItem, MapTable } from './map-table.ts';
 
-/** The retry interval and the time limit for a transaction whose result is unknown, in milliseconds. */
+/** The retry interval and the time limit for a transaction with an unknown result or an unfounded cluster, in milliseconds. */
 const repeatMs = 100;
 const repeatMsMax = 30_000;
 
@@ -27,7 +28,7 @@ export class LocalMapStore implements MapStore {
   constructor(host: DecorationHost) {
     this.#host = host;
     this.#pauses = new WorkPauses(host.clock);
-    this.#tickets = new TicketQueue(host.clock, () => host.node.session());
+    this.#tickets = new TicketQueue(host.clock, () => this.#beginSession());
     whenAborted(host.signal, () => this.#pauses.end());
   }
 
@@ -59,6 +60,18 @@ export class LocalMapStore implements MapStore {
     return this.#tickets.run((ticket) =>
       this.#append({ id: `${ticket.session}/${ticket.number}`, type: 'map/transact', ...transaction }, ticket),
     );
+  }
+
+  /** Begins a session. Waits for the founding, because the founders of a new cluster rarely start at the same moment. */
+  async #beginSession(): Promise<Session> {
+    const { clock, node } = this.#host;
+    for (const until = clock.now() + repeatMsMax; ; await this.#pauses.pause(repeatMs)) {
+      try {
+        return await node.session();
+      } catch (error) {
+        if (!isPaxakosError(error, 'PAXAKOS_UNFOUNDED') || clock.now() >= until) throw error;
+      }
+    }
   }
 
   /** Appends an entry, and keeps appending copies until the result is known. Because of the ticket, only one copy takes effect. */
