@@ -108,8 +108,9 @@ export class StockNode {
     return text;
   }
 
-  /** Adds apples to the stock. Resolves to the new number of apples. */
+  /** Adds apples to the stock, as soon as the node has heard from all founders. Resolves to the new number of apples. */
   async putApples(count: number): Promise<number> {
+    await this.reaches('String(node.waitingFor.length)', '0');
     const text = await this.type(`await put('apple', ${count})`);
     return Number(/^\d+$/m.exec(text)?.[0]);
   }

@@ -90,6 +90,11 @@ export class IdentityProcess {
     }
   }
 
+  /** Returns true once the node has acknowledged or refused the entry. */
+  hasAnswered(text: string): boolean {
+    return this.#reports.some((report) => 'text' in report && report.text === text);
+  }
+
   async look(): Promise<Seen> {
     const seen = this.#next<Seen>(({ type }) => type === 'seen', 'the node reports its status');
     this.#child.send({ type: 'look' } satisfies IdentityRequest);

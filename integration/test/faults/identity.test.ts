@@ -55,6 +55,7 @@ test('changing the members and window options has no effect once a cluster is fo
   for (const node of [b, c]) node.resume();
   await b.commit('B');
   for (const node of rest) node.resume();
+  await until('the append of A ends', () => rest[0].hasAnswered('A'));
   await rest[0].commit('last');
   t.deepEqual((await b.look()).members, founders);
   await areOneLog(t, [rest[0], b, c]);

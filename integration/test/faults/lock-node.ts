@@ -19,7 +19,8 @@ async function work(node: { readonly locks: Locks }, worker: string): Promise<vo
       const owner = `${worker} ${process.pid} ${tenure}`;
       for (let act = 0; act < 4; act += 1) {
         lease.check();
-        if (suspendsNext) {
+        // The resource counts an overlap only for an owner that it has seen before.
+        if (suspendsNext && act > 0) {
           // The worst moment: the worker has just checked its lease, and uses the resource as soon as the process is resumed.
           suspendsNext = false;
           report({ type: 'suspending', owner });
