@@ -1,1 +1,4 @@
-export { faults as default } from '../../ava.base.js';
+import { faults } from '../../ava.base.js';
+
+// One demonstration keeps four processes busy, so running several at once saves no time.
+export default { ...faults, concurrency: 1 };

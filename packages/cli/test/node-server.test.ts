@@ -1,14 +1,16 @@
 // Goal: a node serves appends, its state, its status and its events over HTTP. Method: one node on an in-memory network.
 import { request } from 'node:http';
-import { createNode } from '@paxakos/core';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Clock, createNode, type NodeInfo } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
+import { livenessMs, TestClock } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { calculators } from '../src/calculator/calculator.ts';
 import { calculatorCodec } from '../src/calculator/calculator-codec.ts';
 import type { Answer } from '../src/node/answer.ts';
 import { NodeServer } from '../src/node/node-server.ts';
 
-async function served(t: ExecutionContext) {
+async function served(t: ExecutionContext, options: { members?: NodeInfo[]; clock?: Clock } = {}) {
   const node = await createNode({
     id: 'n1',
     members: [{ id: 'n1' }],
@@ -16,6 +18,7 @@ async function served(t: ExecutionContext) {
     codec: calculatorCodec,
     transport: memoryNetwork().transport('n1'),
     storage: volatileStorage(),
+    ...options,
   }).start();
   const server = new NodeServer(node);
   const url = await server.listen();
@@ -103,7 +106,8 @@ test('POST /append: answers line by line, in order, and continues after an inval
   t.deepEqual(await post('', { 'content-type': 'application/x-ndjson' }).catch(() => 'nothing'), 'nothing');
 });
 
-test('POST /append: stops reading operations if the client stops reading the answers', async (t) => {
+// This test can block the event loop for seconds. Beside it, the idle connections of other tests would expire while they are reused.
+test.serial('POST /append: stops reading operations if the client stops reading the answers', async (t) => {
   const { node, url } = await served(t);
   const outgoing = request(`${url}/append`, { method: 'POST', headers: { 'content-type': 'application/x-ndjson' } });
   outgoing.on('error', () => {});
@@ -128,6 +132,21 @@ test('POST /append: stops reading operations if the client stops reading the ans
   t.true(isFull);
   t.true(node.round < sent * 1_000);
   outgoing.destroy();
+});
+
+test('POST /append: aborts the appends of a client that disconnects', async (t) => {
+  // The second member never starts, and the clock stands still. So an append can neither succeed nor time out.
+  const { node, url } = await served(t, { members: [{ id: 'n1' }, { id: 'n2' }], clock: new TestClock().view() });
+  const queued = async (count: number): Promise<void> => {
+    const until = performance.now() + livenessMs;
+    while ((await node.health()).queuedAppends !== count && performance.now() < until) await sleep(5);
+    t.is((await node.health()).queuedAppends, count);
+  };
+  const outgoing = request(`${url}/append`, { method: 'POST', headers: { 'content-type': 'application/x-ndjson' } });
+  outgoing.on('error', () => {}).write('add 1\n'.repeat(20));
+  await queued(20);
+  outgoing.destroy();
+  await queued(0);
 });
 
 test('POST /append: answers 503 if the append fails, and says whether the operation may still be committed', async (t) => {

@@ -32,8 +32,10 @@ export interface FailoverBenchmarkResult {
 
 /** The number of operations that must be acknowledged before each kill, if the total number of operations is unknown. */
 const killAfterUnknown = 200;
-/** The interval between test appends after a kill, in ms. */
+/** The shortest interval between test appends after a kill, in ms. */
 const probeMs = 10;
+/** The interval grows to this fraction of the time since the kill. At a fixed rate, the test appends would overload a slow machine. */
+const probeFraction = 0.1;
 /** The minimum time before a killed process is restarted, in ms. */
 const downMsMin = 500;
 /** If the load finishes before any kill, the benchmark waits up to this many ms for a leader that it can kill. */
@@ -175,7 +177,7 @@ export class FailoverBenchmark {
           () => {},
         );
       }
-      await sleep(probeMs);
+      await sleep(Math.max(probeMs, (performance.now() - failover.killedAt) * probeFraction));
     }
   }
 

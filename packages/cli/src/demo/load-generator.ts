@@ -170,7 +170,9 @@ export class LoadGenerator {
     } else if (now - this.#answeredAt > giveUpMs) {
       this.#done.reject(new DemoError(`no node has acknowledged anything for a minute: ${this.#group.describe()}`));
     }
+    // If no node answers at all, the cluster may be overloaded. The limit then doubles with each retry.
+    const limitMs = Math.max(stallMs, (now - this.#answeredAt) / 2);
     for (const stream of this.#streams.values())
-      if (stream.waitsMs > stallMs) stream.close(`no answer for ${stallMs} ms`);
+      if (stream.waitsMs > limitMs) stream.close(`no answer for ${Math.round(limitMs)} ms`);
   }
 }

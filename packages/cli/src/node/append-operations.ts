@@ -13,9 +13,9 @@ const openMax = 1_024;
 const retry = backoff({ elapsedMsMax: 5_000 });
 
 /** Appends one operation and waits until this node has applied it. Never rejects. */
-async function appendOperation(node: DemoNode, operation: CalculatorOperation): Promise<Answer> {
+async function appendOperation(node: DemoNode, operation: CalculatorOperation, signal?: AbortSignal): Promise<Answer> {
   try {
-    const commit = await node.append(operation, { retry });
+    const commit = await node.append(operation, signal === undefined ? { retry } : { retry, signal });
     return outcomeAnswer(operation, await commit.applied());
   } catch (error) {
     return errorAnswer(operation, error);
@@ -23,15 +23,22 @@ async function appendOperation(node: DemoNode, operation: CalculatorOperation): 
 }
 
 /** Parses a line and appends its operation. */
-export function appendLine(node: DemoNode, line: Line, makeId: () => string): Answer | Promise<Answer> {
+export function appendLine(
+  node: DemoNode,
+  line: Line,
+  makeId: () => string,
+  signal?: AbortSignal,
+): Answer | Promise<Answer> {
   if (line === undefined) return invalidAnswer(`it is longer than ${lineBytesMax} bytes`);
   const { operation, reason } = parseOperation(line, makeId);
-  return operation === undefined ? invalidAnswer(reason) : appendOperation(node, operation);
+  return operation === undefined ? invalidAnswer(reason) : appendOperation(node, operation, signal);
 }
 
 /**
  * Appends the operation on each line, and writes one line of JSON per answer, in the same order. At most `openMax` operations are
  * outstanding at once. An operation is outstanding until it is committed and the client has read its answer.
+ *
+ * If the client disconnects, its appends are aborted. The client sends them again, and the copies would otherwise pile up on a slow node.
  */
 export async function appendOperations(
   node: DemoNode,
@@ -40,11 +47,13 @@ export async function appendOperations(
   { makeId, onAppended }: { readonly makeId: () => string; readonly onAppended: () => void },
 ): Promise<void> {
   const answers = new OrderedAnswers(response);
+  const disconnection = new AbortController();
+  response.once('close', () => disconnection.abort());
   let number = 0;
   for await (const lines of chunks) {
     for (const line of lines) {
       number += 1;
-      answers.add(number, appendLine(node, line, makeId), onAppended);
+      answers.add(number, appendLine(node, line, makeId, disconnection.signal), onAppended);
       if (answers.open >= openMax) await answers.below(openMax);
     }
     if (response.destroyed) return;
