@@ -59,17 +59,23 @@ export function formatFailure(name, { title, diagnostics }) {
   );
 }
 
-/** Prints all failures, the results of each package, and the totals. Returns true if all tests passed. */
+/**
+ * Prints all failures, the results of each package, and the totals. Returns true if all tests passed. The titles of the failures are
+ * repeated at the end, because the details can be thousands of lines long.
+ */
 export async function printTotals(task, { isWhole }) {
   const sum = { passed: 0, failed: 0, skipped: 0 };
+  const titles = [];
   for (const { name, log } of tested(task)) {
     if (!isWhole && !existsSync(log)) continue;
     const input = existsSync(log) ? createReadStream(log, 'utf8') : ['the tests did not build or start\n'];
     const { failures, ...counts } = await readResults(input);
     for (const failure of failures) console.log(formatFailure(name, failure));
+    titles.push(...failures.map(({ title }) => formatFailure(name, { title })));
     if (counts.passed + counts.failed > 0) console.log(`${name}: ${counts.passed} ok, ${counts.failed} not ok`);
     for (const key of Object.keys(sum)) sum[key] += counts[key];
   }
+  for (const title of titles) console.log(title);
   console.log(`${sum.passed} passed, ${sum.failed} failed, ${sum.skipped} skipped`);
   return sum.failed === 0 && sum.passed > 0;
 }
