@@ -84,12 +84,15 @@ export class ClientCluster extends RunningCluster<State, Apis> {
   }
 
   /** Connects a client that uses `member` at first. */
-  async connect(id: string, member = 'a', options: Partial<ConnectOptions<Values>> = {}): Promise<TestClient> {
+  connect(id: string, member = 'a', options: Partial<ConnectOptions<Values>> = {}): Promise<TestClient> {
+    return this.clock.run(this.connecting(id, { members: [{ id: member }], ...options }));
+  }
+
+  /** Begins to connect a client, without advancing the clock. */
+  async connecting(id: string, options: Partial<ConnectOptions<Values>>): Promise<TestClient> {
     const clock = this.clock.view();
     const common = { id, transport: this.network.transport(id), clock, random: this.random, maps: mapNames };
-    const client = await this.clock.run(
-      connect<Values, AddEntry>({ ...common, members: [{ id: member }], locks: { durationMs }, ...options }),
-    );
+    const client = await connect<Values, AddEntry>({ ...common, members: [], locks: { durationMs }, ...options });
     this.#clients.set(client, clock);
     return client;
   }

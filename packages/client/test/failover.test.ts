@@ -60,6 +60,27 @@ test('failover: a client that only watches leaves a member that is cut off witho
   t.deepEqual(changes.items, [{ key: 'k', value: 1, version: 1 }]);
 });
 
+test('failover: if no member answers, a client sends each member one message a second', async (t) => {
+  const cluster = await startedCluster();
+  const { clock, ids, network } = cluster;
+  const client = await cluster.connect('w');
+  const queued = (): number[] => ids.map((id) => network.queuedFrames(id));
+  for (const id of ids) cluster.pause(id);
+  const appending = client.append(add(1));
+  const connecting = cluster.connecting('x', { members: ids.map((id) => ({ id })) });
+  await clock.pass(2_100);
+  const before = queued();
+  await clock.pass(10_000);
+  t.deepEqual(
+    queued().map((count, at) => count - (before[at] as number)),
+    [20, 20, 20],
+    'ten messages from each of the two clients',
+  );
+  for (const id of ids) cluster.resume(id);
+  await clock.run(Promise.all([appending, connecting]));
+  t.is(await cluster.sumAt('c'), 1);
+});
+
 for (const seed of [1, 2, 3])
   test(`P11: with lost, repeated and reordered frames, each append takes effect once and no locks overlap (seed ${seed})`, async (t) => {
     const cluster = await startedCluster(seed);

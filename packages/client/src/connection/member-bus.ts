@@ -5,7 +5,7 @@ import { channelName, encodeClientMessage } from '../wire/client-message.ts';
 import { decodeMemberMessage } from '../wire/member-message.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import { MemberChoice } from './member-choice.ts';
-import { RequestSender, tickMs } from './request-sender.ts';
+import { hurriedTicks, idleTicks, RequestSender, tickMs } from './request-sender.ts';
 
 /** The full name of the members' client channel. */
 const channel = `clients/clients/${channelName}`;
@@ -51,9 +51,9 @@ export class MemberBus {
     await this.#communicator.open({ id }, randomId(random), (sender, message) => this.#receive(sender, message));
     this.#isOpen = true;
     if (clusterId !== undefined) this.#pin(clusterId);
-    for (let waitedMs = 0; this.choice.current === undefined; waitedMs += tickMs) {
-      if (waitedMs >= openMsMax) throw this.#noMember();
-      this.sender.search();
+    for (let ticks = 0; this.choice.current === undefined; ticks += 1) {
+      if (ticks * tickMs >= openMsMax) throw this.#noMember();
+      if (ticks < hurriedTicks || ticks % idleTicks === 0) this.sender.search();
       await this.#pauses.pause(tickMs);
     }
   }

@@ -7,7 +7,12 @@ import type { MemberChoice } from './member-choice.ts';
 /** The interval at which a client with open requests checks on its member, in milliseconds. */
 export const tickMs = 250;
 /** If all open requests wait for a change, only every fourth tick sends messages. */
-const idleTicks = 4;
+export const idleTicks = 4;
+/**
+ * A client that makes no progress sends messages on each of this many ticks, and then only on every fourth. Its member may be overloaded,
+ * and the messages of all clients would then delay those that elect a leader.
+ */
+export const hurriedTicks = 6;
 /** The longest wait before a request is sent again, in ticks. The wait grows, because a large request or answer may still be on its way. */
 const resendTicksMax = 16;
 
@@ -43,6 +48,8 @@ export class RequestSender {
   #calls = 0;
   #last: number;
   #ticks = 0;
+  /** The number of ticks in a row on which this client has waited for its member, without any call being completed. */
+  #stalledTicks = 0;
   #cancelTick: (() => void) | undefined;
   /** True if a request was withdrawn, and no probe has told the member yet. */
   #isProbeDue = false;
@@ -107,7 +114,10 @@ export class RequestSender {
       transmission.request.onSetback(answer, sender);
       return;
     }
-    if (!transmission.request.isWaiting) this.#choice.onCompleted();
+    if (!transmission.request.isWaiting) {
+      this.#choice.onCompleted();
+      this.#stalledTicks = 0;
+    }
     transmission.request.onAnswer(answer, sender, transmission.copies > 0);
   }
 
@@ -152,8 +162,11 @@ export class RequestSender {
     this.#cancelTick = isIdle ? undefined : this.#clock.after(tickMs, () => this.#tick());
     this.#ticks += 1;
     choice.onTick(this.#calls > 0);
+    const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
+    this.#stalledTicks = isWaiting || (!isIdle && choice.isSearching) ? this.#stalledTicks + 1 : 0;
     const isCheck = !isIdle && this.#ticks % idleTicks === 0;
-    if (isCheck || this.#calls > 0 || this.#isProbeDue || (!isIdle && choice.isAwaitingAnswer)) this.#probe();
+    if (this.#stalledTicks > hurriedTicks && !isCheck) return;
+    if (isCheck || isWaiting || this.#isProbeDue) this.#probe();
     if (!isIdle && choice.isSearching) this.search();
     else if (isCheck) this.#askWitness();
   }

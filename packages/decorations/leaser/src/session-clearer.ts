@@ -41,6 +41,9 @@ export class SessionClearer {
   #ids = 0;
   /** True from when an error in the `table` function is reported until the function next succeeds. */
   #isTableWrong = false;
+  /** The number of this clearer's appends that are in progress. */
+  #inFlight = 0;
+  #hasLastAppendFailed = false;
   cleared = 0;
 
   constructor(decoration: 'leaser' | 'releaser', host: DecorationHost<AnyLogEntry>, options: CheckedClearerOptions) {
@@ -92,7 +95,10 @@ export class SessionClearer {
     this.#timer.watch(table.sessions());
     // If this check is late or the node lags, the node may not have applied the latest renewals yet.
     if (!isInTime || node.status === 'lagging') return;
-    for (const session of this.#timer.takeOverdue(behindMs, staggerMs)) void this.#clear(session, isLeading);
+    // While the log stands still, all sessions become overdue. Entries for all of them would only add to the backlog, so one goes first.
+    if (this.#inFlight > 0) return;
+    const countMax = this.#hasLastAppendFailed ? 1 : Number.POSITIVE_INFINITY;
+    for (const session of this.#timer.takeOverdue(behindMs, staggerMs, countMax)) void this.#clear(session, isLeading);
   }
 
   /** Returns the position of this node among the members, counted from 1. The nodes that do not lead take turns in this order. */
@@ -106,14 +112,18 @@ export class SessionClearer {
     this.#ids += 1;
     const id = `${this.#host.node.id}/${this.#life}/clear/${this.#ids}`;
     const entry: ClearEntry = { id, type: 'lease/clear', version: 1, session, renewal };
+    this.#inFlight += 1;
     try {
       const commit = await this.#host.node.append(entry as AnyLogEntry, {
         leadership: isLeading ? 'require' : 'acquire',
         retry: never,
       });
       if ((await commit.applied()) === true) this.cleared += 1;
+      this.#hasLastAppendFailed = false;
     } catch {
       // If the session is still there, a later check tries again.
+      this.#hasLastAppendFailed = true;
     }
+    this.#inFlight -= 1;
   }
 }

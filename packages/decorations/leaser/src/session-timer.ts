@@ -56,12 +56,12 @@ export class SessionTimer {
   }
 
   /**
-   * Returns the sessions that ended at least `behindMs` ago. The caller clears them, so none of them is returned again for
+   * Returns up to `countMax` sessions that ended at least `behindMs` ago. The caller clears them, so none of them is returned again for
    * `holdOffMs`.
    */
-  takeOverdue(behindMs: number, holdOffMs: number): LeaseSession[] {
+  takeOverdue(behindMs: number, holdOffMs: number, countMax: number): LeaseSession[] {
     const endedBy = this.#watchedMs - behindMs;
-    const overdue = [...this.#sessions.values()].filter(({ endsAt }) => endsAt <= endedBy);
+    const overdue = [...this.#sessions.values()].filter(({ endsAt }) => endsAt <= endedBy).slice(0, countMax);
     for (const watched of overdue) watched.endsAt = endedBy + holdOffMs;
     return overdue.map(({ session }) => session);
   }

@@ -19,6 +19,27 @@ for (const clearExpired of [undefined, false])
     await cluster.stopAll();
   });
 
+test('leaser: while the log stands still, tries to clear one session at a time, and then clears the others', async (t) => {
+  const cluster = await startedCluster();
+  const { clock, network } = cluster;
+  // Each duration has its own session. The sessions expire one after another.
+  for (let at = 0; at < 20; at += 1)
+    await clock.run(cluster.node('a').leaser.takeLease(`x${at}`, { durationMs: 3_000 + at * 200 }));
+  await cluster.level();
+  cluster.kill('a');
+  network.cut('b', 'c');
+  let queuedMax = 0;
+  for (let step = 0; step < 150; step += 1) {
+    await clock.pass(100);
+    const { queuedAppends } = await clock.run(cluster.node('b').health({ waitMs: 1 }));
+    queuedMax = Math.max(queuedMax, queuedAppends);
+  }
+  t.is(queuedMax, 1);
+  network.heal();
+  await clock.until(() => cluster.table('b').size === 0, 3_000);
+  await cluster.stopAll();
+});
+
 test('leaser: a node does not start if its state lacks the table or a handler', async (t) => {
   await t.throwsAsync(new LeaseCluster().start('a', { leasing: { table: () => null as never } }), {
     code: 'PAXAKOS_INVALID',

@@ -16,7 +16,7 @@ function watching(driftMax = 0) {
   const timer = new SessionTimer(driftMax);
   const overdue = (sessions: readonly LeaseSession[], { behindMs = 0, holdOffMs = 0 } = {}): string[] => {
     timer.watch(sessions);
-    return timer.takeOverdue(behindMs, holdOffMs).map(({ session }) => session);
+    return timer.takeOverdue(behindMs, holdOffMs, Number.POSITIVE_INFINITY).map(({ session }) => session);
   };
   return { timer, overdue };
 }
