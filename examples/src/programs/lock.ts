@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { start } from './common-start.ts';
 
-const node = await start({ locks: { durationMs: 2_000 } });
+const node = await start();
 for (;;) {
   await using lock = await node.locks.take('report');
   console.log(`${node.id} reads the report with token ${lock.token}`);

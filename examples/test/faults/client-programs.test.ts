@@ -28,7 +28,8 @@ test.serial(
   async (t) => {
     const nats = await natsServer();
     t.teardown(() => nats[Symbol.asyncDispose]());
-    const cluster = new ProgramCluster(t, 'config', nats.url);
+    // This is the default duration. With 2 s, the 34 sessions would need 50 renewals a second, which a starved machine cannot commit.
+    const cluster = new ProgramCluster(t, 'config', { bus: nats.url, lockMs: 10_000 });
     const [lockers, candidates, watchers] = [idsOf('lock', 17), idsOf('cron', 17), idsOf('config', 16)];
     await change(cluster, 'a', 1, programIds);
     // The watchers start first, because the others keep the members busy.
@@ -81,7 +82,7 @@ test.serial(
 
 test.serial('programs: a client runs over tcp without an address, and survives the loss of each member', async (t) => {
   const members = await Promise.all(programIds.map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
-  const cluster = new ProgramCluster(t, 'config', `tcp://${members.join()}`);
+  const cluster = new ProgramCluster(t, 'config', { bus: `tcp://${members.join()}` });
   await change(cluster, 'a', 1, programIds);
   cluster.start('worker');
   await change(cluster, 'worker', 2, ['worker', ...programIds]);

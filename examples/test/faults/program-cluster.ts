@@ -13,12 +13,14 @@ export class ProgramCluster {
   readonly #program: string;
   readonly #folder: string;
   readonly #bus: string;
+  readonly #lockMs: number;
   readonly #output: string;
   readonly #children = new Map<string, ChildProcess>();
   /** Everything that the processes have written to stderr. */
   errors = '';
 
-  constructor(t: ExecutionContext, name: string, bus?: string) {
+  constructor(t: ExecutionContext, name: string, { bus, lockMs = 2_000 }: { bus?: string; lockMs?: number } = {}) {
+    this.#lockMs = lockMs;
     this.#program = name;
     this.#folder = dataFolder(t);
     this.#bus = bus ?? `tcp+unix://${this.#folder}`;
@@ -42,6 +44,7 @@ export class ProgramCluster {
       PAXAKOS_ID: id,
       PAXAKOS_BUS: this.#bus,
       PAXAKOS_DATA: join(this.#folder, `data-${id}`),
+      PAXAKOS_LOCK_MS: String(this.#lockMs),
     };
     const child = spawn(process.execPath, [program], { env, stdio: ['pipe', output, 'pipe'] });
     closeSync(output);
