@@ -17,10 +17,10 @@ export interface LeaderMonitorParts {
 const questions = 3;
 
 /**
- * The maximum number of times in a row that a node starts its turn again because its timer was late. Without this limit, a
- * cluster whose timers are always late would never elect a leader.
+ * The maximum number of times in a row that a node extends its turn for one reason: a late timer, or a bid of another node. Without this
+ * limit, late timers or a candidate that cannot win would keep the cluster from electing a leader.
  */
-const lateMax = 3;
+const repeatsMax = 3;
 
 /**
  * The number of intervals for which a leader may leave a proposal open. After that, the node bids even if the leader answers. The number
@@ -64,6 +64,8 @@ export class LeaderMonitor {
   #isTrying = false;
   /** The number of times in a row that this node has started its turn again because it was late. */
   #late = 0;
+  /** The number of times in a row that this node has extended its turn because another node was bidding. */
+  #yielded = 0;
 
   constructor(host: DecorationHost, parts: LeaderMonitorParts) {
     this.#host = host;
@@ -87,10 +89,14 @@ export class LeaderMonitor {
       if (wasIdle || parts.dependsOnState) this.#timer.armSoon();
     });
     onEvent('directive', ({ at, kind }) => {
+      // Another node is bidding already. This node asks again, so that it does not depose that node before its first commit.
+      if (kind === 'prepare' && this.#unanswered > 1 && this.#yielded < repeatsMax) {
+        this.#yielded += 1;
+        this.#unanswered = 1;
+      }
       if (kind === 'accept') this.#proposedAt = Math.min(this.#proposedAt, at);
       if (kind !== 'lead' || at > this.#proposedAt + parts.interval() * this.#patience) return;
-      this.#unanswered = 0;
-      this.#late = 0;
+      this.#answered();
     });
     for (const type of ['init', 'install'] as const) onEvent(type, () => this.#restart());
     // The turns depend on the voters, which are unknown before the founding.
@@ -112,8 +118,13 @@ export class LeaderMonitor {
   #rest(): void {
     this.#quietSince = this.#host.clock.now();
     this.#askedAt = Number.NEGATIVE_INFINITY;
+    this.#answered();
+  }
+
+  #answered(): void {
     this.#unanswered = 0;
     this.#late = 0;
+    this.#yielded = 0;
   }
 
   #restart(): void {
@@ -135,7 +146,7 @@ export class LeaderMonitor {
   #onDue(): void {
     if (!this.#mayTry()) return this.#rest();
     const lateMs = this.#host.clock.now() - this.#timer.armedFor;
-    if (lateMs > this.#parts.interval() / 4 && this.#late < lateMax) {
+    if (lateMs > this.#parts.interval() / 4 && this.#late < repeatsMax) {
       // This process was paused. It must handle the messages that arrived in the meantime before it concludes that the leader is gone.
       this.#late += 1;
       this.#unanswered = 0;

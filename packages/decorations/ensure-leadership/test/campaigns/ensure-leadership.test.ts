@@ -65,6 +65,34 @@ for (const size of [3, 5, 7]) {
   });
 }
 
+test('ensureLeadership: a node that has voted for a candidate waits for it, even if the election is slow', async (t) => {
+  for (let seed = 1; seed <= 8; seed += 1) {
+    const nodes = await cluster({ intervalMs }, { seed }).startAll();
+    await nodes.append('a', add());
+    await nodes.level();
+    const before = bids(nodes).size;
+    // The turn of c ends before its promise reaches b.
+    nodes.network.link('c', 'b').set({ delayMs: intervalMs * 0.35 });
+    nodes.kill('a');
+    await nodes.clock.pass(intervalMs * 5);
+    t.deepEqual([leaderOf(nodes), bids(nodes).size - before], ['b', 1], `seed ${seed}`);
+    await nodes.stopAll();
+  }
+});
+
+test('ensureLeadership: a candidate that cannot win delays the election only for a while', async (t) => {
+  const tuning = { retransmitMsMax: 150 };
+  const nodes = await cluster({ intervalMs }, { ids: ['a', 'b', 'c', 'd', 'e'], tuning }).startAll();
+  await nodes.append('a', add());
+  await nodes.level();
+  // Node b hears nothing, so it repeats its bid every 150 ms.
+  for (const id of ['c', 'd', 'e']) nodes.network.link(id, 'b').set({ loss: 1 });
+  nodes.kill('a');
+  await nodes.clock.until(() => leaderOf(nodes) !== undefined, intervalMs * 2.5);
+  t.not(leaderOf(nodes), 'b');
+  await nodes.stopAll();
+});
+
 test('ensureLeadership: a leader that dies just after an entry ends a long idle period is replaced as fast as under load', async (t) => {
   for (let seed = 1; seed <= 8; seed += 1) {
     const nodes = await cluster({ intervalMs }, { seed }).startAll();
