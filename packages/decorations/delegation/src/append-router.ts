@@ -47,8 +47,11 @@ export class AppendRouter {
       // There are no ranges while this node lags, but that is not a new bid.
       if (number === undefined || number === this.#greatest.number) return;
       this.#greatest = { number, at: host.clock.now() };
-      // Appends that still wait here would make this node depose the new leader. After `stepDown`, they go to that leader instead.
-      if (this.#localAttempts > 0 && choose === undefined && !this.isLocal) host.stepDown();
+      // Appends that still wait here would make this node depose the new leader. After `stepDown`, they go to that leader instead. The
+      // call is deferred, because the appends of this turn reach the protocol only at its end.
+      queueMicrotask(() => {
+        if (this.#localAttempts > 0 && choose === undefined && !this.isLocal) host.stepDown();
+      });
     });
   }
 

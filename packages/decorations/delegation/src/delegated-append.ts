@@ -11,48 +11,16 @@ import {
   isPaxakosError,
   LostError,
   type NodeId,
+  OverloadedError,
   type RetryContext,
   type RetryPolicy,
   type Session,
-  type SessionTicket,
   ShutDownError,
 } from '@paxakos/core/contracts';
 import { backoff, isAppendError, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AppendRouter, Destination } from './append-router.ts';
-import type { AppendItem } from './delegation-message.ts';
-import type { RequestResult } from './request.ts';
-
-/** An append in encoded form, and the signal that cancels it. */
-export interface EncodedAppend {
-  readonly item: Omit<AppendItem, 'id' | 'type' | 'mustLead' | 'ticket'>;
-  readonly signal: AbortSignal | undefined;
-}
-
-/** The result of an append. The delegatee reports it, or this node finds the entry in the log. */
-export type DelegationResult =
-  | Exclude<RequestResult, { type: 'committed' }>
-  | { readonly type: 'committed'; readonly commit: Commit<unknown> };
-
-/** The data that an append shares with its current attempt. */
-export interface Attempt {
-  ticket: SessionTicket | undefined;
-  /** Ends the attempt, because this node has applied the entry. */
-  onFound: ((commit: Commit<unknown>) => void) | undefined;
-}
-
-/** Sends appends to other nodes. */
-export interface AppendSender {
-  /** Functions that cut short the waits between attempts. */
-  readonly pausing: Set<() => void>;
-  /** Returns true if a node has recently failed to answer. */
-  isGone(id: NodeId): boolean;
-  /** Returns the session of this node's delegated appends. Begins a new one if the current one is `expired`. */
-  session(expired?: Session): Session;
-  /** Calls `found` if this node applies the entry of an append. Returns a function that ends the watch. */
-  watch(append: EncodedAppend, found: (commit: Commit<unknown>) => void): () => void;
-  /** Sends an append to another node, and resolves to the result. */
-  send(destination: Destination, append: EncodedAppend, attempt: Attempt): Promise<DelegationResult>;
-}
+import type { AppendSender, Attempt, DelegationResult, EncodedAppend } from './append-sender.ts';
+import type { AttemptEnd } from './attempt-window.ts';
 
 /** The default retry policy for appends, the same as in core. */
 const defaultRetry: RetryPolicy = backoff();
@@ -85,6 +53,7 @@ export class DelegatedAppend {
   #encoded: EncodedAppend | undefined;
   readonly #policy: RetryPolicy;
   readonly #startedAt: number;
+  readonly #order: number;
   #attempts = 0;
   #redirects = 0;
   /** The delegatee that last named another leader during this attempt, and the last bid at that time. */
@@ -99,6 +68,8 @@ export class DelegatedAppend {
   /** The commit of the entry, once this node has applied it. */
   #found: Commit<unknown> | undefined;
   #unwatch: (() => void) | undefined;
+  /** The generation of the window in which the current attempt has begun; `undefined` if the attempt takes no room there. */
+  #generation: number | undefined;
 
   constructor(
     sender: AppendSender,
@@ -118,6 +89,7 @@ export class DelegatedAppend {
     this.#encode = encode;
     this.#policy = options.retry ?? defaultRetry;
     this.#startedAt = host.clock.now();
+    this.#order = sender.window.nextOrder();
     this.#attempt = { ticket: options.session, onFound: undefined };
   }
 
@@ -136,6 +108,7 @@ export class DelegatedAppend {
       const { signal } = this.#options;
       throw signal?.aborted ? new AbortedError('unknown', signal.reason, this.#lastError ?? this.#doubt) : this.#doubt;
     } finally {
+      this.#leaveWindow('refused');
       this.#unwatch?.();
       this.#acknowledge();
     }
@@ -160,10 +133,20 @@ export class DelegatedAppend {
 
   async #runAttempts(): Promise<Commit<unknown>> {
     let destination = this.#choose(undefined);
+    let isRedirected = false;
     for (;;) {
       if (this.#found !== undefined) return this.#found;
+      if (!this.#enterWindow()) {
+        const { lastBid } = this.#router;
+        await this.#waitForTurn();
+        if (this.#found !== undefined) return this.#found;
+        // Without a new bid, the router would only choose the node that has just sent this append elsewhere.
+        if (!isRedirected || this.#router.lastBid !== lastBid) destination = this.#choose(this.#lastError);
+      }
       const result = destination === undefined ? await this.#appendLocally() : await this.#appendRemotely(destination);
+      this.#leaveWindow(endOf(result));
       if (!('error' in result) && !('destination' in result)) return result;
+      isRedirected = 'destination' in result;
       if ('destination' in result) {
         destination = result.destination;
         continue;
@@ -173,6 +156,43 @@ export class DelegatedAppend {
       this.#refused = undefined;
       destination = this.#choose(result.error);
     }
+  }
+
+  /** Returns false if the next attempt must wait for its turn. */
+  #enterWindow(): boolean {
+    const { leadership = 'acquire', round } = this.#options;
+    // These appends may wait for a long time, or fail without any change of leader.
+    if (round !== undefined || leadership !== 'acquire') return true;
+    this.#generation = this.#sender.window.enter();
+    return this.#generation !== undefined;
+  }
+
+  #leaveWindow(end: AttemptEnd): void {
+    const generation = this.#generation;
+    this.#generation = undefined;
+    if (generation !== undefined) this.#sender.window.leave(generation, end);
+  }
+
+  /** Waits until the window has room. A wait without any commit counts as a failed attempt. */
+  async #waitForTurn(): Promise<void> {
+    const { queuedBytesMax, window } = this.#sender;
+    const isNew = this.#encoded === undefined && this.#attempts === 0;
+    this.#encoded ??= this.#encode();
+    const bytes = this.#encoded?.item.payload.length ?? 0;
+    if (isNew && window.waitingBytes > 0 && window.waitingBytes + bytes > queuedBytesMax)
+      throw new OverloadedError(queuedBytesMax);
+    await this.#wait((end) => {
+      const onTurn = (generation: number): void => {
+        this.#generation = generation;
+        end();
+      };
+      const onStall = (): void => {
+        const error = this.#lastError ?? new LostError(this.#doubt ? 'unknown' : 'none', this.#router.leader);
+        this.#attempts += 1;
+        if (this.#ask(error, 0) === undefined) end(this.#doubt ?? error);
+      };
+      return window.wait({ order: this.#order, bytes, onTurn, onStall });
+    });
   }
 
   #choose(error: AppendError | undefined): Destination | undefined {
@@ -211,7 +231,7 @@ export class DelegatedAppend {
   ): Promise<Commit<unknown> | { readonly error: AppendError } | { readonly destination: Destination | undefined }> {
     this.#encoded ??= this.#encode();
     // If the append cannot be sent, this node appends the entry itself. If the codec fails, the layers below report the reason.
-    if (this.#encoded === undefined) return { destination: undefined };
+    if (this.#encoded === undefined) return this.#appendLocally();
     if (this.#attempt.ticket === undefined && this.#options.round === undefined) this.#takeTicket();
     this.#unwatch ??= this.#sender.watch(this.#encoded, (commit) => {
       this.#found ??= commit;
@@ -269,9 +289,9 @@ export class DelegatedAppend {
     if (unable.has(error.code)) return { destination: undefined };
     if (error.code !== 'PAXAKOS_LOST') return { error };
     const named = (error as LostError).leader;
-    // The error names the last leader that the delegatee has seen. If that is the delegatee or the local node, it certainly no longer
-    // leads.
-    const leader = named === destination.peer || named === this.#host.node.id ? this.#router.leader : named;
+    // The delegatee names the node that seems to lead. If it knows of none, or names this node, then this node's own view counts.
+    const isUseless = named === undefined || named === destination.peer || named === this.#host.node.id;
+    const leader = isUseless ? this.#router.leader : named;
     this.#redirects += 1;
     if (leader === undefined || leader === this.#host.node.id || leader === destination.peer)
       return { destination: undefined };
@@ -293,19 +313,30 @@ export class DelegatedAppend {
     this.#attempts += 1;
     const delayMs = this.#ask(error, 0);
     if (delayMs === undefined) throw this.#doubt ?? error;
+    await this.#wait((end) => this.#host.clock.after(delayMs, () => end()));
+  }
+
+  /**
+   * Waits until `end` is called, and throws its error if there is one. Also throws if the append is aborted, or the node stops. `begin`
+   * returns a function that cancels the wait.
+   */
+  async #wait(begin: (end: (error?: AppendError) => void) => () => void): Promise<void> {
     const { signal } = this.#options;
-    await new Promise<void>((resolve) => {
-      const end = (): void => {
-        cancel();
-        this.#sender.pausing.delete(end);
-        unwatch();
-        resolve();
-      };
-      const cancel = this.#host.clock.after(delayMs, end);
-      this.#sender.pausing.add(end);
-      const unwatch = whenAborted(signal, end);
-    });
-    if (signal?.aborted) throw new AbortedError('none', signal.reason, error);
+    this.#checkOver();
+    if (!signal?.aborted)
+      await new Promise<void>((resolve, reject) => {
+        const end = (error?: AppendError): void => {
+          cancel();
+          this.#sender.pausing.delete(end);
+          unwatch();
+          if (error === undefined) resolve();
+          else reject(error);
+        };
+        const cancel = begin(end);
+        this.#sender.pausing.add(end);
+        const unwatch = whenAborted(signal, end);
+      });
+    if (signal?.aborted) throw new AbortedError('none', signal.reason, this.#lastError);
     this.#checkOver();
   }
 
@@ -334,4 +365,11 @@ export class DelegatedAppend {
 
 function isWithoutEffect(result: DelegationResult): boolean {
   return result.type === 'failed' && (!isAppendError(result.error) || result.error.effect === 'none');
+}
+
+function endOf(
+  result: Commit<unknown> | { readonly error: AppendError } | { readonly destination: unknown },
+): AttemptEnd {
+  if ('error' in result) return result.error.isRetryable ? 'interrupted' : 'refused';
+  return 'destination' in result ? 'interrupted' : 'committed';
 }

@@ -4,10 +4,12 @@ import {
   type AppendOptions,
   type Channel,
   type DecorationHost,
-  type NodeId,
+  isPaxakosError,
+  LostError,
   type NodeInfo,
 } from '@paxakos/core/contracts';
 import { forwardedEntry, isAppendError, randomId, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import type { AppendRouter } from './append-router.ts';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import { RequestTable } from './request-table.ts';
@@ -49,18 +51,17 @@ export class Delegatee {
   readonly #host: DecorationHost;
   readonly #channel: Channel;
   readonly #doubtMs: () => number;
-  /** Returns another node that leads or seems to lead; `undefined` if none is known. */
-  readonly #leader: () => NodeId | undefined;
+  readonly #router: AppendRouter;
   /** The sessions, ordered by last use. */
   readonly #sessions = new Map<string, AppenderSession>();
   /** Controllers that later appends reuse. In Node.js 20, a new one leaves 1.5 kB that only a full garbage collection frees. */
   readonly #spareControllers: AbortController[] = [];
 
-  constructor(host: DecorationHost, channel: Channel, doubtMs: () => number, leader: () => NodeId | undefined) {
+  constructor(host: DecorationHost, channel: Channel, doubtMs: () => number, router: AppendRouter) {
     this.#host = host;
     this.#channel = channel;
     this.#doubtMs = doubtMs;
-    this.#leader = leader;
+    this.#router = router;
   }
 
   /** The number of requests from other nodes that are in progress. */
@@ -144,6 +145,7 @@ export class Delegatee {
     session.work.set(id, controller);
     const doubt = new Doubt(() => clock.after(Math.min(this.#doubtMs(), pauseMs - 1), () => controller.abort(giveUp)));
     let answer: Answer;
+    if (item.mustLead) this.#router.countLocalAttempt(1);
     try {
       const retry = ({ error }: { readonly error: AppendError }): number | undefined =>
         // If the effect of an attempt is unknown, the entry may still be committed, so another attempt must not begin. The retry delay is
@@ -154,8 +156,9 @@ export class Delegatee {
       answer = { type: 'committed', round };
     } catch (error) {
       const isOver = controller.signal.reason === giveUp && isAppendError(error) && error.effect === 'unknown';
-      answer = { type: 'failed', error: wireErrorOf(isOver ? doubt.error : error, codec) };
+      answer = { type: 'failed', error: wireErrorOf(isOver ? doubt.error : this.#withSuccessor(error), codec) };
     }
+    if (item.mustLead) this.#router.countLocalAttempt(-1);
     doubt.end();
     session.work.delete(id);
     if (!controller.signal.aborted && this.#spareControllers.length < spareControllersMax)
@@ -164,11 +167,22 @@ export class Delegatee {
     this.#answerSoon(session, { id, ...answer });
   }
 
+  /**
+   * Makes a `LostError` name the candidate that has deposed this node. Core names a node only once it leads. Without a name, the appender
+   * would bid for leadership itself, and depose that candidate.
+   */
+  #withSuccessor(error: unknown): unknown {
+    if (!isPaxakosError(error, 'PAXAKOS_LOST')) return error;
+    const { effect, leader } = error as LostError;
+    const successor = this.#router.leader;
+    return successor === undefined || successor === leader ? error : new LostError(effect, successor);
+  }
+
   #optionsOf({ leadership, mustLead, from, to, ticket }: AppendItem): AppendOptions {
     const { node, isBidding } = this.#host;
     // An append that was meant for the leader may start a bid here only if no other node is known to lead. It waits for a bid that is in
     // progress, because its sender would otherwise send it back and forth, or depose this node.
-    const mayAcquire = !mustLead || isBidding() || (node.leader === node.id && this.#leader() === undefined);
+    const mayAcquire = !mustLead || isBidding() || (node.leader === node.id && this.#router.leader === undefined);
     const round = { ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
     const isRanged = from !== undefined || to !== undefined;
     return {

@@ -80,7 +80,7 @@ export function delegation<S = unknown>(
       const [answerMs, cancelMs, resendMs] = [ms('answerMs'), ms('cancelMs'), ms('resendMs')];
       const times = { answerMs: () => Math.max(answerMs(), resendMs() * 3), cancelMs, resendMs };
       const delegator = new Delegator({ host: host as never, channel, router, queuedBytesMax, times });
-      const server = new Delegatee(host as never, channel, times.answerMs, () => router.leader);
+      const server = new Delegatee(host as never, channel, times.answerMs, router);
       channel.onMessage((sender, bytes) => {
         const message = decodeDelegationMessage(bytes);
         if (message?.type === 'hello') server.hello(sender, message.nonce);

@@ -17,13 +17,9 @@ import {
 } from '@paxakos/core/contracts';
 import { TicketIssuer, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AppendRouter, Destination } from './append-router.ts';
-import {
-  type AppendSender,
-  type Attempt,
-  DelegatedAppend,
-  type DelegationResult,
-  type EncodedAppend,
-} from './delegated-append.ts';
+import type { AppendSender, Attempt, DelegationResult, EncodedAppend } from './append-sender.ts';
+import { AttemptWindow } from './attempt-window.ts';
+import { DelegatedAppend } from './delegated-append.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
 import { Outcomes } from './outcomes.ts';
@@ -53,6 +49,8 @@ export class Delegator implements AppendSender {
   readonly #outcomes: Outcomes;
   /** Functions that cut short the waits between attempts. */
   readonly pausing: Set<() => void> = new Set();
+  readonly window: AttemptWindow;
+  readonly queuedBytesMax: number;
   #session: Session | undefined;
   #inFlight = 0;
   #inFlightBytes = 0;
@@ -60,6 +58,8 @@ export class Delegator implements AppendSender {
   constructor(parts: DelegatorParts) {
     this.#parts = parts;
     this.#outcomes = new Outcomes(parts.host);
+    this.window = new AttemptWindow(parts.host.clock, () => parts.times.answerMs());
+    this.queuedBytesMax = parts.queuedBytesMax;
     const close = (cause?: unknown): void => {
       for (const session of this.#sessions.values()) session.close((effect) => new ShutDownError(effect, cause));
       for (const end of this.pausing) end();
@@ -131,7 +131,7 @@ export class Delegator implements AppendSender {
    */
   send({ peer, mustLead }: Destination, { item, signal }: EncodedAppend, attempt: Attempt): Promise<DelegationResult> {
     const { clock } = this.#parts.host;
-    const { queuedBytesMax } = this.#parts;
+    const { queuedBytesMax } = this;
     const bytes = item.payload.length;
     if (this.#inFlight > 0 && this.#inFlightBytes + bytes > queuedBytesMax)
       return Promise.reject(new OverloadedError(queuedBytesMax));

@@ -7,11 +7,13 @@ import {
   type DecorationHost,
   LostError,
 } from '@paxakos/core/contracts';
-import { TestClock } from '@paxakos/testing';
+import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import type { TrackLeadership } from '@paxakos/track-leadership';
 import test from 'ava';
 import { AppendRouter } from '../src/append-router.ts';
-import { type AppendSender, DelegatedAppend, type EncodedAppend } from '../src/delegated-append.ts';
+import type { AppendSender, EncodedAppend } from '../src/append-sender.ts';
+import { AttemptWindow } from '../src/attempt-window.ts';
+import { DelegatedAppend } from '../src/delegated-append.ts';
 import { add } from './test-state.ts';
 
 /** Returns the router of node `c`, which has just restarted. */
@@ -44,15 +46,18 @@ function routerOfC() {
   return { host, report, router, seen };
 }
 
-test('delegation: a node that lags for a moment does not take the same bid for a new one', (t) => {
+test('delegation: a node that lags for a moment does not take the same bid for a new one', async (t) => {
   const { report, router, seen } = routerOfC();
   const number = { counter: 1, node: 'a', life: 'A' };
   report(number);
+  await flushMicrotasks();
   router.countLocalAttempt(1);
   report(undefined);
   report(number);
+  await flushMicrotasks();
   t.is(seen.stepDowns, 0);
   report({ counter: 2, node: 'b', life: 'B' });
+  await flushMicrotasks();
   t.is(seen.stepDowns, 1);
 });
 
@@ -66,7 +71,16 @@ test('delegation: a restarted node does not guess the leader during its own bid'
 /** Returns a sender without sessions. */
 function senderWith(parts: Pick<AppendSender, 'send'> & Partial<AppendSender>): AppendSender {
   const session = (): never => ({ next: () => undefined }) as never;
-  return { pausing: new Set(), isGone: () => false, session, watch: () => () => {}, ...parts };
+  const window = new AttemptWindow(new TestClock().view(), () => 2_000);
+  return {
+    pausing: new Set(),
+    window,
+    queuedBytesMax: 1,
+    isGone: () => false,
+    session,
+    watch: () => () => {},
+    ...parts,
+  };
 }
 
 const encode = (): EncodedAppend => ({}) as EncodedAppend;
@@ -92,6 +106,21 @@ test('delegation: after five changes of the leader, the retry policy is asked, a
   const append = new DelegatedAppend(sender, host, router, appendLocally, add(), { retry }, encode);
   t.like(await t.throwsAsync(append.run()), { effect: 'unknown' });
   t.deepEqual(asked, [[5, 'unknown']]);
+});
+
+test('delegation: if a delegatee knows of no leader, the append goes to the node that has bid since', async (t) => {
+  const { host, report, router } = routerOfC();
+  const commit = { round: 3 } as Commit<unknown>;
+  const sender = senderWith({
+    async send({ peer }) {
+      if (peer === 'b') return { type: 'committed', commit };
+      report({ counter: 2, node: 'b', life: 'B' });
+      return { type: 'failed', error: new LostError('none', undefined) };
+    },
+  });
+  const appendLocally = (): never => t.fail('the append must not make this node bid');
+  report({ counter: 1, node: 'a', life: 'A' });
+  t.is(await new DelegatedAppend(sender, host, router, appendLocally, add(), {}, encode).run(), commit);
 });
 
 test('delegation: an append whose first copy is applied does not retry its second copy', async (t) => {

@@ -119,6 +119,48 @@ test('delegation: an append that waits for a bid of its own node does not depose
   await cluster.stopAll();
 });
 
+test('delegation: a deposed leader sends appends on to the candidate, which their node has not heard of yet', async (t) => {
+  const cluster = await ledCluster();
+  cluster.network.setAll({ delayMs: 10 });
+  // Node b learns of its majority only later, and c hears from b later still.
+  cluster.network.link('a', 'b').set({ delayMs: 80 });
+  cluster.network.link('b', 'c').set({ delayMs: 100 });
+  const bid = cluster.bid('b');
+  await cluster.clock.pass(15);
+  await cluster.append('c', add());
+  await cluster.clock.run(bid);
+  t.deepEqual(
+    cluster.landed.map(({ at }) => at),
+    ['a', 'b'],
+  );
+  await cluster.stopAll();
+});
+
+for (const appender of ['a', 'c'])
+  test(`delegation: a leader does not bid again for an append of ${appender} that arrives in the turn in which it is deposed`, async (t) => {
+    const cluster = new TestCluster();
+    await cluster.startAll();
+    await cluster.lead('a');
+    await cluster.append('c', add());
+    // The frames for `a` are held, and then delivered in one turn.
+    const held = cluster.hold('a');
+    const early = appender === 'c' ? cluster.node('c').append(add()) : undefined;
+    await cluster.clock.pass(5);
+    cluster.network.cut('b', 'c');
+    const bid = cluster.bid('b');
+    await cluster.clock.pass(5);
+    cluster.network.link('b', 'a').set({ delayMs: 100 });
+    const append = early ?? cluster.node('a').append(add());
+    held.deliver();
+    await cluster.clock.pass(50);
+    cluster.network.heal();
+    await cluster.clock.run(Promise.all([bid, append]));
+    await cluster.clock.pass(3_000);
+    const prepares = cluster.events('c', 'directive').filter(({ kind }) => kind === 'prepare');
+    t.is(new Set(prepares.filter(({ leader }) => leader === 'a').map(({ number }) => number.counter)).size, 1);
+    await cluster.stopAll();
+  });
+
 test('delegation: an append does not go back and forth between a failed candidate and a dead leader', async (t) => {
   const { cluster, elected } = await leaderlessCluster();
   cluster.network.link('c', 'b').set({ loss: 1 });

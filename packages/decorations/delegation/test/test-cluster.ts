@@ -43,6 +43,7 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
   /** The appends that have reached the layers below the `delegation` decoration, on any node. */
   readonly landed: Landed[] = [];
   readonly #hosts = new Map<string, Pick<DecorationHost, 'appendNoop' | 'stepDown'>>();
+  readonly #held = new Map<string, (() => void)[]>();
   /** Called for each frame that is sent. Returns false to drop it. */
   onFrame: (from: string, to: string, frame: Uint8Array) => boolean = () => true;
 
@@ -54,7 +55,15 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
     const inner = this.network.transport(id);
     return {
       frameBytesMax: inner.frameBytesMax,
-      open: (...args) => inner.open(...args),
+      open: (self, deliver, cluster) => {
+        const receive: typeof deliver = (frame, sender) => {
+          const held = this.#held.get(id);
+          const copy = held === undefined ? frame : frame.slice();
+          if (held === undefined) deliver(frame, sender);
+          else held.push(() => deliver(copy, sender));
+        };
+        return inner.open(self, receive, cluster);
+      },
       send: (receivers, frame) => {
         const left = receivers.filter((to) => this.onFrame(id, to.id, frame));
         if (left.length > 0) inner.send(left, frame);
@@ -127,6 +136,18 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
   /** Makes a node bid for leadership. Resolves when the node has committed a no-op. */
   bid(id: string, options?: AppendOptions): Promise<unknown> {
     return this.#hosts.get(id)?.appendNoop(options) ?? Promise.reject(new Error(`${id} is not running`));
+  }
+
+  /** Holds the frames that reach a node. `deliver` passes them on in a single turn of the event loop, as a socket does. */
+  hold(id: string): { deliver(): void } {
+    const held: (() => void)[] = [];
+    this.#held.set(id, held);
+    return {
+      deliver: () => {
+        this.#held.delete(id);
+        for (const deliver of held) deliver();
+      },
+    };
   }
 
   stepDown(id: string): void {

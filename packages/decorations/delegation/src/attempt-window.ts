@@ -1,0 +1,108 @@
+import type { Clock } from '@paxakos/core/contracts';
+import { DueQueue } from '@paxakos/core/plugin-kit';
+
+/** The number of attempts that may begin after an attempt was interrupted. */
+const attemptsMin = 128;
+
+/** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
+const overheadBytes = 1_024;
+
+/** An append that is waiting for its turn. */
+export interface WaitingAppend {
+  /** The result of `AttemptWindow.nextOrder` when the append began. */
+  readonly order: number;
+  readonly bytes: number;
+  /** Called when the attempt may begin. The append must then pass `generation` to `AttemptWindow.leave`. */
+  onTurn(generation: number): void;
+  /** Called each time that the append has waited for `stallMs`, and no attempt has succeeded. */
+  onStall(): void;
+}
+
+/** The end of an attempt. It is `'interrupted'` if the append needs another attempt, usually because the leader has changed. */
+export type AttemptEnd = 'committed' | 'interrupted' | 'refused';
+
+/**
+ * Limits the attempts of this node's appends after a change of leader, as slow start does in TCP (RFC 5681, section 3.1).
+ *
+ * Without a limit, each change of leader would move the whole backlog. On a busy machine, that work delays the new leader until another
+ * node deposes it, while the backlog keeps growing. So after an interruption, only `attemptsMin` attempts begin, and each commit lets two
+ * more begin. The other appends wait in order, which costs no messages. The limit ends once no append is waiting.
+ */
+export class AttemptWindow {
+  readonly #clock: Clock;
+  readonly #stallMs: () => number;
+  /** The waiting appends, each with the time at which it began to wait. */
+  readonly #waiting = new Map<WaitingAppend, number>();
+  /** The oldest append goes first. Its session ticket would expire if too many later ones took effect before it. */
+  readonly #turns = new DueQueue<WaitingAppend>((append) => this.#waiting.has(append));
+  #order = 0;
+  #free = Number.POSITIVE_INFINITY;
+  /** Counts the times that the window has shrunk. The attempts of earlier generations take no room, and cannot shrink it again. */
+  #generation = 0;
+  #committedAt = Number.NEGATIVE_INFINITY;
+  #cancelCheck: (() => void) | undefined;
+  /** The estimated memory of the waiting appends, in bytes. */
+  waitingBytes = 0;
+
+  constructor(clock: Clock, stallMs: () => number) {
+    this.#clock = clock;
+    this.#stallMs = stallMs;
+  }
+
+  /** Returns a greater number with each call. */
+  nextOrder(): number {
+    this.#order += 1;
+    return this.#order;
+  }
+
+  /** Begins an attempt, and returns its generation. Returns `undefined` if the append must wait. */
+  enter(): number | undefined {
+    if (this.#free <= 0) return undefined;
+    this.#free -= 1;
+    return this.#generation;
+  }
+
+  /** Queues an append that could not enter. Returns a function that removes it from the queue. */
+  wait(append: WaitingAppend): () => void {
+    this.#waiting.set(append, this.#clock.now());
+    this.#turns.add(append.order, append);
+    this.waitingBytes += append.bytes + overheadBytes;
+    this.#cancelCheck ??= this.#clock.after(this.#stallMs(), () => this.#check());
+    return () => this.#remove(append);
+  }
+
+  /** Ends an attempt, and lets waiting appends begin theirs. */
+  leave(generation: number, end: AttemptEnd): void {
+    const isCurrent = generation === this.#generation;
+    if (end === 'interrupted' && isCurrent) {
+      this.#generation += 1;
+      this.#free = attemptsMin;
+    } else if (isCurrent) this.#free += 1;
+    if (end === 'committed') {
+      this.#free = isCurrent && this.#waiting.size === 0 ? Number.POSITIVE_INFINITY : this.#free + 1;
+      this.#committedAt = this.#clock.now();
+    }
+    while (this.#waiting.size > 0 && this.enter() !== undefined) {
+      const append = this.#turns.take(Number.POSITIVE_INFINITY) as WaitingAppend;
+      this.#remove(append);
+      append.onTurn(this.#generation);
+    }
+  }
+
+  #remove(append: WaitingAppend): void {
+    if (!this.#waiting.delete(append)) return;
+    this.waitingBytes -= append.bytes + overheadBytes;
+    if (this.#waiting.size > 0) return;
+    this.#turns.clear();
+    this.#cancelCheck?.();
+    this.#cancelCheck = undefined;
+  }
+
+  #check(): void {
+    const stallMs = this.#stallMs();
+    const since = this.#clock.now() - stallMs;
+    this.#cancelCheck = this.#clock.after(stallMs, () => this.#check());
+    if (this.#committedAt > since) return;
+    for (const [append, beganAt] of this.#waiting) if (beganAt <= since) append.onStall();
+  }
+}
