@@ -26,7 +26,8 @@ export type AttemptEnd = 'committed' | 'interrupted' | 'refused';
  *
  * Without a limit, each change of leader would move the whole backlog. On a busy machine, that work delays the new leader until another
  * node deposes it, while the backlog keeps growing. So after an interruption, only `attemptsMin` attempts begin, and each commit lets two
- * more begin. The other appends wait in order, which costs no messages. The limit ends once no append is waiting.
+ * more begin. The other appends wait in order, which costs no messages. The limit ends at the first commit that finds no append
+ * waiting.
  */
 export class AttemptWindow {
   readonly #clock: Clock;

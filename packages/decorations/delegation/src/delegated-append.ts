@@ -56,8 +56,8 @@ export class DelegatedAppend {
   readonly #order: number;
   #attempts = 0;
   #redirects = 0;
-  /** The delegatee that last named another leader during this attempt, and the last bid at that time. */
-  #refused: { readonly peer: NodeId; readonly bid: CoordNum | undefined } | undefined;
+  /** The delegatees that have named another leader during this attempt, each with the last bid at that time. */
+  #refused: Map<NodeId, CoordNum | undefined> | undefined;
   /** The error of the last attempt that failed. */
   #lastError: AppendError | undefined;
   readonly #attempt: Attempt;
@@ -137,11 +137,12 @@ export class DelegatedAppend {
     for (;;) {
       if (this.#found !== undefined) return this.#found;
       if (!this.#enterWindow()) {
-        const { lastBid } = this.#router;
+        const [lastBid, attempts] = [this.#router.lastBid, this.#attempts];
         await this.#waitForTurn();
         if (this.#found !== undefined) return this.#found;
-        // Without a new bid, the router would only choose the node that has just sent this append elsewhere.
-        if (!isRedirected || this.#router.lastBid !== lastBid) destination = this.#choose(this.#lastError);
+        // After a short wait without a new bid, the router would only choose the node that has just refused this append.
+        const isOutdated = this.#router.lastBid !== lastBid || this.#attempts !== attempts;
+        if (!isRedirected || isOutdated) destination = this.#choose(this.#lastError);
       }
       const result = destination === undefined ? await this.#appendLocally() : await this.#appendRemotely(destination);
       this.#leaveWindow(endOf(result));
@@ -187,6 +188,7 @@ export class DelegatedAppend {
         end();
       };
       const onStall = (): void => {
+        if (this.#found !== undefined) return end();
         const error = this.#lastError ?? new LostError(this.#doubt ? 'unknown' : 'none', this.#router.leader);
         this.#attempts += 1;
         if (this.#ask(error, 0) === undefined) end(this.#doubt ?? error);
@@ -260,14 +262,16 @@ export class DelegatedAppend {
   /** Returns the next destination after the previous one has ceased to be the likely leader. */
   #move(): { readonly error: AppendError } | { readonly destination: Destination | undefined } {
     const destination = this.#choose(undefined);
-    const refused = this.#refused;
-    // Without a new bid, that delegatee would only name the same wrong leader again.
-    if (destination === undefined || (destination.peer === refused?.peer && this.#router.lastBid === refused.bid))
-      return { destination: undefined };
+    if (destination === undefined || this.#hasRefused(destination.peer)) return { destination: undefined };
     this.#redirects += 1;
     // If the leader changes this often, a bid of this node would only make matters worse.
     if (this.#redirects <= redirectsMax) return { destination };
     return { error: new LostError(this.#doubt === undefined ? 'none' : 'unknown', destination.peer) };
+  }
+
+  /** Returns true if a delegatee has named another leader, and no node has bid since. It would only name that leader again. */
+  #hasRefused(peer: NodeId): boolean {
+    return this.#refused?.has(peer) === true && this.#refused.get(peer) === this.#router.lastBid;
   }
 
   /** Handles an attempt whose effect is unknown. Returns the error for the retry policy. Throws if another attempt is not safe. */
@@ -293,10 +297,16 @@ export class DelegatedAppend {
     const isUseless = named === undefined || named === destination.peer || named === this.#host.node.id;
     const leader = isUseless ? this.#router.leader : named;
     this.#redirects += 1;
-    if (leader === undefined || leader === this.#host.node.id || leader === destination.peer)
+    if (
+      leader === undefined ||
+      leader === this.#host.node.id ||
+      leader === destination.peer ||
+      this.#hasRefused(leader)
+    )
       return { destination: undefined };
     if (this.#redirects > redirectsMax || this.#sender.isGone(leader)) return { error };
-    this.#refused = { peer: destination.peer, bid: this.#router.lastBid };
+    this.#refused ??= new Map();
+    this.#refused.set(destination.peer, this.#router.lastBid);
     return { destination: { peer: leader, mustLead: true } };
   }
 

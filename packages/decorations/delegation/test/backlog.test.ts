@@ -27,7 +27,7 @@ async function stall(cluster: TestCluster): Promise<void> {
 const errorsOf = (results: readonly PromiseSettledResult<unknown>[]): AppendError[] =>
   results.flatMap((result) => (result.status === 'rejected' ? [result.reason as AppendError] : []));
 
-test('backlog: after a change of leader, 128 appends move at first, and twice as many after each commit', async (t) => {
+test('backlog: after a change of leader, 128 appends move at first, and two more for each commit', async (t) => {
   const { appends, cluster, ids } = await clusterWithBacklog();
   const { delegation } = cluster.node('c');
   t.is(delegation.inFlight, 1_000);
@@ -85,6 +85,21 @@ test('backlog: if the likely leader refuses all appends, their node bids itself'
   t.deepEqual(errorsOf(await cluster.clock.run(appends)), []);
   t.is(cluster.node('c').status, 'leading');
   t.true(cluster.landed.filter(({ at }) => at === 'b').length <= 1_000);
+  await cluster.stopAll();
+});
+
+test('backlog: appends that have waited while their node was cut off go to the leader afterwards', async (t) => {
+  const cluster = await ledCluster();
+  const node = cluster.node('c');
+  cluster.network.cut('c');
+  const appends = Array.from({ length: 1_000 }, () => node.append(add()));
+  await cluster.clock.pass(7_000);
+  cluster.landed.length = 0;
+  // The bids of c are lost, but the leader answers its requests again.
+  cluster.onFrame = (from, _to, frame) => from !== 'c' || Buffer.from(frame).includes('delegation');
+  cluster.network.heal();
+  await cluster.clock.run(Promise.all(appends));
+  t.true(cluster.landed.filter(({ at }) => at === 'c').length <= 256);
   await cluster.stopAll();
 });
 

@@ -119,7 +119,7 @@ test('delegation: an append that waits for a bid of its own node does not depose
   await cluster.stopAll();
 });
 
-test('delegation: a deposed leader sends appends on to the candidate, which their node has not heard of yet', async (t) => {
+test('delegation: a deposed leader names the candidate, even if the appender has not seen the bid', async (t) => {
   const cluster = await ledCluster();
   cluster.network.setAll({ delayMs: 10 });
   // Node b learns of its majority only later, and c hears from b later still.
@@ -172,5 +172,19 @@ test('delegation: an append does not go back and forth between a failed candidat
     ['b', 'c'],
   );
   t.deepEqual(elected, ['c']);
+  await cluster.stopAll();
+});
+
+test('delegation: an append does not go back and forth between a failed candidate and the leader that it has deposed', async (t) => {
+  const cluster = await ledCluster();
+  for (const id of ['a', 'c']) cluster.network.link(id, 'b').set({ loss: 1 });
+  await cluster.clock.failure(cluster.bid('b', { retry: never }));
+  cluster.stepDown('b');
+  for (const id of ['a', 'c']) cluster.network.link(id, 'b').set({ loss: 0 });
+  await cluster.append('c', add(), { retry: never });
+  t.deepEqual(
+    cluster.landed.map(({ at }) => at),
+    ['b', 'a', 'c'],
+  );
   await cluster.stopAll();
 });
