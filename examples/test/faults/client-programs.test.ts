@@ -28,7 +28,7 @@ test.serial(
   async (t) => {
     const nats = await natsServer();
     t.teardown(() => nats[Symbol.asyncDispose]());
-    // This is the default duration. With 2 s, the 34 sessions would need 50 renewals a second, which a starved machine cannot commit.
+    // The locks have the default duration. With 2 s, the 34 sessions would need 50 renewals a second, too many for a starved machine.
     const cluster = new ProgramCluster(t, 'config', { bus: nats.url, lockMs: 10_000 });
     const [lockers, candidates, watchers] = [idsOf('lock', 17), idsOf('cron', 17), idsOf('config', 16)];
     await change(cluster, 'a', 1, programIds);

@@ -106,7 +106,8 @@ test('POST /append: answers line by line, in order, and continues after an inval
   t.deepEqual(await post('', { 'content-type': 'application/x-ndjson' }).catch(() => 'nothing'), 'nothing');
 });
 
-// This test can block the event loop for seconds. Beside it, the idle connections of other tests would expire while they are reused.
+// This test can block the event loop for seconds. If other tests ran at the same time, their idle connections could expire just
+// as they are reused.
 test.serial('POST /append: stops reading operations if the client stops reading the answers', async (t) => {
   const { node, url } = await served(t);
   const outgoing = request(`${url}/append`, { method: 'POST', headers: { 'content-type': 'application/x-ndjson' } });

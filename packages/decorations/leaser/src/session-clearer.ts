@@ -95,7 +95,7 @@ export class SessionClearer {
     this.#timer.watch(table.sessions());
     // If this check is late or the node lags, the node may not have applied the latest renewals yet.
     if (!isInTime || node.status === 'lagging') return;
-    // While the log stands still, all sessions become overdue. Entries for all of them would only add to the backlog, so one goes first.
+    // While the log stands still, all sessions become overdue. Further entries would only add to the backlog.
     if (this.#inFlight > 0) return;
     const countMax = this.#hasLastAppendFailed ? 1 : Number.POSITIVE_INFINITY;
     for (const session of this.#timer.takeOverdue(behindMs, staggerMs, countMax)) void this.#clear(session, isLeading);
