@@ -55,13 +55,13 @@ function lastLine(output) {
 }
 
 /**
- * One detector for each test file of core's protocol and node. `protocol/transcripts` and `protocol/fingerprint` are left out, because
- * they can fail after any change to the protocol, not only if there is a bug.
+ * One detector for each test file of core's protocol and node. `protocol/transcripts` is left out, because
+ * it can fail after any change to the protocol, not only if there is a bug.
  */
 const coreTestFiles = ['protocol', 'hazards', 'node'].flatMap((folder) => {
   const url = new URL(`../../packages/core/test/${folder}/`, import.meta.url);
   return readdirSync(url)
-    .filter((file) => file.endsWith('.test.ts') && !/^(transcripts|fingerprint)\./.test(file))
+    .filter((file) => file.endsWith('.test.ts') && file !== 'transcripts.test.ts')
     .map((file) => {
       const name = basename(file, '.test.ts');
       const cited = readFileSync(new URL(file, url), 'utf8').match(/\b[HP]\d+\b/g) ?? [];
@@ -100,8 +100,8 @@ const ofSessions = [
 const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
-  tests('storage-fs', 'poison', 'retention'),
-  tests('storage-fs', 'faults/damage'),
+  tests('storage-fs', 'retention'),
+  tests('storage-fs', 'faults/poison', 'faults/damage'),
   tests('storage-fs', 'conformance*', 'fs-storage', 'golden'),
   tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),
   tests('storage-fs', 'faults/processes', 'faults/kill-loop'),

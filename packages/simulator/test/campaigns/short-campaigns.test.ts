@@ -1,7 +1,7 @@
 // Goal: a campaign passes only if its runs reach all branches that it requires, and ends early if `onResult` returns false.
-// Method: campaigns with few seeds. The fixed campaign with every fault is in campaigns/.
+// Method: campaigns with few seeds. The fixed campaign with every fault is in campaign.test.ts.
 import test from 'ava';
-import { beyondHealingMax, campaign } from '../src/index.ts';
+import { beyondHealingMax, campaign } from '../../src/index.ts';
 
 test('campaign: fails if no run reaches a required branch', async (t) => {
   const result = await campaign({ seeds: 1, profile: 'none', requires: ['message: prepare', 'fault: crash'] });

@@ -2,8 +2,8 @@
 // fail in turn.
 import { StorageError } from '@paxakos/core/contracts';
 import test from 'ava';
-import { bytesOf, Model, snapshotOf, storageOver } from './model.ts';
-import { SimulatedDisk } from './simulated-disk.ts';
+import { bytesOf, Model, snapshotOf, storageOver } from '../model.ts';
+import { SimulatedDisk } from '../simulated-disk.ts';
 
 const recordOf = (number: number) => ({ parts: [bytesOf(number, 50)], rounds: { from: number, to: number } });
 

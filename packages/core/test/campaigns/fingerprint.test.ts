@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import test from 'ava';
 import type { CoordNum, Founding, Message } from '../../src/contracts/index.ts';
 import { clusterIdOf, type Effect, fingerprint, type Input, Replica } from '../../src/protocol/index.ts';
-import { entryOf, settingsOf } from './support/entries.ts';
+import { entryOf, settingsOf } from '../protocol/support/entries.ts';
 
 /**
  * Returns the private fields that are missing from the method `privateFields` of their class. If the constructor receives the value

@@ -2,10 +2,10 @@
 // transport passes.
 import type { NodeInfo, Transport, TransportTrouble } from '@paxakos/core/contracts';
 import test from 'ava';
-import { eventTimeout } from '../src/transport/expect.ts';
-import { type TransportCapability, transportCases } from '../src/transport/index.ts';
-import { type Fault, mustFail } from './broken-fixture.ts';
-import { type Broker, brokeredFixture } from './brokered-fixture.ts';
+import { eventTimeout } from '../../src/transport/expect.ts';
+import { type TransportCapability, transportCases } from '../../src/transport/index.ts';
+import { type Fault, mustFail } from '../broken-fixture.ts';
+import { type Broker, brokeredFixture } from '../brokered-fixture.ts';
 
 const capabilities: readonly TransportCapability[] = [
   'ordered',

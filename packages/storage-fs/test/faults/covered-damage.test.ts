@@ -2,11 +2,11 @@
 // needs. Method: damage a log in every way, open it, and read what it retains.
 import { isPaxakosError } from '@paxakos/core/contracts';
 import test, { type ExecutionContext } from 'ava';
-import { segmentHeaderBytes } from '../src/format.ts';
-import { segmentPath } from '../src/segment.ts';
-import type { StableStorage } from '../src/stable-storage.ts';
-import { bytesOf, directory, numberOf, snapshotOf, storageOver } from './model.ts';
-import { SimulatedDisk } from './simulated-disk.ts';
+import { segmentHeaderBytes } from '../../src/format.ts';
+import { segmentPath } from '../../src/segment.ts';
+import type { StableStorage } from '../../src/stable-storage.ts';
+import { bytesOf, directory, numberOf, snapshotOf, storageOver } from '../model.ts';
+import { SimulatedDisk } from '../simulated-disk.ts';
 
 const groups = 20;
 /** The last record that the snapshot covers. It is in the third and last segment. */

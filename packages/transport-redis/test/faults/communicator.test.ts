@@ -1,11 +1,11 @@
 import { communicatorCases } from '@paxakos/conformance/communicator';
 import test from 'ava';
-import { NatsFixtures, natsCapabilities } from './nats-fixture.ts';
+import { RedisFixtures, redisCapabilities } from '../redis-fixture.ts';
 
-const fixtures = new NatsFixtures();
+const fixtures = new RedisFixtures();
 
 test.after.always(() => fixtures[Symbol.asyncDispose]());
 
-for (const each of communicatorCases(() => fixtures.create(), natsCapabilities)) {
+for (const each of communicatorCases(() => fixtures.create(), redisCapabilities)) {
   test.serial(each.title, (t) => t.notThrowsAsync(each.run()));
 }

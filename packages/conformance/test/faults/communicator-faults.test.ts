@@ -8,8 +8,8 @@ import {
   type Transport,
 } from '@paxakos/core';
 import test from 'ava';
-import { communicatorCases } from '../src/communicator/index.ts';
-import { allCapabilities, broken, brokenFixture, mustFail } from './broken-fixture.ts';
+import { communicatorCases } from '../../src/communicator/index.ts';
+import { allCapabilities, broken, brokenFixture, mustFail } from '../broken-fixture.ts';
 
 type Make = (transport: Transport, options: OverTransportOptions) => Communicator;
 type DeliverMessage = Parameters<Communicator['open']>[2];

@@ -1,10 +1,10 @@
 // Goal: the storage suite detects every fault. Method: the reference storage without a fault must pass every case. With a fault,
 // it must fail the case for which the table below lists this fault.
 import test from 'ava';
-import { type StorageCapability, type StorageFixture, storageCases } from '../src/storage/index.ts';
-import { eventTimeout } from '../src/transport/expect.ts';
-import { brokenTimeoutMs } from './broken-fixture.ts';
-import { type Fault, Place, ReferenceStorage } from './reference-storage.ts';
+import { type StorageCapability, type StorageFixture, storageCases } from '../../src/storage/index.ts';
+import { eventTimeout } from '../../src/transport/expect.ts';
+import { brokenTimeoutMs } from '../broken-fixture.ts';
+import { type Fault, Place, ReferenceStorage } from '../reference-storage.ts';
 
 const capabilities: StorageCapability[] = ['durable', 'exclusive', 'crash', 'damage', 'resources'];
 

@@ -2,8 +2,8 @@
 // same row of the table.
 import type { NodeInfo, Transport } from '@paxakos/core/contracts';
 import test from 'ava';
-import { transportCases } from '../src/transport/index.ts';
-import { allCapabilities, brokenFixture, type Deliver, type Fault, mustFail } from './broken-fixture.ts';
+import { transportCases } from '../../src/transport/index.ts';
+import { allCapabilities, brokenFixture, type Deliver, type Fault, mustFail } from '../broken-fixture.ts';
 
 const altered = (inner: Transport, alter: (frame: Uint8Array) => Uint8Array | undefined): Partial<Transport> => ({
   send(receivers, frame) {
