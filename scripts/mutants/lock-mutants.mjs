@@ -25,6 +25,11 @@ export const lockMutants = [
   ),
   ...mutantsOf(
     `${leaser}/session-keeper.ts`,
+    [['H90 a full queue of appends keeps a released lock held', "code === 'PAXAKOS_OVERLOADED'", 'false']],
+    ofLeaser('batching'),
+  ),
+  ...mutantsOf(
+    `${leaser}/session-keeper.ts`,
     [
       [
         'H90 a restarted node is refused the lock of its former run',

@@ -84,8 +84,10 @@ export class SessionKeeper implements HandleSession {
     this.session = session;
     const retry = indefinitely({ maxMs: durationMs / 10 });
     this.#retry = (attempt) => {
-      if (attempt.error.code === 'PAXAKOS_NO_QUORUM') this.#lastError = attempt.error;
-      return retry(attempt);
+      const { code } = attempt.error;
+      if (code === 'PAXAKOS_NO_QUORUM') this.#lastError = attempt.error;
+      // A full queue could otherwise refuse each release, but admit the renewal before it, and the lease would never end.
+      return code === 'PAXAKOS_OVERLOADED' ? (attempt.random() * durationMs) / 10 : retry(attempt);
     };
     this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
     const append = (entry: LeaseEntry | LeaseBatchEntry, signal: AbortSignal): Promise<unknown> =>

@@ -80,3 +80,17 @@ test('leaser: a release that shares a refused batch resolves only once it is com
   await clock.run(lease.release());
   t.deepEqual([cluster.table('a').holderOf('x'), await refused], [undefined, 'PAXAKOS_UNACCEPTABLE']);
 });
+
+test('leaser: a release that finds the queue of appends full is repeated', async (t) => {
+  const cluster = await startedCluster({ tuning: { queuedBytesMax: 400, openBytesMax: 400 } });
+  const { clock } = cluster;
+  const node = cluster.node('a');
+  const [released] = await clock.run(Promise.all([node.leaser.takeLease('x'), node.leaser.takeLease('y')]));
+  const filling = (at: number) =>
+    ({ id: `${at}`, type: 'lease/extend', version: 1, session: 's'.repeat(200) }) as const;
+  const crowd = Promise.allSettled(Array.from({ length: 20 }, (_, at) => node.append(filling(at))));
+  await clock.run(released.release());
+  t.like((await clock.run(crowd)).at(-1), { reason: { code: 'PAXAKOS_OVERLOADED' } });
+  await cluster.level();
+  t.is(cluster.table('a').holderOf('x'), undefined);
+});
