@@ -131,6 +131,7 @@ const leading = [
     ],
   ]),
   ...mutantsOf('packages/core/src/protocol/lead/proposal-queue.ts', [
+    ['H87 a full queue keeps a member from rejoining', "if (request.entry.kind === 'rejoin') return true;", ''],
     [
       'H53 a failed append claims to have no effect although its entry was proposed',
       "return item.placed === undefined ? 'none' : 'unknown';",

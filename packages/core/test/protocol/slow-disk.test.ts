@@ -99,6 +99,25 @@ test('H87: every append that a leader does not immediately refuse is committed, 
   t.deepEqual(new Set(codes), new Set(['committed', 'overloaded none']));
 });
 
+test('H87: a member that has lost its disk rejoins while the leader refuses appends', (t) => {
+  const world = worldOf({ openBytesMax: 2_000, queuedBytesMax: 4_000 });
+  const [a, c] = [world.node('a'), world.node('c')];
+  a.holdWrites = true;
+  world.crash('c');
+  c.loseMemory();
+  world.start('c', 'newcomer');
+  for (let turn = 0; turn < 300; turn += 1) {
+    a.completeWrite();
+    world.runFor(0);
+    const key = appendLarge(world, 'a', 6).at(-1) as number;
+    // Small appends take the space that the large ones have left.
+    for (let small = 0; small < 3; small += 1) world.append('a', `small ${turn} ${small}`);
+    if (turn > 0) t.is(codeOf(world.settlements.get(key)), 'overloaded none');
+    world.runFor(100);
+  }
+  t.is(c.replica.view.participation.type, 'active');
+});
+
 test("H87: a large entry waits for the leader's disk before it is queued", (t) => {
   const world = worldOf({ openBytesMax: 500_000, queuedBytesMax: 2_000_000, entryBytesMax: 400_000 });
   const appendHuge = (text: string) =>

@@ -100,9 +100,10 @@ export class ProposalQueue {
   /**
    * Returns true if the queue has space for this append. A full queue still accepts one append of any size if none of the queued appends
    * can be placed in the next round. Otherwise, appends that wait for later rounds could fill the queue, and the log would never reach
-   * these rounds.
+   * these rounds. A `rejoin` entry always fits, or a lasting overload would keep a member from voting again.
    */
   fits(request: AppendRequest): boolean {
+    if (request.entry.kind === 'rejoin') return true;
     if (this.#queuedBytes + bytesOf(request) <= this.#shared.settings.tuning.queuedBytesMax) return true;
     const next = this.#shared.learner.committed + 1;
     return this.waiting === 0 || ((request.rounds?.from ?? 1) <= next && !this.isWaitingFor(next));
