@@ -41,7 +41,8 @@ function tests(folder, ...files) {
     name: `tests of ${folder}`,
     async detect(sandbox) {
       const patterns = files.map((file) => `test/${file}.test.ts`);
-      const ava = ['node_modules/ava/entrypoints/cli.mjs', '--tap', '--fail-fast', ...config, ...patterns];
+      // Concurrent tests would all run to their end, or for ever, although one has already failed.
+      const ava = ['node_modules/ava/entrypoints/cli.mjs', '--tap', '--fail-fast', '--serial', ...config, ...patterns];
       const { code, output } = await sandbox.run(folder, ava);
       if (code === 0) return undefined;
       const title = /^not ok \d+ - (.*)$/m.exec(output)?.[1];

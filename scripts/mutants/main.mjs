@@ -1,32 +1,37 @@
 // Puts one bug (a *mutant*) after another into a copy of the packages, and runs tests and other programs until one of them detects it.
 // Fails if a bug is not detected.
 //
-//   npm run mutants -- [--jobs=2] [words of a title ...]
+//   npm run mutants -- [--jobs=2] [--seconds=900] [words of a title ...]
 import { allMutants } from './all-mutants.mjs';
 import { detectorsOf } from './detectors.mjs';
 import { MutantSandbox } from './mutant-sandbox.mjs';
 
 const args = process.argv.slice(2);
-const jobs = Number(args.find((arg) => arg.startsWith('--jobs='))?.slice(7) ?? 2);
+const numberOf = (flag, byDefault) =>
+  Number(args.find((arg) => arg.startsWith(`${flag}=`))?.split('=')[1] ?? byDefault);
+const isCount = (value) => Number.isSafeInteger(value) && value > 0;
+const jobs = numberOf('--jobs', 2);
+const seconds = numberOf('--seconds', 900);
 const words = args.filter((arg) => !arg.startsWith('--'));
 const chosen = allMutants.filter(({ title, file }) => words.every((word) => `${title} ${file}`.includes(word)));
 
-if (!Number.isSafeInteger(jobs) || jobs < 1 || chosen.length === 0) {
-  console.error('usage: npm run mutants -- [--jobs=2] [words of a title or file ...]');
+if (!isCount(jobs) || !isCount(seconds) || chosen.length === 0) {
+  console.error('usage: npm run mutants -- [--jobs=2] [--seconds=900] [words of a title or file ...]');
   process.exit(2);
 }
 
 const verdicts = new Map();
-const sandboxes = Array.from({ length: Math.min(jobs, chosen.length) }, () => new MutantSandbox());
+const sandboxes = Array.from({ length: Math.min(jobs, chosen.length) }, () => new MutantSandbox(seconds));
 process.on('exit', () => {
   for (const sandbox of sandboxes) sandbox.close();
 });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
 
-/** Runs each detector that found a bug again, without a mutant. A detector that fails here has proven nothing. */
+/** Runs each detector that found a bug again, without a mutant and with half of the time. A detector that fails here has proven nothing. */
 async function checkDetectors() {
   const queue = [...new Set([...verdicts.values()].flatMap((verdict) => verdict?.detector ?? []))];
   const check = async (sandbox) => {
+    sandbox.processorSecondsMax = Math.ceil(seconds / 2);
     for (let detector = queue.shift(); detector !== undefined; detector = queue.shift()) {
       const found = await detector.detect(sandbox);
       if (found !== undefined) throw new Error(`${detector.name}: failed without any mutant: ${found.rule}`);

@@ -23,11 +23,6 @@ const tested = [
   'coordination',
   'client',
 ];
-/**
- * A bug can keep a program from ending. So the program is killed after this processor time, which does not depend on how busy the
- * machine is, or after `timeoutMs`.
- */
-const processorSecondsMax = 900;
 const timeoutMs = 7_200_000;
 const scratch = new Set(['reports', 'coverage', '.turbo']);
 
@@ -46,7 +41,12 @@ export class MutantSandbox {
   #children = new Set();
   #uncompiled = new Set(tested);
 
-  constructor() {
+  /**
+   * A bug can keep a program from ending. So the program is killed after `processorSecondsMax`, which does not depend on how busy the
+   * machine is, or after `timeoutMs`.
+   */
+  constructor(processorSecondsMax) {
+    this.processorSecondsMax = processorSecondsMax;
     for (const name of ['package.json', 'tsconfig.base.json', 'tsconfig.test.base.json', 'ava.base.js'])
       cpSync(join(root, name), join(this.#folder, name));
     symlinkSync(join(root, 'node_modules'), join(this.#folder, 'node_modules'));
@@ -92,7 +92,7 @@ export class MutantSandbox {
    */
   run(name, args) {
     this.#compile(name);
-    const limited = ['-c', `ulimit -t ${processorSecondsMax}; exec "$0" "$@"`, process.execPath, ...args];
+    const limited = ['-c', `ulimit -t ${this.processorSecondsMax}; exec "$0" "$@"`, process.execPath, ...args];
     return new Promise((resolve) => {
       const child = spawn('/bin/sh', limited, { cwd: this.path(name), stdio: ['ignore', 'pipe', 'pipe'] });
       this.#children.add(child);
