@@ -5,8 +5,11 @@ const base = {
   // Processes, not threads: signals, exit codes and native add-ons behave as they do in production.
   workerThreads: false,
   // Simulated clusters spend a tenth of their processor time on a small young generation, and a seventh on optimising functions
-  // that the test soon calls no more.
-  nodeArguments: ['--max-semi-space-size=32', '--interrupt-budget=300000'],
+  // that the test soon calls no more. Later versions of Node.js refuse the second option.
+  nodeArguments: [
+    '--max-semi-space-size=32',
+    ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
+  ],
   // Ends a run that hangs. Tests bound their own waits, so no machine is slow enough to reach this limit.
   timeout: '10m',
 };
