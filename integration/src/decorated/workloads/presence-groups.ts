@@ -26,7 +26,7 @@ const group = 'api';
 class Groups implements WorkloadRun<Apis> {
   readonly #joins: Joined[] = [];
   readonly #losers = new WeakSet<Process>();
-  readonly #watched = new WeakMap<Process, string>();
+  readonly #watched = new WeakMap<Process, readonly Value[] | 'nothing yet'>();
 
   async run(process: Process): Promise<void> {
     const { client, context, node } = process;
@@ -47,8 +47,16 @@ class Groups implements WorkloadRun<Apis> {
     const missed = live.find(([, { process, wasMissed }]) => wasMissed && !this.#losers.has(process));
     if (missed !== undefined) return `the entry ${missed[0]} of presence was missing, but was never reported as lost`;
     const expected = textOf(live.map(([at, { confirmed }]) => [at, confirmed]));
-    const wrong = current.find((process) => (this.#watched.get(process) ?? expected) !== expected);
-    if (wrong !== undefined) return `${wrong.context.id} sees [${this.#watched.get(wrong)}], not [${expected}]`;
+    // A removed node that still runs may follow the log, and then keeps its entries.
+    const isJudged = ([at]: Value): boolean => {
+      const { process } = this.#joins[at] as Joined;
+      return current.includes(process) || process.context.signal.aborted;
+    };
+    for (const process of current) {
+      const watched = this.#watched.get(process);
+      const seen = typeof watched === 'object' ? textOf(watched.filter(isJudged)) : (watched ?? expected);
+      if (seen !== expected) return `${process.context.id} sees [${seen}], not [${expected}]`;
+    }
     return undefined;
   }
 
@@ -114,7 +122,7 @@ class Groups implements WorkloadRun<Apis> {
     this.#watched.set(process, 'nothing yet');
     try {
       for await (const entries of process.apis.presence.watch<Value>(group))
-        this.#watched.set(process, textOf(this.#checked(entries)));
+        this.#watched.set(process, this.#checked(entries));
     } finally {
       this.#watched.delete(process);
     }
