@@ -109,6 +109,14 @@ test('logging sample: logs the discarded state', async (t) => {
   t.regex(stderr, /^paxakos error \[a\] this node has discarded its state after round 0: a drill/);
 });
 
+test('metrics sample: a scrape shows the majority', async (t) => {
+  t.is(await run('metrics'), 'paxakos_has_majority{node_id="a"} 1\n');
+});
+
+test('tracing sample: a lock has two spans', async (t) => {
+  t.is(await run('tracing'), 'paxakos.lock.take, paxakos.lock\n');
+});
+
 test('schemas sample: a member refuses the malformed entry of a client, and keeps its state', async (t) => {
   t.regex(await run('schemas'), /entry of type "tag" is refused by its schema: name: .*\ntags: 1\n$/);
 });

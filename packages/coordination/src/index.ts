@@ -53,3 +53,4 @@ export { type PresenceNeeds, presence } from './presence/presence.ts';
 export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-api.ts';
 export type { OwnState } from './state/combined-state.ts';
 export { type CoordinatedState, coordinated } from './state/coordinated.ts';
+export { type LimitUse, type ObservedOperation, type Observer, Probe, type ProbeReading } from './state/probe.ts';

@@ -81,5 +81,6 @@ export { type ClientOptions, connect } from './client/connect.ts';
 export type { AddedApis } from './preset/added-decoration.ts';
 export type { FeatureApis, Features } from './preset/features.ts';
 export { type FeatureDecoration, loadFeatures } from './preset/load-features.ts';
+export type { MetricsOption, MetricsRegistry, TracingOption } from './preset/load-monitoring.ts';
 export { type StartNodeOptions, startNode } from './preset/start-node.ts';
 export type { NodeShape, StartedNode } from './preset/started-node.ts';

@@ -1,4 +1,4 @@
-import type { Lock, Locks } from '@paxakos/coordination';
+import type { Lock, Locks, Probe } from '@paxakos/coordination';
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import type { Schedule } from './schedule.ts';
 import type { ClaimedRun, RunEnd } from './schedule-record.ts';
@@ -13,6 +13,7 @@ export interface RunParts {
   readonly locks: Locks;
   readonly store: ScheduleStore;
   readonly reports: ScheduleReports;
+  readonly probe: Probe;
 }
 
 /** After this many milliseconds, a process waits in line for the lock of another one's run. Shorter runs cost the others nothing. */
@@ -94,7 +95,7 @@ export class ScheduleRuns {
   }
 
   async #call(run: ClaimedRun, lock: Lock): Promise<RunEnd> {
-    const { clock, reports } = this.#parts;
+    const { clock, probe, reports } = this.#parts;
     const { name, job } = this.#schedule;
     const { token, attempt, isTriggered } = run;
     const { signal } = lock;
@@ -103,7 +104,8 @@ export class ScheduleRuns {
     const durationMs = (): number => Math.round(clock.now() - startedAt);
     try {
       const scheduledAt = new Date(run.scheduledAt);
-      await job({ name, scheduledAt, attempt, isTriggered, token, signal, check });
+      const given = { name, scheduledAt, attempt, isTriggered, token, signal, check };
+      await probe.observe({ type: 'run', ...given }, async () => await job(given));
       return { outcome: 'succeeded', durationMs: durationMs(), error: null };
     } catch (error) {
       if (lock.isHeld || !isInterruption(error)) reports.jobFailed(this.#schedule, error);

@@ -1,5 +1,5 @@
 import { type PluginMap, pluginMap, type TransactionMap } from '@paxakos/coordination';
-import { InvalidError } from '@paxakos/core/contracts';
+import { type Consistency, InvalidError } from '@paxakos/core/contracts';
 import { isRecord, type ScheduleRecord } from './schedule-record.ts';
 
 // `schedule-access.ts` of `@paxakos/client` reads these names, to tell `authorize` what a client does.
@@ -64,8 +64,11 @@ export class ScheduleStore {
   }
 
   /** Resolves to the name and the record of each schedule that this release can read. */
-  async all(signal: AbortSignal | undefined): Promise<readonly (readonly [string, ScheduleRecord])[]> {
-    const items = await this.#data.map.entries(signal && { signal });
+  async all(
+    signal: AbortSignal | undefined,
+    consistency: Consistency = 'linearizable',
+  ): Promise<readonly (readonly [string, ScheduleRecord])[]> {
+    const items = await this.#data.map.entries({ consistency, ...(signal && { signal }) });
     return items.flatMap(({ key, value }) =>
       key.endsWith('\n') && isRecord(value) ? [[key.slice(0, -1), value]] : [],
     );

@@ -1,4 +1,4 @@
-import type { SignalOptions } from '@paxakos/coordination';
+import { Probe, type ProbeReading, type SignalOptions } from '@paxakos/coordination';
 import { type CommunicatorTrouble, InvalidError } from '@paxakos/core/contracts';
 import { checkedSchedule, checkedSignal, checkName } from './schedule.ts';
 import { type ScheduleRecord, statusOf } from './schedule-record.ts';
@@ -9,7 +9,7 @@ import type { ScheduledJob, ScheduleOptions, ScheduleStatus, Schedules } from '.
 import { abortable, pause } from './waiting.ts';
 
 /** What differs between a member and a client. */
-export interface SchedulerParts extends Omit<RunnerParts, 'reports'> {
+export interface SchedulerParts extends Omit<RunnerParts, 'reports' | 'probe'> {
   has(name: string, signal: AbortSignal | undefined): Promise<boolean>;
   reportTrouble(this: void, trouble: CommunicatorTrouble): void;
 }
@@ -25,7 +25,15 @@ export class Scheduler implements Schedules {
   readonly #runners = new Map<string, ScheduleRunner>();
 
   constructor(parts: SchedulerParts) {
-    this.#parts = { ...parts, reports: new ScheduleReports(parts.reportTrouble) };
+    const probe = new Probe(() => this.#reading());
+    probe.attachTo(this);
+    this.#parts = { ...parts, reports: new ScheduleReports(parts.reportTrouble), probe };
+  }
+
+  async #reading(): Promise<ProbeReading> {
+    const limits = { schedules: { used: this.#runners.size, max: runnersMax } };
+    const all = await this.#parts.store.all(undefined, 'stale').catch(() => undefined);
+    return { limits, ...(all && { missedTicks: all.reduce((sum, [, { counts }]) => sum + counts.missed, 0) }) };
   }
 
   async run(

@@ -78,9 +78,10 @@ test('each package of decorations has a switch', (t) => {
   const names = readdirSync('../packages/decorations').map((folder) =>
     folder === 'leaser' ? 'locks' : folder.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
   );
+  // These two only export figures to servers, which a page does not have.
   t.deepEqual(
     names.filter((name) => !(decorationNames as readonly string[]).includes(name)),
-    [],
+    ['metrics', 'tracing'],
   );
 });
 

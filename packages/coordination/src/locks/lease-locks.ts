@@ -1,5 +1,6 @@
 import { AbortedError, type CommunicatorTrouble, InvalidError } from '@paxakos/core/contracts';
 import { checkedLeaseNames, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
+import { Probe } from '../state/probe.ts';
 import { type EnclosingLock, enclosingLocks, runEnclosed } from './enclosing-locks.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
 import type { Lock, LockHolder, Locks } from './locks-api.ts';
@@ -10,19 +11,30 @@ export interface LeaseLocksParts {
   readonly leaser: Pick<LeaserApi, 'takeLease'>;
   holdersOf(name: string, signal: AbortSignal | undefined): Promise<readonly LockHolder[]>;
   reportTrouble(trouble: CommunicatorTrouble): void;
+  readonly probe?: Probe;
 }
 
 type Name = string | readonly string[];
 
+/** Matches the locks of elections, schedules and presence. Observers do not see them, because a candidate may wait for months. */
+const ownLocks = /^(election|paxakos)\//;
+
 /** The locks of a member or a client. */
 export class LeaseLocks implements Locks {
   readonly #parts: LeaseLocksParts;
+  readonly #probe: Probe;
 
   constructor(parts: LeaseLocksParts) {
     this.#parts = parts;
+    this.#probe = parts.probe ?? new Probe();
+    this.#probe.attachTo(this);
   }
 
-  async using<Result>(
+  using<Result>(name: Name, fn: (lock: Lock) => Result | Promise<Result>, options?: TakeLockOptions): Promise<Result> {
+    return this.#observed('using', name, () => this.#using(name, fn, options));
+  }
+
+  async #using<Result>(
     name: Name,
     fn: (lock: Lock) => Result | Promise<Result>,
     options?: TakeLockOptions,
@@ -53,7 +65,17 @@ export class LeaseLocks implements Locks {
     return this.#parts.holdersOf(name, checkedSignal('holdersOf', options));
   }
 
+  #observed<Result>(type: 'take' | 'using', name: Name, work: () => Promise<Result>): Promise<Result> {
+    if (!this.#probe.isObserved) return work();
+    const names = [name].flat().filter((each) => typeof each === 'string');
+    return ownLocks.test(names[0] ?? '') ? work() : this.#probe.observe({ type, names }, work);
+  }
+
   #take(name: Name, options: TakeLeaseOptions, isReentrant = false): Promise<Lock> {
+    return this.#observed('take', name, () => this.#acquire(name, options, isReentrant));
+  }
+
+  #acquire(name: Name, options: TakeLeaseOptions, isReentrant: boolean): Promise<Lock> {
     const { leaser } = this.#parts;
     const around = enclosingLocks().filter(({ owner, lock }) => owner === this && !isReleased(lock));
     if (around.length === 0) return leaser.takeLease(name, options);

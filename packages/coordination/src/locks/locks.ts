@@ -13,6 +13,7 @@ import type { ClientServices, ClientsNeeds } from '../clients/client-service.ts'
 import { serveLocks } from '../clients/serve-locks.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
 import { disabledWatch } from '../state/disabled-watch.ts';
+import { Probe } from '../state/probe.ts';
 import { gatedHost } from '../state/restore-gate.ts';
 import { defaultLabel } from './default-label.ts';
 import { lockPage } from './lock-page.ts';
@@ -75,7 +76,8 @@ export function locks(
       const format = new LeaseFormat(host);
       const current = (): LeaseTable | undefined => currentState(host)?.leases;
       const gated = gatedHost(host, (entry) => format.stamped(entry, current));
-      const parts = { leaser: await taking.install(gated), holdersOf, reportTrouble: host.reportTrouble };
+      const probe = new Probe(async () => ({ limits: current()?.limits ?? {} }));
+      const parts = { leaser: await taking.install(gated), holdersOf, reportTrouble: host.reportTrouble, probe };
       return new ManagedLeaseLocks(parts, localSource(gated, format));
     },
   });

@@ -1,5 +1,6 @@
 import { type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
 import { MapCompactedError } from '@paxakos/errors';
+import type { LimitUse } from '../state/probe.ts';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
@@ -118,6 +119,10 @@ export class MapTable {
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
+  }
+
+  get limits(): Readonly<Record<string, LimitUse>> {
+    return { map_keys: { used: this.#size, max: keysMax }, map_bytes: { used: this.#bytes, max: bytesMax } };
   }
 
   get(map: string, key: string): MapItem | undefined {

@@ -11,8 +11,9 @@ import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { guardClientEntries } from '../clients/client-guard.ts';
 import type { ClientServices, ClientsNeeds } from '../clients/client-service.ts';
 import { serveMaps } from '../clients/serve-maps.ts';
-import { type CoordinatedState, combinedState } from '../state/coordinated.ts';
+import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
 import { disabledCall, disabledWatch } from '../state/disabled-watch.ts';
+import { Probe } from '../state/probe.ts';
 import { ChangeWriter } from './change-writer.ts';
 import { KeyExpirer } from './key-expirer.ts';
 import { LocalMapStore } from './local-map-store.ts';
@@ -83,7 +84,8 @@ export function maps<Values extends object, Inputs = object>(
       new KeyExpirer(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
       guardClientEntries(host, { maps: store });
-      return mapsOver(store, schemas, host.codec);
+      const probe = new Probe(async () => ({ limits: currentState(host)?.maps.limits ?? {} }));
+      return probe.attachTo(mapsOver(store, schemas, host.codec));
     },
   });
   return decoration as never;

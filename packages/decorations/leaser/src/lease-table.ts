@@ -126,6 +126,14 @@ export class LeaseTable {
     return handler(entry);
   }
 
+  /** Shows how full the table is. */
+  get limits(): Readonly<Record<'lock_claims' | 'lock_sessions', { readonly used: number; readonly max: number }>> {
+    return {
+      lock_claims: { used: this.#places, max: placesMax },
+      lock_sessions: { used: this.#sessions.size, max: sessionsMax },
+    };
+  }
+
   /** Returns the claims that hold a lease, the earliest one first. */
   holdersOf(name: string): readonly LeaseClaim[] {
     return this.#all(this.#lines.get(name)?.holders);

@@ -29,6 +29,8 @@ async function importBeside(name: string): Promise<LoadedPackage['exports'] | un
     // A bundler includes a package only if its name is a literal. Inside `try`, a bundler also accepts that the package is missing.
     if (name === '@paxakos/transport-nats') return await import('@paxakos/transport-nats');
     if (name === '@paxakos/transport-redis') return await import('@paxakos/transport-redis');
+    if (name === '@paxakos/metrics') return await import('@paxakos/metrics');
+    if (name === '@paxakos/tracing') return await import('@paxakos/tracing');
     // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
     if ('bun' in process.versions && !name.startsWith('@paxakos/')) return undefined;
     return (await import(name)) as LoadedPackage['exports'];

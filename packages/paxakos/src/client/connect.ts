@@ -4,6 +4,7 @@ import { cleanNames } from '@paxakos/core/plugin-kit';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { checkAnyMember } from '../bus/check-reach.ts';
 import { addressPartsOf, connectTransport, isAddress } from '../bus/connect-transport.ts';
+import { loadTracing, type TracingOption } from '../preset/load-monitoring.ts';
 import { stopOnSignals } from '../preset/stop-on-signals.ts';
 import { logClientEvent } from './client-log.ts';
 
@@ -27,6 +28,11 @@ export interface ClientOptions<Values = object, Inputs = object>
    * @defaultValue 3,000
    */
   readonly checkMs?: number;
+  /**
+   * Creates OpenTelemetry spans, like the option of `startNode`.
+   * @defaultValue off
+   */
+  readonly tracing?: TracingOption;
 }
 
 /**
@@ -46,7 +52,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
 ): Promise<ConnectedClient<Values, E, Inputs>> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with transport and members to connect()');
-  const { transport, stopOnSignals: mustStop = false, logger, checkMs = 3_000, ...rest } = options;
+  const { transport, stopOnSignals: mustStop = false, logger, checkMs = 3_000, tracing, ...rest } = options;
   if (typeof mustStop !== 'boolean') throw new InvalidError('stopOnSignals', mustStop, 'pass true or false');
   if (isAddress(transport) && addressPartsOf(transport).scheme === 'zmq+tcp' && rest.id === undefined) {
     const remedy =
@@ -61,10 +67,11 @@ export async function connect<Values extends object = object, E extends AnyLogEn
   let log: ProblemLog | undefined;
   const start = async (): Promise<ConnectedClient<Values, E, Inputs>> => {
     const client = await import('@paxakos/client');
+    const traced = await loadTracing(tracing);
     const { members } = cleanNames(rest);
     const bus = isAddress(transport) ? await connectTransport(transport) : transport;
     if (isAddress(transport)) checkAnyMember(bus, members);
-    return client.connect<Values, E, Inputs>({
+    const connected = await client.connect<Values, E, Inputs>({
       ...rest,
       checkMs,
       onEvent: (event, id) => {
@@ -74,6 +81,8 @@ export async function connect<Values extends object = object, E extends AnyLogEn
       },
       transport: bus,
     });
+    traced?.trace(connected);
+    return connected;
   };
   return mustStop ? stopOnSignals('connect', start) : start();
 }

@@ -5,11 +5,12 @@ import { earlyFeatureNames } from './early-features.ts';
 import type { Features } from './features.ts';
 import { featureNames } from './load-features.ts';
 
-const coordinationNames = ['locks', 'elections', 'maps', 'schedules', 'presence'] as const;
+/** The decorations that have an option of their own. */
+const optionNames = ['locks', 'elections', 'maps', 'schedules', 'presence', 'metrics', 'tracing'] as const;
 
 /** The type of the `flags` option of a node whose additional decorations are `D`. */
 export type FlagsOf<D extends readonly object[]> = {
-  readonly [Name in keyof Features | 'logging' | (typeof coordinationNames)[number] | keyof AddedApis<D>]?: boolean;
+  readonly [Name in keyof Features | 'logging' | (typeof optionNames)[number] | keyof AddedApis<D>]?: boolean;
 };
 
 /** Returns the flags. Throws an `InvalidError` if a flag has an unknown name, or switches on a decoration that is not installed. */
@@ -20,7 +21,7 @@ export function checkedFlags(
   // `createNode` refuses flags of the wrong type.
   if (typeof typed !== 'object' || typed === null) return typed;
   const installed = decorations.map((decoration) => decoration?.name);
-  const known = new Set([...featureNames, ...coordinationNames, ...installed]);
+  const known = new Set([...featureNames, ...optionNames, ...installed]);
   const flags = spelledFlags(
     typed,
     [...known].filter((name) => name !== undefined),

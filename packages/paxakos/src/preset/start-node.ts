@@ -30,6 +30,7 @@ import type {
 import type { FeatureApis, Features, FeaturesOf } from './features.ts';
 import { loadCoordination } from './load-coordination.ts';
 import { featureNames, loadFeatures } from './load-features.ts';
+import { loadMetrics, loadTracing, type MetricsOption, type TracingOption } from './load-monitoring.ts';
 import type { StartedNode } from './started-node.ts';
 import { stopOnSignals } from './stop-on-signals.ts';
 
@@ -47,6 +48,7 @@ export interface StartNodeOptions<
   I = object,
   C extends boolean = false,
   P extends boolean = false,
+  M extends MetricsOption = false,
 > extends Omit<NodeOptions<StateOf<S, ImpliedLocks<L, C, P>, E, V>>, 'transport' | 'storage' | 'state' | 'flags'> {
   /**
    * Creates the application's state. Optional if `locks`, `elections`, `schedules`, `presence` or `maps` is on. Then functions that
@@ -92,6 +94,16 @@ export interface StartNodeOptions<
    * @defaultValue no maps
    */
   readonly maps?: MapsOptions<V> & MapInputs<I>;
+  /**
+   * Provides Prometheus metrics, in `node.metrics.registry`. Needs the package `@paxakos/metrics`.
+   * @defaultValue off
+   */
+  readonly metrics?: M;
+  /**
+   * Creates OpenTelemetry spans for appends, locks and scheduled runs. Needs the package `@paxakos/tracing`.
+   * @defaultValue off
+   */
+  readonly tracing?: TracingOption;
   /**
    * Switches decorations on or off, and sets their options.
    * @defaultValue all decorations are on, except `masterLeases`
@@ -144,8 +156,9 @@ export async function startNode<
   I = object,
   C extends boolean = false,
   P extends boolean = false,
+  M extends MetricsOption = false,
 >(
-  options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P>, 'members' | 'starting'> &
+  options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P, M>, 'members' | 'starting'> &
     NoInfer<LenientOptions<S>> &
     ([StateOf<S, ImpliedLocks<L, C, P>, E, V>] extends [S] ? { readonly state: unknown } : unknown) &
     NoInfer<
@@ -158,6 +171,7 @@ export async function startNode<
     elections: NoInfer<E>;
     schedules: NoInfer<C>;
     presence: NoInfer<P>;
+    metrics: NoInfer<M>;
     maps: NoInfer<V>;
     mapInputs: NoInfer<I>;
     features: F;
@@ -180,18 +194,30 @@ type AnyOptions = StartNodeOptions<
   readonly AddedDecoration<AnyState>[],
   object,
   boolean,
-  boolean
+  boolean,
+  MetricsOption
 >;
 
 async function start(options: AnyOptions): Promise<{ stop(): Promise<unknown> }> {
   const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
-  const { flags = flagsFromEnvironment(process.env), logger, schemas: byType, schedules, presence, ...rest } = others;
+  const { flags = flagsFromEnvironment(process.env), logger, schemas: byType, schedules, presence, ...more } = others;
+  const { metrics, tracing, ...rest } = more;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   const coordination = await loadCoordination({ state, locks, elections, schedules, presence, maps });
-  const all = [...(await loadFeatures(features as Features)), ...coordination.decorations, ...decorations];
+  const store = typeof storage === 'string' || isUrl(storage) ? fsStorage({ directory: storage }) : storage;
+  const measured = await loadMetrics(metrics, { ...rest, features: features as Features, storage: store });
+  const traced = await loadTracing(tracing);
+  const monitoring = [...measured.above, ...(traced ? [traced.decoration] : [])];
+  const all = [
+    ...(await loadFeatures(features as Features)),
+    ...coordination.decorations,
+    ...monitoring,
+    ...decorations,
+  ];
   // Every layer through which clients and other decorations append must be above the schemas.
   const above = all.findIndex((each) => each?.name === 'clients' || !featureNames.includes(each?.name));
-  if (byType !== undefined) all.splice(above < 0 ? all.length : above, 0, schemas(byType as EntrySchemas) as never);
+  const checks = byType === undefined ? [] : [schemas(byType as EntrySchemas) as never];
+  all.splice(above < 0 ? all.length : above, 0, ...measured.below, ...checks);
   // A program may bring its own decoration of this name.
   if (!all.some((decoration) => decoration?.name === 'logging')) all.push(logging({ logger }) as never);
   const bus = isAddress(transport) ? await connectTransport(transport) : transport;
@@ -200,9 +226,7 @@ async function start(options: AnyOptions): Promise<{ stop(): Promise<unknown> }>
     flags: checkedFlags(flags, all),
     state: coordination.state as StateFactory<AnyState>,
     ...(bus !== undefined && { transport: bus }),
-    ...(storage !== undefined && {
-      storage: typeof storage === 'string' || isUrl(storage) ? fsStorage({ directory: storage }) : storage,
-    }),
+    ...(measured.storage !== undefined && { storage: measured.storage }),
   });
   const node = await all.reduce((below, decoration) => below.with(decoration as never), builder).start();
   try {

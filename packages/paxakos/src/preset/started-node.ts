@@ -2,6 +2,7 @@ import type { AnyState, EntryOf, PaxakosNode } from '@paxakos/core';
 import type { AddedApis } from './added-decoration.ts';
 import type { CoordinationApis, ImpliedLocks, PresenceApi, SchedulesApi, StateOf } from './coordination-apis.ts';
 import type { FeatureApis } from './features.ts';
+import type { MetricsApi } from './load-monitoring.ts';
 
 /** Describes the options of a node for `StartedNode`. */
 export interface NodeShape {
@@ -11,6 +12,7 @@ export interface NodeShape {
   readonly elections?: boolean;
   readonly schedules?: boolean;
   readonly presence?: boolean;
+  readonly metrics?: boolean | object | undefined;
   /** The type of the values of each map. */
   readonly maps?: object;
   /** The type that `set` accepts in each map whose schema changes the type. */
@@ -54,4 +56,5 @@ export type StartedNode<Shape extends NodeShape = Record<never, never>> = NodeWi
   > &
   SchedulesApi<Part<Shape, 'schedules', false>> &
   PresenceApi<Part<Shape, 'presence', false>> &
+  MetricsApi<Part<Shape, 'metrics', false>> &
   AddedApis<Extract<Part<Shape, 'decorations', readonly []>, readonly object[]>>;

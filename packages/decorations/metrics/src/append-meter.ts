@@ -1,0 +1,137 @@
+import {
+  type AppendError,
+  type Attempt,
+  type AttemptListener,
+  type CancelError,
+  type Clock,
+  type Commit,
+  type Decoration,
+  type DecorationHost,
+  defineDecoration,
+  type Route,
+  type RoutedAppend,
+} from '@paxakos/core/contracts';
+import { Durations } from './durations.ts';
+import { type Samples, single } from './families.ts';
+import { Tally } from './tally.ts';
+
+const expectedCodes = ['PAXAKOS_ABORTED', 'PAXAKOS_LOST', 'PAXAKOS_NO_QUORUM', 'PAXAKOS_OVERLOADED'];
+
+/** Times the appends that pass it. It is a route, because a wrapper of `aroundAppend` costs several promises for each append. */
+export class AppendMeter implements Route {
+  readonly clock: Clock;
+  readonly durations: Durations = new Durations();
+  readonly failures: Tally = new Tally('code', expectedCodes);
+  /** The start of each append that has failed an attempt. */
+  readonly retried: WeakMap<RoutedAppend, number> = new WeakMap();
+  /** The number of open attempts, and the size of their entries. */
+  count = 0;
+  bytes = 0;
+  /** False until `metrics` is installed, which a flag may prevent. */
+  isOn = false;
+  #next!: Route;
+
+  constructor({ aroundRoute, clock }: DecorationHost) {
+    this.clock = clock;
+    aroundRoute((next) => {
+      this.#next = next;
+      return this;
+    });
+  }
+
+  begin(append: RoutedAppend, listener: AttemptListener): Attempt {
+    if (!this.isOn) return this.#next.begin(append, listener);
+    const attempt = new TimedAttempt(this, append, listener);
+    try {
+      attempt.inner = this.#next.begin(append, attempt);
+    } catch (error) {
+      attempt.noteFailure(error);
+      throw error;
+    }
+    return attempt;
+  }
+
+  samples(): Samples {
+    return {
+      appends_in_progress: single(this.count),
+      append_duration_seconds: this.durations.samples(),
+      append_failures_total: this.failures.samples(),
+    };
+  }
+}
+
+/** Stands between an attempt and its listener. One object plays both roles, to spare an allocation. */
+class TimedAttempt implements Attempt, AttemptListener {
+  inner: Attempt | undefined;
+  readonly #meter: AppendMeter;
+  readonly #append: RoutedAppend;
+  readonly #listener: AttemptListener;
+  readonly #startedAt: number;
+  readonly #bytes: number;
+  #isOpen = true;
+  /** The error of a stall that ends the attempt. It comes again as the failure, and counts once. */
+  #lastStall: unknown;
+
+  constructor(meter: AppendMeter, append: RoutedAppend, listener: AttemptListener) {
+    this.#meter = meter;
+    this.#append = append;
+    this.#listener = listener;
+    this.#startedAt = (append.attempts === 0 ? undefined : meter.retried.get(append)) ?? meter.clock.now();
+    this.#bytes = append.entry.bytes.length;
+    meter.count += 1;
+    meter.bytes += this.#bytes;
+  }
+
+  onCommit(commit: Commit<unknown>): void {
+    this.#noteSuccess();
+    this.#listener.onCommit(commit);
+  }
+
+  onFailure(error: unknown): void {
+    this.noteFailure(error);
+    this.#listener.onFailure(error);
+  }
+
+  onStall(error: AppendError): number | undefined {
+    this.#meter.failures.addError(error);
+    const delayMs = this.#listener.onStall(error);
+    if (delayMs === undefined) this.#lastStall = error;
+    return delayMs;
+  }
+
+  cancel(errorOf: CancelError): void {
+    this.inner?.cancel(errorOf);
+  }
+
+  drop(): void {
+    this.#noteSuccess();
+    this.inner?.drop();
+  }
+
+  noteFailure(error: unknown): void {
+    if (!this.#close()) return;
+    if (error !== this.#lastStall) this.#meter.failures.addError(error);
+    this.#meter.retried.set(this.#append, this.#startedAt);
+  }
+
+  #noteSuccess(): void {
+    if (this.#close()) this.#meter.durations.add(this.#meter.clock.now() - this.#startedAt);
+  }
+
+  /** Returns false if the attempt had already ended. */
+  #close(): boolean {
+    if (!this.#isOpen) return false;
+    this.#isOpen = false;
+    this.#meter.count -= 1;
+    this.#meter.bytes -= this.#bytes;
+    return true;
+  }
+}
+
+/**
+ * Creates a decoration that marks the place at which `metrics` times appends. Add it right after `delegation`, so that the appends of
+ * clients, locks and maps count, too. Without it, `metrics` times only the appends of the layers above itself.
+ */
+export function appendMeter(): Decoration<'appendMeter', object, Record<never, never>> {
+  return defineDecoration()({ name: 'appendMeter', install: (host): object => new AppendMeter(host) });
+}

@@ -1,0 +1,86 @@
+import { InvalidError, type PaxakosNode } from '@paxakos/core/contracts';
+import type { Metric, Registry, RegistryContentType } from 'prom-client';
+import { type FamilyName, families, type Labels, type Samples } from './families.ts';
+
+/** A node whose samples a registry shows. */
+export interface Source {
+  readonly node: Pick<PaxakosNode, 'status'>;
+  readonly labels: Labels;
+  read(): Promise<Samples>;
+}
+
+type AnyRegistry = Registry<RegistryContentType>;
+type Reading = readonly (readonly [Labels, Samples])[];
+
+const collectors = new WeakMap<AnyRegistry, Collector>();
+
+/**
+ * Adds the series of a node to a registry. A failed node keeps them until another node takes its labels, and a stopped node has none.
+ */
+export function register(registry: AnyRegistry, source: Source): void {
+  const collector = collectors.get(registry) ?? new Collector();
+  collectors.set(registry, collector);
+  for (const family of Object.keys(families) as FamilyName[]) {
+    const metric = collector.metricOf(family);
+    // The registry ignores a metric that it has, and refuses another one of the same name.
+    registry.registerMetric(metric);
+  }
+  collector.add(source);
+}
+
+/** The nodes of one registry. A registry allows each name only once, so each metric serves all of them. */
+class Collector {
+  readonly #sources = new Map<string, Source>();
+  readonly #metrics = new Map<FamilyName, Metric>();
+  #reading: Promise<Reading> | undefined;
+
+  add(source: Source): void {
+    this.#prune();
+    const key = JSON.stringify(Object.entries(source.labels).sort(([one], [other]) => (one < other ? -1 : 1)));
+    const former = this.#sources.get(key);
+    if (former !== undefined && former.node.status !== 'failed') {
+      const remedy = 'stop that node, or give each node its own metrics.labels or its own registry';
+      throw new InvalidError('metrics.registry', undefined, remedy, `already has a node with the labels ${key}`);
+    }
+    this.#sources.set(key, source);
+  }
+
+  #prune(): void {
+    for (const [key, { node }] of this.#sources) if (node.status === 'stopped') this.#sources.delete(key);
+  }
+
+  metricOf(family: FamilyName): Metric {
+    const [type, help] = families[family];
+    const name = `paxakos_${family}`;
+    const fields = { name, help, type, aggregator: 'sum' };
+    const metric = {
+      ...fields,
+      reset(): void {},
+      // For OpenMetrics, the registry changes the `name` of a counter.
+      get: async (): Promise<object> => ({ ...fields, name: metric.name, values: await this.#valuesOf(family) }),
+    };
+    if (!this.#metrics.has(family)) this.#metrics.set(family, metric as unknown as Metric);
+    return this.#metrics.get(family) as Metric;
+  }
+
+  async #valuesOf(family: FamilyName): Promise<readonly object[]> {
+    // A registry asks all its metrics at once, so they share one reading.
+    this.#reading ??= this.#read().finally(() => {
+      this.#reading = undefined;
+    });
+    return (await this.#reading).flatMap(([common, samples]) =>
+      (samples[family] ?? []).map(({ labels, suffix, value }) => ({
+        labels: { ...common, ...labels },
+        value,
+        ...(suffix && { metricName: `paxakos_${family}${suffix}` }),
+      })),
+    );
+  }
+
+  #read(): Promise<Reading> {
+    this.#prune();
+    return Promise.all(
+      [...this.#sources.values()].map(async (source) => [source.labels, await source.read()] as const),
+    );
+  }
+}

@@ -1,0 +1,31 @@
+import type { Storage } from '@paxakos/core/contracts';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { Durations } from './durations.ts';
+
+/** The write times of each result of `timedStorage`. */
+export const writeTimes: WeakMap<Storage, Durations> = new WeakMap();
+
+/** Returns a storage that times its writes. Pass it both to `createNode` and to `metrics`. */
+export function timedStorage(storage: Storage): Storage {
+  const durations = new Durations();
+  const append: Storage['append'] = (records) => {
+    const startedAt = realTime.now();
+    const written = storage.append(records);
+    // The node handles a failure.
+    written.then(() => durations.add(realTime.now() - startedAt), ignore);
+    return written;
+  };
+  // A proxy also forwards the optional members, whichever of them the storage has.
+  const timed = new Proxy({} as Storage, {
+    has: (_, name) => name in storage,
+    get: (_, name) => {
+      if (name === 'append') return append;
+      const value: unknown = Reflect.get(storage, name);
+      return typeof value === 'function' ? value.bind(storage) : value;
+    },
+  });
+  writeTimes.set(timed, durations);
+  return timed;
+}
+
+function ignore(): void {}

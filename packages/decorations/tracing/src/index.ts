@@ -1,0 +1,1 @@
+export { type TracedClient, type TracingNeeds, type TracingOptions, traceClient, tracing } from './tracing.ts';

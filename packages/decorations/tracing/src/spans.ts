@@ -1,0 +1,83 @@
+import {
+  type Attributes,
+  context,
+  ROOT_CONTEXT,
+  type Span,
+  SpanStatusCode,
+  type Tracer,
+  trace,
+} from '@opentelemetry/api';
+import type { Lock, Observer } from '@paxakos/coordination';
+import { type AppendFunction, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
+
+interface SpanPlan<Result> {
+  readonly name: string;
+  readonly attributes: Attributes;
+  /** True if the span begins a trace, whichever span is active. */
+  readonly isRoot?: boolean;
+  readonly ofResult?: (result: Result) => Attributes;
+}
+
+/** Creates the spans of one member or client. Their names are fixed, so the names that users choose appear only in attributes. */
+export class Spans {
+  readonly #tracer: Tracer;
+  readonly #id: NodeId;
+
+  constructor(tracer: Tracer, id: NodeId) {
+    this.#tracer = tracer;
+    this.#id = id;
+  }
+
+  aroundAppend(next: AppendFunction): AppendFunction {
+    return (entry, options) => {
+      const attributes = typeof entry?.type === 'string' ? { 'paxakos.entry.type': entry.type } : {};
+      return this.#inSpan(() => next(entry, options), {
+        name: 'paxakos.append',
+        attributes,
+        ofResult: ({ round }) => ({ 'paxakos.round': round }),
+      });
+    };
+  }
+
+  readonly observer: Observer = (operation, work) => {
+    if (operation.type === 'run') {
+      const attributes = {
+        'paxakos.schedule.name': operation.name,
+        'paxakos.schedule.scheduled_at': operation.scheduledAt.toISOString(),
+        'paxakos.schedule.attempt': operation.attempt,
+        'paxakos.schedule.triggered': operation.isTriggered,
+        'paxakos.token': operation.token,
+      };
+      // A run begins in a timer, whose context may be that of any earlier request.
+      return this.#inSpan(work, { name: 'paxakos.schedule.run', attributes, isRoot: true });
+    }
+    const attributes = { 'paxakos.lock.names': [...operation.names] };
+    if (operation.type === 'using') return this.#inSpan(work, { name: 'paxakos.lock', attributes });
+    const ofResult = (lock: unknown): Attributes => ({ 'paxakos.token': (lock as Lock).token });
+    return this.#inSpan(work, { name: 'paxakos.lock.take', attributes, ofResult });
+  };
+
+  async #inSpan<Result>(work: () => Promise<Result>, plan: SpanPlan<NoInfer<Result>>): Promise<Result> {
+    const parent = plan.isRoot ? ROOT_CONTEXT : context.active();
+    const attributes = { 'paxakos.node.id': this.#id, ...plan.attributes };
+    const span = this.#tracer.startSpan(plan.name, { attributes }, parent);
+    try {
+      const result = await context.with(trace.setSpan(parent, span), work);
+      if (plan.ofResult) span.setAttributes(plan.ofResult(result));
+      return result;
+    } catch (error) {
+      recordFailure(span, error);
+      throw error;
+    } finally {
+      span.end();
+    }
+  }
+}
+
+function recordFailure(span: Span, error: unknown): void {
+  const isError = error instanceof Error;
+  span.setStatus({ code: SpanStatusCode.ERROR, ...(isError && { message: error.message }) });
+  span.setAttribute('error.type', isPaxakosError(error) ? error.code : isError ? error.name : '_OTHER');
+  if (isPaxakosError(error) && 'effect' in error) span.setAttribute('paxakos.effect', String(error.effect));
+  if (isError) span.recordException(error);
+}

@@ -1,0 +1,78 @@
+import { type TracerProvider, trace } from '@opentelemetry/api';
+import type { Probe } from '@paxakos/coordination';
+import {
+  type Decoration,
+  defineDecoration,
+  InvalidError,
+  type Need,
+  type NodeId,
+  optional,
+} from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { Spans } from './spans.ts';
+
+/** The options of `tracing` and `traceClient`. */
+export interface TracingOptions {
+  /**
+   * Provides the tracer.
+   * @defaultValue the global provider, even if it is registered later
+   */
+  readonly tracerProvider?: TracerProvider | undefined;
+}
+
+/** `tracing` traces these decorations if they were added first. */
+export type TracingNeeds = Readonly<Record<'locks' | 'schedules', Need<object, true>>>;
+
+/** The parts of a client that `traceClient` uses. */
+export interface TracedClient {
+  readonly id: NodeId;
+  readonly locks: object;
+  readonly schedules: object;
+  append(entry: never, options?: never): Promise<unknown>;
+}
+
+/**
+ * Creates a decoration that makes OpenTelemetry spans for appends, locks and scheduled runs. Add it after `locks` and `schedules`.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @example
+ * ```ts
+ * const node = await createNode(options).with(locks()).with(tracing()).start();
+ * ```
+ */
+export function tracing(options: TracingOptions = {}): Decoration<'tracing', object, TracingNeeds> {
+  const provider = providerOf(options);
+  return defineDecoration()({
+    name: 'tracing',
+    needs: { locks: optional<object>(), schedules: optional<object>() },
+    install({ aroundAppend, node, uses }): object {
+      const spans = observe(provider, node.id, [uses.locks, uses.schedules]);
+      aroundAppend((next) => spans.aroundAppend(next));
+      return {};
+    },
+  });
+}
+
+/**
+ * Makes the same spans for a client. Call it once for each client. Returns the client.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ */
+export function traceClient<Client extends TracedClient>(client: Client, options: TracingOptions = {}): Client {
+  const spans = observe(providerOf(options), client.id, [client.locks, client.schedules]);
+  return Object.assign(client, { append: spans.aroundAppend(client.append.bind(client) as never) });
+}
+
+function observe(provider: TracerProvider, id: NodeId, apis: readonly (object | undefined)[]): Spans {
+  const spans = new Spans(provider.getTracer('paxakos'), id);
+  for (const api of apis as readonly (Readonly<Record<symbol, Probe | undefined>> | undefined)[])
+    api?.[Symbol.for('paxakos.probe')]?.addObserver(spans.observer);
+  return spans;
+}
+
+function providerOf(options: TracingOptions): TracerProvider {
+  checkNames('tracing', options, ['tracerProvider']);
+  const { tracerProvider = trace.getTracerProvider() } = options;
+  if (typeof tracerProvider?.getTracer === 'function') return tracerProvider;
+  throw new InvalidError('tracing.tracerProvider', tracerProvider, 'pass a TracerProvider of OpenTelemetry');
+}

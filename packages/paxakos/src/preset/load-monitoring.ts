@@ -1,0 +1,107 @@
+import { DecorationError, InvalidError, type Storage, type Tuning } from '@paxakos/core';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { loadPackage } from '../bus/load-package.ts';
+import type { Features } from './features.ts';
+import type { FeatureDecoration } from './load-features.ts';
+
+/** The part of a `Registry` of prom-client that serves a scrape. */
+export interface MetricsRegistry {
+  readonly contentType: string;
+  metrics(): Promise<string>;
+}
+
+/** The `metrics` option. The README of `@paxakos/metrics` describes its fields. */
+export type MetricsOption =
+  | boolean
+  | undefined
+  | {
+      readonly registry?: MetricsRegistry;
+      readonly labels?: Readonly<Record<string, string>>;
+      readonly waitMs?: number;
+    };
+
+/** The `tracing` option. `tracerProvider` replaces the global provider of OpenTelemetry. */
+export type TracingOption =
+  | boolean
+  | undefined
+  | { readonly tracerProvider?: { getTracer(name: string, version?: string): unknown } };
+
+/** The API that the `metrics` option adds to a node. */
+export type MetricsApi<M> = [M] extends [false | undefined]
+  ? unknown
+  : [M] extends [true | object]
+    ? { readonly metrics: { readonly registry: MetricsRegistry } }
+    : { readonly metrics?: { readonly registry: MetricsRegistry } };
+
+/** The other options of the node that concern its metrics. */
+interface MeasuredOptions {
+  readonly cluster?: string | undefined;
+  readonly features: Features;
+  readonly storage: Storage | false | undefined;
+  readonly tuning?: Partial<Tuning> | undefined;
+}
+
+/** The decorations for the metrics, and the storage that the node must use. */
+interface LoadedMetrics {
+  /** These decorations belong right above `delegation`. */
+  readonly below: readonly FeatureDecoration[];
+  /** These decorations belong above locks, maps and schedules. */
+  readonly above: readonly FeatureDecoration[];
+  readonly storage: Storage | false | undefined;
+}
+
+/** Loads `@paxakos/metrics`, unless the option is off. */
+export async function loadMetrics(option: MetricsOption, node: MeasuredOptions): Promise<LoadedMetrics> {
+  const options = optionsOf('metrics', option);
+  if (options === undefined) return { below: [], above: [], storage: node.storage };
+  checkNames('metrics', options, ['registry', 'labels', 'waitMs']);
+  const { appendMeter, metrics, timedStorage } = (await load('metrics')) as typeof import('@paxakos/metrics');
+  // `createNode` refuses an invalid storage or tuning, with a better message.
+  const storage =
+    typeof (node.storage as Storage)?.append === 'function' ? timedStorage(node.storage as Storage) : undefined;
+  const { delegation } = node.features ?? {};
+  const limits = {
+    queuedBytesMax: node.tuning?.queuedBytesMax,
+    openBytesMax: node.tuning?.openBytesMax,
+    delegatedBytesMax: typeof delegation === 'object' ? delegation?.queuedBytesMax : undefined,
+  };
+  const { labels: given = {} } = options as { readonly labels?: unknown };
+  const isNamed = typeof node.cluster === 'string' && typeof given === 'object';
+  const labels = isNamed ? { cluster_name: node.cluster, ...given } : given;
+  const decoration = metrics({ ...options, labels, limits, storage } as Parameters<typeof metrics>[0]);
+  return { below: [appendMeter() as never], above: [decoration as never], storage: storage ?? node.storage };
+}
+
+/** The decoration for a member, and the function for a client. */
+interface LoadedTracing {
+  readonly decoration: FeatureDecoration;
+  trace(client: object): void;
+}
+
+/** Loads `@paxakos/tracing`, and checks its options, unless the option is off. */
+export async function loadTracing(option: TracingOption): Promise<LoadedTracing | undefined> {
+  const options = optionsOf('tracing', option);
+  if (options === undefined) return undefined;
+  const { traceClient, tracing } = (await load('tracing')) as typeof import('@paxakos/tracing');
+  return { decoration: tracing(options) as never, trace: (client) => traceClient(client as never, options) };
+}
+
+function optionsOf(name: string, option: unknown): object | undefined {
+  if (option === undefined || option === false) return undefined;
+  if (option === true) return {};
+  if (typeof option === 'object' && option !== null) return option;
+  throw new InvalidError(name, option, 'pass true, false, or its options');
+}
+
+async function load(option: string): Promise<unknown> {
+  const name = `@paxakos/${option}`;
+  const loaded = await loadPackage([name]).catch(({ message, cause }: Error) => {
+    throw new DecorationError('PAXAKOS_DECORATION_FAILED', message, { cause });
+  });
+  if (loaded !== undefined) return loaded.exports;
+  // The packages are not on npm yet, so `npm install` with this name could fetch the package of a stranger.
+  throw new DecorationError(
+    'PAXAKOS_DECORATION_MISSING',
+    `the package for the option ${option} is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of ${name}`,
+  );
+}
