@@ -86,11 +86,18 @@ test('leaser: a release that finds the queue of appends full is repeated', async
   const { clock } = cluster;
   const node = cluster.node('a');
   const [released] = await clock.run(Promise.all([node.leaser.takeLease('x'), node.leaser.takeLease('y')]));
-  const filling = (at: number) =>
-    ({ id: `${at}`, type: 'lease/extend', version: 1, session: 's'.repeat(200) }) as const;
-  const crowd = Promise.allSettled(Array.from({ length: 20 }, (_, at) => node.append(filling(at))));
-  await clock.run(released.release());
-  t.like((await clock.run(crowd)).at(-1), { reason: { code: 'PAXAKOS_OVERLOADED' } });
+  cluster.network.pause('a');
+  const crowd: Promise<unknown>[] = [];
+  for (const id of 'pqrst') {
+    const entry = { id, type: 'lease/extend', version: 1, session: id.repeat(200) } as const;
+    crowd.push(node.append(entry).catch((error: unknown) => error));
+    await clock.pass(1);
+  }
+  t.like(await crowd.at(-1), { code: 'PAXAKOS_OVERLOADED' });
+  const releasing = released.release();
+  await clock.pass(1);
+  cluster.network.resume('a');
+  await clock.run(releasing);
   await cluster.level();
   t.is(cluster.table('a').holderOf('x'), undefined);
 });

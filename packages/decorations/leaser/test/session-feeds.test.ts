@@ -117,7 +117,8 @@ test('H26: a mirror lists exactly the claims of its round, and no token that the
         (claim) => [claim, table.find(claim)?.token, world.placeOf(claim)] as const,
       );
       inFlight.push(() => {
-        if (!deliver() || round < mirrored) return;
+        const before = [...mirror.claimsOf()];
+        if (!deliver() || round < mirrored) return void t.deepEqual([...mirror.claimsOf()], before, `seed ${seed}`);
         mirrored = round;
         t.deepEqual([...mirror.claimsOf()].sort(), truth.map(([claim]) => claim).sort(), `seed ${seed}`);
         for (const [claim, token, place] of truth) {
