@@ -1,3 +1,4 @@
+import type { WorkloadRandom } from '@paxakos/simulator';
 import type { Workload } from './workload.ts';
 import { clientAppends } from './workloads/client-appends.ts';
 import { counters } from './workloads/counters.ts';
@@ -13,7 +14,7 @@ import { terms } from './workloads/terms.ts';
 import { ticks } from './workloads/ticks.ts';
 import { transactions } from './workloads/transactions.ts';
 
-/** All workloads. Each of them runs in every seed, so about one call a second for each participant is enough. */
+/** All workloads. Several of them run at once, so about one call a second for each participant is enough. */
 export const allWorkloads: readonly Workload[] = [
   gaps,
   leases,
@@ -29,6 +30,13 @@ export const allWorkloads: readonly Workload[] = [
   counters,
   ranges,
 ];
+
+/** Returns the workloads of one run. In a crowd, they disturb one another. A few alone leave the quiet in which timers and gaps show. */
+export function someWorkloads(random: WorkloadRandom): readonly Workload[] {
+  const share = random.pick([0.2, 0.2, 0.3, 0.5, 1]);
+  const certain = random.pick(allWorkloads);
+  return allWorkloads.filter((workload) => workload === certain || random.chance(share));
+}
 
 /** The `maps` option of members and clients. */
 export const workloadMaps: Readonly<Record<string, true>> = Object.fromEntries(

@@ -1,5 +1,5 @@
-import type { ClientContext } from '@paxakos/simulator';
-import { allWorkloads } from './all-workloads.ts';
+import type { ClientContext, WorkloadRandom } from '@paxakos/simulator';
+import { someWorkloads } from './all-workloads.ts';
 import { keepConnected } from './connect-client.ts';
 import { ContactWatch } from './contact-watch.ts';
 import type { DecoratedState } from './decorated-state.ts';
@@ -12,7 +12,7 @@ import { RepairWatch } from './repair-watch.ts';
 import { StateWatch } from './state-watch.ts';
 import { TokenWatch } from './token-watch.ts';
 import { TransferWatch } from './transfer-watch.ts';
-import type { Participant } from './workload.ts';
+import type { Participant, WorkloadRun } from './workload.ts';
 
 const lookEveryMs = 25;
 
@@ -29,7 +29,7 @@ export class DecoratedRun {
     new DelegationWatch(),
     new TransferWatch(),
   ];
-  readonly #workloads = allWorkloads.map(({ name, create }) => ({ name, workload: create() }));
+  #workloads: readonly { readonly name: string; readonly workload: WorkloadRun }[] = [];
   /** All running nodes. This is not a map by id, because two processes may run under one id for a while. */
   readonly #watchedNodes = new Set<WatchedNode>();
   #participants: readonly Participant[] = [];
@@ -43,6 +43,12 @@ export class DecoratedRun {
     this.#ids += 1;
     return `beat ${this.#ids}`;
   };
+
+  /** Called before a node starts. The first call chooses the workloads. */
+  prepare(random: WorkloadRandom): void {
+    if (this.#workloads.length === 0)
+      this.#workloads = someWorkloads(random).map(({ name, create }) => ({ name, workload: create() }));
+  }
 
   /** Called when a node has started. */
   begin(watched: WatchedNode): void {

@@ -20,7 +20,7 @@ import type { FullyDecoratedNode } from './decoration-watch.ts';
 
 /**
  * Resolves to the options of a simulation in which each node has all decorations, in the same order as in the package
- * `paxakos`. The nodes and two clients run all workloads, and additional checkers watch them. Only one run may be in progress at a time.
+ * `paxakos`. The nodes and two clients run the workloads, and additional checkers watch them. Only one run may be in progress at a time.
  */
 export async function decoratedSimulation(): Promise<CampaignOptions> {
   let run = new DecoratedRun();
@@ -55,6 +55,7 @@ export async function decoratedSimulation(): Promise<CampaignOptions> {
     requireUnpromptedLeader: true,
     decorate(builder, { random, worldMs }) {
       run.worldMs = worldMs;
+      run.prepare(random);
       const decorations = random.chance(0.5) ? measuring : trusting;
       return decorations.reduce<NodeBuilder<never, object>>(
         (below, decoration) => below.with(decoration as never) as never,

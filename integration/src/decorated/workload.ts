@@ -39,14 +39,14 @@ export interface WorkloadRun<Apis extends object = object> {
   unmetCondition?(current: readonly Participant<Apis>[]): string | undefined;
 }
 
-/** A feature that the members and clients use in every run. `all-workloads.ts` lists them. */
+/** A feature that the members and clients use. `all-workloads.ts` lists them. */
 export interface Workload<Apis extends object = object> {
   readonly name: string;
   /** The maps that each participant needs. */
   readonly maps?: readonly string[];
   /** The decorations that each member needs after `locks`, `elections` and `maps`. */
   readonly decorations?: readonly object[];
-  /** The branches that the workload counts, and that ten seeds must reach. */
+  /** The branches that the workload counts, and that a short campaign must reach. */
   readonly branches: readonly string[];
   /** Called once for each run. */
   create(this: void): WorkloadRun<Apis>;

@@ -16,7 +16,7 @@ test.serial('all decorations together keep their guarantees under every fault', 
   const { failures, unmet } = await campaign({
     ...(await decoratedSimulation()),
     from: 0,
-    seeds: 10,
+    seeds: 30,
     nodes: 3,
     requires: required,
     // Each change to a workload changes all runs, so the number of seeds that reach every branch varies.
