@@ -332,6 +332,67 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
 
+  packages/admin:
+    dependencies:
+      '@paxakos/coordination':
+        specifier: workspace:^
+        version: link:../coordination
+      '@paxakos/leadership':
+        specifier: workspace:^
+        version: link:../decorations/leadership
+      '@paxakos/logging':
+        specifier: workspace:^
+        version: link:../decorations/logging
+      '@paxakos/metrics':
+        specifier: workspace:^
+        version: link:../decorations/metrics
+      '@paxakos/schedules':
+        specifier: workspace:^
+        version: link:../schedules
+      '@paxakos/settings':
+        specifier: workspace:^
+        version: link:../settings
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/browser':
+        specifier: workspace:^
+        version: link:../../browser
+      '@paxakos/catch-up':
+        specifier: workspace:^
+        version: link:../decorations/catch-up
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../core
+      '@paxakos/delegation':
+        specifier: workspace:^
+        version: link:../decorations/delegation
+      '@paxakos/ensure-leadership':
+        specifier: workspace:^
+        version: link:../decorations/ensure-leadership
+      '@paxakos/heartbeats':
+        specifier: workspace:^
+        version: link:../decorations/heartbeats
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../testing
+      '@paxakos/track-leadership':
+        specifier: workspace:^
+        version: link:../decorations/track-leadership
+      '@paxakos/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
   packages/authenticated:
     dependencies:
       '@paxakos/settings':
@@ -1123,6 +1184,9 @@ importers:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@paxakos/admin':
+        specifier: workspace:^
+        version: link:../admin
       '@paxakos/metrics':
         specifier: workspace:^
         version: link:../decorations/metrics

@@ -120,3 +120,7 @@ test('tracing sample: a lock has two spans', async (t) => {
 test('schemas sample: a member refuses the malformed entry of a client, and keeps its state', async (t) => {
   t.regex(await run('schemas'), /entry of type "tag" is refused by its schema: name: .*\ntags: 1\n$/);
 });
+
+test('admin sample: the endpoint lists the lock', async (t) => {
+  t.like(JSON.parse(await run('admin')), { locks: [{ name: 'report', holders: [{ node: 'a' }] }], isStale: false });
+});

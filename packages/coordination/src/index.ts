@@ -54,3 +54,4 @@ export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-a
 export type { OwnState } from './state/combined-state.ts';
 export { type CoordinatedState, coordinated } from './state/coordinated.ts';
 export { type LimitUse, type ObservedOperation, type Observer, Probe, type ProbeReading } from './state/probe.ts';
+export { groupsIn, locksIn, type PresenceGroup } from './state/state-listings.ts';

@@ -80,6 +80,7 @@ export {
 export { type ClientOptions, connect } from './client/connect.ts';
 export type { AddedApis } from './preset/added-decoration.ts';
 export type { FeatureApis, Features } from './preset/features.ts';
+export type { Admin, AdminOptions } from './preset/load-admin.ts';
 export { type FeatureDecoration, loadFeatures } from './preset/load-features.ts';
 export type { MetricsOption, MetricsRegistry, TracingOption } from './preset/load-monitoring.ts';
 export { type StartNodeOptions, startNode } from './preset/start-node.ts';

@@ -8,6 +8,7 @@ import { basename, join } from 'node:path';
  * the package and core, and `foreign` those of other projects. If the sample is a test for AVA, `test` is the name of its file.
  */
 export const sampleOutputs = {
+  '@paxakos/admin': { beside: ['paxakos'], prints: /^{"locks":\[{"name":"report","holders":\[{"node":"a",/ },
   '@paxakos/autofill': { prints: /applied up to 1\n98 rounds filled, applied up to 100\n$/ },
   '@paxakos/catch-up': { prints: /\nc has a snapshot of round \d+\nc reads 100\n$/ },
   '@paxakos/delegation': {

@@ -8,13 +8,19 @@ export interface HealthOptions {
    * @defaultValue 250
    */
   readonly waitMs?: number;
+  /** Adds `isVoting` and `committed` to each member. */
+  readonly progress?: boolean;
 }
 
 /** Another member, as this node sees it. */
 export interface MemberHealth {
   readonly id: NodeId;
-  /** True if the member has answered this check under its incarnation in the log. */
+  /** True if the member has answered this check. */
   readonly hasAnswered: boolean;
+  /** True if it has answered under the incarnation whose vote counts in the next round. */
+  readonly isVoting?: boolean;
+  /** The member has last said that it knows every entry up to this round. */
+  readonly committed?: RoundNum;
   /** The time since the last message from the member, or since this node started, in milliseconds. */
   readonly silentMs: number;
 }

@@ -27,6 +27,7 @@ export async function loadPackage(names: readonly string[]): Promise<LoadedPacka
 async function importBeside(name: string): Promise<LoadedPackage['exports'] | undefined> {
   try {
     // A bundler includes a package only if its name is a literal. Inside `try`, a bundler also accepts that the package is missing.
+    if (name === '@paxakos/admin') return await import('@paxakos/admin');
     if (name === '@paxakos/transport-nats') return await import('@paxakos/transport-nats');
     if (name === '@paxakos/transport-redis') return await import('@paxakos/transport-redis');
     if (name === '@paxakos/metrics') return await import('@paxakos/metrics');

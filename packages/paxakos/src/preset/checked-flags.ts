@@ -6,7 +6,7 @@ import type { Features } from './features.ts';
 import { featureNames } from './load-features.ts';
 
 /** The decorations that have an option of their own. */
-const optionNames = ['locks', 'elections', 'maps', 'schedules', 'presence', 'metrics', 'tracing'] as const;
+const optionNames = ['admin', 'locks', 'elections', 'maps', 'schedules', 'presence', 'metrics', 'tracing'] as const;
 
 /** The type of the `flags` option of a node whose additional decorations are `D`. */
 export type FlagsOf<D extends readonly object[]> = {

@@ -50,12 +50,17 @@ interface LoadedMetrics {
   readonly storage: Storage | false | undefined;
 }
 
-/** Loads `@paxakos/metrics`, unless the option is off. */
-export async function loadMetrics(option: MetricsOption, node: MeasuredOptions): Promise<LoadedMetrics> {
+/** Loads `@paxakos/metrics`, unless the option is off. `carried` is the copy inside `@paxakos/admin`. */
+export async function loadMetrics(
+  option: MetricsOption,
+  node: MeasuredOptions,
+  carried?: object,
+): Promise<LoadedMetrics> {
   const options = optionsOf('metrics', option);
   if (options === undefined) return { below: [], above: [], storage: node.storage };
   checkNames('metrics', options, ['registry', 'labels', 'waitMs']);
-  const { appendMeter, metrics, timedStorage } = (await load('metrics')) as typeof import('@paxakos/metrics');
+  const { appendMeter, metrics, timedStorage } = (carried ??
+    (await packageOf('metrics'))) as typeof import('@paxakos/metrics');
   // `createNode` refuses an invalid storage or tuning, with a better message.
   const storage =
     typeof (node.storage as Storage)?.append === 'function' ? timedStorage(node.storage as Storage) : undefined;
@@ -82,7 +87,7 @@ interface LoadedTracing {
 export async function loadTracing(option: TracingOption): Promise<LoadedTracing | undefined> {
   const options = optionsOf('tracing', option);
   if (options === undefined) return undefined;
-  const { traceClient, tracing } = (await load('tracing')) as typeof import('@paxakos/tracing');
+  const { traceClient, tracing } = (await packageOf('tracing')) as typeof import('@paxakos/tracing');
   return { decoration: tracing(options) as never, trace: (client) => traceClient(client as never, options) };
 }
 
@@ -93,7 +98,8 @@ function optionsOf(name: string, option: unknown): object | undefined {
   throw new InvalidError(name, option, 'pass true, false, or its options');
 }
 
-async function load(option: string): Promise<unknown> {
+/** Resolves to the exports of the optional package for an option. */
+export async function packageOf(option: string): Promise<unknown> {
   const name = `@paxakos/${option}`;
   const loaded = await loadPackage([name]).catch(({ message, cause }: Error) => {
     throw new DecorationError('PAXAKOS_DECORATION_FAILED', message, { cause });

@@ -28,6 +28,7 @@ import type {
   StateOf,
 } from './coordination-apis.ts';
 import type { FeatureApis, Features, FeaturesOf } from './features.ts';
+import { type AdminDecoration, type AdminOption, type AdminSetting, loadAdmin } from './load-admin.ts';
 import { loadCoordination } from './load-coordination.ts';
 import { featureNames, loadFeatures } from './load-features.ts';
 import { loadMetrics, loadTracing, type MetricsOption, type TracingOption } from './load-monitoring.ts';
@@ -49,6 +50,7 @@ export interface StartNodeOptions<
   C extends boolean = false,
   P extends boolean = false,
   M extends MetricsOption = false,
+  A extends AdminSetting = undefined,
 > extends Omit<NodeOptions<StateOf<S, ImpliedLocks<L, C, P>, E, V>>, 'transport' | 'storage' | 'state' | 'flags'> {
   /**
    * Creates the application's state. Optional if `locks`, `elections`, `schedules`, `presence` or `maps` is on. Then functions that
@@ -96,7 +98,7 @@ export interface StartNodeOptions<
   readonly maps?: MapsOptions<V> & MapInputs<I>;
   /**
    * Provides Prometheus metrics, in `node.metrics.registry`. Needs the package `@paxakos/metrics`.
-   * @defaultValue off
+   * @defaultValue on if `admin` is on
    */
   readonly metrics?: M;
   /**
@@ -104,6 +106,12 @@ export interface StartNodeOptions<
    * @defaultValue off
    */
   readonly tracing?: TracingOption;
+  /**
+   * Serves probes, metrics, a status page and the routes of the command line over HTTP, as `node.admin`. Needs the package
+   * `@paxakos/admin`. The result of its `admin()` can stand for the options.
+   * @defaultValue off
+   */
+  readonly admin?: A & NoInfer<AdminOption<A>>;
   /**
    * Switches decorations on or off, and sets their options.
    * @defaultValue all decorations are on, except `masterLeases`
@@ -157,8 +165,9 @@ export async function startNode<
   C extends boolean = false,
   P extends boolean = false,
   M extends MetricsOption = false,
+  A extends AdminSetting = undefined,
 >(
-  options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P, M>, 'members' | 'starting'> &
+  options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P, M, A>, 'members' | 'starting'> &
     NoInfer<LenientOptions<S>> &
     ([StateOf<S, ImpliedLocks<L, C, P>, E, V>] extends [S] ? { readonly state: unknown } : unknown) &
     NoInfer<
@@ -174,6 +183,7 @@ export async function startNode<
     metrics: NoInfer<M>;
     maps: NoInfer<V>;
     mapInputs: NoInfer<I>;
+    admin: NoInfer<A>;
     features: F;
     decorations: D;
   }>
@@ -195,17 +205,39 @@ type AnyOptions = StartNodeOptions<
   object,
   boolean,
   boolean,
-  MetricsOption
+  MetricsOption,
+  AdminSetting
 >;
 
-async function start(options: AnyOptions): Promise<{ stop(): Promise<unknown> }> {
+type Started = Promise<{ stop(): Promise<unknown> }>;
+
+async function start({ admin: setting, flags = flagsFromEnvironment(process.env), ...options }: AnyOptions): Started {
+  const admin = await loadAdmin(setting);
+  try {
+    return await startWith(options, flags, admin);
+  } catch (error) {
+    await admin?.close();
+    throw error;
+  }
+}
+
+async function startWith(
+  options: Omit<AnyOptions, 'admin' | 'flags'>,
+  flags: Readonly<Record<string, boolean>>,
+  admin: AdminDecoration | undefined,
+): Started {
   const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
-  const { flags = flagsFromEnvironment(process.env), logger, schemas: byType, schedules, presence, ...more } = others;
-  const { metrics, tracing, ...rest } = more;
+  const { logger, schemas: byType, schedules, presence, ...more } = others;
+  const { metrics: setting, tracing, ...rest } = more;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   const coordination = await loadCoordination({ state, locks, elections, schedules, presence, maps });
   const store = typeof storage === 'string' || isUrl(storage) ? fsStorage({ directory: storage }) : storage;
-  const measured = await loadMetrics(metrics, { ...rest, features: features as Features, storage: store });
+  const metrics = setting ?? (admin !== undefined && !decorations.some((each) => each?.name === 'metrics'));
+  const measured = await loadMetrics(
+    metrics,
+    { ...rest, features: features as Features, storage: store },
+    admin?.metricsPackage,
+  );
   const traced = await loadTracing(tracing);
   const monitoring = [...measured.above, ...(traced ? [traced.decoration] : [])];
   const all = [
@@ -220,10 +252,14 @@ async function start(options: AnyOptions): Promise<{ stop(): Promise<unknown> }>
   all.splice(above < 0 ? all.length : above, 0, ...measured.below, ...checks);
   // A program may bring its own decoration of this name.
   if (!all.some((decoration) => decoration?.name === 'logging')) all.push(logging({ logger }) as never);
+  if (admin !== undefined) all.push(admin as never);
+  const switches = checkedFlags(flags, all);
+  // Probes must be answered while the bus connects and the log is read.
+  if (switches?.admin !== false) await admin?.listen();
   const bus = isAddress(transport) ? await connectTransport(transport) : transport;
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
-    flags: checkedFlags(flags, all),
+    flags: switches,
     state: coordination.state as StateFactory<AnyState>,
     ...(bus !== undefined && { transport: bus }),
     ...(measured.storage !== undefined && { storage: measured.storage }),

@@ -2,6 +2,7 @@ import type { AnyState, EntryOf, PaxakosNode } from '@paxakos/core';
 import type { AddedApis } from './added-decoration.ts';
 import type { CoordinationApis, ImpliedLocks, PresenceApi, SchedulesApi, StateOf } from './coordination-apis.ts';
 import type { FeatureApis } from './features.ts';
+import type { AdminApi } from './load-admin.ts';
 import type { MetricsApi } from './load-monitoring.ts';
 
 /** Describes the options of a node for `StartedNode`. */
@@ -17,6 +18,7 @@ export interface NodeShape {
   readonly maps?: object;
   /** The type that `set` accepts in each map whose schema changes the type. */
   readonly mapInputs?: unknown;
+  readonly admin?: boolean | object | undefined;
   readonly features?: object;
   readonly decorations?: readonly object[];
 }
@@ -57,4 +59,5 @@ export type StartedNode<Shape extends NodeShape = Record<never, never>> = NodeWi
   SchedulesApi<Part<Shape, 'schedules', false>> &
   PresenceApi<Part<Shape, 'presence', false>> &
   MetricsApi<Part<Shape, 'metrics', false>> &
+  AdminApi<Part<Shape, 'admin', false>> &
   AddedApis<Extract<Part<Shape, 'decorations', readonly []>, readonly object[]>>;

@@ -108,7 +108,7 @@ export class HealthCheck {
   }
 
   async run(given: HealthOptions = {}): Promise<Health> {
-    checkNames('health', given, ['waitMs']);
+    checkNames('health', given, ['waitMs', 'progress']);
     const askedAt = this.#core.options.clock.now();
     const answers = await this.#ask(checkedMs('health.waitMs', given.waitMs ?? 250));
     const { appends, applier, contacts, options, replica, status } = this.#core;
@@ -129,7 +129,15 @@ export class HealthCheck {
       waitingFor: replica.waitingFor,
       hasQuorum,
       leader,
-      members: audience.map(({ id }) => ({ id, hasAnswered: answers.has(id), silentMs: contacts.silentMsOf([id]) })),
+      members: audience.map(({ id }) => ({
+        id,
+        hasAnswered: answers.has(id),
+        silentMs: contacts.silentMsOf([id]),
+        ...(given.progress && {
+          isVoting: answers.has(id) && answers.get(id) === this.#epoch.incarnations.get(id),
+          committed: peers.get(id)?.committed ?? 0,
+        }),
+      })),
       round: applier.round,
       lagRounds: Math.max(0, committed - applier.round),
       storage: { isSlow: writes.isSlow, waitingBytes: writes.bytes },

@@ -1,0 +1,182 @@
+// The JSON that the routes return. Later releases may add fields and kinds of lines, so a reader must ignore unknown ones.
+import type { HoldingClaim, KeyValue, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import type { Member, NodeId, Status } from '@paxakos/core/contracts';
+import type { ScheduleStatus } from '@paxakos/schedules';
+
+/** A problem. Its code is stable, but its texts may change in any release. */
+export interface Problem {
+  readonly code: string;
+  readonly message: string;
+  readonly remedy: string;
+}
+
+/** The body of each answer whose status is 400 or more, except those of the probes. */
+export interface ErrorAnswer extends Problem {
+  /** For a change: `'none'` if it will never take effect, and `'unknown'` if it still may. */
+  readonly effect?: 'none' | 'unknown';
+}
+
+/** The answer of `/livez` and `/readyz`, if the request accepts JSON. */
+export interface ProbeAnswer {
+  readonly isOk: boolean;
+  readonly checks: readonly { readonly name: string; readonly isOk: boolean; readonly message?: string }[];
+}
+
+/** A node, as it sees itself. */
+export interface NodeStatus {
+  readonly id: NodeId;
+  readonly clusterId: string | null;
+  readonly status: Status;
+  readonly isVoting: boolean;
+  readonly isStopping: boolean;
+  readonly hasMajority: boolean;
+  /** The node that last led. It may have stopped since then. */
+  readonly leader: NodeId | null;
+  readonly appliedRound: number;
+  /** The number of rounds that some member knows to be committed, and that this node has not applied. */
+  readonly lagRounds: number;
+  readonly problems: readonly Problem[];
+}
+
+/** A member, as the answering node sees it. */
+export interface MemberStatus {
+  readonly id: NodeId;
+  readonly address: string | null;
+  readonly role: 'leader' | 'follower' | 'learner';
+  readonly isReachable: boolean;
+  /** True if it is reachable, and its vote counts now. */
+  readonly isVoting: boolean;
+  /** True if it has a state, and lags by no more than the cluster's `concurrency`. */
+  readonly isCaughtUp: boolean;
+  /** True if the other members that vote and have caught up are a majority. */
+  readonly canStop: boolean;
+  /** `null` if the member is unreachable, or runs without `admin`. */
+  readonly status: Status | null;
+  /** `null` if it is unreachable. For a member without `admin`, the round up to which it has the log. */
+  readonly appliedRound: number | null;
+  readonly lagRounds: number | null;
+  /** The time since its last message, or since the answering node started, in milliseconds. */
+  readonly silentMs: number;
+  readonly problems: readonly Problem[];
+}
+
+/** Says how far an answer can be trusted. */
+export interface Freshness {
+  /** True if no majority has confirmed the answer. It then shows only what the answering node knows, which may be old. */
+  readonly isStale: boolean;
+}
+
+/** All members, as one node sees them. */
+export interface ClusterStatus extends Freshness {
+  /** The answering node. */
+  readonly node: NodeId;
+  readonly clusterId: string | null;
+  /** `null` if no reachable member leads, or if there is no majority. */
+  readonly leader: NodeId | null;
+  readonly hasMajority: boolean;
+  /** The number of further voters that may fail before the cluster stops; 0 without a majority. */
+  readonly canLose: number;
+  readonly members: readonly MemberStatus[];
+  /** The problems that the answering node sees. */
+  readonly problems: readonly Problem[];
+}
+
+export interface CanStopAnswer {
+  readonly id: NodeId;
+  readonly canStop: boolean;
+  readonly reason: string;
+}
+
+export interface MembersAnswer extends Freshness {
+  readonly members: readonly Member[];
+}
+
+export interface TransferAnswer {
+  readonly leader: NodeId;
+}
+
+/** For the next page, pass the last name or key as `after`. */
+export interface Page extends Freshness {
+  readonly hasMore: boolean;
+}
+
+export interface LocksAnswer extends Page {
+  readonly locks: readonly LockStatus[];
+}
+
+export interface RevokeAnswer {
+  readonly revoked: readonly HoldingClaim[];
+}
+
+export interface ElectionsAnswer extends Page {
+  /** The holder is the elected process, and the waiters are the candidates. */
+  readonly elections: readonly LockStatus[];
+}
+
+export interface PresenceAnswer extends Page {
+  readonly groups: readonly PresenceGroup[];
+}
+
+export interface SchedulesAnswer {
+  readonly schedules: readonly ScheduleStatus[];
+}
+
+export interface MapsAnswer {
+  readonly maps: readonly string[];
+}
+
+export interface MapGetAnswer extends Freshness {
+  readonly item: KeyValue<unknown> | null;
+}
+
+export interface MapListAnswer extends Page {
+  readonly items: readonly KeyValue<unknown>[];
+}
+
+export interface MapSetAnswer {
+  readonly version: number;
+}
+
+/** A warning or an error of the answering node. The message ends with the remedy. */
+export interface RecentProblem {
+  readonly agoMs: number;
+  readonly level: 'warn' | 'error';
+  readonly code: string;
+  readonly message: string;
+}
+
+/** All that the status page shows. A part is `null` if its decoration is off, or if it cannot be read now. */
+export interface Overview {
+  readonly cluster: ClusterStatus;
+  /** The names of the parts whose decorations are on. */
+  readonly parts: readonly ('locks' | 'elections' | 'schedules' | 'presence')[];
+  /** Without the locks of elections and schedules. */
+  readonly locks: LocksAnswer | null;
+  readonly elections: ElectionsAnswer | null;
+  readonly schedules: (SchedulesAnswer & Page) | null;
+  readonly presence: PresenceAnswer | null;
+  /** The latest first. */
+  readonly recentProblems: readonly RecentProblem[];
+  /** True if the request had the token. */
+  readonly showsValues: boolean;
+}
+
+/** The lines that any stream can have. `alive` comes once a second, and `error` ends the stream. */
+export type StreamLine = ({ readonly type: 'alive' } & Freshness) | ({ readonly type: 'error' } & ErrorAnswer);
+
+/** A line of `/api/map/watch`. A deleted key has no `value`. */
+export type WatchLine =
+  | StreamLine
+  | { readonly type: 'change'; readonly key: string; readonly value?: unknown; readonly version: number };
+
+/** A line of `/api/locks/hold`. `released` ends the stream. Any other end means that the lock is lost. */
+export type HoldLine =
+  | StreamLine
+  | { readonly type: 'waiting'; readonly place: number }
+  | { readonly type: 'held'; readonly hold: string; readonly token: number }
+  | { readonly type: 'released' };
+
+export interface RenewAnswer {
+  /** The lock is held for this many milliseconds, counted from the moment at which the caller sent the request. */
+  readonly validMs: number;
+}

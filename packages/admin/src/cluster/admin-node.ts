@@ -1,0 +1,173 @@
+import type { ManagedLocks } from '@paxakos/coordination';
+import type { AnyLogEntry, DecorationHost, Health, Need } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import type { Leadership } from '@paxakos/leadership';
+import type { Schedules } from '@paxakos/schedules';
+import type { NodeStatus } from '../answers.ts';
+import { answerOf, Refusal } from '../http/refusal.ts';
+import { MemberLink } from './member-link.ts';
+import { RecentProblems } from './recent-problems.ts';
+import { type Findings, Survey } from './survey.ts';
+
+/** The endpoint shows and operates these decorations, if they were added before it. */
+export type AdminNeeds = {
+  readonly catchUp: Need<object, true>;
+  readonly elections: Need<object, true>;
+  readonly leadership: Need<Leadership, true>;
+  readonly locks: Need<ManagedLocks, true>;
+  readonly maps: Need<object, true>;
+  readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
+  readonly presence: Need<object, true>;
+  readonly schedules: Need<Schedules, true>;
+};
+
+type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
+
+/** The time for which a status waits for the other members, in milliseconds. It waits twice as long for their own reports. */
+export const answerMs = 500;
+/** The same for a change. A refusal must not rest on a moment in which a member was busy. */
+const patientMs = 3_000;
+
+/** A node, as the routes use it. */
+export class AdminNode {
+  readonly host: AdminHost;
+  readonly link: MemberLink;
+  readonly recent: RecentProblems;
+  hasStarted = false;
+  isStopping = false;
+  #lastSurvey: Promise<unknown> = Promise.resolve();
+  #nextSurvey: Promise<Survey> | undefined;
+
+  static async install(host: AdminHost): Promise<AdminNode> {
+    const node = new AdminNode(host);
+    await node.recent.install(host);
+    return node;
+  }
+
+  private constructor(host: AdminHost) {
+    this.host = host;
+    this.recent = new RecentProblems(host.clock);
+    this.link = new MemberLink(host, {
+      status: () => this.status(),
+      transfer: (to) =>
+        this.use('leadership')
+          .transfer(to)
+          .then(
+            (leader) => ({ leader }),
+            (error: unknown) => answerOf(error, true),
+          ),
+    });
+    host.onEvent('init', () => {
+      this.hasStarted = true;
+    });
+    host.beforeStop(() => {
+      this.isStopping = true;
+    });
+  }
+
+  /** Returns the API of a decoration. Refuses the request if the decoration is off. */
+  use<Name extends keyof AdminNeeds>(name: Name): NonNullable<AdminHost['uses'][Name]> {
+    const api = this.host.uses[name];
+    if (api !== undefined) return api as never;
+    const remedy = `start the node with ${name}, and add admin after it`;
+    throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `this node runs without ${name}`, remedy, 'none');
+  }
+
+  async status(): Promise<NodeStatus> {
+    return this.#statusOf(await this.host.node.health({ waitMs: answerMs }));
+  }
+
+  /** Asks all members. Callers share a survey, but only one that begins after their call, so no answer is older than its request. */
+  survey(): Promise<Survey> {
+    this.#nextSurvey ??= this.#lastSurvey.then(() => {
+      this.#nextSurvey = undefined;
+      const survey = this.#survey(answerMs);
+      this.#lastSurvey = survey.catch(() => {});
+      return survey;
+    });
+    return this.#nextSurvey;
+  }
+
+  /** Asks all members, and asks again with more patience if the result is not `isGood`. */
+  async surveyUntil(isGood: (survey: Survey) => boolean): Promise<Survey> {
+    const survey = await this.survey();
+    return isGood(survey) ? survey : this.#survey(patientMs);
+  }
+
+  /** Resolves to true if, within `waitMs`, a majority confirms that this node has applied all that was committed before the call. */
+  isCurrent(waitMs: number, signal: AbortSignal): Promise<boolean> {
+    const read = (limit: AbortSignal): Promise<boolean> =>
+      this.host.node.read(() => true, { consistency: 'linearizable', signal: limit });
+    return this.within(waitMs, signal, read).catch(() => false);
+  }
+
+  /** Calls `work` with a signal that is also aborted after `ms`. */
+  async within<Result>(
+    ms: number,
+    signal: AbortSignal,
+    work: (limit: AbortSignal) => Promise<Result>,
+  ): Promise<Result> {
+    const limit = new AbortController();
+    const unwatch = whenAborted(signal, () => limit.abort());
+    const cancel = this.host.clock.after(ms, () => limit.abort());
+    if (signal.aborted) limit.abort();
+    try {
+      return await work(limit.signal);
+    } finally {
+      unwatch();
+      cancel();
+    }
+  }
+
+  /** Refuses a request during an outage. A change that has not begun is not in doubt, and cannot take effect hours later. */
+  async demandMajority(signal: AbortSignal): Promise<void> {
+    if (await this.isCurrent(2 * answerMs, signal)) return;
+    signal.throwIfAborted();
+    const health = await this.host.node.health({ waitMs: patientMs - 2 * answerMs });
+    if (!health.hasQuorum) throw noMajority(health);
+  }
+
+  async #survey(waitMs: number): Promise<Survey> {
+    const { node, openRounds } = this.host;
+    const peers = node.members.all.filter(({ id }) => id !== node.id);
+    const enough = new AbortController();
+    const reports = new Map<string, NodeStatus>();
+    const asked = new Map(
+      peers.map((peer) => [
+        peer.id,
+        this.link.status(peer, 2 * answerMs, enough.signal).then((report) => report && reports.set(peer.id, report)),
+      ]),
+    );
+    const health = await node.health({ waitMs, progress: true });
+    await Promise.all(health.members.flatMap(({ hasAnswered, id }) => (hasAnswered ? (asked.get(id) ?? []) : [])));
+    enough.abort();
+    const findings: Findings = { own: this.#statusOf(health), health, reports, members: node.members.all };
+    return new Survey(findings, openRounds(), node.committed);
+  }
+
+  #statusOf({ details, hasQuorum, lagRounds, leader, participation, round, status }: Health): NodeStatus {
+    const { committed, clusterId, id, members } = this.host.node;
+    const isVoter = members.all.some((member) => member.id === id && member.votes !== false);
+    const votes =
+      participation.type === 'partiallyActive' ? participation.from <= committed + 1 : participation.type === 'active';
+    return {
+      id,
+      clusterId: clusterId ?? null,
+      status,
+      isVoting: isVoter && votes && status !== 'failed' && status !== 'stopped',
+      isStopping: this.isStopping,
+      hasMajority: hasQuorum,
+      leader: leader ?? null,
+      appliedRound: round,
+      lagRounds,
+      problems: details,
+    };
+  }
+}
+
+/** Returns the refusal for a node that reaches no majority. */
+export function noMajority({ details }: Pick<Health, 'details'>): Refusal {
+  const cause = details.find(({ code }) => ['noMajority', 'unfounded', 'unjoined', 'occupied'].includes(code));
+  const { message = 'no majority answers', remedy = 'start the missing members' } = cause ?? {};
+  return new Refusal('PAXAKOS_NO_QUORUM', message, remedy, 'none');
+}

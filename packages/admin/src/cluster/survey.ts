@@ -1,0 +1,145 @@
+import type { Health, Member, MemberHealth, NodeId, OpenRounds } from '@paxakos/core/contracts';
+import type { ClusterStatus, MemberStatus, NodeStatus, Problem } from '../answers.ts';
+
+/** The answers that a node has collected. */
+export interface Findings {
+  readonly own: NodeStatus;
+  readonly health: Health;
+  /** The members that run `admin` report their own status. */
+  readonly reports: ReadonlyMap<NodeId, NodeStatus>;
+  readonly members: readonly Member[];
+}
+
+type Seen = Omit<MemberStatus, 'canStop' | 'role'> & { readonly isLearner: boolean };
+
+const stopping: Problem = { code: 'stopping', message: 'this node is stopping', remedy: 'wait until it runs again' };
+
+/** The condition of all members at one moment, and the conclusions from it. */
+export class Survey {
+  readonly health: Health;
+  readonly #findings: Findings;
+  readonly #seen: readonly Seen[];
+  /** The voters of the next round, and those of each change that is under way. */
+  readonly #votersByCluster: readonly (readonly NodeId[])[];
+  /** The members on which the cluster can rely: they vote, have caught up, and are not stopping. */
+  readonly #reliable: ReadonlySet<NodeId>;
+
+  constructor(findings: Findings, { clusters, from, to }: OpenRounds, committed: number) {
+    const { health, own } = findings;
+    this.health = health;
+    this.#findings = findings;
+    // Before a node has joined, its log lists no members.
+    const members = findings.members.length > 0 ? findings.members : [own, ...health.members].map(({ id }) => ({ id }));
+    this.#seen = members.map((member) => this.#see(member, to - from + 1));
+    this.#votersByCluster = clusters
+      .filter((_, at) => (clusters[at + 1]?.from ?? Number.POSITIVE_INFINITY) > committed + 1)
+      .map((cluster) => cluster.members.map(({ id }) => id));
+    const reliable = this.#seen.filter(
+      ({ id, isCaughtUp, isVoting }) => isVoting && isCaughtUp && this.#reportOf(id)?.isStopping !== true,
+    );
+    this.#reliable = new Set(reliable.map(({ id }) => id));
+  }
+
+  get status(): ClusterStatus {
+    const { own } = this.#findings;
+    const leader = this.#leader;
+    return {
+      node: own.id,
+      clusterId: own.clusterId,
+      leader,
+      hasMajority: own.hasMajority,
+      isStale: !own.hasMajority || this.#seen.find(({ id }) => id === own.id)?.isCaughtUp !== true,
+      canLose: Math.max(0, this.#spare()),
+      members: this.#seen.map(({ isLearner, ...member }) => ({
+        ...member,
+        role: isLearner ? 'learner' : member.id === leader ? 'leader' : 'follower',
+        canStop: this.stopObstacle(member.id) === undefined,
+      })),
+      problems: own.problems,
+    };
+  }
+
+  /** Returns the reason why the cluster would stop without this member; `undefined` if it would not. */
+  stopObstacle(id: NodeId): string | undefined {
+    if (!this.health.hasQuorum) return 'the cluster has no majority now';
+    const voters = this.#votersByCluster.find((each) => this.#spareOf(each, id) < 0);
+    return voters && `without ${id}, ${this.#shortage(voters, id)}`;
+  }
+
+  /** Returns the reason why the voters that remain after a removal have no majority; `undefined` if they have one. */
+  removalObstacle(id: NodeId): string | undefined {
+    const remaining = (this.#votersByCluster.at(-1) ?? []).filter((each) => each !== id);
+    // The node itself refuses to remove the last voter.
+    if (remaining.length === 0 || this.#spareOf(remaining) >= 0) return undefined;
+    return `after the removal of ${id}, ${this.#shortage(remaining)}`;
+  }
+
+  #shortage(voters: readonly NodeId[], without?: NodeId): string {
+    const left = voters.filter((id) => id !== without && this.#reliable.has(id));
+    const missing = voters.filter((id) => id !== without && !this.#reliable.has(id));
+    const count = `${left.length} of the voters ${voters.join(', ')} would vote, but a majority is ${majorityOf(voters)}`;
+    return missing.length === 0 ? count : `${count} (down, behind or not voting: ${missing.join(', ')})`;
+  }
+
+  #spare(): number {
+    if (!this.health.hasQuorum || this.#votersByCluster.length === 0) return -1;
+    return Math.min(...this.#votersByCluster.map((voters) => this.#spareOf(voters)));
+  }
+
+  #spareOf(voters: readonly NodeId[], without?: NodeId): number {
+    return voters.filter((id) => id !== without && this.#reliable.has(id)).length - majorityOf(voters);
+  }
+
+  get #leader(): NodeId | null {
+    const { own } = this.#findings;
+    if (!own.hasMajority) return null;
+    const last = this.#seen.find(({ id, isReachable }) => id === own.leader && isReachable);
+    if (last !== undefined && (last.status ?? 'leading') === 'leading') return last.id;
+    return this.#seen.find(({ status }) => status === 'leading')?.id ?? null;
+  }
+
+  #reportOf(id: NodeId): NodeStatus | undefined {
+    const { own, reports } = this.#findings;
+    return id === own.id ? own : reports.get(id);
+  }
+
+  #see({ id, address, votes }: Member, windowRounds: number): Seen {
+    const { health, own } = this.#findings;
+    const peer = health.members.find((member) => member.id === id);
+    const report = this.#reportOf(id);
+    const isReachable = report !== undefined || peer?.hasAnswered === true;
+    const appliedRound = report?.appliedRound ?? (isReachable ? (peer?.committed ?? null) : null);
+    const behind = appliedRound === null ? null : Math.max(0, own.appliedRound + own.lagRounds - appliedRound);
+    const lagRounds = report?.lagRounds ?? behind;
+    const hasState = !['disoriented', 'outdated', 'failed', 'stopped'].includes(report?.status ?? '');
+    return {
+      id,
+      address: address ?? null,
+      isLearner: votes === false,
+      isReachable,
+      isVoting: (report?.isVoting ?? true) && (id === own.id || peer?.isVoting === true),
+      isCaughtUp: own.clusterId !== null && hasState && lagRounds !== null && lagRounds <= windowRounds,
+      status: report?.status ?? null,
+      appliedRound,
+      lagRounds,
+      silentMs: Math.round(peer?.silentMs ?? 0),
+      problems: isReachable
+        ? [...(report?.problems ?? []), ...(report?.isStopping ? [stopping] : [])]
+        : [this.#absence(id, peer)],
+    };
+  }
+
+  #absence(id: NodeId, peer: MemberHealth | undefined): Problem {
+    const { own } = this.#findings;
+    if (own.clusterId === null)
+      return {
+        code: 'unasked',
+        message: `${own.id} cannot ask ${id} yet`,
+        remedy: `wait until ${own.id} has joined a cluster`,
+      };
+    const message = `no answer from ${id} for ${((peer?.silentMs ?? 0) / 1_000).toFixed(1)} s`;
+    return { code: 'unreachable', message, remedy: 'start it, repair the network, or replace it' };
+  }
+}
+
+const majorityOf = (voters: readonly NodeId[]): number => Math.floor(voters.length / 2) + 1;

@@ -1,0 +1,150 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { showText } from '@paxakos/core/contracts';
+import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import type { CheckedOptions } from '../admin-options.ts';
+import type { AdminNode } from '../cluster/admin-node.ts';
+import { Fields, readBody } from './fields.ts';
+import { Guard } from './guard.ts';
+import { answerOf, Refusal, statusOf } from './refusal.ts';
+import { Reply } from './reply.ts';
+import type { Call, Route } from './route.ts';
+
+/** Each kind of request has its own limit, so that no kind keeps out the probes or the operator. Further requests get 429. */
+const requestsMax = 128;
+const bodyMsMax = 30_000;
+const timeoutMsMax = 86_400_000;
+
+/** Admits requests, and passes them to their routes. */
+export class Endpoint {
+  node: AdminNode | undefined;
+  readonly #basePath: string;
+  readonly #guard: Guard;
+  readonly #routes: ReadonlyMap<string, Route>;
+  readonly #running = new Map<string, number>();
+
+  constructor(options: CheckedOptions, routes: readonly Route[]) {
+    this.#basePath = options.basePath;
+    this.#guard = new Guard(options);
+    this.#routes = new Map(routes.map((route) => [route.path, route]));
+  }
+
+  readonly handle = (request: IncomingMessage, response: ServerResponse, next?: () => void): void => {
+    const [, whole = '', query = ''] = /^([^?]*)\??(.*)$/s.exec(request.url ?? '') ?? [];
+    const isOwn = whole === this.#basePath || whole.startsWith(`${this.#basePath}/`);
+    if (!isOwn && typeof next === 'function') next();
+    else {
+      const path = isOwn ? whole.slice(this.#basePath.length) || '/' : undefined;
+      this.#serve(request, response, path, query).catch(() => response.destroy());
+    }
+  };
+
+  async #serve(
+    request: IncomingMessage,
+    response: ServerResponse,
+    path: string | undefined,
+    query: string,
+  ): Promise<void> {
+    const reply = new Reply(response);
+    const limit = new CallLimit(response, this.node);
+    let hasToken = false;
+    try {
+      this.#guard.checkSite(request, this.node?.host.node.members.all ?? []);
+      const route = this.#routeOf(request, response, path);
+      hasToken = this.#guard.admit(request, route.access);
+      this.#count(route.isStream ? 'streams' : hasToken ? 'requests with the token' : `${route.path} requests`, limit);
+      limit.allow(bodyMsMax, 'none');
+      const body = route.method === 'POST' ? await readBody(request, limit.signal) : {};
+      const fields = new Fields({ ...Object.fromEntries(new URLSearchParams(query)), ...body }, route.fields ?? []);
+      const timeoutMs = fields.integer('timeoutMs', 1, timeoutMsMax) ?? route.timeoutMs;
+      limit.allow(timeoutMs ?? (route.isStream ? undefined : 10_000), route.method === 'POST' ? 'unknown' : undefined);
+      const acceptsJson = request.headers.accept?.includes('application/json') === true;
+      const answer = await route.answer(this.#callOf({ fields, hasToken, acceptsJson, signal: limit.signal, reply }));
+      if (answer !== undefined) return reply.json(200, answer);
+      limit.signal.throwIfAborted();
+      reply.end();
+    } catch (error) {
+      const answer = answerOf(limit.signal.aborted ? limit.signal.reason : error, hasToken);
+      const status = statusOf(answer);
+      if (reply.hasBegun) return reply.breakOff({ type: 'error', ...answer });
+      reply.json(status, answer, { ...(status === 401 && { 'www-authenticate': 'Bearer' }) });
+    } finally {
+      limit.end();
+    }
+  }
+
+  #routeOf({ method, url = '' }: IncomingMessage, response: ServerResponse, path: string | undefined): Route {
+    const route = this.#routes.get(path ?? '');
+    if (route === undefined) {
+      const remedy = `open ${this.#basePath}/ for the status page; the README of @paxakos/admin lists all routes`;
+      throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `no route has the path ${showText(url)}`, remedy);
+    }
+    if (method === route.method || (method === 'HEAD' && route.method === 'GET' && !route.isStream)) return route;
+    response.setHeader('allow', route.method);
+    throw new Refusal('PAXAKOS_ADMIN_METHOD', `${route.path} does not take ${method}`, `use ${route.method}`);
+  }
+
+  #count(kind: string, limit: CallLimit): void {
+    const running = this.#running.get(kind) ?? 0;
+    if (running >= requestsMax) {
+      const problem = `${requestsMax} ${kind} are in progress`;
+      throw new Refusal('PAXAKOS_ADMIN_BUSY', problem, 'try again later, or ask another member', 'none');
+    }
+    this.#running.set(kind, running + 1);
+    limit.onEnd(() => this.#running.set(kind, (this.#running.get(kind) as number) - 1));
+  }
+
+  #callOf(parts: Omit<Call, 'node' | 'installed'>): Call {
+    const installed = this.node;
+    return {
+      ...parts,
+      installed,
+      get node(): AdminNode {
+        if (installed?.host.signal.aborted) throw stopped('none');
+        if (installed?.hasStarted) return installed;
+        const remedy = 'wait until it has read its log and opened its bus';
+        throw new Refusal('PAXAKOS_ADMIN_STARTING', 'the node has not started yet', remedy, 'none');
+      },
+    };
+  }
+}
+
+const stopped = (effect?: 'none'): Refusal =>
+  new Refusal('PAXAKOS_STOPPED', 'the node has stopped', 'ask another member', effect);
+
+/** Ends the work for a request when its time is up, its connection closes, or the node stops. */
+class CallLimit {
+  readonly #controller = new AbortController();
+  readonly #cleanups: (() => unknown)[] = [];
+  #timer: ReturnType<typeof realTime.setTimeout> | undefined;
+
+  constructor(response: ServerResponse, node: AdminNode | undefined) {
+    response.once('close', () => this.#controller.abort());
+    if (response.destroyed) this.#controller.abort();
+    if (node?.host.signal.aborted === false)
+      this.onEnd(whenAborted(node.host.signal, () => this.#controller.abort(stopped())));
+  }
+
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  /** Replaces the time limit. `effect` is that of a request whose time is up. */
+  allow(ms: number | undefined, effect: 'none' | 'unknown' | undefined): void {
+    realTime.clearTimeout(this.#timer);
+    if (ms === undefined) return;
+    const problem = `the request has not ended within ${ms} ms${effect === 'unknown' ? ', but may still take effect' : ''}`;
+    const remedy = 'look at the status of the cluster, or pass a greater timeoutMs';
+    const abort = (): void => this.#controller.abort(new Refusal('PAXAKOS_ADMIN_TIMEOUT', problem, remedy, effect));
+    this.#timer = realTime.setTimeout(abort, ms);
+  }
+
+  onEnd(cleanup: () => unknown): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  end(): void {
+    realTime.clearTimeout(this.#timer);
+    this.#controller.abort();
+    for (const cleanup of this.#cleanups) cleanup();
+  }
+}

@@ -1,0 +1,63 @@
+import { escapeText, isPaxakosError } from '@paxakos/core/contracts';
+import type { ErrorAnswer } from '../answers.ts';
+
+/** The HTTP status of each code that is not 503. */
+const statuses: Readonly<Record<string, number>> = {
+  PAXAKOS_INVALID: 400,
+  PAXAKOS_ADMIN_TOKEN: 401,
+  PAXAKOS_ADMIN_FOREIGN: 403,
+  PAXAKOS_ADMIN_READ_ONLY: 403,
+  PAXAKOS_ADMIN_NOT_FOUND: 404,
+  PAXAKOS_ADMIN_METHOD: 405,
+  PAXAKOS_ADMIN_UNSAFE: 409,
+  PAXAKOS_EXILED: 409,
+  PAXAKOS_LEASE_LOST: 409,
+  PAXAKOS_MAP_COMPACTED: 409,
+  PAXAKOS_MAP_CONFLICT: 409,
+  PAXAKOS_MEMBERS: 409,
+  PAXAKOS_PASSIVE: 409,
+  PAXAKOS_TRANSFER: 409,
+  PAXAKOS_UPGRADE: 409,
+  PAXAKOS_ADMIN_TOO_LARGE: 413,
+  PAXAKOS_ADMIN_BUSY: 429,
+  PAXAKOS_ADMIN_INTERNAL: 500,
+  PAXAKOS_ADMIN_TIMEOUT: 504,
+};
+
+/** The remedies for errors of the library, whose messages speak to programmers. */
+const remedies: Readonly<Record<string, string>> = {
+  PAXAKOS_INVALID: 'correct the request',
+  PAXAKOS_EXILED: 'ask a member, or add this node to the cluster',
+  PAXAKOS_LEASE_LOST: 'end the work that the lock protects',
+  PAXAKOS_LEASE_TIMEOUT: 'wait longer, or look at the holders of the lock',
+  PAXAKOS_MAP_COMPACTED: 'watch again without after',
+  PAXAKOS_MAP_CONFLICT: 'read the key again, and repeat the change with its version',
+  PAXAKOS_MAP_FULL: 'delete keys that are no longer needed',
+  PAXAKOS_MEMBERS: 'list the members, and repeat the change if it is still needed',
+  PAXAKOS_NO_QUORUM: 'start the missing members, or repair the network',
+  PAXAKOS_PASSIVE: 'only a voter that has fetched the log can be forced; wait, or promote the node',
+  PAXAKOS_TRANSFER: 'choose a voter that runs and has caught up',
+  PAXAKOS_UPGRADE: 'upgrade all members first',
+};
+
+/** A request that the endpoint does not carry out. */
+export class Refusal extends Error {
+  readonly answer: ErrorAnswer;
+
+  constructor(code: string, message: string, remedy: string, effect?: ErrorAnswer['effect']) {
+    super(message);
+    this.answer = { code, message: escapeText(message, 4_000), remedy, ...(effect && { effect }) };
+  }
+}
+
+export const statusOf = ({ code }: ErrorAnswer): number => statuses[code] ?? 503;
+
+/** The messages of other errors can quote values, so only a caller with the token gets them. */
+export function answerOf(error: unknown, hasToken: boolean): ErrorAnswer {
+  if (error instanceof Refusal) return error.answer;
+  const code = isPaxakosError(error) ? error.code : 'PAXAKOS_ADMIN_INTERNAL';
+  const isShown = (hasToken || code === 'PAXAKOS_INVALID') && error instanceof Error;
+  const { effect } = (isPaxakosError(error) ? error : {}) as Pick<ErrorAnswer, 'effect'>;
+  const remedy = remedies[code] ?? 'look at the status and the log of this node, or ask another member';
+  return new Refusal(code, isShown ? error.message : `the node cannot answer (${code})`, remedy, effect).answer;
+}

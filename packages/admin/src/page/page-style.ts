@@ -1,0 +1,85 @@
+/** The style sheet of the status page. */
+export const pageStyle: string = `
+:root {
+  color-scheme: light dark;
+  --page: #f5f6f8; --card: #fff; --line: #e2e5ea; --text: #191d24; --soft: #5b6472; --chip: #eef0f4;
+  --good: #13753f; --good-back: #e3f5ea; --warn: #8a5600; --warn-back: #fdf1d8; --bad: #b3261e; --bad-back: #fde8e6;
+  --lead: #3a48c4; --lead-back: #e9ebfd;
+}
+@media (prefers-color-scheme: dark) {
+  :root {
+    --page: #0f1217; --card: #181c23; --line: #2a303b; --text: #e7eaf0; --soft: #98a2b3; --chip: #252b35;
+    --good: #5fd391; --good-back: #12301f; --warn: #f2bd5c; --warn-back: #372a10; --bad: #ff9188; --bad-back: #3d1917;
+    --lead: #a9b3ff; --lead-back: #232850;
+  }
+}
+* { box-sizing: border-box; }
+[hidden] { display: none !important; }
+body {
+  margin: 0 auto; max-width: 1160px; padding: 20px 24px 40px; background: var(--page); color: var(--text);
+  font: 14px/1.45 system-ui, -apple-system, 'Segoe UI', Roboto, 'Liberation Sans', sans-serif;
+  font-variant-numeric: tabular-nums; overflow-wrap: anywhere;
+}
+h1, h2, p { margin: 0; }
+header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 12px; margin-bottom: 16px; }
+h1 { font-size: 20px; letter-spacing: -0.02em; }
+#live { margin-left: auto; }
+.soft, .empty, th, dt, footer { color: var(--soft); }
+.good { --tone: var(--good); --back: var(--good-back); }
+.warn { --tone: var(--warn); --back: var(--warn-back); }
+.bad { --tone: var(--bad); --back: var(--bad-back); }
+.lead { --tone: var(--lead); --back: var(--lead-back); }
+.chip {
+  display: inline-block; padding: 1px 9px; border-radius: 99px; font-size: 12px; font-weight: 600; white-space: nowrap;
+  color: var(--tone, var(--soft)); background: var(--back, var(--chip));
+}
+main, .pair { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
+.pair { grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); }
+.pair:not(:has(section:not([hidden]))) { display: none; }
+section, form { background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
+#notice { margin-bottom: 16px; padding: 12px 18px; border-radius: 12px; color: var(--tone); background: var(--back); font-weight: 600; }
+.old { opacity: 0.6; filter: grayscale(0.8); }
+#summary { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 16px 40px; padding: 20px 18px; }
+#verdict { display: flex; align-items: center; gap: 16px; flex: 1 1 300px; }
+#verdict::before {
+  content: ''; flex: none; width: 14px; height: 14px; margin: 6px; border-radius: 50%;
+  background: var(--tone); box-shadow: 0 0 0 6px var(--back);
+}
+#verdict h2 { font-size: 22px; line-height: 1.25; letter-spacing: -0.01em; }
+dl { display: flex; flex-wrap: wrap; gap: 8px 36px; margin: 0; }
+dd { margin: 0; font-size: 20px; font-weight: 600; }
+dt, th { font-size: 12px; font-weight: 500; }
+.title { display: flex; align-items: center; gap: 8px; padding: 13px 18px 9px; }
+.title h2 { font-size: 15px; }
+.empty { padding: 0 18px 14px; }
+table { width: 100%; border-collapse: collapse; }
+th, td { padding: 8px 9px; text-align: left; vertical-align: baseline; }
+th { padding-block: 0 6px; white-space: nowrap; }
+td, .problem { border-top: 1px solid var(--line); }
+th:first-child, td:first-child { padding-left: 18px; }
+th:last-child, td:last-child { padding-right: 18px; }
+td:first-child { font-weight: 600; max-width: 300px; }
+code { font: 12.5px ui-monospace, 'SF Mono', Menlo, Consolas, 'Liberation Mono', monospace; }
+.problem { display: grid; grid-template-columns: 140px minmax(0, 1fr); gap: 4px 12px; padding: 10px 18px; align-items: baseline; }
+.problem .chip { justify-self: start; }
+form { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; margin-top: 16px; padding: 12px 18px; }
+label { flex: 1 1 260px; }
+input, button { font: inherit; padding: 6px 12px; border: 1px solid var(--line); border-radius: 8px; color: inherit; background: var(--page); }
+input { flex: 1 1 160px; min-width: 0; }
+button { color: var(--lead); background: var(--lead-back); font-weight: 600; cursor: pointer; }
+@media (max-width: 720px) {
+  body { padding: 14px 12px 28px; }
+  thead { display: none; }
+  tr { display: grid; grid-template-columns: repeat(6, minmax(0, 1fr)); gap: 6px 12px; padding: 10px 18px; border-top: 1px solid var(--line); }
+  td, td:first-child, td:last-child { grid-column: 1 / -1; padding: 0; border: 0; max-width: none; }
+  td:not(:first-child)::before { content: attr(data-label); display: block; font-size: 12px; color: var(--soft); }
+  #members td { grid-column: span 2; }
+  #members td::before { content: none; }
+  #members td:first-child, #members td:nth-child(2) { grid-column: span 3; }
+  #members td:nth-child(2) { text-align: right; }
+  #members td:nth-child(3) { grid-column: 1 / -1; }
+  #members td:nth-child(n + 4)::before { content: attr(data-label); }
+  #schedules td:not(:first-child) { grid-column: span 3; }
+  .problem { grid-template-columns: minmax(0, 1fr); }
+}
+`;

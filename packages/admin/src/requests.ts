@@ -1,0 +1,73 @@
+// The JSON bodies that the routes accept. An unknown field is refused.
+import type { Member, NodeId } from '@paxakos/core/contracts';
+
+/** The body of `/api/members/remove` and `/api/members/promote`. */
+export interface MemberRequest {
+  readonly id: NodeId;
+  /** Makes the change even if the members that run now cannot carry it. */
+  readonly force?: boolean;
+}
+
+export interface AddMemberRequest {
+  readonly member: Member;
+  readonly force?: boolean;
+}
+
+export interface ReplaceMemberRequest extends MemberRequest, AddMemberRequest {}
+
+export interface SetAddressRequest extends MemberRequest {
+  readonly address: string;
+}
+
+export interface TransferRequest {
+  /** By default, the first voter that is ready. */
+  readonly to?: NodeId;
+}
+
+export interface ForceActiveRequest {
+  /** The id of the answering node. It keeps the request from reaching another node through a load balancer. */
+  readonly id: NodeId;
+  /** Forces the node to vote even if a majority runs. */
+  readonly force?: boolean;
+}
+
+export interface RevokeRequest {
+  readonly name: string;
+  /** The fencing token of one holder. By default, all holders lose the lock. */
+  readonly token?: number;
+}
+
+export interface HoldRequest {
+  readonly name: string;
+  readonly waitMs?: number;
+  readonly shared?: boolean;
+  readonly limit?: number;
+  readonly label?: string;
+  /**
+   * The node releases the lock this many milliseconds after the last renewal; 100 to 60,000.
+   * @defaultValue 10,000
+   */
+  readonly ttlMs?: number;
+}
+
+/** The body of `/api/locks/renew` and `/api/locks/release`. */
+export interface HoldIdRequest {
+  readonly hold: string;
+}
+
+export interface MapDeleteRequest {
+  readonly map: string;
+  readonly key: string;
+  /** The version that the key must have. */
+  readonly if?: number;
+}
+
+export interface MapSetRequest extends Omit<MapDeleteRequest, 'if'> {
+  readonly value: unknown;
+  readonly if?: number | 'absent';
+  readonly ttlMs?: number;
+}
+
+export interface TriggerRequest {
+  readonly name: string;
+}

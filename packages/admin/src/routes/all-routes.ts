@@ -1,0 +1,13 @@
+import type { Route } from '../http/route.ts';
+import { pageRoute } from '../page/page-route.ts';
+import { backupRoute } from './backup-route.ts';
+import { listingRoutes } from './listing-routes.ts';
+import { lockRoutes } from './lock-routes.ts';
+import { mapRoutes } from './map-routes.ts';
+import { memberRoutes } from './member-routes.ts';
+import { probeRoutes } from './probe-routes.ts';
+
+/** Returns the routes for one node. */
+export function allRoutes(): readonly Route[] {
+  return [pageRoute(), ...probeRoutes, ...memberRoutes, ...listingRoutes, ...lockRoutes(), ...mapRoutes, backupRoute()];
+}

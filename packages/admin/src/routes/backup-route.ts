@@ -1,0 +1,33 @@
+import { Refusal } from '../http/refusal.ts';
+import type { Call, Route } from '../http/route.ts';
+
+/** The time for which a backup waits until its node is up to date, in milliseconds. */
+const currentMs = 3_000;
+/** Each backup keeps a frozen state in memory. Further ones get 429. */
+const backupsMax = 2;
+
+async function send({ node, reply, signal }: Call): Promise<void> {
+  // A backup of the last survivor is better than none, so an outage only marks it.
+  const isStale = !(await node.isCurrent(currentMs, signal));
+  const snapshot = await node.host.node.takeSnapshot();
+  reply.begin('application/octet-stream', { 'paxakos-round': snapshot.round, 'paxakos-stale': String(isStale) });
+  for await (const part of snapshot) {
+    signal.throwIfAborted();
+    await reply.write(part);
+  }
+}
+
+export function backupRoute(): Route {
+  let running = 0;
+  const answer = async (call: Call): Promise<undefined> => {
+    if (running >= backupsMax)
+      throw new Refusal('PAXAKOS_ADMIN_BUSY', `${backupsMax} backups are in progress`, 'wait, or ask another member');
+    running += 1;
+    try {
+      return void (await send(call));
+    } finally {
+      running -= 1;
+    }
+  };
+  return { method: 'GET', path: '/api/backup', access: 'token', isStream: true, answer };
+}

@@ -1,0 +1,135 @@
+import { groupsIn, type LockStatus, locksIn } from '@paxakos/coordination';
+import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer, SchedulesAnswer } from '../answers.ts';
+import { answerMs } from '../cluster/admin-node.ts';
+import type { Call, Route } from '../http/route.ts';
+import { plainCluster, plainGroup, plainLock, plainProblem, plainSchedule } from './without-values.ts';
+
+interface Range {
+  readonly prefix: string;
+  readonly after: string;
+  readonly limit: number;
+}
+
+const electionPrefix = 'election/';
+/** The overview shows the locks with these prefixes as elections and schedules. */
+const ownedPrefixes = [electionPrefix, 'paxakos/schedule/'];
+/** The overview has this many items of each kind. */
+const overviewRange: Range = { prefix: '', after: '', limit: 100 };
+
+export const rangeFields: readonly string[] = ['prefix', 'after', 'limit'];
+
+export const rangeIn = ({ fields }: Call): Range => ({
+  prefix: fields.text('prefix', ''),
+  after: fields.text('after', ''),
+  limit: fields.integer('limit', 1, 10_000) ?? 1_000,
+});
+
+const stale = <Result>({ node }: Call, look: (state: unknown) => Result): Promise<Result> =>
+  node.host.node.read(look, { consistency: 'stale' });
+
+/** A list is most wanted in an outage, so it falls back to the node's own state, and says so. */
+const isStaleNow = async ({ node, signal }: Call): Promise<boolean> => !(await node.isCurrent(2 * answerMs, signal));
+
+async function locksOf(call: Call, range: Range, isStale: boolean): Promise<LocksAnswer> {
+  const { hasMore, locks } = await stale(call, (state) => locksIn(state, range, call.node.host.clock));
+  return { locks: call.hasToken ? locks : locks.map(plainLock), hasMore, isStale };
+}
+
+async function electionsOf(call: Call, { prefix, after, limit }: Range, isStale: boolean): Promise<ElectionsAnswer> {
+  const range = { prefix: electionPrefix + prefix, after: electionPrefix + after, limit };
+  const { locks, ...page } = await locksOf(call, range, isStale);
+  return { elections: locks.map((lock) => ({ ...lock, name: lock.name.slice(electionPrefix.length) })), ...page };
+}
+
+async function presenceOf(call: Call, { after, limit }: Range, isStale: boolean): Promise<PresenceAnswer> {
+  const found = await stale(call, (state) => groupsIn(state, after, limit + 1));
+  const groups = found.slice(0, limit);
+  return { groups: call.hasToken ? groups : groups.map(plainGroup), hasMore: found.length > limit, isStale };
+}
+
+async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
+  const schedules = await node.use('schedules').list({ signal });
+  return { schedules: hasToken ? schedules : schedules.map(plainSchedule) };
+}
+
+/** Returns the first locks of the application. It skips each range of other locks in one step. */
+async function ownLocksOf(call: Call, isStale: boolean): Promise<LocksAnswer> {
+  const locks: LockStatus[] = [];
+  for (let after = ''; ; ) {
+    const page = await locksOf(call, { prefix: '', after, limit: overviewRange.limit - locks.length }, isStale);
+    const prefixOf = ({ name }: LockStatus): string | undefined => ownedPrefixes.find((each) => name.startsWith(each));
+    locks.push(...page.locks.filter((lock) => prefixOf(lock) === undefined));
+    const last = page.locks.at(-1);
+    if (!page.hasMore || last === undefined || locks.length >= overviewRange.limit) return { ...page, locks };
+    const skipped = `${prefixOf(last) ?? ''}\uffff`;
+    after = prefixOf(last) !== undefined && skipped > last.name ? skipped : last.name;
+  }
+}
+
+async function overview(call: Call): Promise<Overview> {
+  const { hasToken, node, signal } = call;
+  const parts = (['locks', 'elections', 'schedules', 'presence'] as const).filter((part) => node.host.uses[part]);
+  const partOf = <Part>(part: (typeof parts)[number], read: () => Promise<Part>): Promise<Part | null> =>
+    parts.includes(part) ? read().catch(() => null) : Promise.resolve(null);
+  const [{ status }, isStale, all] = await Promise.all([
+    node.survey(),
+    isStaleNow(call),
+    partOf('schedules', () => node.within(2 * answerMs, signal, (limit) => schedulesOf(call, limit))),
+  ]);
+  const { limit } = overviewRange;
+  return {
+    cluster: hasToken ? status : plainCluster(status),
+    parts,
+    locks: await partOf('locks', () => ownLocksOf(call, isStale)),
+    elections: await partOf('elections', () => electionsOf(call, overviewRange, isStale)),
+    schedules: all && {
+      schedules: all.schedules.slice(0, limit),
+      hasMore: all.schedules.length > limit,
+      isStale: false,
+    },
+    presence: await partOf('presence', () => presenceOf(call, overviewRange, isStale)),
+    recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),
+    showsValues: hasToken,
+  };
+}
+
+function listRoute(
+  part: 'locks' | 'elections' | 'presence',
+  fields: readonly string[],
+  list: (call: Call, range: Range, isStale: boolean) => Promise<object>,
+): Route {
+  const answer = async (call: Call): Promise<object> => {
+    call.node.use(part);
+    return list(call, rangeIn(call), await isStaleNow(call));
+  };
+  return { method: 'GET', path: `/api/${part}`, access: 'local', fields, answer };
+}
+
+export const listingRoutes: readonly Route[] = [
+  { method: 'GET', path: '/api/overview', access: 'local', answer: overview },
+  listRoute('locks', rangeFields, locksOf),
+  listRoute('elections', rangeFields, electionsOf),
+  listRoute('presence', ['after', 'limit'], presenceOf),
+  {
+    method: 'GET',
+    path: '/api/schedules',
+    access: 'local',
+    async answer(call) {
+      call.node.use('schedules');
+      await call.node.demandMajority(call.signal);
+      return schedulesOf(call, call.signal);
+    },
+  },
+  {
+    method: 'POST',
+    path: '/api/schedules/trigger',
+    access: 'token',
+    fields: ['name'],
+    async answer({ fields, node, signal }) {
+      const [schedules, name] = [node.use('schedules'), fields.text('name')];
+      await node.demandMajority(signal);
+      await schedules.trigger(name, { signal });
+      return {};
+    },
+  },
+];

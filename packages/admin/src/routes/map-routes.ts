@@ -1,0 +1,86 @@
+import type { ClusterMap, KeyValue } from '@paxakos/coordination';
+import { type Consistency, InvalidError, showText } from '@paxakos/core/contracts';
+import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
+import { Refusal } from '../http/refusal.ts';
+import type { Call, Route } from '../http/route.ts';
+import { keepAlive } from './keep-alive.ts';
+import { rangeFields, rangeIn } from './listing-routes.ts';
+
+const namesOf = ({ node }: Call): readonly string[] =>
+  Object.keys(node.use('maps')).filter((name) => name !== 'transaction');
+
+/** Only the maps of the node's own options can be used, so that their schemas check each value. */
+function mapIn(call: Call): ClusterMap {
+  const [name, names] = [call.fields.text('map'), namesOf(call)];
+  if (names.includes(name)) return Reflect.get(call.node.use('maps'), name) as ClusterMap;
+  const remedy = `add it to the maps option of the node, which has ${names.join(', ') || 'none'}`;
+  throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `this node has no map ${showText(name)}`, remedy, 'none');
+}
+
+/** A script acts on a value, so it gets an old one only if it asks for that. */
+async function readOptions({ fields, node, signal }: Call): Promise<{ consistency: Consistency; signal: AbortSignal }> {
+  if (fields.flag('stale')) return { consistency: 'stale', signal };
+  await node.demandMajority(signal);
+  return { consistency: 'linearizable', signal };
+}
+
+async function get(call: Call): Promise<MapGetAnswer> {
+  const item = await mapIn(call).get(call.fields.text('key'), await readOptions(call));
+  return { item: item ?? null, isStale: call.fields.flag('stale') };
+}
+
+async function list(call: Call): Promise<MapListAnswer> {
+  const { prefix, after, limit } = rangeIn(call);
+  const range = { prefix, ...(call.fields.any('after') !== undefined && { after }), limit: limit + 1 };
+  const items: readonly KeyValue<unknown>[] = await mapIn(call).entries({ ...range, ...(await readOptions(call)) });
+  return { items: items.slice(0, limit), hasMore: items.length > limit, isStale: call.fields.flag('stale') };
+}
+
+async function watch(call: Call): Promise<undefined> {
+  const { fields, reply, signal } = call;
+  if (fields.any('key') !== undefined && fields.any('prefix') !== undefined)
+    throw new InvalidError('prefix', fields.any('prefix'), 'pass either key or prefix');
+  const keys = fields.any('key') === undefined ? { prefix: fields.text('prefix', '') } : fields.text('key');
+  const after = fields.integer('after', 0, Number.MAX_SAFE_INTEGER);
+  const changes = mapIn(call).watch(keys, { signal, ...(after !== undefined && { after }) });
+  keepAlive(call);
+  for await (const change of changes) await reply.line({ type: 'change', ...change } satisfies WatchLine);
+  return undefined;
+}
+
+async function set(call: Call): Promise<MapSetAnswer> {
+  const { fields, node, signal } = call;
+  const [map, key] = [mapIn(call), fields.text('key')];
+  await node.demandMajority(signal);
+  return map.set(key, fields.any('value'), { ...fields.some('if', 'ttlMs'), signal });
+}
+
+async function remove(call: Call): Promise<object> {
+  const { fields, node, signal } = call;
+  const [map, key] = [mapIn(call), fields.text('key')];
+  await node.demandMajority(signal);
+  await map.delete(key, { ...fields.some('if'), signal });
+  return {};
+}
+
+export const mapRoutes: readonly Route[] = [
+  { method: 'GET', path: '/api/maps', access: 'local', answer: (call): MapsAnswer => ({ maps: namesOf(call) }) },
+  { method: 'GET', path: '/api/map/get', access: 'token', fields: ['map', 'key', 'stale'], answer: get },
+  { method: 'GET', path: '/api/map/list', access: 'token', fields: ['map', ...rangeFields, 'stale'], answer: list },
+  {
+    method: 'GET',
+    path: '/api/map/watch',
+    access: 'token',
+    fields: ['map', 'key', 'prefix', 'after'],
+    isStream: true,
+    answer: watch,
+  },
+  {
+    method: 'POST',
+    path: '/api/map/set',
+    access: 'token',
+    fields: ['map', 'key', 'value', 'if', 'ttlMs'],
+    answer: set,
+  },
+  { method: 'POST', path: '/api/map/delete', access: 'token', fields: ['map', 'key', 'if'], answer: remove },
+];

@@ -1,0 +1,168 @@
+import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
+import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts';
+import { answerMs, noMajority } from '../cluster/admin-node.ts';
+import type { Survey } from '../cluster/survey.ts';
+import { Refusal } from '../http/refusal.ts';
+import type { Call, Route } from '../http/route.ts';
+import { plainCluster, plainStatus } from './without-values.ts';
+
+/** The time for which a follower waits until the leader has carried out a transfer, in milliseconds. */
+const transferMs = 8_000;
+
+/** Returns the member that a field names. */
+function memberIn({ fields, node }: Call, field = 'id'): Member {
+  const typed = fields.text(field);
+  const { all } = node.host.node.members;
+  const member = all.find(({ id }) => id === typed) ?? all.find(({ id }) => id === cleanSetting(typed));
+  if (member !== undefined) return member;
+  const remedy =
+    all.length === 0 ? 'wait until this node has joined' : `name one of ${all.map(({ id }) => id).join(', ')}`;
+  throw new Refusal('PAXAKOS_MEMBERS', `no member has the id ${showText(typed)}`, remedy, 'none');
+}
+
+/** Returns the route for a change of the members. `obstacleOf` says why the members that run now cannot carry it. */
+function changeRoute(
+  name: string,
+  fields: readonly string[],
+  change: (members: Members, call: Call, options: ForcibleChangeOptions) => Promise<void>,
+  obstacleOf?: (survey: Survey, call: Call) => string | undefined,
+): Route {
+  return {
+    method: 'POST',
+    path: `/api/members/${name}`,
+    access: 'token',
+    fields: [...fields, 'force'],
+    timeoutMs: 60_000,
+    async answer(call): Promise<MembersAnswer> {
+      const { node, signal } = call;
+      const force = call.fields.flag('force');
+      if (!force) {
+        await node.demandMajority(signal);
+        const survey = obstacleOf && (await node.surveyUntil((each) => obstacleOf(each, call) === undefined));
+        const obstacle = survey && obstacleOf?.(survey, call);
+        const remedy = 'start the missing members or remove them first, or force the change';
+        if (obstacle !== undefined) throw new Refusal('PAXAKOS_ADMIN_UNSAFE', obstacle, remedy, 'none');
+      }
+      const { members } = node.host.node;
+      await change(members, call, { force, signal });
+      return { members: members.all, isStale: false };
+    },
+  };
+}
+
+const removalObstacle = (survey: Survey, call: Call): string | undefined => survey.removalObstacle(memberIn(call).id);
+
+function promotionObstacle({ status }: Survey, call: Call): string | undefined {
+  const { id, votes } = memberIn(call);
+  const isRunning = status.members.some((member) => member.id === id && member.isReachable);
+  return isRunning || votes !== false ? undefined : `${id} does not answer, so it could not vote`;
+}
+
+async function transfer(call: Call): Promise<TransferAnswer> {
+  const { fields, node, signal } = call;
+  const leadership = node.use('leadership');
+  const to = fields.any('to') === undefined ? undefined : memberIn(call, 'to').id;
+  const survey = await node.surveyUntil(({ status }) => status.leader !== null);
+  if (!survey.health.hasQuorum) throw noMajority(survey.health);
+  const leader = node.host.node.members.all.find(({ id }) => id === survey.status.leader);
+  if (leader === undefined) throw new Refusal('PAXAKOS_TRANSFER', 'no member leads now', 'try again', 'none');
+  if (leader.id === to) return { leader: to };
+  if (leader.id === node.host.node.id) return { leader: await leadership.transfer(to) };
+  const answer = await node.link.transfer(leader, to, transferMs, signal);
+  if (answer === undefined) {
+    const remedy = 'start it with the admin option, and with the leadership decoration';
+    throw new Refusal('PAXAKOS_TRANSFER', `the leader ${leader.id} has not answered`, remedy, 'unknown');
+  }
+  if ('code' in answer) throw new Refusal(answer.code, answer.message, answer.remedy);
+  return answer;
+}
+
+async function forceActive({ fields, node }: Call): Promise<object> {
+  const own = node.host.node;
+  if (fields.text('id') !== own.id) {
+    const problem = `this node is ${showText(own.id)}, not ${showText(fields.text('id'))}`;
+    throw new Refusal('PAXAKOS_INVALID', problem, 'send the request to the node that must vote', 'none');
+  }
+  if (!fields.flag('force') && (await node.surveyUntil(({ health }) => health.hasQuorum)).health.hasQuorum) {
+    const problem = 'a majority runs, and a forced vote can lose committed entries';
+    throw new Refusal(
+      'PAXAKOS_ADMIN_UNSAFE',
+      problem,
+      'wait, because a node with an empty disk rejoins by itself',
+      'none',
+    );
+  }
+  await own.forceActive();
+  return node.status();
+}
+
+export const memberRoutes: readonly Route[] = [
+  {
+    method: 'GET',
+    path: '/api/status',
+    access: 'local',
+    answer: async ({ hasToken, node }) => (hasToken ? node.status() : plainStatus(await node.status())),
+  },
+  {
+    method: 'GET',
+    path: '/api/cluster',
+    access: 'local',
+    async answer({ hasToken, node }) {
+      const { status } = await node.survey();
+      return hasToken ? status : plainCluster(status);
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/can-stop',
+    access: 'local',
+    fields: ['id'],
+    async answer(call): Promise<CanStopAnswer> {
+      const { id } = memberIn(call);
+      const obstacle = (await call.node.survey()).stopObstacle(id);
+      return { id, canStop: obstacle === undefined, reason: obstacle ?? `a majority votes without ${id}` };
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/members',
+    access: 'local',
+    async answer({ node, signal }): Promise<MembersAnswer> {
+      const isStale = !(await node.isCurrent(2 * answerMs, signal));
+      return { members: node.host.node.members.all, isStale };
+    },
+  },
+  changeRoute('add', ['member'], (members, { fields }, options) =>
+    members.add(fields.any('member') as Member, options),
+  ),
+  changeRoute(
+    'remove',
+    ['id'],
+    (members, call, options) => members.remove(memberIn(call).id, options),
+    removalObstacle,
+  ),
+  changeRoute(
+    'replace',
+    ['id', 'member'],
+    (members, call, options) => members.replace(memberIn(call).id, call.fields.any('member') as Member, options),
+    removalObstacle,
+  ),
+  changeRoute(
+    'promote',
+    ['id'],
+    (members, call, options) => members.promote(memberIn(call).id, options),
+    promotionObstacle,
+  ),
+  changeRoute('set-address', ['id', 'address'], (members, call, options) =>
+    members.setAddress(memberIn(call).id, call.fields.text('address'), options),
+  ),
+  {
+    method: 'POST',
+    path: '/api/leader/transfer',
+    access: 'token',
+    fields: ['to'],
+    timeoutMs: 60_000,
+    answer: transfer,
+  },
+  { method: 'POST', path: '/api/force-active', access: 'token', fields: ['id', 'force'], answer: forceActive },
+];

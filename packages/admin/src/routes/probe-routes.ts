@@ -1,0 +1,76 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import type { ProbeAnswer } from '../answers.ts';
+import type { Call, Route } from '../http/route.ts';
+
+/** A kubelet waits for one second by default. */
+const confirmMs = 700;
+const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
+
+/** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */
+type Failures = Readonly<Record<string, string | false>>;
+
+function endOf({ installed }: Call): string | false {
+  const status = installed?.host.signal.aborted ? 'stopped' : installed?.host.node.status;
+  return (status === 'failed' || status === 'stopped') && `the node has ${status}`;
+}
+
+async function readiness(call: Call): Promise<Failures> {
+  const { installed, signal } = call;
+  if (installed?.hasStarted !== true) return { started: 'the node is reading its log, or opening its bus' };
+  const { node } = installed.host;
+  const isCurrent = node.clusterId !== undefined && (await installed.isCurrent(confirmMs, signal));
+  const member = node.members.all.find(({ id }) => id === node.id);
+  const unjoined =
+    node.waitingFor.length > 0 ? 'the node is waiting for the other founders' : 'the node is not a member';
+  return {
+    started: false,
+    running: endOf(call) || (installed.isStopping && 'the node is stopping'),
+    member: (node.clusterId === undefined || member === undefined) && unjoined,
+    votes:
+      member?.votes === false
+        ? 'the node is a learner'
+        : node.participation.type !== 'active' && 'the node does not vote yet',
+    caughtUp: !isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`,
+  } satisfies Record<(typeof readyChecks)[number], string | false>;
+}
+
+function report({ acceptsJson, reply }: Call, failures: Failures, excluded: readonly string[] = []): undefined {
+  const checks = Object.entries(failures)
+    .filter(([name]) => !excluded.includes(name))
+    .map(([name, message]) => (message === false ? { name, isOk: true } : { name, isOk: false, message }));
+  const answer: ProbeAnswer = { isOk: checks.every(({ isOk }) => isOk), checks };
+  const status = answer.isOk ? 200 : 503;
+  const lines = checks.map(({ name, message }) =>
+    message === undefined ? `[+] ${name} ok\n` : `[-] ${name}: ${message}\n`,
+  );
+  if (acceptsJson) reply.json(status, answer);
+  else reply.text(status, 'text/plain; charset=utf-8', lines.join(''));
+  return undefined;
+}
+
+export const probeRoutes: readonly Route[] = [
+  // A restart does not help a node without a majority, so only a node that has ended fails this probe.
+  { method: 'GET', path: '/livez', access: 'open', answer: (call) => report(call, { running: endOf(call) }) },
+  {
+    method: 'GET',
+    path: '/metrics',
+    access: 'open',
+    async answer({ node, reply }) {
+      const { registry } = node.use('metrics');
+      return void reply.text(200, registry.contentType, await registry.metrics());
+    },
+  },
+  {
+    method: 'GET',
+    path: '/readyz',
+    access: 'open',
+    fields: ['exclude'],
+    async answer(call) {
+      const excluded = call.fields.text('exclude', '').split(',').filter(Boolean);
+      const optional: readonly string[] = readyChecks.slice(1);
+      if (!excluded.every((name) => optional.includes(name)))
+        throw new InvalidError('exclude', excluded.join(), `pass any of ${optional.join(',')}`);
+      return report(call, await readiness(call), excluded);
+    },
+  },
+];

@@ -1,0 +1,46 @@
+// Removes the application's data from the answers to a request without the token. Names, labels and fencing tokens stay.
+import type { LockClaim, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import type { ScheduleStatus } from '@paxakos/schedules';
+import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
+
+/** The library alone writes the messages with these codes. Any other message may quote an error or a value of the application. */
+const plainCodes: ReadonlySet<string> = new Set(
+  `deadlock differs disconnected disoriented dropped lost memberDown noMajority noStorage notMember occupied outdated reconnected recovered
+  refused slow slowStorage stopped stopping stranded unasked unfounded unjoined unreachable`.split(/\s+/),
+);
+
+export function plainProblem<Kind extends Problem | RecentProblem>(problem: Kind): Kind {
+  if (plainCodes.has(problem.code.replace(/Ended$/, ''))) return problem;
+  return {
+    ...problem,
+    message: `a problem of the kind "${problem.code}", whose text needs the token. The log of the node has it`,
+  };
+}
+
+export const plainStatus = <Status extends { readonly problems: readonly Problem[] }>(status: Status): Status => ({
+  ...status,
+  problems: status.problems.map(plainProblem),
+});
+
+export const plainCluster = (cluster: ClusterStatus): ClusterStatus => ({
+  ...plainStatus(cluster),
+  members: cluster.members.map(plainStatus),
+});
+
+const plainClaim = <Claim extends LockClaim>(claim: Claim): Claim => ({ ...claim, value: undefined });
+
+export const plainLock = (lock: LockStatus): LockStatus => ({
+  ...lock,
+  holders: lock.holders.map(plainClaim),
+  waiters: lock.waiters.map(plainClaim),
+});
+
+export const plainGroup = ({ name, entries }: PresenceGroup): PresenceGroup => ({
+  name,
+  entries: entries.map(({ id, node }) => ({ id, node, value: undefined })),
+});
+
+export const plainSchedule = (schedule: ScheduleStatus): ScheduleStatus => ({
+  ...schedule,
+  last: schedule.last && { ...schedule.last, error: null },
+});
