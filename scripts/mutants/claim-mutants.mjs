@@ -42,6 +42,7 @@ export const claimMutants = [
     ['H81 a node forgets members instead of strangers', 'if (this.#isMember(id)) continue;', ''],
   ]),
   ...mutantsOf('packages/core/src/protocol/follow/fetcher.ts', [
+    ['H57 a request for a round that the peer lacks delays the next one', ' || committed < asked.from', ''],
     [
       'H79 the only voter of a cluster learns from a stranger',
       'epochs.length > 0 && epochs.every(',

@@ -188,6 +188,31 @@ test('H81: a voter that is flooded with proposals stores a limited number of byt
   t.is(acceptor.bytes, 0);
 });
 
+test('H81: a voter that is full accepts all rounds of the proposal that closes its gap', (t) => {
+  const world = World.led('a', { founders: 'abc', tuning: { openBytesMax: 100 } });
+  const { acceptor } = world.node('b').replica.view;
+  const propose = (from: number, texts: string[]): void =>
+    world.forge('c', 'b', { type: 'propose', number: number(2), from, entries: texts.map((text) => entryOf(text)) });
+  for (let round = 5; round < 100; round += 1) propose(round, [`y${round}`]);
+  propose(3, ['y3', 'y4']);
+  t.is(acceptor.acceptedIn(3), undefined);
+  propose(2, ['y2', 'y3', 'y4']);
+  t.truthy(acceptor.acceptedIn(4));
+});
+
+test('H57: a request for a round that the peer lacks does not delay the next request', (t) => {
+  const world = World.led('a', { founders: 'abc', tuning: { acceptAheadMax: 4 } });
+  const fetches = world.watch('b → a: fetch');
+  const led = world.node('b').replica.view.acceptor.promised as never;
+  world.forge('a', 'b', { type: 'propose', number: led, from: 20, entries: [entryOf('far')] });
+  world.run();
+  t.is(fetches(), 1);
+  world.loses = (_from, to, { type }) => to === 'b' && type === 'propose';
+  world.append('a', 'x2');
+  world.run();
+  t.is(world.textsOf('b'), world.textsOf('a'));
+});
+
 test('H79, H81: rejoin requests for made-up ids add nothing to the log', (t) => {
   const world = World.led('a', { founders: 'abc' });
   for (let count = 0; count < 5_000; count += 1)

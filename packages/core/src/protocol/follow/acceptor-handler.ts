@@ -119,7 +119,7 @@ export class AcceptorHandler {
       else if (acceptor.contradicts(round, number, entry))
         this.#shared.distrust(sender.id, `the peer proposes two entries under one number in round ${round} (P4)`);
       else if (acceptor.holds(round, number)) addToRuns(held, round, number, entry);
-      else if (!writes.isFull && this.#mayAccept(sender, { round, number, entry }, repeated === true))
+      else if (!writes.isFull && this.#mayAccept(sender, { round, number, entry }, from, repeated === true))
         addToRuns(fresh, round, number, entry);
     }
     for (const run of known) this.#converged(sender, number, run.from, endOf(run));
@@ -127,12 +127,13 @@ export class AcceptorHandler {
     if (fresh.length > 0) this.#accept(sender, number, fresh);
   }
 
-  #mayAccept(sender: NodeInfo, proposal: Proposal, isRepeated: boolean): boolean {
+  #mayAccept(sender: NodeInfo, proposal: Proposal, messageFrom: RoundNum, isRepeated: boolean): boolean {
     const { round, number } = proposal;
     const { acceptor, learner, settings, effects, incarnation } = this.#shared;
     if (!this.#shared.mayVote(round)) return false;
     const { acceptAheadMax, openBytesMax } = settings.tuning;
-    const isNeeded = round === learner.committed + 1 || acceptor.acceptedIn(round) !== undefined;
+    // The message that closes a gap counts as a whole. Otherwise, each of its rounds would wait for another resend.
+    const isNeeded = messageFrom <= learner.committed + 1 || acceptor.acceptedIn(round) !== undefined;
     const isFull = acceptor.bytes > openBytesMax * 2 && !isNeeded;
     if (isFull || round > learner.committed + acceptAheadMax) {
       // Leaders respect these limits, so a leader that seems to exceed them must know of commits that this node has missed.

@@ -279,7 +279,9 @@ export class Fetcher {
     peer.retained = retained;
     if (!reply && !partial) peer.stored = committed;
     if (reply) this.sendProgress([sender], false);
-    if (this.#asked?.peer === sender.id && retained > this.#asked.from) this.#asked = undefined;
+    // A peer that lacks the round sends no other answer. Without this, all further requests would wait for the time limit.
+    const asked = this.#asked;
+    if (asked?.peer === sender.id && (retained > asked.from || committed < asked.from)) this.#asked = undefined;
   }
 
   /** Asks a member for its progress. If `node` is this node itself, updates `stored` instead. */
