@@ -21,6 +21,9 @@ class Ticks implements WorkloadRun<Apis> {
   #clocks = { worldMs: (): number => 0, wrongId: '', wrongMs: 0, stepAt: 0, stepMs: 0 };
   /** A sole voter is a majority, even if its clock is wrong. */
   #hadSoleVoter = false;
+  /** A member estimates the time of a silent voter by its monotonic clock. This is the most that such a clock has gained, in ms. */
+  #gainMs = 0;
+  readonly #leastLeads = new WeakMap<Participant<Apis>, number>();
   #triggers = 0;
   /** The first tick that has become due and run after the faults. */
   #healedTick: number | undefined;
@@ -55,6 +58,10 @@ class Ticks implements WorkloadRun<Apis> {
   look(member: Participant<Apis>, all: readonly Participant<Apis>[]): void {
     this.#holders.look(member, all);
     this.#hadSoleVoter ||= member.node?.members.all.filter(({ votes }) => votes !== false).length === 1;
+    const lead = member.context.clock.now() - member.context.worldMs();
+    const least = Math.min(lead, this.#leastLeads.get(member) ?? lead);
+    this.#leastLeads.set(member, least);
+    this.#gainMs = Math.max(this.#gainMs, lead - least);
   }
 
   unmetCondition(): string | undefined {
@@ -110,7 +117,9 @@ class Ticks implements WorkloadRun<Apis> {
     if (this.#attempts.has(`${tick} ${attempt}`)) return 'it runs twice';
     this.#attempts.add(`${tick} ${attempt}`);
     if (tick % intervalMs !== 0) return 'it is no tick';
-    return tick > worldMs && !this.#hadSoleVoter ? `it starts at ${worldMs}` : undefined;
+    // Only together with the wrong clock can an estimate make a majority. The gain is sampled, so it may be a little out of date.
+    const earlyMsMax = this.#clocks.wrongMs > 0 && this.#gainMs > 1 ? this.#gainMs + 50 : 0;
+    return tick > worldMs + earlyMsMax && !this.#hadSoleVoter ? `it starts at ${worldMs}` : undefined;
   }
 
   /** Compares the ticks without a run with the counts of the schedule. A repetition may still be on its way. */
@@ -158,7 +167,7 @@ const decoration: ReturnType<typeof schedules> = {
 export const ticks: Workload<Apis> = {
   name: 'ticks',
   decorations: [decoration],
-  branches: ['a member runs a tick'],
+  branches: ['a member runs a tick', 'a client runs a tick'],
   create: () => {
     current = new Ticks();
     return current;
