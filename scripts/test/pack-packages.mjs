@@ -15,7 +15,8 @@ async function unpack(t, { folder, manifest }, tarball, consumer, own) {
   const target = join(consumer, 'node_modules', manifest.name);
   mkdirSync(target, { recursive: true });
   await succeeds(t, 'tar', ['-xzf', tarball, '--strip-components=1', '-C', target]);
-  for (const name of Object.keys(manifest.dependencies ?? {})) {
+  const foreignPeers = Object.keys(manifest.peerDependencies ?? {}).filter((name) => !/^@?paxakos\b/.test(name));
+  for (const name of [...Object.keys(manifest.dependencies ?? {}), ...foreignPeers]) {
     if (!own.has(name)) link(join(folder, 'node_modules', name), join(target, 'node_modules', name));
   }
 }
