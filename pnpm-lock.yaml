@@ -63,6 +63,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../packages/core
+      '@paxakos/metrics':
+        specifier: workspace:^
+        version: link:../packages/decorations/metrics
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../servers
@@ -179,6 +182,9 @@ importers:
       paxakos:
         specifier: workspace:^
         version: link:../packages/paxakos
+      prom-client:
+        specifier: 15.1.3
+        version: 15.1.3
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
@@ -295,9 +301,15 @@ importers:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@paxakos/admin':
+        specifier: workspace:^
+        version: link:../packages/admin
       '@paxakos/catch-up':
         specifier: workspace:^
         version: link:../packages/decorations/catch-up
+      '@paxakos/metrics':
+        specifier: workspace:^
+        version: link:../packages/decorations/metrics
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../servers

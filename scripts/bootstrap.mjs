@@ -14,6 +14,9 @@ const stampFile = join(root, 'node_modules', '.paxakos-installed');
 /** The folder into which `ensureServers` unpacks servers that are not installed. */
 export const serverFolder = join(tools, 'servers');
 
+/** The folder into which `ensurePrometheus` unpacks Prometheus. */
+export const prometheusFolder = join(tools, 'prometheus');
+
 /** The folder into which `ensureBrowser` unpacks Chromium if no such browser is installed. */
 export const browserFolder = join(tools, 'browser');
 
@@ -23,7 +26,12 @@ const systemFolders = process.platform === 'win32' ? [] : ['/usr/local/sbin', '/
 /** Returns the environment variables for all tools. The tools of this clone come first in PATH, and telemetry is off. */
 export function environment() {
   const own = [join(tools, 'node_modules', '.bin'), join(root, 'node_modules', '.bin')];
-  const path = [...own, process.env.PATH ?? '', ...systemFolders, join(serverFolder, 'bin')];
+  const path = [
+    ...own,
+    process.env.PATH ?? '',
+    ...systemFolders,
+    ...[serverFolder, prometheusFolder].map((at) => join(at, 'bin')),
+  ];
   return {
     ...process.env,
     PATH: path.join(delimiter),

@@ -1,8 +1,8 @@
-// Provides the NATS and Redis servers that the tests need. If a server is not in PATH, this script unpacks its Debian package into
-// `.tools/servers`.
+// Provides the NATS, Redis and Prometheus servers that the tests need. If a server is not in PATH, this script unpacks its Debian package
+// into `.tools`.
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { environment, locked, serverFolder } from './bootstrap.mjs';
+import { basename, join } from 'node:path';
+import { environment, locked, prometheusFolder, serverFolder } from './bootstrap.mjs';
 import { canUnpack, isOnPath, unpack, writeLaunchers } from './debian-packages.mjs';
 
 /** The names of the programs. Each of them is in a Debian package with the same name. */
@@ -18,22 +18,32 @@ export function adviceFor(missing) {
   );
 }
 
-function unpackServers(missing, env) {
-  if (!unpack(serverFolder, missing, env)) return;
-  const folders = ['usr/bin', 'usr/sbin'].map((name) => join(serverFolder, 'root', name)).filter(existsSync);
-  const programs = folders.flatMap((folder) => readdirSync(folder).map((name) => [name, join(folder, name)]));
-  writeLaunchers(serverFolder, Object.fromEntries(programs));
+function unpackServers(folder, missing, env) {
+  if (!unpack(folder, missing, env)) return;
+  const folders = ['usr/bin', 'usr/sbin'].map((name) => join(folder, 'root', name)).filter(existsSync);
+  const programs = folders.flatMap((each) => readdirSync(each).map((name) => [name, join(each, name)]));
+  writeLaunchers(folder, Object.fromEntries(programs));
 }
 
-/** Makes sure that all servers are in the PATH of `environment()`. Otherwise, throws an error that says how to install them. */
-export async function ensureServers(env = environment()) {
-  const missing = () => servers.filter((command) => !isOnPath(command, env.PATH ?? ''));
+/** `missing` returns the Debian packages whose programs are not in PATH. */
+async function ensure(folder, missing, env) {
   if (missing().length > 0 && canUnpack(env)) {
     await locked(() => {
       if (missing().length === 0) return;
-      console.error(`unpacking ${missing().join(' and ')}, which the tests need, into .tools/servers`);
-      unpackServers(missing(), env);
+      console.error(`unpacking ${missing().join(' and ')}, which the tests need, into .tools/${basename(folder)}`);
+      unpackServers(folder, missing(), env);
     });
   }
   if (missing().length > 0) throw new Error(adviceFor(missing()));
+}
+
+/** Makes sure that all servers are in the PATH of `environment()`. Otherwise, throws an error that says how to install them. */
+export function ensureServers(env = environment()) {
+  return ensure(serverFolder, () => servers.filter((command) => !isOnPath(command, env.PATH ?? '')), env);
+}
+
+/** Does the same for `prometheus` and `promtool`. They are large, and only the fault tests need them. */
+export function ensurePrometheus(env = environment()) {
+  const isThere = () => ['prometheus', 'promtool'].every((command) => isOnPath(command, env.PATH ?? ''));
+  return ensure(prometheusFolder, () => (isThere() ? [] : ['prometheus']), env);
 }

@@ -45,7 +45,7 @@ for (const { manifest } of publicPackages) {
       .map((path) => path.replace(/^package\//, ''));
     for (const file of ['package.json', 'README.md', 'LICENSE']) t.true(files.includes(file), `lacks ${file}`);
     const strays = files.filter(
-      (file) => !/^(package\.json|README\.md|LICENSE|CHANGELOG\.md|(dist|src|bin)\/.+)$/.test(file),
+      (file) => !/^(package\.json|README\.md|LICENSE|CHANGELOG\.md|(dist|src|bin|monitoring)\/.+)$/.test(file),
     );
     t.deepEqual(strays, []);
     t.false(files.some((file) => file.endsWith('.tsbuildinfo')));

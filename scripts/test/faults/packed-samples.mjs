@@ -24,7 +24,11 @@ export const sampleOutputs = {
     prints: /this node has discarded its state after round 0: a drill/,
   },
   '@paxakos/master-leases': { prints: /^a reads 1 from memory\nb: PAXAKOS_NO_LEASE\n$/ },
-  '@paxakos/metrics': { beside: ['paxakos'], prints: /^paxakos_has_majority\{node_id="a"\} 1\n$/ },
+  '@paxakos/metrics': {
+    beside: ['paxakos'],
+    foreign: ['prom-client'],
+    prints: /^paxakos_has_majority\{node_id="a"\} 1\n$/,
+  },
   '@paxakos/releaser': { beside: ['@paxakos/leaser'], prints: /greater token: true\ncleared 1 time\n$/ },
   '@paxakos/schemas': { beside: ['paxakos'], foreign: ['zod'], prints: /refused by its schema: .*\ntags: 1\n$/ },
   '@paxakos/tracing': {

@@ -1,0 +1,9 @@
+// A member with an admin endpoint, and some work for each metric. The argument is its settings as JSON.
+import { startNode } from 'paxakos';
+
+const { id, members, storage, port } = JSON.parse(process.argv[2] as string);
+const transport = members.find((member: { id: string }) => member.id === id).address;
+const node = await startNode({ id, members, transport, storage, schedules: true, admin: { port }, logger: false });
+await node.locks.take(`<script>alert("${id}")</script>\n`);
+void node.schedules.run('tick', 1_000, () => {});
+console.log('ready');

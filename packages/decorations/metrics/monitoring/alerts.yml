@@ -1,0 +1,125 @@
+# Alert rules for paxakos. The nodes of one cluster must share the labels job, namespace and cluster_name, and two clusters must differ in
+# one of them. A label may be absent.
+groups:
+  - name: paxakos
+    rules:
+      - alert: PaxakosNoMajority
+        expr: max by (job, namespace, cluster_name) (paxakos_has_majority) == 0
+        for: 10s
+        labels: { severity: critical }
+        annotations:
+          summary: No node of {{ $labels.job }} reaches a majority, so appends fail and locks expire.
+          description: Start the missing members, or repair the network.
+
+      - alert: PaxakosClusterSilent
+        expr: |
+          max by (job, namespace, cluster_name) (max_over_time(paxakos_voters[1h]))
+            unless max by (job, namespace, cluster_name) (paxakos_voters)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: No node of {{ $labels.job }} answers a scrape.
+          description: Start the members, or repair the scrape. This alert ends after an hour, so also watch the metric up.
+
+      - alert: PaxakosNoLeader
+        expr: |
+          max by (job, namespace, cluster_name) (paxakos_has_leader) == 0
+            and max by (job, namespace, cluster_name) (paxakos_has_majority) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The nodes of {{ $labels.job }} have a majority, but no leader.
+          description: Read the logs of the members, and check that the feature ensureLeadership is on.
+
+      - alert: PaxakosMemberDown
+        expr: max by (job, namespace, cluster_name, peer) (paxakos_peer_up) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The member {{ $labels.peer }} of {{ $labels.job }} answers no other member.
+          description: Start it, or replace it.
+
+      - alert: PaxakosNoSpareMember
+        expr: |
+          max by (job, namespace, cluster_name) (paxakos_spare_members) == 0
+            and max by (job, namespace, cluster_name) (paxakos_has_majority) == 1
+            and max by (job, namespace, cluster_name) (paxakos_voters) > 2
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: If one more member of {{ $labels.job }} fails, the cluster stops.
+          description: Restart no member until the missing ones are back.
+
+      - alert: PaxakosNodeUnhealthy
+        expr: |
+          paxakos_problem{code!="memberDown"} == 1
+            unless on (job, namespace, cluster_name) max by (job, namespace, cluster_name) (paxakos_has_majority) == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.node_id }} has the problem {{ $labels.code }}.
+          description: Its log and node.health() name the cause and the remedy.
+
+      - alert: PaxakosLeaderFlapping
+        expr: max by (job, namespace, cluster_name) (increase(paxakos_leader_changes_total[15m])) > 5
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The leader of {{ $labels.job }} has changed more than five times in 15 minutes.
+          description: Look for a blocked event loop, a slow disk or a lossy network.
+
+      - alert: PaxakosNodeLagging
+        expr: paxakos_lag_rounds > 10000
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.node_id }} is more than 10,000 rounds behind.
+          description: Check its processor, its disk and its network.
+
+      - alert: PaxakosSlowDisk
+        expr: histogram_quantile(0.99, rate(paxakos_sync_duration_seconds_bucket[5m])) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: More than 1 % of the writes of {{ $labels.node_id }} take over half a second.
+          description: Append more slowly, or use a faster disk.
+
+      # The codes that are left out occur in normal operation.
+      - alert: PaxakosAppendsFailing
+        expr: rate(paxakos_append_failures_total{code!~"PAXAKOS_(ABORTED|CONVERGED|LOST|RAILROADED)"}[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Appends on {{ $labels.node_id }} keep failing with {{ $labels.code }}.
+          description: The page Errors of the manual has the remedy for each code.
+
+      - alert: PaxakosLocksLost
+        expr: increase(paxakos_locks_lost_total[10m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The node {{ $labels.node_id }} has lost a lock during its work.
+          description: Its log names the lock and the cause.
+
+      - alert: PaxakosLockHolderExpired
+        expr: max by (job, namespace, cluster_name) (increase(paxakos_lock_holders_expired_total[10m])) > 0
+        labels: { severity: info }
+        annotations:
+          summary: A member or a client of {{ $labels.job }} fell silent while it held or awaited a lock.
+          description: Look for a process that has crashed or was cut off.
+
+      - alert: PaxakosTicksMissed
+        expr: |
+          max by (job, namespace, cluster_name) (paxakos_schedule_missed_ticks)
+            > min_over_time((max by (job, namespace, cluster_name) (paxakos_schedule_missed_ticks))[15m:1m])
+        labels: { severity: warning }
+        annotations:
+          summary: A schedule of {{ $labels.job }} has missed a tick.
+          description: schedules.list() shows which one. Its runs take too long, or no process could run it.
+
+      - alert: PaxakosLimitNearlyFull
+        expr: paxakos_limit_used / paxakos_limit_max > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The limit {{ $labels.limit }} of {{ $labels.node_id }} is more than 80 % full.
+          description: Once it is full, the node refuses further work of this kind.
