@@ -3,7 +3,7 @@ import { authenticated } from '@paxakos/authenticated';
 import { createNode, type PaxakosNode } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
 import { fsStorage } from '@paxakos/storage-fs';
-import { connectTransport, startNode } from 'paxakos';
+import { connectTransport, type StartedNode, startNode } from 'paxakos';
 import { type BenchOperation, EntryCounter, operationCodec } from './bench-operation.ts';
 import { BusEcho } from './bus-echo.ts';
 import { type NodeStatus, watchStatus } from './node-status.ts';
@@ -25,9 +25,10 @@ export interface BenchNodeSetup {
    * - `bare`: `createNode`, with entries of 16 bytes.
    * - `default`: the same entries with the default features of `startNode`. The node answers pings.
    * - `metered`: like `default`, with a meter instead of the pings.
+   * - `plain`: like `default`, without the pings. `measured`: like `plain`, with metrics.
    * - `json`: `startNode` with all its defaults, and with a UUID as the id of each entry.
    */
-  readonly kind: 'bare' | 'default' | 'metered' | 'json';
+  readonly kind: 'bare' | 'default' | 'metered' | 'plain' | 'measured' | 'json';
 }
 
 /** Loads that run on one node at the same time, for `ms` milliseconds. */
@@ -88,6 +89,10 @@ export class BenchNode extends Participant implements AsyncDisposable {
       const node = await startNode(options);
       return new BenchNode(node, binaryAppend(node), undefined, echo);
     }
+    if (kind === 'plain' || kind === 'measured') {
+      const node = await startNode({ ...options, metrics: kind === 'measured' });
+      return new BenchNode(node, binaryAppend(node));
+    }
     const meter = new UsageMeter();
     const metered = { transport: meter.transport(options.transport), storage: meter.storage(options.storage) };
     const node = await startNode({ ...options, ...metered });
@@ -101,6 +106,11 @@ export class BenchNode extends Participant implements AsyncDisposable {
   /** Returns the resources that the node has used since its start, or `undefined` if it has no meter. */
   usage(): NodeUsage | undefined {
     return this.#meter?.usage(this.#node.committed);
+  }
+
+  /** Reads the metrics of a `measured` node. */
+  async scrape(): Promise<void> {
+    await (this.#node as CountingNode & StartedNode<{ metrics: true }>).metrics.registry.metrics();
   }
 
   async mix({ ms, pinged, ...paces }: Mix): Promise<MixResult> {

@@ -19,6 +19,8 @@ export interface BenchOptions {
   readonly handOver: boolean;
   /** If true, measures linearizable reads while the leader appends. */
   readonly reads: boolean;
+  /** If true, measures what metrics cost. */
+  readonly metrics: boolean;
   /** If set, compares this library with its peers and with the floor. */
   readonly peers: CompareOptions | undefined;
   /** If set, measures nothing, and writes the report in this file into `docs/performance.md`. */
@@ -26,7 +28,7 @@ export interface BenchOptions {
 }
 
 const known =
-  '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, ' +
+  '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, ' +
   '--peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
@@ -45,6 +47,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         all: { type: 'boolean', default: false },
         idle: { type: 'boolean', default: false },
         reads: { type: 'boolean', default: false },
+        metrics: { type: 'boolean', default: false },
         page: { type: 'string' },
         ...compareFlags,
       },
@@ -71,6 +74,8 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       throw new Error('--hand-over can be combined only with --bus and --scale: leave out the other options');
     if (reads && (all || raw || idle))
       throw new Error('--reads cannot be combined with --raw, --all or --idle: pass only one of them');
+    if (values.metrics && (all || raw || idle || reads || handOver))
+      throw new Error('--metrics cannot be combined with another kind of measurement: pass only one of them');
     const clients = values.bus === undefined || name === undefined ? busNames : [name];
     return {
       bus,
@@ -82,6 +87,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       idle,
       handOver,
       reads,
+      metrics: values.metrics,
       peers,
       page: values.page,
     };

@@ -15,11 +15,11 @@ import { Durations } from './durations.ts';
 import { type Samples, single } from './families.ts';
 import { Tally } from './tally.ts';
 
+const settled = Promise.resolve();
 const expectedCodes = ['PAXAKOS_ABORTED', 'PAXAKOS_LOST', 'PAXAKOS_NO_QUORUM', 'PAXAKOS_OVERLOADED'];
 
 /** Times the appends that pass it. It is a route, because a wrapper of `aroundAppend` costs several promises for each append. */
 export class AppendMeter implements Route {
-  readonly clock: Clock;
   readonly durations: Durations = new Durations();
   readonly failures: Tally = new Tally('code', expectedCodes);
   /** The start of each append that has failed an attempt. */
@@ -29,15 +29,29 @@ export class AppendMeter implements Route {
   bytes = 0;
   /** False until `metrics` is installed, which a flag may prevent. */
   isOn = false;
+  readonly #clock: Clock;
   #next!: Route;
+  #now: number | undefined;
 
   constructor({ aroundRoute, clock }: DecorationHost) {
-    this.clock = clock;
+    this.#clock = clock;
     aroundRoute((next) => {
       this.#next = next;
       return this;
     });
   }
+
+  /** Appends begin and end in bursts. A burst shares one reading of the clock, which costs more than the rest of the measurement. */
+  now(): number {
+    if (this.#now !== undefined) return this.#now;
+    void settled.then(this.#forgetTime);
+    this.#now = this.#clock.now();
+    return this.#now;
+  }
+
+  readonly #forgetTime = (): void => {
+    this.#now = undefined;
+  };
 
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
     if (!this.isOn) return this.#next.begin(append, listener);
@@ -76,7 +90,7 @@ class TimedAttempt implements Attempt, AttemptListener {
     this.#meter = meter;
     this.#append = append;
     this.#listener = listener;
-    this.#startedAt = (append.attempts === 0 ? undefined : meter.retried.get(append)) ?? meter.clock.now();
+    this.#startedAt = (append.attempts === 0 ? undefined : meter.retried.get(append)) ?? meter.now();
     this.#bytes = append.entry.bytes.length;
     meter.count += 1;
     meter.bytes += this.#bytes;
@@ -115,7 +129,7 @@ class TimedAttempt implements Attempt, AttemptListener {
   }
 
   #noteSuccess(): void {
-    if (this.#close()) this.#meter.durations.add(this.#meter.clock.now() - this.#startedAt);
+    if (this.#close()) this.#meter.durations.add(this.#meter.now() - this.#startedAt);
   }
 
   /** Returns false if the attempt had already ended. */
