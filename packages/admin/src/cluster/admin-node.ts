@@ -1,5 +1,5 @@
 import type { ManagedLocks } from '@paxakos/coordination';
-import type { AnyLogEntry, DecorationHost, Health, Need } from '@paxakos/core/contracts';
+import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import type { Schedules } from '@paxakos/schedules';
@@ -129,19 +129,15 @@ export class AdminNode {
 
   async #survey(waitMs: number): Promise<Survey> {
     const { node, openRounds } = this.host;
-    const peers = node.members.all.filter(({ id }) => id !== node.id);
-    const enough = new AbortController();
     const reports = new Map<string, NodeStatus>();
-    const asked = new Map(
-      peers.map((peer) => [
-        peer.id,
-        this.link.status(peer, 2 * answerMs, enough.signal).then((report) => report && reports.set(peer.id, report)),
-      ]),
-    );
+    const ask = async (peer: NodeInfo): Promise<void> => {
+      const report = await this.link.status(peer, 2 * answerMs);
+      if (report !== undefined) reports.set(peer.id, report);
+    };
+    const asking = Promise.all(node.members.all.filter(({ id }) => id !== node.id).map(ask));
     const health = await node.health({ waitMs, progress: true });
-    await Promise.all(health.members.flatMap(({ hasAnswered, id }) => (hasAnswered ? (asked.get(id) ?? []) : [])));
-    enough.abort();
-    const findings: Findings = { own: this.#statusOf(health), health, reports, members: node.members.all };
+    await asking;
+    const findings: Findings = { own: this.#statusOf(health), health, reports, members: node.members.all, waitMs };
     return new Survey(findings, openRounds(), node.committed);
   }
 

@@ -25,7 +25,7 @@ export class MemberLink {
   readonly #host: DecorationHost;
   readonly #channel: Channel;
   readonly #services: LinkServices;
-  readonly #open = new Map<string, { readonly peer: NodeId; end(answer?: unknown): void }>();
+  readonly #open = new Map<string, { readonly peer: NodeId; end(this: void, answer?: unknown): void }>();
   #transfers: readonly string[] = [];
   #served = 0;
 
@@ -39,8 +39,8 @@ export class MemberLink {
     });
   }
 
-  async status(peer: NodeInfo, waitMs: number, signal: AbortSignal): Promise<NodeStatus | undefined> {
-    const answer = await this.#ask(peer, { ask: 'status' }, waitMs, signal);
+  async status(peer: NodeInfo, waitMs: number): Promise<NodeStatus | undefined> {
+    const answer = await this.#ask(peer, { ask: 'status' }, waitMs);
     return isStatus(answer) ? answer : undefined;
   }
 
@@ -55,9 +55,9 @@ export class MemberLink {
     return isProblem(answer) ? answer : undefined;
   }
 
-  #ask(peer: NodeInfo, request: Plain, waitMs: number, signal: AbortSignal): Promise<unknown> {
+  #ask(peer: NodeInfo, request: Plain, waitMs: number, signal?: AbortSignal): Promise<unknown> {
     return new Promise((resolve) => {
-      if (this.#host.signal.aborted || signal.aborted) return resolve(undefined);
+      if (this.#host.signal.aborted || signal?.aborted) return resolve(undefined);
       const id = randomId(this.#host.random);
       const end = (answer?: unknown): void => {
         this.#open.delete(id);

@@ -8,11 +8,25 @@ export interface Findings {
   /** The members that run `admin` report their own status. */
   readonly reports: ReadonlyMap<NodeId, NodeStatus>;
   readonly members: readonly Member[];
+  /** The time for which `health` has waited for a member that did not answer, in milliseconds. */
+  readonly waitMs: number;
 }
 
 type Seen = Omit<MemberStatus, 'canStop' | 'role'> & { readonly isLearner: boolean };
 
 const stopping: Problem = { code: 'stopping', message: 'this node is stopping', remedy: 'wait until it runs again' };
+
+const notVoting: Problem = {
+  code: 'notVoting',
+  message: 'this node does not vote, because it is new or has lost its disk',
+  remedy: 'wait until it has joined; only if most disks are lost for good, force it to vote',
+};
+
+function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly Problem[] {
+  if (report === undefined) return [];
+  const isJoining = isVoter && !report.isVoting && report.clusterId !== null && report.status !== 'failed';
+  return [...report.problems, ...(isJoining ? [notVoting] : []), ...(report.isStopping ? [stopping] : [])];
+}
 
 /** The condition of all members at one moment, and the conclusions from it. */
 export class Survey {
@@ -104,10 +118,13 @@ export class Survey {
   }
 
   #see({ id, address, votes }: Member, windowRounds: number): Seen {
-    const { health, own } = this.#findings;
+    const { health, own, waitMs } = this.#findings;
     const peer = health.members.find((member) => member.id === id);
     const report = this.#reportOf(id);
-    const isReachable = report !== undefined || peer?.hasAnswered === true;
+    // A member that has lost its disk does not answer the check, but sends other messages.
+    const isHeard =
+      peer !== undefined && (peer.hasAnswered || (own.clusterId !== null && peer.silentMs < 0.9 * waitMs));
+    const isReachable = report !== undefined || isHeard;
     const appliedRound = report?.appliedRound ?? (isReachable ? (peer?.committed ?? null) : null);
     const behind = appliedRound === null ? null : Math.max(0, own.appliedRound + own.lagRounds - appliedRound);
     const lagRounds = report?.lagRounds ?? behind;
@@ -123,9 +140,7 @@ export class Survey {
       appliedRound,
       lagRounds,
       silentMs: Math.round(peer?.silentMs ?? 0),
-      problems: isReachable
-        ? [...(report?.problems ?? []), ...(report?.isStopping ? [stopping] : [])]
-        : [this.#absence(id, peer)],
+      problems: isReachable ? problemsOf(report, votes !== false) : [this.#absence(id, peer)],
     };
   }
 

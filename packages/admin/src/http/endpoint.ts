@@ -54,12 +54,14 @@ export class Endpoint {
       this.#count(route.isStream ? 'streams' : hasToken ? 'requests with the token' : `${route.path} requests`, limit);
       limit.allow(bodyMsMax, 'none');
       const body = route.method === 'POST' ? await readBody(request, limit.signal) : {};
-      const fields = new Fields({ ...Object.fromEntries(new URLSearchParams(query)), ...body }, route.fields ?? []);
+      const values = { ...Object.fromEntries(new URLSearchParams(query)), ...body };
+      // Browsers and monitors add fields of their own, such as `verbose`.
+      const fields = new Fields(values, route.access === 'open' ? Object.keys(values) : (route.fields ?? []));
       const timeoutMs = fields.integer('timeoutMs', 1, timeoutMsMax) ?? route.timeoutMs;
       limit.allow(timeoutMs ?? (route.isStream ? undefined : 10_000), route.method === 'POST' ? 'unknown' : undefined);
       const acceptsJson = request.headers.accept?.includes('application/json') === true;
       const answer = await route.answer(this.#callOf({ fields, hasToken, acceptsJson, signal: limit.signal, reply }));
-      if (answer !== undefined) return reply.json(200, answer);
+      if (answer) return reply.json(200, answer);
       limit.signal.throwIfAborted();
       reply.end();
     } catch (error) {

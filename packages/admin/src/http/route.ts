@@ -27,5 +27,5 @@ export interface Route {
   /** A stream has no time limit by default, and counts towards a limit of its own. */
   readonly isStream?: boolean;
   /** Resolves to the JSON answer, or to nothing if it has used `reply`. */
-  answer(call: Call): Promise<object | undefined> | object | undefined;
+  answer(call: Call): unknown;
 }

@@ -21,7 +21,8 @@ const html = `<!doctype html>
 <section id="locks" hidden></section>
 <section id="elections" hidden></section>
 <section id="schedules" hidden></section>
-<div class="pair"><section id="presence" hidden></section><section id="recent" hidden></section></div>
+<section id="presence" hidden></section>
+<section id="recent" hidden></section>
 </main>
 <form id="login" hidden>
 <label for="token" class="soft">Values appear only with the admin token.</label><span id="wrong" hidden></span>
@@ -49,7 +50,6 @@ export function pageRoute(): Route {
     method: 'GET',
     path: '/',
     access: 'open',
-    answer: ({ reply }) =>
-      void reply.text(200, 'text/html; charset=utf-8', html, { 'content-security-policy': policy }),
+    answer: ({ reply }) => reply.text(200, 'text/html; charset=utf-8', html, { 'content-security-policy': policy }),
   };
 }

@@ -37,11 +37,15 @@ function span(ms) {
   return Math.max(0, Math.floor(ms / size)) + '\u00a0' + unit;
 }
 const timeOf = (iso) => (Date.parse(iso) > Date.now() ? 'in ' + span(Date.parse(iso) - Date.now() + 999) : span(Date.now() - Date.parse(iso)) + ' ago');
+function interval(ms) {
+  const [unit, size] = [['h', 36e5], ['min', 6e4], ['s', 1e3]].find(([, each]) => ms % each === 0) ?? ['ms', 1];
+  return 'every ' + number(ms / size) + '\u00a0' + unit;
+}
 const valueOf = (value) => value !== undefined && [' ', h('code.soft', JSON.stringify(value))];
 const some = (items, total, show) => [
   items.slice(0, 5).map((item) => h('div', show(item))),
   total > 5 && h('div.soft', 'and ' + number(total - 5) + ' more'),
-  total === 0 && soft('none'),
+  total === 0 && h('span.none', 'none'),
 ];
 function table(labels, rows) {
   const cell = (content, at) => {
@@ -102,7 +106,7 @@ function showProblems({ cluster, recentProblems }) {
   );
   fill('problems', '', rows.length > 0 && [h('div.title', h('h2', 'Problems')), rows]);
   const recent = recentProblems.map(({ agoMs, code, level, message }) =>
-    problemRow(chip(span(agoMs) + ' ago', level === 'error' ? 'bad' : code.endsWith('Ended') ? 'good' : 'warn'), message),
+    problemRow(chip(span(agoMs) + ' ago', level === 'error' ? 'bad' : code.endsWith('Ended') ? 'good' : 'warn'), ...message.split(/\. (?=[A-Z])(.*)/)),
   );
   fill('recent', '', h('div.title', h('h2', 'Recent problems of ' + cluster.node)), recent.length > 0 ? recent : h('p.empty', 'None since it started.'));
 }
@@ -115,8 +119,8 @@ const claim = ({ ageMs, isRevoked, label, node, token, value }) => [
 const lockRow = ({ holders, name, waiterCount, waiters }) => [name, some(holders, holders.length, claim), some(waiters, waiterCount, claim)];
 const scheduleRow = ({ counts, expression, last, name, nextAt, running, timeZone }) => [
   [name, running.map(({ node }) => [' ', chip('running', 'lead'), soft(' on ' + node)])],
-  typeof expression === 'number' ? 'every ' + (expression < 2000 ? expression + ' ms' : span(expression)) : [h('code', expression), soft(' ' + timeZone)],
-  nextAt === null ? soft('never') : timeOf(nextAt),
+  typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(' ' + timeZone)],
+  nextAt === null ? soft('never') : [Date.parse(nextAt) <= Date.now() && 'due ', timeOf(nextAt)],
   last === null ? soft('none') : [chip(last.outcome, last.outcome === 'succeeded' ? 'good' : 'bad'), soft(' ' + timeOf(last.startedAt)), last.error && h('div.soft', last.error)],
   Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || soft('none'),
 ];

@@ -17,14 +17,14 @@ export const pageStyle: string = `
 [hidden] { display: none !important; }
 body {
   margin: 0 auto; max-width: 1160px; padding: 20px 24px 40px; background: var(--page); color: var(--text);
-  font: 14px/1.45 system-ui, -apple-system, 'Segoe UI', Roboto, 'Liberation Sans', sans-serif;
+  font: 14px/1.45 -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Liberation Sans', 'DejaVu Sans', sans-serif;
   font-variant-numeric: tabular-nums; overflow-wrap: anywhere;
 }
 h1, h2, p { margin: 0; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 12px; margin-bottom: 16px; }
 h1 { font-size: 20px; letter-spacing: -0.02em; }
 #live { margin-left: auto; }
-.soft, .empty, th, dt, footer { color: var(--soft); }
+.soft, .none, .empty, th, dt { color: var(--soft); }
 .good { --tone: var(--good); --back: var(--good-back); }
 .warn { --tone: var(--warn); --back: var(--warn-back); }
 .bad { --tone: var(--bad); --back: var(--bad-back); }
@@ -33,9 +33,7 @@ h1 { font-size: 20px; letter-spacing: -0.02em; }
   display: inline-block; padding: 1px 9px; border-radius: 99px; font-size: 12px; font-weight: 600; white-space: nowrap;
   color: var(--tone, var(--soft)); background: var(--back, var(--chip));
 }
-main, .pair { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
-.pair { grid-template-columns: repeat(auto-fit, minmax(min(420px, 100%), 1fr)); }
-.pair:not(:has(section:not([hidden]))) { display: none; }
+main { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
 section, form { background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
 #notice { margin-bottom: 16px; padding: 12px 18px; border-radius: 12px; color: var(--tone); background: var(--back); font-weight: 600; }
 .old { opacity: 0.6; filter: grayscale(0.8); }
@@ -52,14 +50,20 @@ dt, th { font-size: 12px; font-weight: 500; }
 .title { display: flex; align-items: center; gap: 8px; padding: 13px 18px 9px; }
 .title h2 { font-size: 15px; }
 .empty { padding: 0 18px 14px; }
-table { width: 100%; border-collapse: collapse; }
+table { width: 100%; border-collapse: collapse; table-layout: fixed; }
+th:first-child { width: 24%; }
+#members th:nth-child(2), #schedules th:nth-child(2) { width: 20%; }
+#members th:nth-child(3) { width: 28%; }
+#members th:nth-child(4) { width: 12%; }
+#schedules th:nth-child(4) { width: 22%; }
+#presence th:nth-child(2) { width: 20%; }
 th, td { padding: 8px 9px; text-align: left; vertical-align: baseline; }
 th { padding-block: 0 6px; white-space: nowrap; }
 td, .problem { border-top: 1px solid var(--line); }
 th:first-child, td:first-child { padding-left: 18px; }
 th:last-child, td:last-child { padding-right: 18px; }
-td:first-child { font-weight: 600; max-width: 300px; }
-code { font: 12.5px ui-monospace, 'SF Mono', Menlo, Consolas, 'Liberation Mono', monospace; }
+td:first-child { font-weight: 600; }
+code { font: 12.5px ui-monospace, 'SF Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace; }
 .problem { display: grid; grid-template-columns: 140px minmax(0, 1fr); gap: 4px 12px; padding: 10px 18px; align-items: baseline; }
 .problem .chip { justify-self: start; }
 form { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; margin-top: 16px; padding: 12px 18px; }
@@ -67,11 +71,14 @@ label { flex: 1 1 260px; }
 input, button { font: inherit; padding: 6px 12px; border: 1px solid var(--line); border-radius: 8px; color: inherit; background: var(--page); }
 input { flex: 1 1 160px; min-width: 0; }
 button { color: var(--lead); background: var(--lead-back); font-weight: 600; cursor: pointer; }
-@media (max-width: 720px) {
+@media (max-width: 860px) {
   body { padding: 14px 12px 28px; }
-  thead { display: none; }
+  #where { order: 1; flex-basis: 100%; }
+  #verdict h2 { font-size: 18px; }
+  table, tbody { display: block; }
+  thead, td:has(> .none) { display: none; }
   tr { display: grid; grid-template-columns: repeat(6, minmax(0, 1fr)); gap: 6px 12px; padding: 10px 18px; border-top: 1px solid var(--line); }
-  td, td:first-child, td:last-child { grid-column: 1 / -1; padding: 0; border: 0; max-width: none; }
+  td, td:first-child, td:last-child { grid-column: 1 / -1; padding: 0; border: 0; }
   td:not(:first-child)::before { content: attr(data-label); display: block; font-size: 12px; color: var(--soft); }
   #members td { grid-column: span 2; }
   #members td::before { content: none; }

@@ -19,12 +19,12 @@ async function send({ node, reply, signal }: Call): Promise<void> {
 
 export function backupRoute(): Route {
   let running = 0;
-  const answer = async (call: Call): Promise<undefined> => {
+  const answer = async (call: Call): Promise<void> => {
     if (running >= backupsMax)
       throw new Refusal('PAXAKOS_ADMIN_BUSY', `${backupsMax} backups are in progress`, 'wait, or ask another member');
     running += 1;
     try {
-      return void (await send(call));
+      await send(call);
     } finally {
       running -= 1;
     }

@@ -53,7 +53,7 @@ class Hold {
 const lost = (problem: string): Refusal =>
   new Refusal('PAXAKOS_LEASE_LOST', problem, 'end the work that the lock protects, and renew a hold more often');
 
-async function hold(call: Call, holds: Map<string, Hold>): Promise<undefined> {
+async function hold(call: Call, holds: Map<string, Hold>): Promise<void> {
   const { fields, node, reply, signal } = call;
   const [locks, name] = [node.use('locks'), fields.text('name')];
   const ttlMs = fields.integer('ttlMs', 100, 60_000) ?? 10_000;
@@ -84,12 +84,13 @@ async function hold(call: Call, holds: Map<string, Hold>): Promise<undefined> {
   });
   const unwatch = whenAborted(node.host.signal, () => void held.end());
   holds.set(id, held);
-  if (signal.aborted) return void held.end();
+  if (signal.aborted) return held.end();
   send({ type: 'held', hold: id, token: lock.token });
   await new Promise<void>((resolve) => {
-    for (const each of [signal, lock.signal]) each.aborted ? resolve() : whenAborted(each, resolve);
+    if (lock.signal.aborted) resolve();
+    for (const each of [signal, lock.signal]) whenAborted(each, resolve);
   });
-  if (held.isReleased) return void send({ type: 'released' });
+  if (held.isReleased) return send({ type: 'released' });
   throw holds.has(id) ? lock.signal.reason : lost(`the hold of ${showText(name)} was not renewed within ${ttlMs} ms`);
 }
 

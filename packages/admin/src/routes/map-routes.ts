@@ -36,7 +36,7 @@ async function list(call: Call): Promise<MapListAnswer> {
   return { items: items.slice(0, limit), hasMore: items.length > limit, isStale: call.fields.flag('stale') };
 }
 
-async function watch(call: Call): Promise<undefined> {
+async function watch(call: Call): Promise<void> {
   const { fields, reply, signal } = call;
   if (fields.any('key') !== undefined && fields.any('prefix') !== undefined)
     throw new InvalidError('prefix', fields.any('prefix'), 'pass either key or prefix');
@@ -45,7 +45,6 @@ async function watch(call: Call): Promise<undefined> {
   const changes = mapIn(call).watch(keys, { signal, ...(after !== undefined && { after }) });
   keepAlive(call);
   for await (const change of changes) await reply.line({ type: 'change', ...change } satisfies WatchLine);
-  return undefined;
 }
 
 async function set(call: Call): Promise<MapSetAnswer> {

@@ -34,7 +34,7 @@ async function readiness(call: Call): Promise<Failures> {
   } satisfies Record<(typeof readyChecks)[number], string | false>;
 }
 
-function report({ acceptsJson, reply }: Call, failures: Failures, excluded: readonly string[] = []): undefined {
+function report({ acceptsJson, reply }: Call, failures: Failures, excluded: readonly string[] = []): void {
   const checks = Object.entries(failures)
     .filter(([name]) => !excluded.includes(name))
     .map(([name, message]) => (message === false ? { name, isOk: true } : { name, isOk: false, message }));
@@ -45,7 +45,6 @@ function report({ acceptsJson, reply }: Call, failures: Failures, excluded: read
   );
   if (acceptsJson) reply.json(status, answer);
   else reply.text(status, 'text/plain; charset=utf-8', lines.join(''));
-  return undefined;
 }
 
 export const probeRoutes: readonly Route[] = [
@@ -57,7 +56,7 @@ export const probeRoutes: readonly Route[] = [
     access: 'open',
     async answer({ node, reply }) {
       const { registry } = node.use('metrics');
-      return void reply.text(200, registry.contentType, await registry.metrics());
+      reply.text(200, registry.contentType, await registry.metrics());
     },
   },
   {

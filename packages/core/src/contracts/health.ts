@@ -15,9 +15,9 @@ export interface HealthOptions {
 /** Another member, as this node sees it. */
 export interface MemberHealth {
   readonly id: NodeId;
-  /** True if the member has answered this check. */
+  /** True if the member has answered this check under its incarnation in the log. */
   readonly hasAnswered: boolean;
-  /** True if it has answered under the incarnation whose vote counts in the next round. */
+  /** True if it has answered, and its vote counts in the next round. */
   readonly isVoting?: boolean;
   /** The member has last said that it knows every entry up to this round. */
   readonly committed?: RoundNum;

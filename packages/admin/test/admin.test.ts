@@ -1,0 +1,48 @@
+// Goal: the decoration checks its options, and works inside the server of an application. Method: real HTTP servers on loopback.
+import { text } from 'node:stream/consumers';
+import test from 'ava';
+import { admin } from '../src/index.ts';
+import { ask, serve, startAlone, token } from './admin-cluster.ts';
+
+test('options: a mistake is refused at once, and no message shows the token', (t) => {
+  const mistakes: [unknown, RegExp][] = [
+    [true, /^admin is true: pass an object/],
+    [{ port: '9100' }, /^admin\.port is "9100": pass an integer from 0 to 65,535/],
+    [{ port: 65_536 }, /^admin\.port is 65536/],
+    [{ port: 0, host: '0.0.0.0' }, /^admin\.host is "0\.0\.0\.0": .* set admin\.token too/],
+    [{ port: 0, host: '::', token: undefined }, /set admin\.token too/],
+    [{ port: 0, host: '127.0.0.1.example' }, /set admin\.token too/],
+    [{ port: 0, host: '', token }, /^admin\.host is ""/],
+    [{ port: 0, host: 'localhost:1' }, /without a scheme or a port/],
+    [{ host: 'localhost' }, /set admin\.port too/],
+    [{ token: ' ' }, /^admin\.token is empty/],
+    [{ token: `${token}\u00e4` }, /^admin\.token cannot be a header/],
+    [{ tokn: token }, /^admin\.tokn does not exist: the options are port, host, token/],
+    [{ allowedHosts: 'ops' }, /^admin\.allowedHosts is "ops"/],
+    [{ allowedHosts: ['*'] }, /^admin\.allowedHosts\[0\] is "\*"/],
+    [{ basePath: 'ops' }, /^admin\.basePath is "ops"/],
+  ];
+  for (const [options, message] of mistakes)
+    t.false(t.throws(() => admin(options as never), { code: 'PAXAKOS_INVALID', message }).message.includes(token));
+});
+
+test('handler: serves the routes below basePath, and leaves other paths to the application', async (t) => {
+  const node = await startAlone(t, { basePath: '/ops/', token: `${token}\n` });
+  t.is(node.admin.url, undefined);
+  const url = await serve(t, (request, response) => node.admin.handler(request, response, () => response.end('app')));
+  t.is((await ask(url, '/ops/api/map/get?map=config&key=k')).status, 200);
+  for (const path of ['/ops', '/ops/']) t.regex((await ask(url, path)).text, /^<!doctype html>/);
+  for (const path of ['/opsx', '/livez']) t.is((await ask(url, path)).text, 'app');
+  await node.stop();
+  t.like(await ask(url, '/ops/api/status'), { status: 503, json: { code: 'PAXAKOS_STOPPED' } });
+  t.like(await ask(url, '/ops/livez'), { status: 503, text: '[-] running: the node has stopped\n' });
+});
+
+test('handler: takes the body from a parser of the application', async (t) => {
+  const node = await startAlone(t, { token });
+  const url = await serve(t, (request, response) => {
+    void text(request).then((body) => node.admin.handler(Object.assign(request, { body: JSON.parse(body) }), response));
+  });
+  t.is((await ask(url, '/api/map/set', { map: 'config', key: 'key', value: 1 })).status, 200);
+  t.is((await node.maps.config.get('key'))?.value, 1);
+});

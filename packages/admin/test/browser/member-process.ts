@@ -1,0 +1,23 @@
+// A member over Unix sockets, with one lock, election, schedule and group each. It sends the URL of its endpoint to its parent.
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { tcpTransport } from '@paxakos/transport-tcp';
+import { startMember, token } from '../admin-cluster.ts';
+
+const [id = '', folder = '', name = ''] = process.argv.slice(2);
+const members = ['a', 'b', 'c'].map((each) => ({ id: each, address: `unix://${join(folder, each)}` }));
+const node = await startMember({ id, members, transport: tcpTransport() }, { port: 0, token });
+process.on('disconnect', () => process.exit());
+process.send?.(node.admin.url);
+
+const ignore = (): void => {};
+// A process that a busy machine has starved loses its lock, and must line up again.
+async function keep(): Promise<void> {
+  for (;;) await once((await node.locks.take(name, { label: `<b>${id}</b>` })).signal, 'abort');
+}
+keep().catch(ignore);
+node.locks.take(`invoices/${id}`).catch(ignore);
+node.elections.run('billing', ({ signal }) => once(signal, 'abort'), { value: { port: 8080 } }).catch(ignore);
+node.schedules.run('send-digest', 1_000, ignore).catch(ignore);
+node.schedules.run('nightly-report', '0 3 * * *', ignore).catch(ignore);
+node.presence.join('api', '<i>a value</i>').catch(ignore);

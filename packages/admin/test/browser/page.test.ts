@@ -1,0 +1,105 @@
+// Goal: the status page follows its cluster, and shows names as text. Method: headless Chromium watches three real processes, which the
+// test kills one by one. `SCREENSHOTS=FOLDER` also saves pictures.
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { launchBrowser, openPage, type Page } from '@paxakos/browser';
+import { dataFolder, livenessMs } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { answerWith, serve, startAlone, token } from '../admin-cluster.ts';
+
+const name = '<script>document.title="broken"</script><img src=x>';
+const browser = await launchBrowser();
+test.after.always(() => browser.close());
+
+async function startProcess(t: ExecutionContext, id: string, folder: string) {
+  const child = fork(new URL('member-process.js', import.meta.url), [id, folder, name]);
+  const kill = () => void child.kill('SIGKILL');
+  t.teardown(kill);
+  const [url] = (await once(child, 'message')) as [string];
+  return { id, url, kill };
+}
+
+const see = (page: Page, selector: string, hasText: string | RegExp) =>
+  page.locator(selector, { hasText }).first().waitFor({ timeout: livenessMs });
+
+async function saveScreenshots(page: Page, scene: string) {
+  const folder = process.env.SCREENSHOTS;
+  if (folder === undefined) return;
+  for (const width of [390, 1_200])
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.setViewportSize({ width, height: 700 });
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: join(folder, `${scene}-${width}-${colorScheme}.png`), fullPage: true });
+    }
+}
+
+test('page: follows a failover, a lost majority and the death of its own node', async (t) => {
+  const folder = dataFolder(t);
+  const start = (id: string) => startProcess(t, id, folder);
+  const [own, first, other] = await Promise.all([start('a'), start('b'), start('c')]);
+  const { page, problems } = await openPage(browser, own.url, { viewport: { width: 360, height: 700 } });
+  await see(page, '#verdict', 'Can lose 1 more member');
+  await see(page, '#locks tr', /^<script>document\.title="broken"<\/script><img src=x>(<b>[abc]<\/b>.*){3}/);
+  await see(page, '#elections tr', 'billing');
+  await see(page, '#schedules tr', /send-digest.*succeeded/);
+  await see(page, '#presence tr', 'api3abc');
+  t.is(await page.locator('main script, main img, main b').count(), 0);
+  t.true(
+    await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
+    'a narrow page does not scroll sideways',
+  );
+  t.notRegex((await page.textContent('main')) ?? '', /a value|8080/);
+  await page.fill('#token', token);
+  await page.click('button');
+  await see(page, '#presence', '"<i>a value</i>"');
+  await saveScreenshots(page, 'healthy');
+
+  while (!(await page.locator('#members tr', { hasText: 'b leader' }).isVisible())) {
+    await answerWith(own.url, '/api/leader/transfer', ({ leader }) => leader === 'b', { to: 'b' });
+    await page.waitForResponse(/overview$/);
+  }
+  first.kill();
+  await see(page, '#members tr', new RegExp(`^(${own.id}|${other.id}) leader`));
+  await see(page, '#members tr', `${first.id} unreachable`);
+  await see(page, '#verdict', 'Can lose 0 more members');
+  await see(page, '#problems', 'Start the missing members');
+  await saveScreenshots(page, 'failover');
+
+  other.kill();
+  await see(page, '#verdict', 'No majority');
+  await see(page, '#locks', 'may be stale');
+  await saveScreenshots(page, 'outage');
+  t.deepEqual(problems, []);
+
+  own.kill();
+  await see(page, '#notice', /This node does not answer.*What you see is \d+\ss old/);
+  await saveScreenshots(page, 'silent');
+});
+
+test('page: works below a prefix, asks another machine for the token, and notices a silent node', async (t) => {
+  const node = await startAlone(t, { token });
+  let isSilent = false;
+  const url = await serve(t, (request, response) => {
+    if (isSilent) return;
+    request.headers['x-forwarded-for'] = '192.0.2.1';
+    if (!request.url?.startsWith('/ops')) return void response.writeHead(404).end();
+    node.admin.handler(Object.assign(request, { url: request.url.slice('/ops'.length) || '/' }), response);
+  });
+  const { page } = await openPage(browser, `${url}/ops`);
+  await see(page, '#notice', 'Enter the admin token');
+  await page.fill('#token', 'wrong');
+  await page.click('button');
+  await see(page, '#wrong', 'wrong token');
+  t.is((await page.textContent('main'))?.trim(), '');
+  await saveScreenshots(page, 'locked');
+  await page.fill('#token', token);
+  await page.click('button');
+  await see(page, '#members tr', 'a leader');
+  await node.eject(new Error('a drill'));
+  await see(page, '#recent', /discarded its state.*a drill.*fetches the state of another member/);
+  isSilent = true;
+  await see(page, '#notice', 'This node does not answer');
+  isSilent = false;
+  await see(page, '#live', 'live');
+});

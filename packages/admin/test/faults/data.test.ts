@@ -1,0 +1,158 @@
+// Goal: the routes for locks, maps, schedules and backups do what the node's own calls do. Method: HTTP requests to one node.
+import { coordinated, maps } from '@paxakos/coordination';
+import { createNode } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { until } from '@paxakos/testing';
+import test from 'ava';
+import { answerWith, ask, open, serve, startAlone, stream, token } from '../admin-cluster.ts';
+
+const namesOf = (items: readonly { name: string }[]) => items.map(({ name }) => name);
+
+test('maps: set, get, list, delete and watch, with conditions and pages', async (t) => {
+  const node = await startAlone(t);
+  const [map, key] = ['config', '../a b?&\n'];
+  const watch = await stream(node, '/api/map/watch?map=config&prefix=..');
+  const { version } = (await ask(node, '/api/map/set', { map, key, value: { n: null }, if: 'absent' })).json;
+  t.deepEqual(await watch.next(), { type: 'change', key, value: { n: null }, version });
+  t.like((await ask(node, `/api/map/get?${new URLSearchParams({ map, key })}`)).json, {
+    item: { version },
+    isStale: false,
+  });
+  t.like(await ask(node, '/api/map/set', { map, key, value: 2, if: 'absent' }), {
+    status: 409,
+    json: { code: 'PAXAKOS_MAP_CONFLICT' },
+  });
+  await node.maps.config.set('z', new Uint8Array([1, 2]));
+  t.like((await ask(node, '/api/map/list?map=config&limit=1')).json, { items: [{ key }], hasMore: true });
+  t.like((await ask(node, '/api/map/list?map=config&after=a')).json, {
+    items: [{ value: { $bytes: 'AQI=' } }],
+    hasMore: false,
+  });
+  t.is((await ask(node, '/api/map/delete', { map, key, if: version })).status, 200);
+  t.deepEqual(await watch.next(), { type: 'change', key, version: version + 2 });
+  await node.stop();
+  t.like(await watch.next(), { type: 'error', code: 'PAXAKOS_STOPPED' });
+});
+
+test('requests: a mistake gets its status, a message that names it, and a remedy', async (t) => {
+  const node = await startAlone(t);
+  const mistakes: [string, unknown, number, RegExp][] = [
+    ['/nowhere', undefined, 404, /"\/nowhere"/],
+    ['/api/map/set', undefined, 405, /does not take GET/],
+    ['/api/map/set', '{', 400, /no JSON object/],
+    ['/api/map/set', '[]', 400, /no JSON object/],
+    ['/api/map/set', { map: 'config', key: 'k' }, 400, /undefined/],
+    ['/api/map/set', { map: 'config', key: 'k', value: 1, ttl: 5 }, 400, /request\.ttl/],
+    ['/api/map/get?map=constructor&key=k', undefined, 404, /no map "constructor"/],
+    ['/api/map/get?map=transaction&key=k', undefined, 404, /no map/],
+    ['/api/locks?limit=1e3', undefined, 400, /limit is "1e3"/],
+    ['/api/locks/hold', { name: '' }, 400, /name/],
+    ['/api/locks/hold', { name: 'x', waitMs: 'soon' }, 400, /waitMs/],
+    ['/api/members/add', {}, 400, /member/],
+    ['/api/members/remove', { id: 'a', force: 'yes' }, 400, /force/],
+    ['/api/members/remove', { id: 'a' }, 409, /no voter would remain/],
+    ['/api/schedules/trigger', { name: 'none' }, 400, /no such schedule/],
+    ['/readyz?exclude=started', undefined, 400, /exclude/],
+  ];
+  for (const [path, body, status, message] of mistakes) {
+    const answer = await ask(node, path, body);
+    t.is(answer.status, status, answer.text);
+    t.regex(answer.json.message, message);
+    t.truthy(answer.json.remedy);
+  }
+});
+
+test('hold: waits in line, and keeps the lock until its release, even if the connection breaks', async (t) => {
+  const node = await startAlone(t);
+  const first = await node.locks.take('job');
+  const held = await stream(node, '/api/locks/hold', { name: 'job', ttlMs: 60_000, label: 'shell' });
+  t.is((await held.next()).type, 'waiting');
+  const late = await stream(node, '/api/locks/hold', { name: 'job', timeoutMs: 1 });
+  const lines = [await late.next(), await late.next()];
+  t.true(lines.some((line) => line?.code === 'PAXAKOS_ADMIN_TIMEOUT'));
+  await first.release();
+  const { hold, token } = await held.next();
+  t.true(token > first.token);
+  held.close();
+  await ask(node, '/api/status');
+  const { validMs } = (await ask(node, '/api/locks/renew', { hold })).json;
+  t.true(validMs > 0 && validMs < 10_000, "the node's own lease limits the promise");
+  t.like(await node.locks.list(), [{ holders: [{ label: 'shell', token }], waiterCount: 0 }]);
+  await ask(node, '/api/locks/release', { hold });
+  t.deepEqual(await node.locks.list(), []);
+});
+
+test('hold: a caller that falls silent loses the lock after ttlMs', async (t) => {
+  const node = await startAlone(t);
+  const held = await stream(node, '/api/locks/hold', { name: 'job', ttlMs: 100 });
+  const { hold } = await held.next();
+  await node.locks.take('job');
+  t.like(await held.next(), { type: 'error', code: 'PAXAKOS_LEASE_LOST' });
+  t.is((await ask(node, '/api/locks/renew', { hold })).status, 409);
+});
+
+test('revoke: tells the holder, refuses renewals, and hands the lock over only after the release', async (t) => {
+  const node = await startAlone(t);
+  const held = await stream(node, '/api/locks/hold', { name: 'job', ttlMs: 60_000 });
+  const { hold, token } = await held.next();
+  const revoking = ask(node, '/api/locks/revoke', { name: 'job' });
+  t.regex((await held.next()).message, /revoked/);
+  t.is((await ask(node, '/api/locks/renew', { hold })).status, 409);
+  await node.maps.config.set('after', 'a release would be committed by now');
+  t.like(await node.locks.list(), [{ holders: [{ token, isRevoked: true }] }]);
+  await ask(node, '/api/locks/release', { hold });
+  t.like((await revoking).json, { revoked: [{ token }] });
+});
+
+test('overview: separates locks from elections and schedules, and bounds each list', async (t) => {
+  const node = await startAlone(t);
+  const elections = Array.from({ length: 150 }, (_, at) => `election/${at}`);
+  await Promise.all(['a', ...elections, 'z'].map((name) => node.locks.take(name)));
+  await Promise.all(['api', 'web'].map((group) => node.presence.join(group, 1)));
+  let runs = 0;
+  void node.schedules.run('nightly', '0 0 29 2 *', () => void runs++);
+  t.is((await ask(node, '/api/schedules/trigger', { name: 'nightly' })).status, 200);
+  await until('the run', () => runs === 1);
+  const overview = await answerWith(node, '/api/overview', ({ schedules }) => schedules);
+  t.deepEqual(namesOf(overview.locks.locks), ['a', 'z']);
+  t.like(overview, { elections: { hasMore: true }, schedules: { schedules: [{ name: 'nightly' }] } });
+  t.is(overview.elections.elections.length, 100);
+  t.deepEqual(namesOf((await ask(node, '/api/elections?prefix=9&after=97')).json.elections), ['98', '99']);
+  t.like((await ask(node, '/api/presence?after=api')).json, {
+    groups: [{ name: 'web', entries: [{ node: 'a', value: 1 }] }],
+  });
+});
+
+test('backup: founds a new cluster with the same values', async (t) => {
+  const node = await startAlone(t);
+  await node.maps.config.set('key', 'x'.repeat(300_000));
+  const { bytes: snapshot, headers } = await ask(node, '/api/backup');
+  t.true(Number(headers['paxakos-round']) > 0);
+  const transport = memoryNetwork().transport('z');
+  const starting = { as: 'founder', snapshot } as const;
+  const restored = await createNode({ id: 'z', members: ['z'], state: coordinated(), transport, starting })
+    .with(maps({ config: true }))
+    .start();
+  t.teardown(() => restored.stop());
+  t.is((await restored.maps.config.get('key'))?.value, 'x'.repeat(300_000));
+});
+
+test('backup: only two run at once, and one that the node cannot finish does not look complete', async (t) => {
+  const node = await startAlone(t, { token });
+  await node.maps.config.set('key', 1);
+  // The connections take nothing, as those of a stalled reader.
+  const url = await serve(t, (request, response) => {
+    response.write = () => {
+      response.flushHeaders();
+      return false;
+    };
+    node.admin.handler(request, response);
+    unblockers.push(() => response.emit('drain'));
+  });
+  const unblockers: (() => void)[] = [];
+  const stalled = await Promise.all([open(url, '/api/backup'), open(url, '/api/backup')]);
+  t.is((await ask(url, '/api/backup')).status, 429);
+  await node.stop();
+  for (const unblock of unblockers) unblock();
+  await Promise.all(stalled.map((response) => t.throwsAsync(response.toArray(), { code: 'ECONNRESET' })));
+});
