@@ -21,6 +21,7 @@ const election = [
     ],
   ]),
   ...mutantsOf('packages/core/src/protocol/lead/election.ts', [
+    ['H18 each call to step down extends the back-off', '!delayed || isWaiting', '!delayed'],
     [
       'H18 a node bids against the candidate that it has just voted for',
       'if (this.#shared.now >= this.#notBefore) this.#postpone();',

@@ -200,6 +200,16 @@ test('H81: a voter that is full accepts all rounds of the proposal that closes i
   t.truthy(acceptor.acceptedIn(4));
 });
 
+test('H18: repeated calls to step down do not keep a node from bidding', (t) => {
+  const world = World.led('a', { founders: 'abc' });
+  world.crash('a');
+  const stepDown = (): void => world.node('b').feed({ type: 'stepDown' });
+  for (let call = 0; call < 20; call += 1) stepDown();
+  const [key] = world.append('b', 'x2');
+  world.runFor(100);
+  t.is(world.roundOf(key), 2);
+});
+
 test('H57: a request for a round that the peer lacks does not delay the next request', (t) => {
   const world = World.led('a', { founders: 'abc', tuning: { acceptAheadMax: 4 } });
   const fetches = world.watch('b → a: fetch');

@@ -110,9 +110,11 @@ export class Election {
   /** Ends the bid or the mandate. If `delayed` is set, the next bid waits for a random back-off. */
   end(delayed: boolean): void {
     if ((this.mandate?.open.rejecters.size ?? 0) > 0) this.former = this.mandate;
-    this.mandate = undefined;
-    if (!delayed) return;
     const { now, settings } = this.#shared;
+    // If calls without a bid extended the back-off, this node might never bid again.
+    const isWaiting = this.mandate === undefined && now < this.#notBefore;
+    this.mandate = undefined;
+    if (!delayed || isWaiting) return;
     if (now > this.#lostAt + settings.tuning.backoffMsMax * 10) this.#losses = 0;
     this.#lostAt = now;
     this.#postpone();
