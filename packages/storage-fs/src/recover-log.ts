@@ -12,7 +12,7 @@ import { readSyncMark } from './sync-mark.ts';
 import { writeAll } from './write-all.ts';
 
 /** The log that a directory contains. */
-export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segments' | 'spare'> {
+export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segments' | 'spare' | 'tornEnd'> {
   readonly logId: Uint8Array;
   /** The newest snapshot. Its data is checked when it is read. */
   readonly snapshot: SnapshotHeader | undefined;
@@ -48,10 +48,10 @@ export async function recoverLog(files: FileSystem, directory: string, capacityB
       throw error;
     }
   };
-  const { last, retainedFrom, segments, spare } = found;
+  const { last, retainedFrom, segments, spare, tornEnd } = found;
   const { logId } = (segments[0] as Segment).header;
   const isClean = last === undefined || last.frame.kind !== frameKinds.records;
-  return { logId, snapshot, segments, spare, isClean, markedRecords, retainedFrom, repair };
+  return { logId, snapshot, segments, spare, isClean, markedRecords, retainedFrom, tornEnd, repair };
 }
 
 function newLog(files: FileSystem, directory: string, names: readonly string[], capacityBytes: number): RecoveredLog {
@@ -73,6 +73,7 @@ function newLog(files: FileSystem, directory: string, names: readonly string[], 
     isClean: true,
     markedRecords: 0,
     retainedFrom: 1,
+    tornEnd: 0,
   };
 }
 

@@ -7,4 +7,5 @@ export { payloadOf, ticketBytesOf, typeOf } from './entry.ts';
 export { thawState } from './frozen-state.ts';
 export { decodeRecord } from './record.ts';
 export { decodeImage, openSnapshot } from './snapshot.ts';
+export { SectionReader } from './snapshot-sections.ts';
 export { changeOf } from './system-entries.ts';

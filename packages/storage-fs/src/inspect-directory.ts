@@ -1,0 +1,40 @@
+import { StorageError } from '@paxakos/core/contracts';
+import { refuseEarlyFormat } from './early-format.ts';
+import { probeSocket } from './holder-socket.ts';
+import { nodeFileSystem } from './node-file-system.ts';
+import { readRecords } from './read-records.ts';
+import { recoverLog } from './recover-log.ts';
+import { SnapshotStore } from './snapshot-store.ts';
+
+/** The content of a node's directory. Reading it throws a `StorageError` if a file is damaged. */
+export interface InspectedDirectory {
+  /** True if the last process has closed the log. */
+  readonly isClean: boolean;
+  /** The size of an incomplete last write, in bytes. It was never acknowledged, and the next start clears it. */
+  readonly tornBytes: number;
+  /** The bytes of the newest snapshot. */
+  readonly snapshot: AsyncIterable<Uint8Array> | undefined;
+  /** The records that the snapshot does not cover. */
+  readonly records: AsyncIterable<Uint8Array>;
+}
+
+/**
+ * Checks the log in a directory as a start does, but takes no lock and repairs nothing.
+ *
+ * @throws `StorageError` if a node uses the directory (`PAXAKOS_STORAGE_LOCKED`), or if a node would refuse its content.
+ */
+export async function inspectDirectory(directory: string): Promise<InspectedDirectory> {
+  // The files of a running node change while they are read, and would look damaged.
+  if ((await probeSocket(directory)) === 'answers')
+    throw new StorageError('PAXAKOS_STORAGE_LOCKED', `${directory} is in use by a running node: stop the node first`);
+  await refuseEarlyFormat(nodeFileSystem, directory);
+  const { isClean, segments, snapshot, tornEnd } = await recoverLog(nodeFileSystem, directory, 0);
+  const captured = segments.map((segment) => ({ segment, blocks: segment.blocks() }));
+  const nothing = async (): Promise<void> => {};
+  return {
+    isClean,
+    tornBytes: Math.max(0, tornEnd - (segments.at(-1)?.endOffset ?? 0)),
+    snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot).open()?.read(),
+    records: readRecords(nodeFileSystem, captured, { position: snapshot?.position ?? 1 }, () => {}, nothing),
+  };
+}
