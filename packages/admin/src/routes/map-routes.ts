@@ -1,4 +1,4 @@
-import type { ClusterMap, KeyValue } from '@paxakos/coordination';
+import { type ClusterMap, furtherMap, type KeyValue } from '@paxakos/coordination';
 import { type Consistency, InvalidError, showText } from '@paxakos/core/contracts';
 import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
@@ -9,10 +9,11 @@ import { rangeFields, rangeIn } from './listing-routes.ts';
 const namesOf = ({ node }: Call): readonly string[] =>
   Object.keys(node.use('maps')).filter((name) => name !== 'transaction');
 
-/** Only the maps of the node's own options can be used, so that their schemas check each value. */
+/** Only the maps of the node's own options can be used, so that their schemas check each value. A node that names none takes any. */
 function mapIn(call: Call): ClusterMap {
   const [name, names] = [call.fields.text('map'), namesOf(call)];
   if (names.includes(name)) return Reflect.get(call.node.use('maps'), name) as ClusterMap;
+  if (names.length === 0 && !name.startsWith('paxakos/')) return furtherMap(call.node.use('maps'), name);
   const remedy = `add it to the maps option of the node, which has ${names.join(', ') || 'none'}`;
   throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `this node has no map ${showText(name)}`, remedy, 'none');
 }

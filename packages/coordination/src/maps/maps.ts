@@ -97,6 +97,14 @@ export type MapSchemas = readonly (readonly [name: string, schema: ValueSchema |
 /** The store behind each `maps` API. */
 export const storesOfMaps: WeakMap<object, MapStore> = new WeakMap();
 
+const furtherMaps = new WeakMap<object, (name: string) => ClusterMap>();
+
+/** Returns a map that the options of a member or a client do not name, without a schema. Applications do not need this function. */
+export function furtherMap(maps: object, name: string): ClusterMap {
+  checkedSchemas({ [name]: true });
+  return furtherMaps.get(maps)?.(name) ?? inertMap;
+}
+
 /** Returns the `maps` API of a member or a client. */
 export function mapsOver(store: MapStore, schemas: MapSchemas, codec: Codec): object {
   const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema));
@@ -111,6 +119,7 @@ export function mapsOver(store: MapStore, schemas: MapSchemas, codec: Codec): ob
       transactions.run(fn, options),
   };
   storesOfMaps.set(api, store);
+  furtherMaps.set(api, (name) => new ReplicatedMap(new MapFormat(name, codec, undefined), parts));
   return api;
 }
 
