@@ -267,6 +267,9 @@ importers:
       typescript:
         specifier: 7.0.2
         version: 7.0.2
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   integration:
     dependencies:
@@ -435,6 +438,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@paxakos/admin':
+        specifier: workspace:^
+        version: link:../admin
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
@@ -444,6 +450,9 @@ importers:
       '@paxakos/simulator':
         specifier: workspace:^
         version: link:../simulator
+      '@paxakos/storage-fs':
+        specifier: workspace:^
+        version: link:../storage-fs
       commander:
         specifier: 14.0.3
         version: 14.0.3

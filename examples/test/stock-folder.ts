@@ -31,14 +31,6 @@ export async function commandsOf(page: string, heading: string): Promise<readonl
   );
 }
 
-/** Reads the lines that one section of a page adds to the program. */
-export async function addedCodeOf(page: string, heading: string): Promise<string> {
-  const sections = (await readFile(new URL(page, root), 'utf8')).split(/^#+ /m);
-  const section = sections.find((text) => text.startsWith(`${heading}\n`)) ?? '';
-  const added = /^```diff\n(.*?)^```/ms.exec(section)?.[1] ?? '';
-  return added.replace(/^\+/gm, '');
-}
-
 /** Applies the diffs in one section of a page to the tutorial's program. Returns the program, compiled as the README says. */
 export async function changedProgram(t: ExecutionContext, page: string, heading: string): Promise<string> {
   const sections = (await readFile(new URL(page, root), 'utf8')).split(/^#+ /m);

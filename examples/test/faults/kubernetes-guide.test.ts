@@ -1,11 +1,12 @@
-// Goal: the program in the Kubernetes guide survives what a StatefulSet does to it. Method: run each pod in Linux namespaces of its own,
-// under load. The test needs `unshare`, `ip` and the permission to create namespaces, and exists only on machines that have them.
+// Goal: `serve` runs with the files in `deploy`, and survives what a StatefulSet does to it. Method: run each pod in Linux namespaces of
+// its own, under load. That needs `unshare`, `ip` and the permission to create namespaces, and happens only on machines that have them.
 import { execFile, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
+import { dockerfile } from './deploy-files.ts';
 
 const root = new URL('../../../../', import.meta.url);
 const rollout = fileURLToPath(new URL('./pod-rollout.js', import.meta.url));
@@ -13,21 +14,20 @@ const rollout = fileURLToPath(new URL('./pod-rollout.js', import.meta.url));
 const unshare = ['--user', '--map-root-user', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
 const probe = 'ip link add pods type bridge && ip link add pod type veth && test -e /proc/1/task/1/children';
 
-test('Kubernetes guide: the manifest has the names, ports and paths that the program uses', (t) => {
-  const guide = readFileSync(new URL('docs/guides/kubernetes.md', root), 'utf8');
-  const [, manifest = ''] = /^```yaml\n(.*?)^```/ms.exec(guide) ?? [];
-  for (const line of [
-    'serviceName: orders-peers',
-    'replicas: 3',
-    'port: 7000',
-    'path: /live, port: 8080',
-    'path: /ready, port: 8080',
-    'mountPath: /app/data',
-  ])
-    t.true(manifest.includes(line), line);
+test('the Dockerfile installs tarballs that npm run pack writes', (t) => {
+  const names = [...dockerfile.matchAll(/vendor\/paxakos-?([a-z-]*)-0\.\*\.tgz/g)].map(([, name]) => name || 'paxakos');
+  t.deepEqual(names.slice(0, 2), ['paxakos', 'cli']);
+  for (const name of names)
+    t.regex(readFileSync(new URL(`packages/${name}/package.json`, root), 'utf8'), /"version": "0\./);
 });
 
-if (spawnSync('unshare', [...unshare, 'sh', '-c', probe]).status === 0)
+if (spawnSync('unshare', [...unshare, 'sh', '-c', probe]).status === 0) {
+  test('the services of the compose file become healthy members, and stop on SIGTERM', async (t) => {
+    const program = fileURLToPath(new URL('./compose-start.js', import.meta.url));
+    const { stdout } = await promisify(execFile)('unshare', [...unshare, process.execPath, program, dataFolder(t)]);
+    t.deepEqual(JSON.parse(stdout), { ids: ['a', 'b', 'c'], codes: [0, 0, 0], errors: '' });
+  });
+
   test('H99: pods restart in turn and all at once with new IP addresses, and no request under load fails', async (t) => {
     const { stdout } = await promisify(execFile)('unshare', [...unshare, process.execPath, rollout, dataFolder(t)]);
     const { figures, ...report } = JSON.parse(stdout) as { figures: { rolling: { orders: number } } };
@@ -42,3 +42,4 @@ if (spawnSync('unshare', [...unshare, 'sh', '-c', probe]).status === 0)
       errors: '',
     });
   });
+}

@@ -8,9 +8,9 @@ import { dataFolder, livenessMs } from '@paxakos/testing';
 import test from 'ava';
 import { Command } from 'commander';
 import { addPath, addSwitch, addText } from '../src/cli/options.ts';
+import { UsageError } from '../src/command-error.ts';
 import { BusSetting } from '../src/demo/bus-setting.ts';
 import { DataDirectory } from '../src/demo/data-directory.ts';
-import { UsageError } from '../src/demo-error.ts';
 import { program } from './demo-run.ts';
 
 function parse(...args: string[]): object {

@@ -2,8 +2,8 @@
 // made-up results.
 import { branches, type SimulationResult } from '@paxakos/simulator';
 import test from 'ava';
+import { formatDuration, parseDuration } from '../src/duration.ts';
 import { CampaignProgress, type ProgressStream } from '../src/simulate/campaign-progress.ts';
-import { formatDuration, parseDuration } from '../src/simulate/duration.ts';
 import { replayCommand } from '../src/simulate/replay-command.ts';
 import { type CampaignTask, simulateTask } from '../src/simulate/simulate-task.ts';
 import { type CampaignEnd, hasPassed, summaryText, unmetBranches } from '../src/simulate/summary.ts';

@@ -2,7 +2,7 @@
 // that parse them.
 import { availableParallelism } from 'node:os';
 import test from 'ava';
-import { UsageError } from '../src/demo-error.ts';
+import { UsageError } from '../src/command-error.ts';
 import { loadState } from '../src/simulate/load-state.ts';
 import { type SimulateArguments, simulateTask } from '../src/simulate/simulate-task.ts';
 import { moduleOf, sumModule } from './simulate-run.ts';

@@ -1,10 +1,10 @@
-// The three kinds of options. Each reads its value as people type it, and throws a `UsageError` instead of guessing.
+// The kinds of options. Each reads its value as people type it, and throws a `UsageError` instead of guessing.
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { cleanSetting, showText } from '@paxakos/settings';
 import { type Command, Option } from 'commander';
-import { UsageError } from '../demo-error.ts';
+import { UsageError } from '../command-error.ts';
 
 /** Commander takes the next argument for the value of an option, even if that argument is an option too. */
 const optionLike = /^-\D/;
@@ -17,6 +17,11 @@ export function addText(command: Command, flags: string, description: string): v
 /** Adds an option whose value is a path. */
 export function addPath(command: Command, flags: string, description: string): void {
   add(command, new Option(flags, description), pathOf);
+}
+
+/** Adds an option whose value is a part of a user's name or key. It is taken exactly as it is. */
+export function addName(command: Command, flags: string, description: string): void {
+  add(command, new Option(flags, description), (_name, typed) => typed);
 }
 
 /** Adds a switch. `--fresh` and `--fresh=yes` turn it on; `--no-fresh` and `--fresh=no` turn it off. */
@@ -48,7 +53,8 @@ function textOf(name: string, typed: string): string {
   return text;
 }
 
-function pathOf(name: string, typed: string): string {
+/** Reads a path. `name` is its option, variable or argument. */
+export function pathOf(name: string, typed: string): string {
   // An earlier release took each path literally, so data may exist under an odd name.
   if (!existsSync(typed)) return expanded(name, textOf(name, typed));
   if (optionLike.test(typed) || /^(~\/|file:)/i.test(typed) || cleanSetting(typed) !== typed)

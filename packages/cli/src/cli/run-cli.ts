@@ -1,49 +1,106 @@
 import { readFileSync } from 'node:fs';
 import { escapeText } from '@paxakos/settings';
-import { Command, CommanderError } from 'commander';
-import { DemoError, UsageError } from '../demo-error.ts';
-import { addDemoCommand } from './demo-command.ts';
-import { addNodeCommand } from './node-command.ts';
+import { Command, CommanderError, type ParseOptionsResult } from 'commander';
+import { addBackupCommands } from '../backup/backup-commands.ts';
+import { addLockCommands } from '../cluster/lock-commands.ts';
+import { addMapCommands } from '../cluster/map-commands.ts';
+import { addMemberCommands } from '../cluster/member-commands.ts';
+import { addScheduleCommands } from '../cluster/schedule-commands.ts';
+import { addStatusCommands } from '../cluster/status-command.ts';
+import { type CommandError, commandErrorOf, exitCodes, UsageError } from '../command-error.ts';
+import { addDemoCommands } from '../demo/demo-command.ts';
+import { runGuard } from '../locked/guard.ts';
+import { addServeCommands } from '../serve/serve-commands.ts';
+import { jsonOf } from '../terminal/output.ts';
 import { addSimulateCommand } from './simulate-command.ts';
-import { addStatusCommand } from './status-command.ts';
 
 const seeHelp = 'see paxakos --help';
+/** A shell reports this code for a program whose reader has gone. */
+const brokenPipeCode = 141;
 
-/** Runs the command line. Sets the exit code: 2 if the arguments are invalid, 1 if the command failed. */
+/** A command in which a switch does not take the next argument for its value, if that may be an argument of the command. */
+class Program extends Command {
+  override createCommand(name?: string): Command {
+    return new Program(name);
+  }
+
+  override parseOptions(args: string[]): ParseOptionsResult {
+    if (this.registeredArguments.length === 0) return super.parseOptions(args);
+    const end = args.includes('--') ? args.indexOf('--') : args.length;
+    const isSwitch = (arg: string): boolean => this.options.some(({ long, optional }) => optional && long === arg);
+    return super.parseOptions(args.map((arg, at) => (at < end && isSwitch(arg) ? `${arg}=yes` : arg)));
+  }
+}
+
+/** Runs the command line, and sets the exit code. */
 export async function runCli(rawArgs: readonly string[]): Promise<void> {
+  let isJson = false;
+  const program = createProgram().hook('preAction', (_program, command) => {
+    isJson = command.opts().json === true;
+    // A member and the demonstration must outlast the reader of their output.
+    const isServer = ['serve', 'dev', 'demo', 'node', 'run', 'guard'].includes(command.name());
+    process.stderr.on('error', () => {});
+    process.stdout.on(
+      'error',
+      ({ code }: NodeJS.ErrnoException) => isServer || process.exit(code === 'EPIPE' ? brokenPipeCode : 1),
+    );
+  });
   try {
-    await createProgram().parseAsync(rawArgs, { from: 'user' });
+    await program.parseAsync(rawArgs, { from: 'user' });
   } catch (error) {
-    if (error instanceof DemoError) refuse(error.message, error instanceof UsageError ? 2 : 1);
-    else if (!(error instanceof CommanderError)) throw error;
+    if (!(error instanceof CommanderError)) return refuse(commandErrorOf(error), isJson);
     // Commander also throws after it has printed the help or the version.
-    else if (error.exitCode === 0 || error.code === 'commander.help') process.exitCode = error.exitCode === 0 ? 0 : 2;
-    else refuse(`${error.message.replace(/^error: /, '').replace(/'(.*?)'/s, '$1')}: ${seeHelp}`, 2);
+    if (error.exitCode === 0 || error.code === 'commander.help')
+      process.exitCode = error.exitCode === 0 ? 0 : exitCodes.usage;
+    else {
+      const problem = error.message.replace(/^error: /, '').replace(/'(.*?)'/s, '$1');
+      refuse(new UsageError(`${problem}: ${seeHelp}`), false);
+    }
   }
 }
 
 function createProgram(): Command {
-  const program = new Command('paxakos')
+  const program = new Program('paxakos')
     .description('Multi-Paxos for Node.js: keeps state identical across several processes')
     .version(versionOfPackage(), '-v, --version')
     .enablePositionalOptions()
     .exitOverride()
     .showSuggestionAfterError(false)
     .configureOutput({ outputError: () => {}, writeErr: (text) => process.stdout.write(text) })
-    .configureHelp({ subcommandTerm: (command) => command.name(), optionDescription: ({ description }) => description })
+    .configureHelp({
+      subcommandTerm: (command) =>
+        `${command.name()}${command
+          .usage()
+          .replace(/ ?\[(options|command)\]/g, '')
+          .replace(/^(?=\S)/, ' ')}`,
+      optionTerm: ({ flags }) => flags.replace(' [yes|no]', ''),
+      optionDescription: ({ description }) => description,
+    })
     // Commander's own error does not name the argument.
     .allowExcessArguments()
-    .hook('preAction', (_program, { args: [extra] }) => {
+    .hook('preAction', (_program, { args, registeredArguments }) => {
+      const extra = registeredArguments.at(-1)?.variadic ? undefined : args[registeredArguments.length];
       if (extra !== undefined) throw new UsageError(`unexpected argument ${extra}: ${seeHelp}`);
     });
-  for (const add of [addDemoCommand, addStatusCommand, addSimulateCommand, addNodeCommand]) add(program);
+  const cluster = [
+    addStatusCommands,
+    addMemberCommands,
+    addLockCommands,
+    addMapCommands,
+    addScheduleCommands,
+    addBackupCommands,
+  ];
+  for (const add of [addServeCommands, ...cluster, addDemoCommands, addSimulateCommand]) add(program);
+  program.command('guard', { hidden: true }).action(runGuard);
   return program;
 }
 
-function refuse(message: string, code: number): void {
-  // A misplaced argument may be an address with a password.
-  console.error(`paxakos: ${escapeText(message.replace(/(?<=:\/\/).*@/s, '***@'))}`);
-  process.exitCode = code;
+function refuse({ code, exitCode, isPrinted, message }: CommandError, isJson: boolean): void {
+  // A misplaced argument may be an address with a password, or an option with a token.
+  const shown = message.replace(/(?<=:\/\/).*@/s, '***@').replace(/(?<=--token=)\S+(?=: see )/, '***');
+  console.error(`paxakos: ${escapeText(shown, 4_000)}`);
+  if (isJson && !isPrinted) console.log(jsonOf({ error: { code, message: shown, exitCode } }));
+  process.exitCode = exitCode;
 }
 
 function versionOfPackage(): string {

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { UsageError } from '../demo-error.ts';
+import { UsageError } from '../command-error.ts';
 import type { SimulateArguments } from '../simulate/simulate-task.ts';
 import { addPath, addSwitch, addText } from './options.ts';
 

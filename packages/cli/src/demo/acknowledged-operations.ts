@@ -1,5 +1,5 @@
 import { type FileHandle, open, readFile, rename, truncate, writeFile } from 'node:fs/promises';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
 
 /** The round and the value that an acknowledgement contained. */
@@ -52,10 +52,10 @@ export class AcknowledgedOperations {
     return this.#entries;
   }
 
-  /** Adds an acknowledgement. Throws a `DemoError` if an earlier one could not be written. */
+  /** Adds an acknowledgement. Throws a `CommandError` if an earlier one could not be written. */
   add(id: string, { round, value }: Acknowledgement): void {
     if (this.#failure !== undefined) {
-      throw new DemoError(`cannot write ${this.#path} (${reasonOf(this.#failure)}): check the disk`, {
+      throw new CommandError(`cannot write ${this.#path} (${reasonOf(this.#failure)}): check the disk`, {
         cause: this.#failure,
       });
     }
@@ -114,6 +114,6 @@ function parsed(line: string, number: number, path: string): [string, Acknowledg
     const [id, round, value] = JSON.parse(line) as [string, number, number];
     return [id, { round, value }];
   } catch (cause) {
-    throw new DemoError(`line ${number} of ${path} is damaged: start over with --fresh`, { cause });
+    throw new CommandError(`line ${number} of ${path} is damaged: start over with --fresh`, { cause });
   }
 }

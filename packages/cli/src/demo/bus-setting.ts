@@ -1,7 +1,6 @@
-import { InvalidError, isPaxakosError } from '@paxakos/core';
+import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { cleanSetting } from '@paxakos/settings';
-import { connectTransport } from 'paxakos';
-import { DemoError, UsageError } from '../demo-error.ts';
+import { CommandError, UsageError } from '../command-error.ts';
 import type { DataDirectory } from './data-directory.ts';
 
 /**
@@ -35,7 +34,7 @@ export class BusSetting {
     return this.#address === undefined || /^(tcp|zmq)[:+]/i.test(this.#address);
   }
 
-  /** Rejects with a `DemoError` if the address is invalid or its package is missing. Does not open the bus. */
+  /** Rejects with a `CommandError` if the address is invalid or its package is missing. Does not open the bus. */
   async check(directory: DataDirectory): Promise<void> {
     try {
       if (/^memory:/i.test(this.#address ?? '')) {
@@ -45,6 +44,7 @@ export class BusSetting {
           'each node is a process of its own: use a bus that connects processes',
         );
       }
+      const { connectTransport } = await import('paxakos');
       await (await connectTransport(this.addressIn(directory))).close();
     } catch (error) {
       if (!isPaxakosError(error)) throw error;
@@ -58,8 +58,8 @@ export class BusSetting {
    * Returns the error for a bus that cannot be opened. If the user set the address, the message names the option or environment variable
    * they used.
    */
-  error(reason: string): DemoError {
-    return new DemoError(this.#address === undefined ? reason : this.#unusable(reason));
+  error(reason: string): CommandError {
+    return new CommandError(this.#address === undefined ? reason : this.#unusable(reason));
   }
 
   #unusable(reason: string): string {

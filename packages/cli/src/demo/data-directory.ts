@@ -3,7 +3,10 @@ import { existsSync, linkSync, mkdirSync, readFileSync, realpathSync, rmSync, st
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { unusableData } from '../demo-error.ts';
+import { unusableData } from './unusable-data.ts';
+
+/** The default data directory, relative to the current directory. */
+export const dataDefault = 'data/paxakos-demo';
 
 /** The ids of the nodes. */
 export const nodeIds: readonly string[] = ['n1', 'n2', 'n3'];
@@ -17,7 +20,7 @@ export class DataDirectory {
   /** The folder for the sockets: a subfolder, or a temporary folder if the path of the subfolder is too long for a socket. */
   readonly #socketFolder: string;
 
-  /** Creates the directory if it does not exist. Throws a `DemoError` if that fails. */
+  /** Creates the directory if it does not exist. Throws a `CommandError` if that fails. */
   constructor(path: string) {
     try {
       makeFolder(resolve(path));

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import type { DataDirectory } from './data-directory.ts';
 
 const waitMsMax = 3_000;
@@ -15,7 +15,7 @@ export class DemoLock {
     this.#server = server;
   }
 
-  /** Takes the lock. Rejects with a `DemoError` if another demonstration still holds it after `waitMsMax`. */
+  /** Takes the lock. Rejects with a `CommandError` if another demonstration still holds it after `waitMsMax`. */
   static async take(directory: DataDirectory): Promise<DemoLock> {
     const path = directory.lockPath;
     const until = performance.now() + waitMsMax;
@@ -26,7 +26,7 @@ export class DemoLock {
       if (await isAnswered(path)) await sleep(100);
       else await rm(path, { force: true });
     }
-    throw new DemoError(
+    throw new CommandError(
       `another demonstration uses ${directory.path}: stop it, or choose another directory with --data DIR`,
     );
   }

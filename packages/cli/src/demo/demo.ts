@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import type { AcknowledgedOperations } from './acknowledged-operations.ts';
 import type { BusSetting } from './bus-setting.ts';
 import type { DataDirectory } from './data-directory.ts';
@@ -17,6 +17,8 @@ export interface DemoParts {
   readonly bus: BusSetting;
   /** If true, the nodes detect a dead leader sooner. */
   readonly isFast: boolean;
+  /** If true, the nodes serve the status page. */
+  readonly hasPage: boolean;
   readonly acknowledgedOperations: AcknowledgedOperations;
   readonly view: DemoView;
   /** The prefix of the ids of generated operations. It is different in each run. */
@@ -101,6 +103,7 @@ export class Demo {
 
   stayUp(): void {
     this.#enter('running until Ctrl-C');
+    this.#say(`the status page is ${this.#group.nodes[0]?.page}`);
     this.#say('the nodes stay up; try:');
     this.#say(`curl --data '{"type":"add","value":3}' ${this.#group.nodes[0]?.client?.url}/append`);
   }
@@ -204,7 +207,7 @@ export class Demo {
   }
 
   async #stateOf({ id, client }: NodeProcess): Promise<Buffer> {
-    if (client === undefined) throw new DemoError(`cannot compare the states, because ${id} is not running`);
+    if (client === undefined) throw new CommandError(`cannot compare the states, because ${id} is not running`);
     return await client.state();
   }
 
@@ -215,7 +218,7 @@ export class Demo {
     if (this.#group.nodes.every(({ isGone }) => isGone)) {
       const { path } = this.#parts.directory;
       return this.#broken.reject(
-        new DemoError(`all nodes have ended: start the demonstration again, and it continues from ${path}`),
+        new CommandError(`all nodes have ended: start the demonstration again, and it continues from ${path}`),
       );
     }
     const node = this.#group.nodes.find((each) => each.id === id);

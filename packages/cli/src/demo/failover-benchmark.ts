@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import type { AcknowledgedOperations } from './acknowledged-operations.ts';
 import type { CalculatorOperation } from './calculator/calculator-operation.ts';
 import { formatCount, formatNumber } from './demo-view.ts';
@@ -142,7 +142,7 @@ export class FailoverBenchmark {
       if (node === undefined) await this.probe();
       else if (group.canSpare(node)) return this.#kill(node);
     }
-    throw new DemoError(`cannot kill the leader: there has been no single leader for a minute: ${group.describe()}`);
+    throw new CommandError(`cannot kill the leader: there has been no single leader for a minute: ${group.describe()}`);
   }
 
   #kill(node: NodeProcess): void {
@@ -202,6 +202,6 @@ interface Failover {
 
 function acknowledgementOf({ round, value }: Answer): { round: number; value: number } {
   if (round === undefined || value === undefined)
-    throw new DemoError('a node acknowledged an operation without its round or value');
+    throw new CommandError('a node acknowledged an operation without its round or value');
   return { round, value };
 }

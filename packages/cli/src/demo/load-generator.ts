@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import { type AnsweredOperation, AppendStream } from './append-stream.ts';
 import type { Answer } from './node/answer.ts';
 import { type Deferred, deferred } from './node/deferred.ts';
@@ -168,7 +168,7 @@ export class LoadGenerator {
       // No operation is awaiting an answer, perhaps because standard input is idle.
       this.#answeredAt = now;
     } else if (now - this.#answeredAt > giveUpMs) {
-      this.#done.reject(new DemoError(`no node has acknowledged anything for a minute: ${this.#group.describe()}`));
+      this.#done.reject(new CommandError(`no node has acknowledged anything for a minute: ${this.#group.describe()}`));
     }
     // If no node answers at all, the cluster may be overloaded. The limit then doubles with each retry.
     const limitMs = Math.max(stallMs, (now - this.#answeredAt) / 2);

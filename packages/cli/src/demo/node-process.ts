@@ -1,15 +1,14 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { DemoError } from '../demo-error.ts';
+import { programPath } from '../cli/program-path.ts';
+import { CommandError } from '../command-error.ts';
 import { type BusSetting, busVariable } from './bus-setting.ts';
 import type { DataDirectory } from './data-directory.ts';
 import type { NodeStatus } from './node/node-status.ts';
 import type { NodeReport, NodeRequest } from './node/run-node.ts';
 import { NodeClient } from './node-client.ts';
 
-const program = fileURLToPath(new URL('../../bin/paxakos.js', import.meta.url));
 const stopMsMax = 10_000;
 const readyMsMax = 60_000;
 const lockedMsMax = 5_000;
@@ -31,6 +30,8 @@ export interface NodeProcessParts {
   readonly bus: BusSetting;
   /** If true, the nodes detect a dead leader sooner. */
   readonly isFast: boolean;
+  /** If true, the nodes serve the status page. */
+  readonly hasPage: boolean;
 }
 
 /** One node in a separate process that can be killed and restarted. */
@@ -39,6 +40,7 @@ export class NodeProcess {
   readonly #directory: DataDirectory;
   readonly #bus: BusSetting;
   readonly #isFast: boolean;
+  readonly #hasPage: boolean;
   readonly #listener: NodeProcessListener;
   #child: ChildProcess | undefined;
   #client: NodeClient | undefined;
@@ -49,10 +51,13 @@ export class NodeProcess {
   #errors = '';
   /** The last status of the node; `undefined` if it is not running. */
   status: NodeStatus | undefined;
+  /** The address of the status page of the last process. */
+  page: string | undefined;
   appendsPerSecond = 0;
 
-  constructor(id: string, { directory, bus, isFast }: NodeProcessParts, listener: NodeProcessListener) {
+  constructor(id: string, { directory, bus, isFast, hasPage }: NodeProcessParts, listener: NodeProcessListener) {
     this.#isFast = isFast;
+    this.#hasPage = hasPage;
     this.id = id;
     this.#directory = directory;
     this.#bus = bus;
@@ -75,11 +80,11 @@ export class NodeProcess {
     return this.#client;
   }
 
-  /** Starts the node. Resolves when it is ready. Rejects with a `DemoError` if it cannot start, or if `retire` was called. */
+  /** Starts the node. Resolves when it is ready. Rejects with a `CommandError` if it cannot start, or if `retire` was called. */
   async start(): Promise<void> {
     const until = performance.now() + lockedMsMax;
     for (;;) {
-      if (this.#isRetired) throw new DemoError(`${this.id} has been stopped permanently, and cannot start again`);
+      if (this.#isRetired) throw new CommandError(`${this.id} has been stopped permanently, and cannot start again`);
       const refusal = await this.#fork();
       if (refusal === undefined) return;
       const isOfBus = refusal.code === 'PAXAKOS_TRANSPORT';
@@ -91,15 +96,23 @@ export class NodeProcess {
     }
   }
 
-  #refused({ code, reason }: Refusal): DemoError {
+  #refused({ code, reason }: Refusal): CommandError {
     const isOfBus = code === 'PAXAKOS_TRANSPORT' || code === 'PAXAKOS_INVALID';
-    return isOfBus ? this.#bus.error(reason) : new DemoError(`${this.id} cannot start: ${reason}`);
+    return isOfBus ? this.#bus.error(reason) : new CommandError(`${this.id} cannot start: ${reason}`);
   }
 
   async #fork(): Promise<Refusal | undefined> {
     const child = fork(
-      program,
-      ['node', '--id', this.id, '--data', this.#directory.path, ...(this.#isFast ? ['--fast'] : [])],
+      programPath,
+      [
+        'node',
+        '--id',
+        this.id,
+        '--data',
+        this.#directory.path,
+        ...(this.#isFast ? ['--fast'] : []),
+        `--page=${this.#hasPage}`,
+      ],
       {
         stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
         execArgv: [],
@@ -151,18 +164,21 @@ export class NodeProcess {
 
   #ready(child: ChildProcess): Promise<Refusal | undefined> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(new DemoError(`${this.id} was not ready within a minute`)), readyMsMax);
+      const timer = setTimeout(() => reject(new CommandError(`${this.id} was not ready within a minute`)), readyMsMax);
       child.on('message', (report: NodeReport) => {
         if (report.type === 'event') return this.#listener.onEvent(this.id, report.text);
         clearTimeout(timer);
         if (report.type === 'refused') return resolve(report);
         this.#client = new NodeClient(report.url);
+        this.page = report.page;
         this.#hasServed = true;
         return resolve(undefined);
       });
       child.once('exit', (code, signal) => {
         clearTimeout(timer);
-        reject(new DemoError(`${this.id} ended before it was ready (${signal ?? `exit code ${code}`})${this.#tail}`));
+        reject(
+          new CommandError(`${this.id} ended before it was ready (${signal ?? `exit code ${code}`})${this.#tail}`),
+        );
       });
     });
   }

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { escapeText } from '@paxakos/settings';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import type { CalculatorOperation, OperationType } from './calculator/calculator-operation.ts';
 import { parseOperation } from './calculator/parse-operation.ts';
 import { lineBytesMax, linesOf } from './node/lines-of.ts';
@@ -122,9 +122,9 @@ async function* chunksOf(path: string): AsyncGenerator<Buffer> {
   }
 }
 
-function unreadable(path: string, cause: unknown): DemoError {
+function unreadable(path: string, cause: unknown): CommandError {
   const { code, message } = cause as Partial<NodeJS.ErrnoException>;
-  return new DemoError(
+  return new CommandError(
     `--input: cannot read ${escapeText(path)}: ${code ?? message}; use a file that you can read, or -`,
     {
       cause,

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DemoError } from '../demo-error.ts';
+import { CommandError } from '../command-error.ts';
 import { nodeIds } from './data-directory.ts';
 import { NodeProcess, type NodeProcessListener, type NodeProcessParts } from './node-process.ts';
 
@@ -86,7 +86,7 @@ export class ProcessGroup {
       if (applied !== undefined && applied === before) return applied;
       before = applied;
       if (performance.now() > until)
-        throw new DemoError(`the nodes did not catch up within a minute: ${this.describe()}`);
+        throw new CommandError(`the nodes did not catch up within a minute: ${this.describe()}`);
       await sleep(50);
     }
   }

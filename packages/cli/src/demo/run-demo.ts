@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { constants } from 'node:os';
-import { DemoError, UsageError, unusableData } from '../demo-error.ts';
+import { CommandError, UsageError } from '../command-error.ts';
 import { AcknowledgedOperations } from './acknowledged-operations.ts';
 import type { BusSetting } from './bus-setting.ts';
 import { DataDirectory } from './data-directory.ts';
@@ -10,6 +10,7 @@ import { type DemoView, printable } from './demo-view.ts';
 import { deferred } from './node/deferred.ts';
 import { PlainView } from './plain-view.ts';
 import { TerminalView } from './terminal-view.ts';
+import { unusableData } from './unusable-data.ts';
 
 /** The options of `runDemo`. */
 export interface DemoOptions extends DemoWork {
@@ -49,7 +50,7 @@ export async function runDemo(options: DemoOptions): Promise<number> {
     }
   } catch (error) {
     view.close();
-    console.error(error instanceof DemoError ? `paxakos demo: ${printable(error.message)}` : error);
+    console.error(error instanceof CommandError ? `paxakos demo: ${printable(error.message)}` : error);
     return error instanceof UsageError ? 2 : 1;
   }
 }
@@ -60,6 +61,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     directory,
     bus: options.bus,
     isFast: options.isFast,
+    hasPage: !options.once,
     acknowledgedOperations,
     view,
     runId: randomBytes(4).toString('hex'),

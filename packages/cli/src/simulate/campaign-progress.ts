@@ -1,6 +1,6 @@
 import type { WriteStream } from 'node:tty';
 import { formatNumber } from '../demo/demo-view.ts';
-import { formatDuration } from './duration.ts';
+import { formatDuration } from '../duration.ts';
 import type { CampaignTask } from './simulate-task.ts';
 import type { Tally } from './tally.ts';
 

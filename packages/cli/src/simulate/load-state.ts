@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CampaignOptions, SimulationOptions } from '@paxakos/simulator';
-import { UsageError } from '../demo-error.ts';
+import { UsageError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
 
 /** The simulation options that a module can set. All others come from the command line. */

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core';
 import { type SimulationOptions, type SimulationResult, shrink, simulate } from '@paxakos/simulator';
-import { UsageError } from '../demo-error.ts';
+import { UsageError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
 import { failureText, passedText } from './failure-text.ts';
 import type { ReplayTask } from './simulate-task.ts';

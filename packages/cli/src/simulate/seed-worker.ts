@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import type { SimulationResult } from '@paxakos/simulator';
-import { DemoError, UsageError } from '../demo-error.ts';
+import { CommandError, UsageError } from '../command-error.ts';
 import type { RunSettings } from './run-settings.ts';
 import type { SeedReport, SeedRequest } from './simulation-worker.ts';
 
@@ -19,7 +19,7 @@ export class SeedWorker {
     this.#worker.on('exit', (code) => this.#over(`its thread ended with exit code ${code}`));
   }
 
-  /** Runs a seed. Rejects with a `DemoError` if the run does not finish, or if the module's options are invalid. */
+  /** Runs a seed. Rejects with a `CommandError` if the run does not finish, or if the module's options are invalid. */
   run(seed: number): Promise<SimulationResult> {
     return this.#ask({ seed, shrinks: false });
   }
@@ -45,7 +45,7 @@ export class SeedWorker {
     });
     if ('result' in report) return report.result;
     if (report.isInvalid) throw new UsageError(`--state is ${this.#settings.state}: ${report.problem}`);
-    throw new DemoError(`seed ${request.seed} did not finish (${report.problem}): run it alone with --seed`);
+    throw new CommandError(`seed ${request.seed} did not finish (${report.problem}): run it alone with --seed`);
   }
 
   #over(problem: string): void {

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { type ProfileName, profileNames } from '@paxakos/simulator';
-import { UsageError } from '../demo-error.ts';
-import { parseDuration } from './duration.ts';
+import { UsageError } from '../command-error.ts';
+import { parseDuration } from '../duration.ts';
 import type { RunSettings } from './run-settings.ts';
 
 const seedsDefault = 1_000;

@@ -1,6 +1,6 @@
 import { beyondHealingMax, branches } from '@paxakos/simulator';
 import { formatCount, formatNumber } from '../demo/demo-view.ts';
-import { formatDuration } from './duration.ts';
+import { formatDuration } from '../duration.ts';
 import type { CampaignTask } from './simulate-task.ts';
 import type { Tally } from './tally.ts';
 

@@ -12,6 +12,8 @@ test.serial('demo: runs until Ctrl-C, restarts a killed node, and leaves no proc
   const run = new DemoRun(t, ['demo', '--data', data, '--operations', '500']);
   const [, url] = await run.says(/curl --data '.*' (http:\S+)\/append/);
   t.like(await run.printed(), { ...sound, acknowledged: 500 });
+  const [, page = ''] = await run.says(/the status page is (http:\S+)/);
+  t.regex(await (await fetch(page)).text(), /<html/i);
   await appended(t, url, '{"id":"mine","type":"add","value":1}');
   const second = new DemoRun(t, ['demo', '--once', '--data', data]);
   t.is(await second.ended(), 1);

@@ -1,5 +1,5 @@
 import type { PaxakosNode } from '@paxakos/core';
-import { type Features, startNode } from 'paxakos';
+import { type Admin, type Features, startNode } from 'paxakos';
 import type { Calculator } from '../calculator/calculator.ts';
 import { calculators } from '../calculator/calculator.ts';
 import { calculatorCodec } from '../calculator/calculator-codec.ts';
@@ -7,7 +7,7 @@ import type { CalculatorOperation } from '../calculator/calculator-operation.ts'
 import { type DataDirectory, nodeIds } from '../data-directory.ts';
 
 /** A node of the demonstration. */
-export type DemoNode = PaxakosNode<CalculatorOperation, Calculator>;
+export type DemoNode = PaxakosNode<CalculatorOperation, Calculator> & { readonly admin?: Admin };
 
 /** The options of a demonstration node. */
 export interface DemoNodeOptions {
@@ -16,11 +16,16 @@ export interface DemoNodeOptions {
   readonly bus: string;
   /** If true, a dead leader is detected sooner, but the nodes send more messages. */
   readonly isFast: boolean;
+  /** If true, the node serves the status page, at any free port. */
+  readonly hasPage?: boolean;
 }
 
 /** Starts one of the three nodes with the default features. Its storage is in the data directory. */
-export function startDemoNode(id: string, { directory, bus, isFast }: DemoNodeOptions): Promise<DemoNode> {
-  return startNode({
+export async function startDemoNode(
+  id: string,
+  { directory, bus, isFast, hasPage }: DemoNodeOptions,
+): Promise<DemoNode> {
+  return await startNode({
     id,
     cluster: directory.cluster,
     members: nodeIds.map((member) => ({ id: member })),
@@ -28,6 +33,7 @@ export function startDemoNode(id: string, { directory, bus, isFast }: DemoNodeOp
     transport: bus,
     codec: calculatorCodec,
     storage: directory.storageOf(id),
+    admin: hasPage === true && (await import('@paxakos/admin')).admin({ port: 0 }),
     features: {
       // A digest of the whole state would take too long. If two states differ, these two numbers almost always differ as well.
       verify: { digest: ({ applied, value }) => `${applied} ${value}` },

@@ -1,6 +1,6 @@
 import { isPaxakosError } from '@paxakos/core';
 import { escapeText } from '@paxakos/settings';
-import { UsageError } from '../../demo-error.ts';
+import { UsageError } from '../../command-error.ts';
 import { reasonOf } from '../../reason-of.ts';
 import type { BusSetting } from '../bus-setting.ts';
 import { deferred } from './deferred.ts';
@@ -9,7 +9,7 @@ import { NodeServer } from './node-server.ts';
 
 /** A message from a node's process to its parent. */
 export type NodeReport =
-  | { readonly type: 'ready'; readonly url: string }
+  | { readonly type: 'ready'; readonly url: string; readonly page?: string | undefined }
   | { readonly type: 'event'; readonly text: string }
   | { readonly type: 'refused'; readonly code: string; readonly reason: string };
 
@@ -28,7 +28,7 @@ export interface NodeRequest {
  *
  * If the parent dies, the process exits immediately. That is safe, because the node's promises are on disk.
  */
-export async function runNode(id: string, { directory, bus, isFast }: RunNodeOptions): Promise<number> {
+export async function runNode(id: string, { directory, bus, ...options }: RunNodeOptions): Promise<number> {
   const stopped = deferred<number>();
   const stop = (): void => stopped.resolve(0);
   process.on('SIGTERM', stop);
@@ -40,7 +40,7 @@ export async function runNode(id: string, { directory, bus, isFast }: RunNodeOpt
   process.on('message', (request: NodeRequest) => request.type === 'stop' && stop());
   try {
     await bus.check(directory);
-    const node = await startDemoNode(id, { directory, bus: bus.addressIn(directory), isFast });
+    const node = await startDemoNode(id, { ...options, directory, bus: bus.addressIn(directory) });
     endIfOrphaned();
     node.on('failure', ({ error }) => {
       report({ type: 'event', text: `failed: ${reasonOf(error)}` });
@@ -64,7 +64,7 @@ export async function runNode(id: string, { directory, bus, isFast }: RunNodeOpt
     const server = new NodeServer(node);
     const url = await server.listen();
     await directory.writeUrl(id, url);
-    report({ type: 'ready', url });
+    report({ type: 'ready', url, page: node.admin?.url });
     if (process.send === undefined) console.error(`node ${id} serves ${url}`);
     const code = await stopped.promise;
     await server.close();

@@ -1,16 +1,14 @@
 import type { Command } from 'commander';
-import { BusSetting, busVariable } from '../demo/bus-setting.ts';
-import { type DemoOptions, runDemo } from '../demo/run-demo.ts';
-import { UsageError } from '../demo-error.ts';
-import { addPath, addSwitch, addText } from './options.ts';
-
-/** The default data directory, relative to the current directory. */
-export const dataDefault = 'data/paxakos-demo';
+import { addPath, addSwitch, addText } from '../cli/options.ts';
+import { UsageError } from '../command-error.ts';
+import { BusSetting, busVariable } from './bus-setting.ts';
+import { DataDirectory, dataDefault, nodeIds } from './data-directory.ts';
+import type { DemoOptions } from './run-demo.ts';
 
 const operationsDefault = 100_000;
 
 /** The values of the options that `addNodeOptions` adds. */
-export interface NodeArguments {
+interface NodeArguments {
   readonly bus?: string;
   readonly fast?: boolean;
 }
@@ -25,14 +23,30 @@ interface DemoArguments extends NodeArguments {
 }
 
 /** Adds the options of every command that starts a node. */
-export function addNodeOptions(command: Command): void {
+function addNodeOptions(command: Command): void {
   const bus = 'Address of the bus, such as nats://host:4222 or redis://host:6379';
   addText(command, '--bus <ADDRESS>', `${bus} (Default: ${busVariable}, or else local sockets)`);
   addSwitch(command, '--fast', 'Detect a dead leader sooner, at the cost of more messages');
 }
 
-/** Adds `paxakos demo`. */
-export function addDemoCommand(program: Command): void {
+/** Adds `paxakos demo`, and `paxakos node`, with which it starts its nodes. Each loads the library only if it runs. */
+export function addDemoCommands(program: Command): void {
+  addDemoCommand(program);
+  const command = program.command('node', { hidden: true }).description('Runs one node of a demonstration');
+  addText(command, '--id <ID>', `Id of the node: ${nodeIds.join(', ')}`);
+  addPath(command, '--data <DIR>', 'Data directory of the nodes');
+  for (const option of command.options) option.makeOptionMandatory();
+  addNodeOptions(command);
+  addSwitch(command, '--page', 'Serve the status page');
+  command.action(async (given: NodeArguments & Record<'id' | 'data', string> & { readonly page?: boolean }) => {
+    const { id, data, bus, fast: isFast = false, page: hasPage = false } = given;
+    if (!nodeIds.includes(id)) throw new UsageError(`--id is ${id}: use one of ${nodeIds.join(', ')}`);
+    const { runNode } = await import('./node/run-node.ts');
+    process.exit(await runNode(id, { directory: new DataDirectory(data), bus: new BusSetting(bus), isFast, hasPage }));
+  });
+}
+
+function addDemoCommand(program: Command): void {
   const command = program
     .command('demo')
     .description('Runs three nodes, appends operations, kills the leader, and checks that nothing is lost');
@@ -45,7 +59,9 @@ export function addDemoCommand(program: Command): void {
   addNodeOptions(command);
   addSwitch(command, '--fresh', 'Delete the data of earlier runs first');
   // The process must exit explicitly. Otherwise, standard input and an interrupted load would keep it alive.
-  command.action(async (given: DemoArguments) => process.exit(await runDemo(optionsOf(given))));
+  command.action(async (given: DemoArguments) =>
+    process.exit(await (await import('./run-demo.ts')).runDemo(optionsOf(given))),
+  );
 }
 
 function optionsOf(given: DemoArguments): DemoOptions {

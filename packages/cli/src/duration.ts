@@ -1,10 +1,10 @@
-const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
+const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
 /**
  * Parses a duration, such as `90s`, `10m` or `1.5h`. Returns milliseconds, or `undefined` if the text is not a positive duration.
  */
 export function parseDuration(text: string): number | undefined {
-  const [, count, unit = ''] = /^(\d+(?:\.\d+)?) ?([smh])$/.exec(text.toLowerCase()) ?? [];
+  const [, count, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|[smh])$/.exec(text.toLowerCase()) ?? [];
   const ms = Number(count) * (unitMs[unit] ?? Number.NaN);
   return ms > 0 ? ms : undefined;
 }

@@ -1,0 +1,78 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { type Codec, createNode, jsonCodec, type Member, type PaxakosNode } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
+import type { SnapshotImage } from '@paxakos/core/protocol';
+import { fsStorage } from '@paxakos/storage-fs';
+import { CommandError } from '../command-error.ts';
+import type { BackupFile } from './backup-file.ts';
+
+/** A member of the restored cluster, and its directory. */
+export interface Founder {
+  readonly member: Member;
+  readonly directory: string;
+}
+
+/** The nodes run in this process, so only a disk that hangs can make the founding take this long. */
+const foundingMsMax = 600_000;
+
+/**
+ * Founds a cluster from a backup in this process, as the option `starting` does, and stops it again. The state passes through as bytes, so
+ * any program and any codec can continue from the directories. The founding names the backup, which makes the members raise their tokens.
+ */
+export async function foundCluster(
+  file: BackupFile,
+  image: SnapshotImage,
+  founders: readonly Founder[],
+): Promise<void> {
+  const network = memoryNetwork();
+  const create = () => ({ apply: (): void => {}, freeze: (): null => null });
+  const codec: Codec = {
+    ...jsonCodec,
+    encodeParts: () => file.stateParts(),
+    async decodeParts(parts) {
+      for await (const _ of parts);
+      return null;
+    },
+  };
+  const nodes: PaxakosNode[] = [];
+  try {
+    for (const { member, directory } of founders) {
+      const node = createNode({
+        id: member.id,
+        cluster: image.cluster,
+        literalNames: true,
+        members: founders.map((founder) => founder.member),
+        concurrency: image.facts.concurrency,
+        version: image.version ?? 1,
+        state: { create, thaw: create },
+        codec,
+        transport: network.transport(member.id),
+        storage: fsStorage({ directory: pathToFileURL(directory) }),
+        starting: { as: 'founder', snapshot: file.chunks() },
+        // No other cluster can answer on this network.
+        tuning: { foundingDelayMs: 1 },
+      });
+      nodes.push(await node.start());
+    }
+    await founded(nodes);
+  } catch (error) {
+    await Promise.allSettled(nodes.map((node) => node.stop()));
+    throw error;
+  }
+  for (const stopped of await Promise.allSettled(nodes.map((node) => node.stop()))) {
+    if (stopped.status === 'rejected') throw stopped.reason;
+    if (stopped.value === undefined)
+      throw new CommandError('a member has stored no snapshot: check the disk, and restore again');
+  }
+}
+
+async function founded(nodes: readonly PaxakosNode[]): Promise<void> {
+  const end = performance.now() + foundingMsMax;
+  while (nodes.some(({ clusterId, members }) => clusterId === undefined || members.all.length === 0)) {
+    const failed = nodes.find(({ failure }) => failure !== undefined);
+    if (failed !== undefined) throw failed.failure;
+    if (performance.now() > end) throw new CommandError('the disk makes no progress: check it, and restore again');
+    await sleep(5);
+  }
+}

@@ -1,0 +1,80 @@
+import { readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Founding } from '@paxakos/core/contracts';
+import { decodeRecord } from '@paxakos/core/formats';
+import { clusterIdOf, type IdentityRecord } from '@paxakos/core/protocol';
+import { inspectDirectory } from '@paxakos/storage-fs/inspect';
+import { CommandError, exitCodes } from '../command-error.ts';
+import { type OutputArguments, print, sizeOf, tableOf } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import { BackupFile } from './backup-file.ts';
+import { checkSnapshot, rowsOf, summaryOf } from './check-snapshot.ts';
+
+interface LogSummary {
+  owner: IdentityRecord | undefined;
+  founding: Founding | undefined;
+  records: number;
+  committed: number;
+}
+
+/** Checks the directory of a stopped node or a backup, and prints what it contains. Opens nothing for writing. */
+export async function inspect(path: string, given: OutputArguments): Promise<void> {
+  if ((await stat(path)).isDirectory()) return await inspectNode(path, given);
+  const file = new BackupFile(path);
+  const summary = summaryOf(await file.check().finally(() => file.close()));
+  const lines = [`${path} is an intact backup`, ...tableOf(rowsOf(summary))];
+  print(given, { type: 'backup', ...summary, bytes: file.bytes }, lines);
+}
+
+/** Resolves to true if a directory contains files of a storage. */
+export async function hasLog(directory: string): Promise<boolean> {
+  const names = await readdir(directory);
+  return names.some((name) => /^(log-\d{16}\.seg|snapshot-\d{16}\.snap|synced-\d+)$/.test(name));
+}
+
+async function inspectNode(path: string, given: OutputArguments): Promise<void> {
+  if (!(await hasLog(path))) throw await noLog(path);
+  const { isClean, tornBytes, ...content } = await withProgress(() => 'checking the log', inspectDirectory(path));
+  const checked =
+    content.snapshot && (await withProgress(() => 'checking the snapshot', checkSnapshot(content.snapshot)));
+  const snapshot = checked && summaryOf(checked);
+  const { owner, founding, records, ...log } = await withProgress(() => 'reading the log', readLog(content.records));
+  const { cluster, node } = snapshot ?? owner ?? {};
+  const clusterId = snapshot?.clusterId ?? (founding && cluster && clusterIdOf(cluster, founding));
+  const committed = Math.max(log.committed, snapshot?.round ?? 0);
+  const founders = founding?.members.map(({ id }) => id).join(' ');
+  const rows =
+    snapshot === undefined
+      ? [
+          ['cluster', `${cluster ?? '-'} (${clusterId ?? 'not founded'})`],
+          ['node', node ?? '-'],
+        ]
+      : rowsOf(snapshot);
+  if (snapshot === undefined && founders !== undefined) rows.push(['founders', founders]);
+  rows.push(['log', `${records} records, committed up to round ${committed}`]);
+  rows.push(['last stop', isClean && tornBytes === 0 ? 'clean' : 'a crash or a kill']);
+  if (tornBytes > 0) rows.push(['torn write', `${sizeOf(tornBytes)}, never acknowledged; the next start clears it`]);
+  const summary = { type: 'directory', cluster, clusterId, node, committed, records, isClean, tornBytes, snapshot };
+  print(given, summary, [`${path} is an intact directory`, ...tableOf(rows)]);
+}
+
+async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSummary> {
+  const log: LogSummary = { owner: undefined, founding: undefined, records: 0, committed: 0 };
+  for await (const bytes of records) {
+    const record = decodeRecord(bytes);
+    log.records += 1;
+    if (record.type === 'identity') log.owner = record;
+    if (record.type === 'founding') log.founding = record.founding;
+    if (record.type === 'commit') log.committed = Math.max(log.committed, record.to);
+    if (record.type === 'entries') log.committed = Math.max(log.committed, record.entries.at(-1)?.round ?? 0);
+  }
+  return log;
+}
+
+async function noLog(path: string): Promise<CommandError> {
+  let remedy = 'name the directory of one node, or a backup';
+  for (const name of (await readdir(path)).slice(0, 100))
+    if (await hasLog(join(path, name)).catch(() => false))
+      remedy = `name the directory of one node, such as ${join(path, name)}`;
+  return new CommandError(`${path} contains no log: ${remedy}`, { exitCode: exitCodes.notFound });
+}

@@ -1,0 +1,99 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Member } from '@paxakos/core';
+import type { SnapshotImage } from '@paxakos/core/protocol';
+import { membersOf } from '../cli/settings.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { type ConfirmArguments, confirm } from '../terminal/confirm.ts';
+import { type OutputArguments, print, say, sizeOf, tableOf } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import { BackupFile } from './backup-file.ts';
+import { withDraft } from './drafts.ts';
+import { type Founder, foundCluster } from './found-cluster.ts';
+import { hasLog } from './inspect.ts';
+
+/** The options of `paxakos restore`. */
+export interface RestoreArguments extends ConfirmArguments, OutputArguments {
+  readonly to: string;
+  readonly members?: string;
+}
+
+/** Writes a directory for each member of a new cluster that continues from a backup. Writes all of them or none, and overwrites nothing. */
+export async function restore(path: string, given: RestoreArguments): Promise<void> {
+  const named = given.members === undefined ? undefined : membersOf({ name: '--members', text: given.members });
+  const file = new BackupFile(path);
+  try {
+    const { image } = await file.check();
+    const members = named ?? startedMembersOf(image);
+    if (new Set(members.map(({ id }) => id)).size < members.length)
+      throw new UsageError('--members lists an id twice: list each member once');
+    const founders = members.map((member) => ({ member, directory: join(given.to, folderNameOf(member.id)) }));
+    await checkTargets(given.to, founders);
+    await confirm(given, [
+      `This founds a new cluster "${image.cluster}" from round ${image.round}. All changes after that round are lost.`,
+      'Every member of the old cluster must be stopped for good. Otherwise, two clusters give out the same locks.',
+    ]);
+    await write(file, image, given.to, founders);
+    const written = founders.map(({ member, directory }) => ({ ...member, directory }));
+    print(given, { cluster: image.cluster, round: image.round, members: written }, [
+      ...tableOf([
+        ['MEMBER', 'ADDRESS', 'DIRECTORY'],
+        ...written.map((each) => [each.id, each.address ?? '-', each.directory]),
+      ]),
+      'Move each directory to its member, and start the members as usual. Use each directory only once.',
+    ]);
+  } finally {
+    file.close();
+  }
+}
+
+/** A founder counts towards the majority, so a member that has never started must not become one. */
+function startedMembersOf({ facts }: SnapshotImage): readonly Member[] {
+  const started = new Set(facts.nodes.flatMap(([id, { incarnation }]) => (incarnation === undefined ? [] : id)));
+  for (const { id } of facts.members)
+    if (!started.has(id)) say(`${id} has never started, and is left out: add it again later`);
+  return facts.members.filter(({ id }) => started.has(id));
+}
+
+/** An id such as `../a` must stay in the folder. */
+function folderNameOf(id: string): string {
+  return id.replace(/^\.\.?$|[/\0]/g, (text) => encodeURIComponent(text).replaceAll('.', '%2E'));
+}
+
+async function checkTargets(folder: string, founders: readonly Founder[]): Promise<void> {
+  const refusal = (problem: string): CommandError =>
+    new CommandError(`${problem}: move it aside, or choose another folder with --to`, { exitCode: exitCodes.refused });
+  if (existsSync(folder) && (await hasLog(folder))) throw refusal(`${folder} is the directory of a node`);
+  for (const { directory } of founders)
+    if (existsSync(directory) && (await readdir(directory)).length > 0) throw refusal(`${directory} is not empty`);
+}
+
+async function write(
+  file: BackupFile,
+  image: SnapshotImage,
+  folder: string,
+  founders: readonly Founder[],
+): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  await withDraft(folder, async (draft) => {
+    const drafts = founders.map(({ member, directory }, at) => ({
+      member,
+      directory: join(draft, `${at}`),
+      to: directory,
+    }));
+    const describe = (): string => `writing ${founders.length} directories: ${sizeOf(file.bytesRead)} processed`;
+    await withProgress(describe, foundCluster(file, image, drafts));
+    const moved: typeof drafts = [];
+    try {
+      for (const each of drafts) {
+        // A rename replaces only an empty directory.
+        await rename(each.directory, each.to);
+        moved.push(each);
+      }
+    } catch (error) {
+      for (const { directory, to } of moved) await rename(to, directory);
+      throw error;
+    }
+  });
+}

@@ -1,0 +1,201 @@
+import { once } from 'node:events';
+import type { ClientRequest, IncomingMessage } from 'node:http';
+import type { ErrorAnswer } from '@paxakos/admin';
+import { CommandError, exitCodes } from '../command-error.ts';
+import { reasonOf } from '../reason-of.ts';
+
+/** The options of one request. */
+export interface RequestOptions {
+  /** The longest silence of the member, in milliseconds. */
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** The member ends a request at its time limit, and says why. The client waits this much longer for that answer. */
+const answerMs = 1_000;
+/** A longer answer, or line of a stream, is refused. */
+const textLengthMax = 256 * 1_048_576;
+
+const exitCodesByStatus: Readonly<Record<number, number>> = {
+  400: exitCodes.usage,
+  401: exitCodes.denied,
+  403: exitCodes.denied,
+  404: exitCodes.notFound,
+  409: exitCodes.refused,
+  413: exitCodes.usage,
+  500: exitCodes.failed,
+};
+
+/** The endpoint words these remedies for users of HTTP. */
+const remedies: Readonly<Record<string, string>> = {
+  PAXAKOS_ADMIN_TOKEN: 'set PAXAKOS_TOKEN or --token-file to the token of the members',
+  PAXAKOS_ADMIN_READ_ONLY: 'restart the member with a token: admin.token, or PAXAKOS_TOKEN for paxakos serve',
+  PAXAKOS_ADMIN_TIMEOUT: 'look at paxakos status, or pass a greater --timeout',
+};
+
+/** The codes of the errors that the client makes itself. */
+export const clientCodes = { unreachable: 'UNREACHABLE', noEndpoint: 'NO_ENDPOINT' } as const;
+
+/** Converts an error that a member has sent. */
+export function errorOf({ code, effect, message, remedy }: ErrorAnswer, status = 503): CommandError {
+  const exitCode =
+    effect === 'unknown' ? exitCodes.unknownOutcome : (exitCodesByStatus[status] ?? exitCodes.unavailable);
+  return new CommandError(`${message}: ${remedies[code] ?? remedy}`, { code, exitCode });
+}
+
+/** An HTTP client for the admin endpoint of one member. Each call rejects with a `CommandError`. */
+export class AdminClient {
+  readonly url: string;
+  readonly #token: string | undefined;
+  readonly #timeoutMs: number;
+
+  constructor(url: string, token: string | undefined, timeoutMs: number) {
+    this.url = url;
+    this.#token = token;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  get<Answer>(path: string, fields: Fields = {}): Promise<Answer> {
+    return this.#call('GET', path, fields, { timeoutMs: this.#timeoutMs });
+  }
+
+  post<Answer>(
+    path: string,
+    fields: Fields,
+    timeoutMs: number = this.#timeoutMs,
+    signal?: AbortSignal,
+  ): Promise<Answer> {
+    return this.#call('POST', path, fields, { timeoutMs, signal });
+  }
+
+  async #call<Answer>(
+    method: string,
+    path: string,
+    fields: Fields,
+    { signal, timeoutMs }: RequestOptions,
+  ): Promise<Answer> {
+    const response = await this.open(
+      method,
+      path,
+      { ...fields, timeoutMs },
+      { timeoutMs: timeoutMs + answerMs, signal },
+    );
+    return (await this.#jsonOf(response, method === 'POST')) as Answer;
+  }
+
+  /** Resolves to the body of a probe, whatever its status. */
+  async probe<Answer>(path: string, options: RequestOptions): Promise<Answer> {
+    return (await this.#jsonOf(await this.#send('GET', path, {}, options), false)) as Answer;
+  }
+
+  /** Resolves to a successful response as soon as its headers have arrived. */
+  async open(method: string, path: string, fields: Fields, options?: RequestOptions): Promise<IncomingMessage> {
+    const response = await this.#send(method, path, fields, options ?? { timeoutMs: this.#timeoutMs });
+    if (response.statusCode === 200) return response;
+    const answer = (await this.#jsonOf(response, method === 'POST')) as Partial<ErrorAnswer>;
+    if (typeof answer.remedy === 'string') throw errorOf(answer as ErrorAnswer, response.statusCode);
+    throw this.#noEndpoint(response, method === 'POST');
+  }
+
+  /** Yields the chunks of a body. */
+  async *chunks(response: IncomingMessage, mayHaveEffect = false): AsyncGenerator<Buffer> {
+    try {
+      yield* response;
+    } catch (cause) {
+      throw this.#unreachable(cause, mayHaveEffect);
+    }
+  }
+
+  /** Yields the lines of a stream. */
+  async *lines<Line>(response: IncomingMessage): AsyncGenerator<Line> {
+    const decoder = new TextDecoder();
+    let begun = '';
+    for await (const chunk of this.chunks(response)) {
+      const [first = '', ...others] = decoder.decode(chunk, { stream: true }).split('\n');
+      const lines = [begun + first, ...others];
+      begun = lines.pop() ?? '';
+      if (begun.length > textLengthMax) throw this.#noEndpoint(response, false);
+      for (const line of lines) yield this.#parsed(line, response, false) as Line;
+    }
+  }
+
+  async #send(
+    method: string,
+    path: string,
+    fields: Fields,
+    { signal, timeoutMs }: RequestOptions,
+  ): Promise<IncomingMessage> {
+    const url = new URL(`${this.url.replace(/\/+$/, '')}${path}`);
+    const body = method === 'POST' ? JSON.stringify(fields) : undefined;
+    if (body === undefined)
+      for (const [name, value] of Object.entries(fields))
+        if (value !== undefined) url.searchParams.set(name, typeof value === 'string' ? value : JSON.stringify(value));
+    const { request } = url.protocol === 'https:' ? await import('node:https') : await import('node:http');
+    const headers = {
+      accept: 'application/json',
+      ...(body !== undefined && { 'content-type': 'application/json' }),
+      ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
+    };
+    // With a connection of its own, a change has certainly not arrived if the connection fails.
+    const outgoing: ClientRequest = request(url, { method, headers, signal, agent: false, timeout: timeoutMs });
+    let isConnected = false;
+    let response: IncomingMessage | undefined;
+    outgoing.once('socket', (socket) =>
+      socket.once(url.protocol === 'https:' ? 'secureConnect' : 'connect', () => {
+        isConnected = true;
+      }),
+    );
+    outgoing.on('timeout', () => (response ?? outgoing).destroy(new Error(`no answer for ${timeoutMs / 1_000} s`)));
+    // Once the response has begun, its reader gets the error.
+    outgoing.on('error', () => {}).end(body);
+    try {
+      [response] = (await once(outgoing, 'response')) as [IncomingMessage];
+      return response;
+    } catch (cause) {
+      throw this.#unreachable(cause, isConnected && body !== undefined);
+    }
+  }
+
+  async #jsonOf(response: IncomingMessage, mayHaveEffect: boolean): Promise<object> {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    for await (const chunk of this.chunks(response, mayHaveEffect)) {
+      bytes += chunk.length;
+      if (bytes > textLengthMax) throw new CommandError('the answer exceeds 256 MiB: ask for less');
+      chunks.push(chunk);
+    }
+    return this.#parsed(Buffer.concat(chunks).toString(), response, mayHaveEffect);
+  }
+
+  #parsed(text: string, response: IncomingMessage, mayHaveEffect: boolean): object {
+    try {
+      const value: unknown = JSON.parse(text);
+      if (typeof value === 'object' && value !== null) return value;
+    } catch {
+      // The error below says more than that of the parser.
+    }
+    throw this.#noEndpoint(response, mayHaveEffect);
+  }
+
+  #unreachable(cause: unknown, mayHaveEffect: boolean): CommandError {
+    const reason = reasonOf(cause) || (cause as NodeJS.ErrnoException).code;
+    const remedy = mayHaveEffect
+      ? 'the change may still take effect, so look before you repeat it'
+      : 'start the member with its admin endpoint, or set --url or PAXAKOS_URL to another one';
+    const exitCode = mayHaveEffect ? exitCodes.unknownOutcome : exitCodes.unavailable;
+    return new CommandError(`${this.url} does not answer (${reason}): ${remedy}`, {
+      cause,
+      exitCode,
+      code: clientCodes.unreachable,
+    });
+  }
+
+  #noEndpoint({ statusCode = 0 }: IncomingMessage, mayHaveEffect: boolean): CommandError {
+    // A proxy answers with 502 or 504 even if it has passed the request on.
+    const exitCode = mayHaveEffect && statusCode >= 500 ? exitCodes.unknownOutcome : exitCodes.unavailable;
+    const message = `${this.url} answers with status ${statusCode}, but not as an admin endpoint: check --url or PAXAKOS_URL`;
+    return new CommandError(message, { exitCode, code: clientCodes.noEndpoint });
+  }
+}

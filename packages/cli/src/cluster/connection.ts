@@ -1,0 +1,89 @@
+// The options with which a command finds a member.
+import type { ProbeAnswer } from '@paxakos/admin';
+import { cleanSetting } from '@paxakos/settings';
+import type { Command } from 'commander';
+import { addPath, addSwitch, addText } from '../cli/options.ts';
+import { millisecondsOf, secretOf, settingOf } from '../cli/settings.ts';
+import { UsageError } from '../command-error.ts';
+import type { OutputArguments } from '../terminal/output.ts';
+import { AdminClient } from './admin-client.ts';
+
+/** The port at which `serve` and `dev` listen by default. */
+export const adminPortDefault = 7_401;
+const urlDefault = `http://127.0.0.1:${adminPortDefault}`;
+/** The time for which the choice among several members waits for one that is ready, in milliseconds. */
+const choiceMs = 3_000;
+
+/** The values of the options that `addToken` adds. */
+export interface TokenArguments {
+  readonly token?: string;
+  readonly tokenFile?: string;
+}
+
+/** The values of the options that `addConnection` adds. */
+export interface ConnectionArguments extends OutputArguments, TokenArguments {
+  readonly url?: string;
+  readonly timeout?: string;
+}
+
+export function addToken(command: Command): void {
+  addText(
+    command,
+    '--token <TOKEN>',
+    'Secret of the admin endpoint. Other users can read it here, so prefer PAXAKOS_TOKEN',
+  );
+  addPath(command, '--token-file <FILE>', 'File with that secret (Default: PAXAKOS_TOKEN_FILE)');
+}
+
+export function tokenOf({ token, tokenFile }: TokenArguments): string | undefined {
+  const setting = secretOf('--token', token, tokenFile);
+  if (setting === undefined || /^[ -~]{1,1024}$/.test(setting.text)) return setting?.text;
+  throw new UsageError(`the token in ${setting.name} is unusable: use one line of at most 1,024 ASCII characters`);
+}
+
+/** Adds a command that talks to a member. `usage` is its name, followed by its arguments. */
+export function addClusterCommand(parent: Command, usage: string, description: string): Command {
+  const command = parent.command(usage).description(description);
+  const url = 'Admin endpoint of a member, or several with commas between them';
+  addText(command, '--url <URL>', `${url} (Default: PAXAKOS_URL, or else ${urlDefault})`);
+  addToken(command);
+  addText(command, '--timeout <10s>', 'Time limit for the answer (Default: 10s; 2m for long changes)');
+  addSwitch(command, '--json', 'Print JSON');
+  return command;
+}
+
+/** Returns a client for each URL. */
+export function clientsOf(
+  given: ConnectionArguments,
+  timeoutMsDefault = 10_000,
+): readonly [AdminClient, ...AdminClient[]] {
+  const { name, text } = settingOf('--url', given.url) ?? { name: '--url', text: urlDefault };
+  const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? timeoutMsDefault;
+  const token = tokenOf(given);
+  const clientOf = (url: string): AdminClient => {
+    if (URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return new AdminClient(url, token, timeoutMs);
+    throw new UsageError(`${name} is ${text}: use the URL of a node, such as ${urlDefault}`);
+  };
+  const [first = '', ...others] = text.split(',').map(cleanSetting);
+  return [clientOf(first), ...others.map(clientOf)];
+}
+
+/** Resolves to a client for the member that is ready first. If none is ready, chooses one that answers. */
+export async function connect(given: ConnectionArguments, timeoutMsDefault?: number): Promise<AdminClient> {
+  const clients = clientsOf(given, timeoutMsDefault);
+  if (clients.length === 1) return clients[0];
+  const chosen = new AbortController();
+  const answering = new Set<AdminClient>();
+  const ready = async (client: AdminClient): Promise<AdminClient> => {
+    const { isOk } = await client.probe<ProbeAnswer>('/readyz', { timeoutMs: choiceMs, signal: chosen.signal });
+    answering.add(client);
+    if (!isOk) throw new Error('not ready');
+    return client;
+  };
+  const client = await Promise.any(clients.map(ready)).catch(() => clients.find((each) => answering.has(each)));
+  chosen.abort();
+  return client ?? clients[0];
+}
+
+/** The default time limit of a change that waits for other members, in milliseconds. */
+export const longMs = 120_000;

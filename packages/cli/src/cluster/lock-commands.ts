@@ -1,0 +1,88 @@
+import type { LocksAnswer, RevokeAnswer } from '@paxakos/admin';
+import type { Command } from 'commander';
+import type { LockStatus } from 'paxakos';
+import { addName, addSwitch, addText } from '../cli/options.ts';
+import { integerOf } from '../cli/settings.ts';
+import { CommandError, exitCodes } from '../command-error.ts';
+import { runLocked } from '../locked/run-locked.ts';
+import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
+import { print, tableOf } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import { addClusterCommand, type ConnectionArguments, connect, longMs } from './connection.ts';
+import { pagesOf, warnIfStale } from './pages.ts';
+
+/** Adds `paxakos locks`. */
+export function addLockCommands(program: Command): void {
+  const locks = program.command('locks').description('Lists and revokes locks, and runs a command under a lock');
+  const list = addClusterCommand(locks, 'list', 'Lists the locks with their holders and waiters');
+  addName(list, '--prefix <PREFIX>', 'List only the names that begin with this text');
+  list.action(printLocks);
+  const revoke = addClusterCommand(locks, 'revoke <NAME>', 'Takes a lock away from its holders');
+  addText(revoke, '--holder <TOKEN>', 'Revoke only the holder with this fencing token');
+  addConfirmation(revoke);
+  revoke.action(revokeLock);
+  const run = addClusterCommand(
+    locks,
+    'run <NAME> <COMMAND...>',
+    'Runs a command under a lock, and ends it if the lock is lost',
+  );
+  addText(run, '--wait <30s>', 'Give up if the lock is not free within this time; 0 does not wait (Default: no limit)');
+  addText(run, '--ttl <10s>', 'Time after which a silent caller loses the lock: 1s to 60s (Default: 10s)');
+  addText(run, '--label <TEXT>', 'Name of this holder in lists (Default: host and process id)');
+  addSwitch(run, '--shared', 'Share the lock with other shared holders');
+  addText(run, '--limit <N>', 'Number of holders that the lock may have');
+  run.usage('[options] <NAME> -- <COMMAND...>').action(runLocked);
+}
+
+async function printLocks(given: ConnectionArguments & { readonly prefix?: string }): Promise<void> {
+  const client = await connect(given);
+  const locks: LockStatus[] = [];
+  let isStale = false;
+  const pages = pagesOf<LocksAnswer>(client, '/api/locks', { prefix: given.prefix }, (page) => page.locks.at(-1)?.name);
+  for await (const page of pages) {
+    locks.push(...page.locks);
+    isStale ||= page.isStale;
+  }
+  warnIfStale({ isStale });
+  print(
+    given,
+    { locks, isStale },
+    tableOf([['NAME', 'HOLDER', 'TOKEN', 'HELD FOR', 'WAITERS'], ...locks.flatMap(rowsOf)]),
+  );
+}
+
+function rowsOf({ name, holders, waiters, waiterCount }: LockStatus): string[][] {
+  const next = waiters.slice(0, 3).map(({ label }) => label);
+  const waiting =
+    waiterCount === 0 ? '0' : `${waiterCount}: ${next.join(', ')}${waiterCount > next.length ? ', …' : ''}`;
+  if (holders.length === 0) return [[name, '-', '-', '-', waiting]];
+  return holders.map(({ ageMs, isRevoked, label, token }) => [
+    name,
+    isRevoked ? `${label} (revoked)` : label,
+    `${token}`,
+    ageMs === undefined ? '-' : `${Math.round(ageMs / 1_000)} s`,
+    waiting,
+  ]);
+}
+
+async function revokeLock(
+  name: string,
+  given: ConnectionArguments & ConfirmArguments & { readonly holder?: string },
+): Promise<void> {
+  const token = given.holder === undefined ? undefined : integerOf({ name: '--holder', text: given.holder }, 1);
+  const client = await connect(given, longMs);
+  await confirm(given, [
+    `The holders of ${name} are told to stop, and their work may remain half done. The next waiter gets the lock.`,
+  ]);
+  const asked = client.post<RevokeAnswer>('/api/locks/revoke', { name, token });
+  const answer = await withProgress(() => 'waiting until the holders have lost the lock', asked);
+  if (answer.revoked.length === 0) {
+    const problem = token === undefined ? `${name} has no holder` : `no holder of ${name} has the token ${token}`;
+    throw new CommandError(`${problem}: see paxakos locks list`, { exitCode: exitCodes.notFound });
+  }
+  print(
+    given,
+    answer,
+    answer.revoked.map((holder) => `${holder.label} has lost ${name}, with the token ${holder.token}`),
+  );
+}

@@ -1,0 +1,140 @@
+import { once } from 'node:events';
+import type { MapGetAnswer, MapListAnswer, MapSetAnswer, WatchLine } from '@paxakos/admin';
+import { showText } from '@paxakos/settings';
+import type { Command } from 'commander';
+import { addName, addSwitch, addText } from '../cli/options.ts';
+import { integerOf, millisecondsOf } from '../cli/settings.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
+import { errorOf } from './admin-client.ts';
+import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { pagesOf, warnIfStale } from './pages.ts';
+
+interface MapArguments extends ConnectionArguments {
+  readonly stale?: boolean;
+  readonly prefix?: string;
+  readonly if?: string;
+  readonly ttl?: string;
+  readonly text?: boolean;
+  readonly after?: string;
+}
+
+const inputBytesMax = 2 * 1_048_576;
+
+/** Adds `paxakos map`. */
+export function addMapCommands(program: Command): void {
+  const map = program.command('map').description('Reads, changes and watches maps');
+  const get = addClusterCommand(map, 'get <MAP> <KEY>', 'Prints the value of a key').action(getKey);
+  const set = addClusterCommand(
+    map,
+    'set <MAP> <KEY> <VALUE>',
+    'Sets a key to JSON, or else to text; - is standard input',
+  );
+  set.action(setKey);
+  const remove = addClusterCommand(map, 'delete <MAP> <KEY>', 'Deletes a key').action(deleteKey);
+  const list = addClusterCommand(map, 'list <MAP>', 'Lists the keys with their values').action(listKeys);
+  const watch = addClusterCommand(map, 'watch <MAP> [KEY]', 'Prints the present values, and then each change').action(
+    watchKeys,
+  );
+  for (const each of [get, list]) addSwitch(each, '--stale', 'Accept an old answer, which needs no majority');
+  for (const each of [list, watch]) addName(each, '--prefix <PREFIX>', 'Only the keys that begin with this text');
+  addText(set, '--if <VERSION>', 'Only if the key has this version; absent: only if it does not exist');
+  addText(remove, '--if <VERSION>', 'Only if the key has this version');
+  addText(set, '--ttl <10m>', 'Delete the key after this time');
+  addSwitch(set, '--text', 'Store the value as text, even if it looks like JSON');
+  addText(watch, '--after <VERSION>', 'Begin with the changes after this version');
+}
+
+const versionOf = (name: string, text: string | undefined): number | undefined =>
+  text === undefined ? undefined : integerOf({ name, text }, 0);
+
+async function getKey(map: string, key: string, given: MapArguments): Promise<void> {
+  const answer = await (await connect(given)).get<MapGetAnswer>('/api/map/get', { map, key, stale: given.stale });
+  const { item } = answer;
+  warnIfStale(answer);
+  if (item === null)
+    throw new CommandError(`the map ${showText(map)} has no key ${showText(key)}`, { exitCode: exitCodes.notFound });
+  print(given, item, [typeof item.value === 'string' ? item.value : jsonOf(item.value)]);
+}
+
+async function setKey(map: string, key: string, typed: string, given: MapArguments): Promise<void> {
+  const options = {
+    if: given.if === 'absent' ? given.if : versionOf('--if', given.if),
+    ttlMs: millisecondsOf('--ttl', given.ttl, 1, Number.MAX_SAFE_INTEGER),
+  };
+  const text = typed === '-' ? await standardInput() : typed;
+  const value = given.text === true ? text : valueIn(text);
+  const answer = await (await connect(given)).post<MapSetAnswer>('/api/map/set', { map, key, value, ...options });
+  print(given, answer, [`version ${answer.version}`]);
+}
+
+async function standardInput(): Promise<string> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > inputBytesMax) throw new UsageError('standard input exceeds 2 MiB: store a smaller value');
+    chunks.push(chunk);
+  }
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(Buffer.concat(chunks)).replace(/\r?\n$/, '');
+  } catch (cause) {
+    throw new UsageError('standard input is not UTF-8: encode it as text, for example with base64', { cause });
+  }
+}
+
+/** Reads JSON, or else text. Refuses what would be stored as something other than the user means. */
+export function valueIn(text: string): unknown {
+  const exact = (_key: string, value: unknown): unknown => {
+    if (typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
+    throw new UsageError(
+      `the value ${showText(text)} has a number that would lose digits: pass --text, or quote the number`,
+    );
+  };
+  try {
+    return JSON.parse(text, exact);
+  } catch (cause) {
+    if (cause instanceof UsageError) throw cause;
+    if (!/^\s*[[{]/.test(text)) return text;
+    throw new UsageError(`the value ${showText(text)} is not valid JSON: correct it, or pass --text`, { cause });
+  }
+}
+
+async function deleteKey(map: string, key: string, given: MapArguments): Promise<void> {
+  const condition = versionOf('--if', given.if);
+  print(given, await (await connect(given)).post('/api/map/delete', { map, key, if: condition }), []);
+}
+
+async function listKeys(map: string, given: MapArguments): Promise<void> {
+  const { prefix, stale = false } = given;
+  const client = await connect(given);
+  const items: MapListAnswer['items'][number][] = [];
+  const pages = pagesOf<MapListAnswer>(
+    client,
+    '/api/map/list',
+    { map, prefix, stale },
+    (page) => page.items.at(-1)?.key,
+  );
+  for await (const page of pages) items.push(...page.items);
+  warnIfStale({ isStale: stale });
+  const rows = items.map(({ key, value, version }) => [key, `${version}`, jsonOf(value)]);
+  print(given, { items, isStale: stale }, tableOf([['KEY', 'VERSION', 'VALUE'], ...rows]));
+}
+
+async function watchKeys(map: string, key: string | undefined, given: MapArguments): Promise<never> {
+  const fields = { map, key, prefix: given.prefix, after: versionOf('--after', given.after) };
+  const client = await connect(given);
+  let wasStale = false;
+  for await (const line of client.lines<WatchLine>(await client.open('GET', '/api/map/watch', fields))) {
+    if (line.type === 'error') throw errorOf(line, line.code === 'PAXAKOS_MAP_COMPACTED' ? 409 : 503);
+    if (line.type === 'alive') {
+      if (line.isStale && !wasStale) say('warning: the member is cut off or behind, so changes may be late');
+      wasStale = line.isStale;
+    }
+    if (line.type !== 'change') continue;
+    const { type: _, ...change } = line;
+    print(given, change, [`${line.version}  ${line.key}  ${'value' in line ? jsonOf(line.value) : 'deleted'}`]);
+    if (process.stdout.writableNeedDrain) await once(process.stdout, 'drain');
+  }
+  throw new CommandError('the member has ended the watch: continue with --after', { exitCode: exitCodes.unavailable });
+}

@@ -1,0 +1,26 @@
+import type { Page } from '@paxakos/admin';
+import { say } from '../terminal/output.ts';
+import type { AdminClient } from './admin-client.ts';
+
+/** A value can have 1 MiB, so a larger page could exceed the limit of an answer. */
+const pageItems = 200;
+
+/** Warns if an answer may be old. */
+export function warnIfStale({ isStale }: { readonly isStale: boolean }): void {
+  if (isStale) say('warning: no majority has confirmed this answer, so it may be old');
+}
+
+/** Yields all pages of a list. `lastOf` returns the name after which the next page begins. */
+export async function* pagesOf<Answer extends Page>(
+  client: AdminClient,
+  path: string,
+  fields: object,
+  lastOf: (page: Answer) => string | undefined,
+): AsyncGenerator<Answer> {
+  for (let after: string | undefined; ; ) {
+    const page = await client.get<Answer>(path, { ...fields, after, limit: pageItems });
+    yield page;
+    after = lastOf(page);
+    if (!page.hasMore || after === undefined) return;
+  }
+}

@@ -1,0 +1,123 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { CanStopAnswer, ClusterStatus, ProbeAnswer } from '@paxakos/admin';
+import type { Command } from 'commander';
+import { addPath, addSwitch, addText } from '../cli/options.ts';
+import { millisecondsOf, settingOf } from '../cli/settings.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { demoNodesIn, isDemoRunning, printDemoStatus } from '../demo/demo-status.ts';
+import { print, say } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import { type AdminClient, clientCodes } from './admin-client.ts';
+import { addClusterCommand, type ConnectionArguments, clientsOf, connect } from './connection.ts';
+import { statusLines } from './status-view.ts';
+
+interface StatusArguments extends ConnectionArguments {
+  readonly data?: string;
+  readonly watch?: boolean;
+  readonly canStop?: string;
+}
+
+const watchMs = 1_000;
+const readyPollMs = 200;
+
+/** Adds `paxakos status` and `paxakos ready`. */
+export function addStatusCommands(program: Command): void {
+  const status = addClusterCommand(
+    program,
+    'status',
+    'Shows all members. Exits 0 only if all answer, and a majority votes',
+  );
+  addSwitch(status, '--watch', 'Keep showing the members until Ctrl-C');
+  addText(status, '--can-stop <ID>', 'Exit 0 only if the cluster keeps its majority without this member');
+  addPath(status, '--data <DIR>', 'Ask the nodes of the demonstration that uses this directory');
+  status.action(async (given: StatusArguments) => {
+    const { canStop, data, url, watch = false } = given;
+    if ([canStop !== undefined, watch, data !== undefined && url === undefined].filter(Boolean).length > 1)
+      throw new UsageError('--can-stop, --watch and --data cannot be combined: use one of them');
+    if (canStop !== undefined) await printCanStop(canStop, given);
+    else await (watch ? watchStatus(given) : printStatus(given));
+  });
+  const ready = addClusterCommand(program, 'ready', 'Exits 0 only if /readyz of each URL succeeds');
+  addText(ready, '--wait <2m>', 'Keep asking for this long');
+  ready.action(printReady);
+}
+
+async function printStatus(given: StatusArguments): Promise<void> {
+  const { data, json = false } = given;
+  const url = settingOf('--url', given.url);
+  if (given.url === undefined && (data !== undefined || (url === undefined && (await isDemoRunning()))))
+    return await printDemoStatus(await demoNodesIn(data), json);
+  const client = await connect(given);
+  try {
+    const cluster = await client.get<ClusterStatus>('/api/cluster');
+    print(given, cluster, statusLines(cluster));
+    const isWhole = cluster.hasMajority && cluster.members.every(({ isReachable }) => isReachable);
+    process.exitCode = isWhole ? 0 : exitCodes.failed;
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    // A node of the demonstration has routes of its own.
+    if (error.code === clientCodes.noEndpoint) await printDemoStatus([{ name: client.url, url: client.url }], json);
+    else if (error.code !== clientCodes.unreachable) throw error;
+    else {
+      print(given, { id: client.url, status: 'unreachable' }, [`${client.url}  unreachable`]);
+      process.exitCode = exitCodes.failed;
+    }
+    if (process.exitCode !== 0) throw new CommandError(error.message, { cause: error, isPrinted: true });
+  }
+}
+
+async function printCanStop(id: string, given: ConnectionArguments): Promise<void> {
+  const answer = await (await connect(given)).get<CanStopAnswer>('/api/can-stop', { id });
+  print(given, answer, [`${answer.id} ${answer.canStop ? 'can' : 'must not'} stop: ${answer.reason}`]);
+  process.exitCode = answer.canStop ? 0 : exitCodes.failed;
+}
+
+/** In a terminal, redraws the screen. Otherwise, prints the status whenever it has changed. Outlasts an outage. */
+async function watchStatus(given: ConnectionArguments): Promise<never> {
+  const isScreen = process.stdout.isTTY && given.json !== true && process.env.TERM !== 'dumb';
+  for (let shown = ''; ; await sleep(watchMs)) {
+    const client = await connect(given);
+    const [value, lines] = await client.get<ClusterStatus>('/api/cluster').then(
+      (cluster) => [cluster, statusLines(cluster)] as const,
+      (error: unknown) => {
+        if (!(error instanceof CommandError) || error.exitCode !== exitCodes.unavailable) throw error;
+        return [{ id: client.url, status: 'unreachable' }, [error.message]] as const;
+      },
+    );
+    if (lines.join('\n') === shown) continue;
+    shown = lines.join('\n');
+    if (isScreen) process.stdout.write('\u001b[H\u001b[J');
+    print(given, value, [...lines, '']);
+  }
+}
+
+async function printReady(given: ConnectionArguments & { readonly wait?: string }): Promise<void> {
+  const clients = clientsOf(given);
+  const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? 5_000;
+  const end = performance.now() + (millisecondsOf('--wait', given.wait, 0) ?? 0);
+  let members: Awaited<ReturnType<typeof readinessOf>>[] = [];
+  const problems = (): string[] => members.flatMap(({ url, problems }) => problems.map((each) => `${url}: ${each}`));
+  const ask = async (): Promise<void> => {
+    for (; ; await sleep(readyPollMs)) {
+      members = await Promise.all(clients.map((client) => readinessOf(client, timeoutMs)));
+      if (problems().length === 0 || performance.now() >= end) return;
+    }
+  };
+  await withProgress(() => `waiting for ${problems()[0] ?? 'an answer'}`, ask());
+  const isReady = problems().length === 0;
+  print(given, { isReady, members }, [isReady ? 'ready' : 'not ready']);
+  for (const problem of problems()) say(problem);
+  process.exitCode = isReady ? 0 : exitCodes.failed;
+}
+
+async function readinessOf(
+  client: AdminClient,
+  timeoutMs: number,
+): Promise<{ url: string; problems: readonly string[] }> {
+  const problems = await client.probe<Partial<ProbeAnswer & { message: string }>>('/readyz', { timeoutMs }).then(
+    ({ isOk, checks, message = 'this is no admin endpoint' }) =>
+      isOk === true ? [] : (checks?.flatMap((check) => (check.isOk ? [] : (check.message ?? check.name))) ?? [message]),
+    (error: CommandError) => [error.message],
+  );
+  return { url: client.url, problems };
+}

@@ -1,0 +1,79 @@
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isPaxakosError } from 'paxakos';
+import { integerOf } from '../cli/settings.ts';
+import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
+import { CommandError } from '../command-error.ts';
+import { type OutputArguments, print } from '../terminal/output.ts';
+import { type ServedMember, startMember } from './start-member.ts';
+
+/** The options of `paxakos dev`. */
+export interface DevArguments extends OutputArguments, TokenArguments {
+  readonly data?: string;
+  readonly port?: string;
+  readonly adminPort?: string;
+}
+
+const ids = ['a', 'b', 'c'];
+
+/** Runs three members in this process until a signal stops them. Prints how to reach them once they are ready. */
+export async function dev(given: DevArguments): Promise<void> {
+  const busPorts = await freePorts('--port', given.port ?? '7101');
+  const adminPorts = await freePorts('--admin-port', given.adminPort ?? `${adminPortDefault}`);
+  const ownToken = tokenOf(given);
+  const token = ownToken ?? randomBytes(16).toString('hex');
+  const data = given.data ?? temporaryFolder();
+  const transport = `tcp://${ids.map((id, at) => `${id}@127.0.0.1:${busPorts[at]}`).join(',')}`;
+  const members = ids.map((id) => ({ id }));
+  const started: ServedMember[] = [];
+  try {
+    for (const [at, id] of ids.entries()) {
+      const admin = { port: given.adminPort === '0' ? 0 : (adminPorts[at] ?? 0), token };
+      started.push(await startMember({ id, members, transport, storage: join(data, id), admin }));
+    }
+    while (
+      started.some(({ node }) => node.clusterId === undefined && node.status !== 'stopped' && node.status !== 'failed')
+    )
+      await sleep(20);
+  } catch (error) {
+    await Promise.allSettled(started.map(({ node }) => node.stop()));
+    if (isPaxakosError(error, 'PAXAKOS_STOPPED')) return;
+    throw error;
+  }
+  const url = started.map((member) => member.url).join(',');
+  const page = started[0]?.url;
+  print(given, { page, url, ...(ownToken === undefined && { token }), transport, members: ids, data }, [
+    `a, b and c run until Ctrl-C. ${given.data === undefined ? 'Their data is deleted then.' : `Their data is in ${data}.`}`,
+    '',
+    `status page:  ${page}`,
+    `shell:        export PAXAKOS_URL=${url}${ownToken === undefined ? ` PAXAKOS_TOKEN=${token}` : ''}`,
+    `program:      await connect({ transport: '${transport}', members: ['a', 'b', 'c'] })`,
+  ]);
+}
+
+/** Resolves to a port for each member: those from `first` on, or any for 0. */
+async function freePorts(name: string, text: string): Promise<readonly number[]> {
+  const first = integerOf({ name, text }, 0, 65_536 - ids.length);
+  const servers = ids.map((_, at) => createServer().listen(first === 0 ? 0 : first + at, '127.0.0.1'));
+  try {
+    await Promise.all(servers.map((server) => once(server, 'listening')));
+    return servers.map((server) => (server.address() as AddressInfo).port);
+  } catch (cause) {
+    throw new CommandError(`${(cause as Error).message}: choose other ports with ${name}, or any with ${name} 0`, {
+      cause,
+    });
+  } finally {
+    await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
+  }
+}
+
+function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'paxakos-dev-'));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}

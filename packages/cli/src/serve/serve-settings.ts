@@ -1,0 +1,133 @@
+import { hostname } from 'node:os';
+import type { Member } from '@paxakos/core';
+import { hostText, isLoopback, readHost, showText } from '@paxakos/settings';
+import { pathOf } from '../cli/options.ts';
+import { integerOf, membersOf, type Setting, secretOf, settingOf, variableOf } from '../cli/settings.ts';
+import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
+import { UsageError } from '../command-error.ts';
+
+/** The options of `paxakos serve`. */
+export interface ServeArguments extends TokenArguments {
+  readonly id?: string;
+  readonly members?: string;
+  readonly address?: string;
+  readonly service?: string;
+  readonly replicas?: string;
+  readonly bus?: string;
+  readonly busFile?: string;
+  readonly data?: string;
+  readonly cluster?: string;
+  readonly adminHost?: string;
+  readonly adminPort?: string;
+  readonly allowedHosts?: string;
+  readonly formatVersionMax?: string;
+}
+
+/** All that a ready-made member needs. */
+export interface MemberSettings {
+  readonly id: string;
+  readonly members: readonly Member[];
+  readonly address?: string;
+  readonly transport: string;
+  readonly storage: string;
+  readonly cluster?: string;
+  readonly formatVersionMax?: number;
+  readonly admin: {
+    readonly port: number;
+    readonly host?: string | undefined;
+    readonly token: string | undefined;
+    readonly allowedHosts?: readonly string[] | undefined;
+  };
+}
+
+type Place = Pick<MemberSettings, 'id' | 'members' | 'address'> & { readonly busDefault: string | undefined };
+
+const busPortDefault = 7_000;
+
+/** Reads the settings from the options, or else from the environment. Throws a `UsageError` if one is missing or invalid. */
+export function settingsOf(given: ServeArguments, host: string = hostname()): MemberSettings {
+  const service = settingOf('--service', given.service);
+  const { busDefault, ...place } = service === undefined ? listedPlace(given) : podPlace(given, service, host);
+  const transport = secretOf('--bus', given.bus, given.busFile)?.text ?? busDefault;
+  if (transport === undefined)
+    throw missing('--bus', `a bus such as nats://host:4222, or set the --address of ${place.id}`);
+  if (/^memory:/i.test(transport))
+    throw new UsageError('the bus is memory:, which no other process can reach: use paxakos dev');
+  const data = settingOf('--data', given.data);
+  if (data === undefined) throw missing('--data', 'a directory that outlasts the process');
+  const cluster = settingOf('--cluster', given.cluster)?.text;
+  const version = settingOf('--format-version-max', given.formatVersionMax);
+  return {
+    ...place,
+    transport,
+    storage: given.data ?? pathOf(data.name, data.text),
+    ...(cluster !== undefined && { cluster }),
+    ...(version !== undefined && { formatVersionMax: integerOf(version, 1, 254) }),
+    admin: adminOf(given),
+  };
+}
+
+function missing(option: string, what: string): UsageError {
+  return new UsageError(`${option} is missing: set it, or ${variableOf(option)}, to ${what}`);
+}
+
+function listedPlace(given: ServeArguments): Place {
+  const id = settingOf('--id', given.id)?.text;
+  if (id === undefined) throw missing('--id', 'the id of this member; in a StatefulSet, set --service instead');
+  const list = settingOf('--members', given.members);
+  if (list === undefined)
+    throw missing('--members', 'all founders, such as a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000');
+  const members = membersOf(list);
+  const address = settingOf('--address', given.address)?.text ?? members.find((member) => member.id === id)?.address;
+  return {
+    id,
+    members,
+    ...(address !== undefined && { address }),
+    busDefault: /^tcp:/i.test(address ?? '') ? address : undefined,
+  };
+}
+
+/** A StatefulSet calls its pods NAME-0, NAME-1 and so on, and its headless Service gives each the DNS name POD.SERVICE. */
+function podPlace(given: ServeArguments, service: Setting, host: string): Place {
+  const list = settingOf('--members', given.members);
+  if (list !== undefined) throw new UsageError(`${list.name} and ${service.name} are both set: set only one of them`);
+  const read = readHost(service.text);
+  if (read === undefined)
+    throw new UsageError(`${service.name} is ${showText(service.text)}: name the headless Service, as in paxakos:7000`);
+  const port = read.port ?? busPortDefault;
+  const id = settingOf('--id', given.id)?.text ?? host.split('.')[0] ?? '';
+  const [, name] = /^(.+)-\d+$/.exec(id) ?? [];
+  if (name === undefined)
+    throw new UsageError(
+      `${service.name} is set, but ${showText(id)} is no name of a pod of a StatefulSet, such as paxakos-0: set --members instead`,
+    );
+  const addressOf = (pod: string): string => `tcp://${hostText(`${pod}.${read.host}`, port)}`;
+  const replicas = settingOf('--replicas', given.replicas);
+  const pods = Array.from(
+    { length: replicas === undefined ? 3 : integerOf(replicas, 1, 99) },
+    (_, at) => `${name}-${at}`,
+  );
+  return {
+    id,
+    members: pods.map((pod) => ({ id: pod, address: addressOf(pod) })),
+    address: settingOf('--address', given.address)?.text ?? addressOf(id),
+    // The name of a pod may not resolve yet, or may still have its former address.
+    busDefault: `tcp://0.0.0.0:${port}`,
+  };
+}
+
+function adminOf(given: ServeArguments): MemberSettings['admin'] {
+  const port = settingOf('--admin-port', given.adminPort);
+  const host = settingOf('--admin-host', given.adminHost);
+  const token = tokenOf(given);
+  if (token === undefined && host !== undefined && host.text !== 'localhost' && !isLoopback(host.text))
+    throw new UsageError(
+      `${host.name} is ${showText(host.text)}, which other machines can reach: set PAXAKOS_TOKEN or --token-file too`,
+    );
+  return {
+    port: port === undefined ? adminPortDefault : integerOf(port, 0, 65_535),
+    host: host?.text,
+    token,
+    allowedHosts: settingOf('--allowed-hosts', given.allowedHosts)?.text.split(','),
+  };
+}

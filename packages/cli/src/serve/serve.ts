@@ -1,0 +1,37 @@
+import { createServer } from 'node:http';
+import { IdentityError, isPaxakosError } from 'paxakos';
+import { exitCodes } from '../command-error.ts';
+import { type OutputArguments, print, say } from '../terminal/output.ts';
+import type { MemberSettings } from './serve-settings.ts';
+import { startMember } from './start-member.ts';
+
+/** Runs a member until a signal stops it, or until it fails. */
+export async function serve(settings: MemberSettings, given: OutputArguments): Promise<void> {
+  const member = await startMember(settings).catch((error: unknown) => {
+    if (!isPaxakosError(error, 'PAXAKOS_STOPPED')) throw error;
+  });
+  if (member === undefined) return;
+  const { node, url } = member;
+  print(given, { id: node.id, url }, [`${node.id} runs; its status page is ${url}`]);
+  if (settings.admin.token === undefined) say('without PAXAKOS_TOKEN, the admin endpoint is read-only');
+  if (node.status !== 'failed') await new Promise((resolve) => node.on('failure', resolve));
+  // The node has logged the error.
+  process.exitCode = exitCodes.failed;
+  await node.stop().catch(() => {});
+  if (node.failure instanceof IdentityError) waitForOperator(node.failure, url, settings);
+}
+
+/** Stays alive and never ready, because a restart might let the member vote with a cloned or restored directory. */
+function waitForOperator({ code }: IdentityError, url: string, { id, admin }: MemberSettings): void {
+  const remedy = 'stop it, and start it on an empty directory';
+  say(`${id} waits for an operator: ${remedy}`);
+  const server = createServer((request, response) => {
+    const isOk = request.url === '/livez';
+    response.writeHead(isOk ? 200 : 503, { 'content-type': 'application/json' });
+    response.end(JSON.stringify({ isOk, code, message: 'the member has an identity conflict', remedy }));
+  });
+  // The endpoint of the node may still be closing.
+  const listen = (): void => void server.listen(Number(new URL(url).port || 80), admin.host ?? '127.0.0.1');
+  server.on('error', () => setTimeout(listen, 100));
+  listen();
+}

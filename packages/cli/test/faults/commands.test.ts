@@ -1,0 +1,180 @@
+// Goal: each command does to a real cluster what the README says, and answers by its exit code. Method: run the program against `dev`, and
+// against the cluster of the guides.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { dataFolder, until } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { connect } from 'paxakos';
+import { DemoRun } from '../demo-run.ts';
+import { ran } from '../run-command.ts';
+import { GuideShell } from './guide-shell.ts';
+
+const hostile = '<script>alert(1)</script>\u001b[2J\nx';
+const shown = '<script>alert(1)</script>\\u001b[2J\\nx';
+
+async function startDev(t: ExecutionContext) {
+  const dev = new DemoRun(t, ['dev', '--port', '0', '--admin-port', '0', '--json'], { env: { TMPDIR: dataFolder(t) } });
+  const printed = (await dev.printed()) as unknown as Record<'page' | 'url' | 'token' | 'transport' | 'data', string>;
+  const env = { PAXAKOS_URL: printed.url, PAXAKOS_TOKEN: printed.token };
+  const cli = (...args: string[]) => ran(t, args, { env });
+  t.like(await cli('ready', '--wait', '1m'), { code: 0 });
+  return { dev, env, cli, ...printed };
+}
+
+test('dev: shows a, b and c, keeps the maps that the shell and clients name, and ends on SIGTERM', async (t) => {
+  const { dev, env, cli, page, data, transport } = await startDev(t);
+  t.regex(await (await fetch(page)).text(), /<html/i);
+  t.regex((await cli('status')).out, /^ID +ROLE.*\na .*\nb .*\nc .*\n\n/);
+  const client = await connect({ transport, members: ['a', 'b', 'c'], maps: { config: true } });
+  t.teardown(() => client.stop());
+  await client.maps.config.set(hostile, { limit: 1 });
+  const watch = new DemoRun(t, ['map', 'watch', 'config'], { env });
+  await until('the watch has begun', () => watch.out !== '');
+  t.like(await ran(t, ['map', 'set', 'config', 'text', '-'], { env, input: `${hostile}\n` }), { code: 0 });
+  t.is((await client.maps.config.get('text'))?.value, hostile);
+  t.is((await cli('map', 'get', 'config', 'text')).out, `${shown}\n`);
+  t.like(await cli('map', 'set', 'config', 'text', '-1', '--if', 'absent'), { code: 6 });
+  t.like(await cli('map', 'delete', 'config', 'text', '--token', 'wrong'), { code: 4 });
+  t.like(await cli('map', 'delete', 'config', 'text'), { code: 0 });
+  t.like(JSON.parse((await cli('map', 'get', '--json', 'config', 'text')).out), { error: { exitCode: 5 } });
+  await until('the watch has seen the deletion', () => watch.out.endsWith('  text  deleted\n'));
+  t.true(watch.out.includes(`  ${shown}  {"limit":1}\n`));
+  await Promise.all(Array.from({ length: 450 }, (_, at) => client.maps.config.set(`many/${at}`, at)));
+  t.is((await cli('map', 'list', 'config', '--prefix', 'many/')).out.trimEnd().split('\n').length, 451);
+  await client.stop();
+  dev.process.kill('SIGTERM');
+  t.is(await dev.ended(), 0);
+  t.is(await watch.ended(), 3);
+  t.false(existsSync(data));
+});
+
+test('locks and schedules: are listed as text, revoked only if confirmed, and triggered', async (t) => {
+  const { cli, transport } = await startDev(t);
+  const client = await connect({ transport, members: ['a', 'b', 'c'], schedules: true, logger: false });
+  t.teardown(() => client.stop());
+  const lock = await client.locks.take(hostile, { label: 'me' });
+  t.true((await cli('locks', 'list')).out.includes(`\n${shown}  me      ${lock.token} `));
+  for (const args of [
+    ['locks', 'revoke', hostile],
+    ['members', 'remove', 'c'],
+    ['force-active', 'a', '--yes=no'],
+  ])
+    t.regex((await cli(...args)).err, /\.\npaxakos: nothing was changed: without a terminal, confirm with --yes\n$/);
+  t.true(lock.isHeld);
+  t.like(await cli('force-active', 'a', '--yes'), { code: 6 });
+  t.like(await cli('locks', 'revoke', '--yes', hostile), { code: 0 });
+  t.false(lock.isHeld);
+  let runs = 0;
+  void client.schedules.run('report', '0 0 29 2 *', () => void runs++);
+  while (!(await cli('schedules', 'list')).out.includes('\nreport  0 0 29 2 * (UTC)'));
+  t.like(await cli('schedules', 'trigger', 'report'), { code: 0 });
+  await until('the job has run', () => runs > 0);
+});
+
+test('with a member down, no other one can stop or be removed; without a majority, a backup needs --stale', async (t) => {
+  const shell = await GuideShell.start(t);
+  const codeOf = async (command: string): Promise<string | undefined> =>
+    (await shell.run(`paxakos ${command} >/dev/null && echo 0 || echo $?`)).trim();
+  await shell.kill('c');
+  await shell.commits(7401);
+  t.regex(await shell.run('paxakos status || echo $?'), /\nc +\w+ +unreachable .*\n1\n$/s);
+  t.is(await codeOf('status --can-stop b'), '1');
+  await shell.run('until paxakos status --can-stop c; do sleep 1; done');
+  t.is(await codeOf('members remove b --yes'), '6');
+  await shell.kill('b');
+  t.is(await codeOf('map set config key 1'), '3');
+  t.is(await codeOf('backup last'), '3');
+  t.is(await codeOf('backup --stale last'), '0');
+  t.is(await codeOf('backup --stale last'), '6');
+});
+
+test('serve: stays alive and unready on an old copy of its directory, so that no restart lets it vote', async (t) => {
+  const shell = await GuideShell.start(t);
+  const startC = 'paxakos serve --id c --data data/c --admin-port 7403 2>c.log & c=$!';
+  await shell.kill('c');
+  await shell.run(`mkdir old; cp data/c/log-* old; ${startC}; paxakos ready --wait 2m; kill -9 $a; wait $a || true`);
+  await shell.commits(7403);
+  await shell.lose('c');
+  await shell.run(`mv old data/c; ${startC}; until grep -q operator c.log; do sleep 1; done`);
+  await shell.run('until paxakos ready --url http://127.0.0.1:7403 2>&1 | grep -q conflict; do sleep 1; done');
+  const url = await shell.withPorts('http://127.0.0.1:7403');
+  t.deepEqual([(await fetch(`${url}/livez`)).status, (await fetch(`${url}/readyz`)).status], [200, 503]);
+  t.is(await shell.run('kill $c; wait $c || echo $?'), '1\n');
+});
+
+/** Reads whether a process runs. A zombie does not, and in a container nothing may reap it. */
+function runs(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return process.platform !== 'linux' || !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'));
+  } catch {
+    return false;
+  }
+}
+
+test('locks run: passes the token, the streams, signals and the exit code on', async (t) => {
+  const { cli, env } = await startDev(t);
+  const script = 'read line; echo $line $PAXAKOS_LOCK_NAME $PAXAKOS_LOCK_TOKEN $1; sleep 600 & exit 42';
+  const first = await ran(t, ['locks', 'run', 'job', '--', 'sh', '-c', script, 'sh', '--json'], { env, input: 'in\n' });
+  t.is(first.code, 42);
+  t.regex(first.out, /^in job \d+ --json\n$/);
+  const holder = new DemoRun(
+    t,
+    ['locks', 'run', 'job', '--', 'sh', '-c', 'trap "exit 9" INT; echo held >&2; while :; do sleep 1; done'],
+    { env },
+  );
+  await holder.says(/^held/m);
+  t.like(await cli('locks', 'run', 'job', '--wait', '0', '--', 'echo', 'ran'), { code: 124, out: '' });
+  holder.process.kill('SIGINT');
+  t.is(await holder.ended(), 9);
+  t.like(await cli('locks', 'run', 'job', '--', '/nonexistent'), { code: 127 });
+});
+
+/** A command with a child in another session. Both ignore SIGTERM. */
+const stubborn = `
+  process.on('SIGTERM', () => {});
+  const child = require('node:child_process').spawn('sh', ['-c', 'trap "" TERM; echo child $$ >&2; exec sleep 600'],
+    { stdio: 'inherit', detached: process.platform === 'linux' });
+  console.error('parent', process.pid);
+  setInterval(() => {}, 1000);`;
+
+test('locks run: the command and its children have ended before the next holder begins, whatever fails', async (t) => {
+  const shell = await GuideShell.start(t);
+  const file = join(dataFolder(t), 'token');
+  writeFileSync(file, await shell.run('echo $PAXAKOS_TOKEN'));
+  const transport = await shell.withPorts('tcp://a@127.0.0.1:7101,b@127.0.0.1:7102');
+  const client = await connect({ transport, members: ['a', 'b'], logger: false });
+  t.teardown(() => client.stop());
+  const suffers = async (name: string, port: number, fault: (run: DemoRun) => unknown): Promise<DemoRun> => {
+    const url = await shell.withPorts(`http://127.0.0.1:${port}`);
+    const run = new DemoRun(t, [
+      'locks',
+      'run',
+      name,
+      '--url',
+      url,
+      '--token-file',
+      file,
+      '--',
+      process.execPath,
+      '-e',
+      stubborn,
+    ]);
+    const pids = [Number((await run.says(/parent (\d+)\n/))[1]), Number((await run.says(/child (\d+)\n/))[1])];
+    const next = client.locks.using(name, () => pids.filter(runs));
+    await fault(run);
+    t.deepEqual(await next, [], name);
+    return run;
+  };
+  const [revoked, paused] = await Promise.all([
+    suffers('revoked', 7401, () => client.locks.revoke('revoked')),
+    suffers('paused', 7401, (run) => run.process.kill('SIGSTOP')),
+    suffers('killed', 7402, (run) => run.process.kill('SIGKILL')),
+    suffers('silent member', 7403, () => shell.run('kill -STOP $c')).then(async (run) => t.is(await run.ended(), 123)),
+  ]);
+  paused.process.kill('SIGCONT');
+  t.deepEqual([await revoked.ended(), await paused.ended()], [123, 123]);
+  await shell.run('kill -CONT $c; paxakos ready --wait 2m');
+  const restart = 'kill -9 $c; wait $c || true; paxakos serve --id c --data data/c --admin-port 7403 &';
+  t.is(await (await suffers('restarted member', 7403, () => shell.run(restart))).ended(), 123);
+});

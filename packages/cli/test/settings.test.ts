@@ -1,0 +1,87 @@
+// Goal: settings and values mean what people type, and users' text stays text. Method: call the functions that read and print them.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { dataFolder } from '@paxakos/testing';
+import test from 'ava';
+import { millisecondsOf } from '../src/cli/settings.ts';
+import { valueIn } from '../src/cluster/map-commands.ts';
+import { UsageError } from '../src/command-error.ts';
+import { settingsOf } from '../src/serve/serve-settings.ts';
+import { jsonOf, tableOf } from '../src/terminal/output.ts';
+
+const listed = { id: 'a', members: 'a=tcp://10.0.0.1:7000, b', data: 'absent' };
+
+test('serve: a pod derives its id, its peers and its address, also beyond the founders', (t) => {
+  t.like(settingsOf({ service: 'peers.shop.svc', replicas: '2', data: 'absent' }, 'my-locks-4.peers'), {
+    id: 'my-locks-4',
+    address: 'tcp://my-locks-4.peers.shop.svc:7000',
+    transport: 'tcp://0.0.0.0:7000',
+    members: [0, 1].map((at) => ({ id: `my-locks-${at}`, address: `tcp://my-locks-${at}.peers.shop.svc:7000` })),
+  });
+});
+
+test('serve: an option comes before its variable, and a secret may be in a file', (t) => {
+  const file = join(dataFolder(t), 'secret');
+  writeFileSync(file, 'nats://me:secret@host\n');
+  const variables = {
+    PAXAKOS_ID: 'b',
+    PAXAKOS_ADMIN_PORT: '"81"\r',
+    PAXAKOS_TOKEN: 'old',
+    PAXAKOS_BUS: '',
+    PAXAKOS_BUS_FILE: file,
+  };
+  Object.assign(process.env, variables);
+  const settings = settingsOf({ ...listed, tokenFile: file });
+  for (const name of Object.keys(variables)) delete process.env[name];
+  t.like(settings, {
+    id: 'a',
+    transport: 'nats://me:secret@host',
+    admin: { port: 81, token: 'nats://me:secret@host' },
+  });
+});
+
+test('serve: a missing or doubtful setting is refused with its remedy', (t) => {
+  for (const [given, message] of [
+    [{}, /^--id is missing: set it, or PAXAKOS_ID/],
+    [{ id: 'a', members: 'a=tcp://h:1' }, /^--data is missing/],
+    [{ ...listed, id: 'b' }, /^--bus is missing/],
+    [{ ...listed, members: 'a b c' }, /^--members contains "a b c"/],
+    [{ ...listed, service: 'peers' }, /both set/],
+    [{ service: 'peers' }, /"laptop" is no name of a pod/],
+    [{ ...listed, adminPort: '70000' }, /from 0 to 65535/],
+    [{ ...listed, adminHost: '0.0.0.0' }, /set PAXAKOS_TOKEN/],
+    [{ ...listed, tokenFile: '/nonexistent' }, /^--token-file cannot be read/],
+    [{ ...listed, token: 'a\nb' }, /^the token in --token is unusable/],
+  ] as const)
+    t.throws(() => settingsOf(given, 'laptop'), { instanceOf: UsageError, message });
+});
+
+test('a value is JSON or text, and a time needs its unit', (t) => {
+  t.deepEqual(['10', '{"a":[null]}', '"10"', '01234', 'two words', ''].map(valueIn), [
+    10,
+    { a: [null] },
+    '10',
+    '01234',
+    'two words',
+    '',
+  ]);
+  for (const text of ['{a:1}', '12345678901234567890', '[1e999]']) t.throws(() => valueIn(text), { message: /--text/ });
+  t.deepEqual(
+    ['250ms', '1.5s', '0'].map((text) => millisecondsOf('--wait', text, 0)),
+    [250, 1_500, 0],
+  );
+  t.throws(() => millisecondsOf('--wait', '30'), { message: /with its unit/ });
+});
+
+test('tables and JSON contain no character that a terminal obeys', (t) => {
+  const text = '\u001b]0;a\u0007\n\u009b2J\u202e\u{e0041}';
+  t.regex(jsonOf(text), /^[ -~]+$/);
+  t.is(JSON.parse(jsonOf(text)), text);
+  t.deepEqual(
+    tableOf([
+      ['a\n', 'b'],
+      ['<i>', 'c'],
+    ]),
+    ['a\\n  b', '<i>  c'],
+  );
+});
