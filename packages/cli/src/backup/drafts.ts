@@ -19,7 +19,11 @@ export async function withDraft<Result>(folder: string, write: (draft: string) =
   try {
     const result = await write(draft);
     const handle = await open(folder, 'r');
-    await handle.sync().finally(() => handle.close());
+    try {
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
     return result;
   } finally {
     remove();
