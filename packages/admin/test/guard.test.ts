@@ -93,6 +93,7 @@ test('guard: without the token, with a wrong one or from another site, no route 
   const { node, fingerprint } = await nodeWithSecrets(t, { port: 0, token });
   const url = node.admin.url as string;
   const { hold } = await (await stream(node, '/api/locks/hold', { name: 'held', ttlMs: 60_000 })).next();
+  t.teardown(async () => void (await ask(node, '/api/locks/release', { hold })));
   const before = await fingerprint();
   const locked = { open: 200, local: 401, token: 401 };
   const foreign = { open: 403, local: 403, token: 403 };

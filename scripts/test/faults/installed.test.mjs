@@ -96,6 +96,12 @@ for (const [manager, source, install] of installs) {
   });
 }
 
+test.serial('admin: without its package, the error says what to install', async (t) => {
+  const program = `require('paxakos').startNode({ admin: { port: 0 } }).catch(({ message }) => console.log(message))`;
+  const { output } = await run(process.execPath, ['-e', program], { cwd: application, env: { NODE_PATH: '' } });
+  t.regex(output, /option admin is not installed: .* the tarball of @paxakos\/admin/);
+});
+
 /** Each way and each package manager occurs once in these two projects. */
 for (const project of [projectOf('npm', 'git'), projectOf('pnpm', 'tarball')]) {
   const name = basename(project.folder).replace('-', ', ');

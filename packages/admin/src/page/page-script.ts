@@ -120,7 +120,7 @@ const lockRow = ({ holders, name, waiterCount, waiters }) => [name, some(holders
 const scheduleRow = ({ counts, expression, last, name, nextAt, running, timeZone }) => [
   [name, running.map(({ node }) => [' ', chip('running', 'lead'), soft(' on ' + node)])],
   typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(' ' + timeZone)],
-  nextAt === null ? soft('never') : [Date.parse(nextAt) <= Date.now() && 'due ', timeOf(nextAt)],
+  nextAt === null ? soft('never') : Math.abs(Date.parse(nextAt) - Date.now() + 500) <= 500 ? 'now' : [Date.parse(nextAt) < Date.now() && 'due ', timeOf(nextAt)],
   last === null ? soft('none') : [chip(last.outcome, last.outcome === 'succeeded' ? 'good' : 'bad'), soft(' ' + timeOf(last.startedAt)), last.error && h('div.soft', last.error)],
   Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || soft('none'),
 ];

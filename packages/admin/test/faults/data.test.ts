@@ -72,6 +72,7 @@ test('hold: waits in line, and keeps the lock until its release, even if the con
   t.true(lines.some((line) => line?.code === 'PAXAKOS_ADMIN_TIMEOUT'));
   await first.release();
   const { hold, token } = await held.next();
+  t.teardown(async () => void (await ask(node, '/api/locks/release', { hold })));
   t.true(token > first.token);
   held.close();
   await ask(node, '/api/status');

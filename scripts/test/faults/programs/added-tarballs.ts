@@ -44,3 +44,11 @@ for (const [at, transport] of buses.entries()) {
   console.log(`held: ${isHeld}, cleared: ${node.releaser.cleared}`);
   await node.stop();
 }
+
+// The tarball of the admin endpoint is enough for metrics.
+const operated = await startNode({ ...alone, transport: 'memory:', locks: true, admin: { port: 0 } });
+await operated.locks.take('report');
+const textOf = async (path: string) => (await fetch(`${operated.admin.url}${path}`)).text();
+assert.match(await textOf('/metrics'), /^paxakos_limit_\w+\{.*lock/m);
+assert.match(await textOf('/api/locks'), /"name":"report"/);
+await operated.stop();
