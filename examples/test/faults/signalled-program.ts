@@ -1,6 +1,6 @@
 // A program of the signal test. It sends a signal to itself at the moment that its arguments name.
 import { createRequire } from 'node:module';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { defineDecoration, startNode } from 'paxakos';
 
 const [moment = '', signal = '', storage = ''] = process.argv.slice(2);
@@ -18,6 +18,8 @@ const witness = defineDecoration()({
     if (moment === 'during startup' || moment === 'in a start that hangs') {
       raise();
       await sleep(moment === 'during startup' ? 50 : 1e9);
+      // After a stall, timers run before signals.
+      await nextTurn();
     }
     return {};
   },

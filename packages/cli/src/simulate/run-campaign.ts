@@ -36,6 +36,8 @@ class Campaign {
   readonly #progress: CampaignProgress;
   readonly #tally: Tally;
   readonly #interruption: AbortSignal;
+  /** Not `AbortSignal.timeout`, which Node.js 20 may collect as garbage inside `AbortSignal.any`. */
+  readonly #timeUp = new AbortController();
   /** Aborted when no further seed may start. */
   readonly #over: AbortSignal;
   readonly #findings = new Map<number, SeedFinding>();
@@ -49,12 +51,14 @@ class Campaign {
     this.#progress = progress;
     this.#tally = new Tally(task.from);
     this.#interruption = signal;
-    this.#over = AbortSignal.any(task.timeMs === Infinity ? [signal] : [signal, AbortSignal.timeout(task.timeMs)]);
+    this.#over = AbortSignal.any([signal, this.#timeUp.signal]);
   }
 
   async run(): Promise<FinishedCampaign> {
     const timer = setInterval(() => this.#draw(), 1_000);
     const timers: NodeJS.Timeout[] = [];
+    const { timeMs } = this.#task;
+    if (timeMs !== Infinity) timers.push(setTimeout(() => this.#timeUp.abort(), timeMs));
     const hasNoMore = new Promise<void>((resolve) => {
       const endIn = (ms: number) => timers.push(setTimeout(resolve, ms));
       this.#over.addEventListener('abort', () => endIn(waitMsMax.over));

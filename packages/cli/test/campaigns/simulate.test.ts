@@ -206,10 +206,13 @@ test.serial('simulate: an interrupted campaign exits with 143, or with 1 if a ru
   t.is(await failing.ended(), 1, failing.err);
 });
 
-test.serial('simulate --time: ends the campaign after the given time', async (t) => {
-  const { code, out } = await simulateRun(t, '--time', '1.5s', '--horizon-ms', '200', '--nodes', '1', '--jobs', '1');
-  t.is(code, 0);
-  t.regex(out, /^passed\n {2}seeds {7}\d+ from 0: (\d+) passed, 0 failed\n/);
+test.serial('simulate --time: ends the campaign after the given time, also if garbage is collected', async (t) => {
+  const collecting = 'v8.setFlagsFromString(`--expose-gc`);setInterval(vm.runInNewContext(`gc`),300).unref()';
+  const preload = encodeURIComponent(`import v8 from 'v8';import vm from 'vm';${collecting}`);
+  const args = ['simulate', '--time', '1.5s', '--horizon-ms', '200', '--nodes', '1', '--jobs', '1'];
+  const run = new DemoRun(t, args, { env: { NODE_OPTIONS: `--import=data:text/javascript,${preload}` } });
+  t.is(await run.ended(), 0);
+  t.regex(run.out, /^passed\n {2}seeds {7}\d+ from 0: (\d+) passed, 0 failed\n/);
 });
 
 test.serial(

@@ -12,9 +12,9 @@ const at = 3_000;
 /**
  * Returns a test. It checks that the fault happens once and has the given consequence, and that the nodes still form one cluster.
  */
-function survives(fault: Fault, consequence: string): (t: ExecutionContext) => Promise<void> {
+function survives(fault: Fault, consequence: string, ...others: Fault[]): (t: ExecutionContext) => Promise<void> {
   return async (t) => {
-    const { counts, world } = await founded([fault]);
+    const { counts, world } = await founded([fault, ...others]);
     t.is(world.violation, undefined);
     t.is(counts()[`fault: ${fault.kind}`], 1);
     t.truthy(world.coverage.counts.get(consequence), consequence);
@@ -30,9 +30,14 @@ test(
 
 test(
   'H9 a node whose disk is rolled back stops, and restarts with an empty disk',
-  // The disk loses its last 2 s. The other nodes can detect this only if the disk then lacks a vote for a later leader. This is
-  // the case here, because the leader changes several times in these 2 s.
-  survives({ at: 1_500, kind: 'rollBack', node: 'b', backMs: 2_000 }, 'a node fails'),
+  // The disk loses its last 2 s. The other nodes can detect this only if the disk then lacks a vote for a later leader. The
+  // pauses make the leader change in these 2 s.
+  survives(
+    { at: 1_500, kind: 'rollBack', node: 'b', backMs: 2_000 },
+    'a node fails',
+    { at: 1_600, kind: 'pause', node: 'a', forMs: 600 },
+    { at: 2_300, kind: 'pause', node: 'b', forMs: 600 },
+  ),
 );
 
 test(

@@ -12,9 +12,9 @@ const ejectedOnPurpose = 'the simulation ejects the state';
 let oriented = new Map<string, () => boolean>();
 let before = Number.POSITIVE_INFINITY;
 
-const run = (from: number) =>
+const run = (from: number, seeds = 4, ejects = true) =>
   campaign({
-    seeds: 4,
+    seeds,
     from,
     horizonMs: 5_000,
     operatorInstallsSnapshots: false,
@@ -49,7 +49,7 @@ const run = (from: number) =>
         if (isHealed() && node.status === 'following' && node.catchUp.progress !== undefined)
           reportViolation(`${id} is up to date, but still fetches a snapshot`);
         const hasOthers = [...oriented].some(([other, isSo]) => other !== id && isSo());
-        if (!isHealed() && random.chance(0.1) && hasOthers) void node.eject(ejectedOnPurpose).catch(() => {});
+        if (ejects && !isHealed() && random.chance(0.1) && hasOthers) void node.eject(ejectedOnPurpose).catch(() => {});
         clock.after(1_000, look);
       };
       look();
@@ -68,6 +68,8 @@ for (const from of [0, 4, 8])
     },
   );
 
-test.serial('catchUp: the campaign includes snapshot transfers and stranded nodes', (t) => {
+test.serial('catchUp: the campaign includes snapshot transfers and stranded nodes', async (t) => {
+  // Few seeds strand a node, and each change to the protocol moves them. An eject often comes first.
+  for (let seed = 11; seed < 80 && seen.stranded === 0; seed += 1) t.deepEqual((await run(seed, 1, false)).failures, []);
   t.true(seen.transfers >= 10 && seen.stranded >= 1, JSON.stringify(seen));
 });
