@@ -70,6 +70,7 @@ for (const from of [0, 4, 8])
 
 test.serial('catchUp: the campaign includes snapshot transfers and stranded nodes', async (t) => {
   // Few seeds strand a node, and each change to the protocol moves them. An eject often comes first.
-  for (let seed = 11; seed < 80 && seen.stranded === 0; seed += 1) t.deepEqual((await run(seed, 1, false)).failures, []);
+  for (let seed = 11; seed < 80 && seen.stranded === 0; seed += 1)
+    t.deepEqual((await run(seed, 1, false)).failures, []);
   t.true(seen.transfers >= 10 && seen.stranded >= 1, JSON.stringify(seen));
 });
