@@ -47,10 +47,9 @@ export const excessSizes = (sizes, limits) =>
       .map(([kind, bytes]) => `${name}: ${kind} is ${bytes}, but the limit is ${limits[name]?.[kind] ?? 'missing'}`),
   );
 
-/** Updates the limits. A limit that is exceeded, missing or far too high becomes 10 % more than the current size. */
+/** Sets each limit that is missing or far too high to 10 % more than the current size. Only a person raises a limit. */
 export function acceptSizes(sizes, limits) {
-  const adapt = (bytes, limit) =>
-    bytes <= limit && limit <= bytes * 1.25 ? limit : Math.ceil((bytes * 1.1) / 100) * 100;
+  const adapt = (bytes, limit) => (limit <= bytes * 1.25 ? limit : Math.ceil((bytes * 1.1) / 100) * 100);
   const accepted = Object.entries(sizes).map(([name, measured]) => [
     name,
     Object.fromEntries(Object.entries(measured).map(([kind, bytes]) => [kind, adapt(bytes, limits[name]?.[kind])])),

@@ -70,7 +70,11 @@ for (const { manifest } of publicPackages) {
 test('size-limits.json: no package exceeds its limits', async (t) => {
   const sizes = await packageSizes(tarballs, consumer);
   if (isAccepting) acceptSizes(sizes, readLimits());
-  t.deepEqual(excessSizes(sizes, readLimits()), [], 'If this growth is intended, run `npm run accept`');
+  t.deepEqual(
+    excessSizes(sizes, readLimits()),
+    [],
+    'If this growth is intended, raise the limit in scripts/size-limits.json',
+  );
   t.is(excessSizes(sizes, {}).length, 2 * publicPackages.length);
 });
 
