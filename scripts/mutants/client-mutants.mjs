@@ -228,6 +228,29 @@ const ofAccess = [
     ],
     access,
   ),
+  ...mutantsOf(
+    `${member}/schedule-access.ts`,
+    [
+      [
+        'P14 a prefix in the map of schedules needs the right to one schedule only',
+        "name: '', isPrefix: true",
+        'name: schedule',
+      ],
+    ],
+    access,
+  ),
+  ...mutantsOf(
+    `${services}/client-guard.ts`,
+    [
+      ['P14 a batch takes many places in the queue of writers', 'isGranted = true;', ''],
+      [
+        'P14 a call that only reads takes a place in the queue of writers',
+        'isGranted || call.operations.length === 0',
+        'isGranted',
+      ],
+    ],
+    ['coordination', 'client-guard'],
+  ),
 ];
 
 export const clientMutants = [...ofCalls, ...ofOutages, ...ofAccess];

@@ -51,7 +51,11 @@ for (const kind of process.env.ALL_KINDS ? kinds : (['members'] as const))
       [1, 100],
       [101, 10_000],
     ] as const) {
-      for (const at of range(first, last)) void idle(at);
+      // A client has at most 16,384 open requests, and would spend the test on repeating those beyond.
+      for (const from of range(first, last, 2_000)) {
+        for (const at of range(from, Math.min(from + 1_999, last))) void idle(at);
+        await cluster.list();
+      }
       t.is((await cluster.list()).length, last);
       await cluster.passTo(Math.ceil(cluster.seconds) + 1.5);
       const cost: number[] = [];
