@@ -1,12 +1,12 @@
 import { autofill } from '@paxakos/autofill';
 import {
+  type ClusterMaps,
   type CoordinatedState,
   coordinated,
   type Elections,
   elections,
   locks,
   type ManagedLocks,
-  type Maps,
   maps,
   type Presence,
   presence,
@@ -56,7 +56,7 @@ interface Apis {
   readonly clients: Clients;
   readonly locks: ManagedLocks;
   readonly elections: Elections;
-  readonly maps: Maps<Values>;
+  readonly maps: ClusterMaps<Values>;
   readonly presence: Presence;
 }
 
@@ -141,7 +141,7 @@ export async function startedCluster(seed?: number, options?: Partial<NodeOption
 }
 
 /** The maps of member c, and those of a client of c, for the tests that apply to both. */
-export const mapUsers: Readonly<Record<string, (cluster: ClientCluster) => Promise<Maps<Values>>>> = {
+export const mapUsers: Readonly<Record<string, (cluster: ClientCluster) => Promise<ClusterMaps<Values>>>> = {
   member: async (cluster) => cluster.node('c').maps,
   client: async (cluster) => (await cluster.connect('w', 'c')).maps,
 };

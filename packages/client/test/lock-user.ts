@@ -1,4 +1,4 @@
-import type { Elections, ManagedLocks, Maps } from '@paxakos/coordination';
+import type { ClusterMaps, Elections, ManagedLocks } from '@paxakos/coordination';
 import type { CommunicatorTrouble } from '@paxakos/core';
 import { type ClientCluster, startedCluster } from './client-cluster.ts';
 
@@ -10,7 +10,7 @@ export interface LockUser {
   readonly id: string;
   readonly locks: ManagedLocks;
   readonly elections: Elections;
-  readonly maps: Maps<{ readonly config: unknown }>;
+  readonly maps: ClusterMaps<{ readonly config: unknown }>;
   /** The troubles of its locks and elections. */
   readonly troubles: readonly CommunicatorTrouble[];
   stop(this: void): Promise<unknown>;

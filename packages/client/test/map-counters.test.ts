@@ -1,10 +1,10 @@
 // Goal: increments never conflict and take effect once, and contended transactions take turns, on members and on clients.
-import type { Maps, ValueSchema } from '@paxakos/coordination';
+import type { ClusterMaps, ValueSchema } from '@paxakos/coordination';
 import { type Codec, jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
-type Stock = Pick<Maps<{ readonly stock: number }>, 'stock' | 'transaction'>;
+type Stock = Pick<ClusterMaps<{ readonly stock: number }>, 'stock' | 'transaction'>;
 
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1);
 const addOne = (maps: Stock): Promise<void> =>

@@ -33,7 +33,15 @@ export type {
 } from './locks/locks-api.ts';
 export type { ExpireEntry, MapCondition, MapEntry, MapOperation, MapOutcome, TransactEntry } from './maps/map-entry.ts';
 export type { TransactionMap } from './maps/map-transaction.ts';
-export { furtherMap, type MapInputs, type Maps, type MapsOptions, maps } from './maps/maps.ts';
+export {
+  type ClusterMaps,
+  furtherMap,
+  type MapInputs,
+  type Maps,
+  type MapsOptions,
+  type MapTransactions,
+  maps,
+} from './maps/maps.ts';
 export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
 export type { TransactionFunction, TransactionOptions } from './maps/transaction-runner.ts';
 export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/value-schema.ts';

@@ -9,6 +9,7 @@ import {
 import { volatileStorage } from '@paxakos/core/memory';
 import { RunningCluster } from '@paxakos/testing';
 import {
+  type ClusterMaps,
   type CoordinatedState,
   coordinated,
   type Elections,
@@ -16,7 +17,6 @@ import {
   type KeyChange,
   type Locks,
   locks,
-  type Maps,
   maps,
 } from '../src/index.ts';
 
@@ -25,7 +25,7 @@ type Entry = EntryOf<CoordinatedState>;
 interface Apis {
   readonly locks: Locks;
   readonly elections: Elections;
-  readonly maps: Maps<{ readonly config: unknown; readonly stock: number }>;
+  readonly maps: ClusterMaps<{ readonly config: unknown; readonly stock: number }>;
   /** These functions run before and after each append. If one throws, the append fails. `repeat` appends a copy of the entry. */
   readonly interference: {
     beforeAppend: (() => void) | undefined;

@@ -1,5 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { Elections, Locks, ManagedLocks, Maps, Presence } from '@paxakos/coordination';
+import type { ClusterMaps, Elections, Locks, ManagedLocks, Presence } from '@paxakos/coordination';
 import {
   AbortedError,
   type AnyLogEntry,
@@ -30,7 +30,7 @@ export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, In
   /** The same API as `node.elections`. The members must have locks switched on. */
   readonly elections: Elections;
   /** The same API as `node.maps`. The members must have maps switched on. */
-  readonly maps: Maps<Values, Inputs>;
+  readonly maps: ClusterMaps<Values, Inputs>;
   /**
    * Appends an entry to the log. The entry takes effect at most once, even if members fail meanwhile. Resolves once a member has applied it,
    * so `applied()` does not wait.
@@ -130,7 +130,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
     locks,
     elections,
     presence,
-    maps: maps as Maps<Values, Inputs>,
+    maps: maps as ClusterMaps<Values, Inputs>,
     schedules: schedulesOf(connection, locks, maps),
     async append(entry, appendOptions = {}) {
       checkNames('append', appendOptions, ['signal']);

@@ -6,7 +6,7 @@ import { defaultLabel } from '../locks/default-label.ts';
 import type { LocksOptions } from '../locks/locks.ts';
 import type { LockHolder, Locks, ManagedLocks } from '../locks/locks-api.ts';
 import { ManagedLeaseLocks } from '../locks/managed-locks.ts';
-import { checkedSchemas, type Maps, type MapsOptions, mapsOver } from '../maps/maps.ts';
+import { type ClusterMaps, checkedSchemas, type MapsOptions, mapsOver } from '../maps/maps.ts';
 import { clientPresence } from '../presence/client-presence.ts';
 import type { Presence } from '../presence/presence-api.ts';
 import type { ClusterLink, QueryOptions } from './cluster-link.ts';
@@ -19,7 +19,7 @@ import type { HoldersRequest } from './serve-locks.ts';
 export interface ClientCoordination<Values> {
   readonly locks: Locks;
   readonly elections: Elections;
-  readonly maps: Maps<Values>;
+  readonly maps: ClusterMaps<Values>;
   /** Ends all locks and terms, and waits for a limited time until the members have removed them. Never rejects. */
   handOver(this: void): Promise<void>;
 }
@@ -56,7 +56,7 @@ export function clientCoordination<Values extends object>(
       watchHolder: (name, signal) => watchHolder(link, name, signal),
       reportTrouble,
     }),
-    maps: mapsOver(new RemoteMapStore(link), checkedSchemas(maps), link.codec) as Maps<Values>,
+    maps: mapsOver(new RemoteMapStore(link), checkedSchemas(maps), link.codec) as ClusterMaps<Values>,
     presence: clientPresence(link, leaseLocks),
     handOver: () => leaser.close(),
   };

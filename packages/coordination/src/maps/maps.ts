@@ -23,7 +23,7 @@ import type { MapStore } from './map-store.ts';
 import { ReplicatedMap } from './replicated-map.ts';
 import { type TransactionFunction, type TransactionOptions, TransactionRunner } from './transaction-runner.ts';
 import type { InputOf, InputSchema, ValueSchema } from './value-schema.ts';
-import type { ClusterMap } from './versioned-map.ts';
+import type { ClusterMap, VersionedMap } from './versioned-map.ts';
 
 /** A node's maps, by name. Each has a schema that validates and types its values, or `true` to allow any value. */
 export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };
@@ -32,9 +32,17 @@ export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | Valu
 export type MapInputs<Inputs> = { readonly [Name in keyof Inputs]: true | InputSchema<Inputs[Name]> };
 
 /** The API of this decoration: `node.maps`. It has a property for each map. */
-export type Maps<Values, Inputs = object> = {
+export type ClusterMaps<Values, Inputs = object> = {
   readonly [Name in keyof Values]: ClusterMap<Values[Name], InputOf<Values, Inputs, Name>>;
-} & {
+} & MapTransactions<Values, Inputs>;
+
+/** `ClusterMaps` without counters and ranges. */
+export type Maps<Values, Inputs = object> = {
+  readonly [Name in keyof Values]: VersionedMap<Values[Name], InputOf<Values, Inputs, Name>>;
+} & MapTransactions<Values, Inputs>;
+
+/** The part of `node.maps` that changes several maps. */
+export type MapTransactions<Values, Inputs = object> = {
   /**
    * Changes several keys of one or more maps at once: either all changes take effect, or none. `fn` receives the maps and must be
    * synchronous. If another change interferes with the keys that `fn` has read, `fn` runs again. Processes that contend for a key
@@ -69,7 +77,7 @@ export type Maps<Values, Inputs = object> = {
  */
 export function maps<Values extends object, Inputs = object>(
   options: MapsOptions<Values> & MapInputs<Inputs>,
-): Decoration<'maps', Maps<Values, Inputs>, ClientsNeeds, MapEntry> & ReadsState<CoordinatedState<unknown>> {
+): Decoration<'maps', ClusterMaps<Values, Inputs>, ClientsNeeds, MapEntry> & ReadsState<CoordinatedState<unknown>> {
   const schemas = checkedSchemas(options);
   const decoration = defineDecoration<MapEntry>()({
     name: 'maps',

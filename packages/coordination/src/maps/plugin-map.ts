@@ -1,7 +1,7 @@
 import { type Codec, type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
 import { currentState } from '../state/coordinated.ts';
 import type { TransactionMap } from './map-transaction.ts';
-import { type Maps, mapsOver, storesOfMaps } from './maps.ts';
+import { type ClusterMaps, mapsOver, storesOfMaps } from './maps.ts';
 import type { TransactionOptions } from './transaction-runner.ts';
 import type { VersionedMap } from './versioned-map.ts';
 
@@ -27,7 +27,7 @@ export function pluginMap(maps: object, name: string): PluginMap {
   const store = storesOfMaps.get(maps);
   if (store === undefined)
     throw new InvalidError('maps', maps, 'pass node.maps or client.maps, and do not switch maps off with a flag');
-  const own = mapsOver(store, [[name, undefined]], json) as Maps<Record<string, unknown>>;
+  const own = mapsOver(store, [[name, undefined]], json) as ClusterMaps<Record<string, unknown>>;
   return {
     map: own[name] as VersionedMap,
     transaction: (fn, options) => own.transaction((all) => fn(all[name] as TransactionMap), options),

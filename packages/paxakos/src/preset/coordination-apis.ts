@@ -1,4 +1,11 @@
-import type { CoordinatedState, Elections, LocksOptions, ManagedLocks, Maps, Presence } from '@paxakos/coordination';
+import type {
+  ClusterMaps,
+  CoordinatedState,
+  Elections,
+  LocksOptions,
+  ManagedLocks,
+  Presence,
+} from '@paxakos/coordination';
 import type { AnyState } from '@paxakos/core';
 import type { Schedules } from '@paxakos/schedules';
 import type { OffByDefault } from './features.ts';
@@ -34,7 +41,7 @@ export type CoordinationApis<L, E, V, I = object> = OffByDefault<
   ManagedLocks
 > &
   OffByDefault<{ readonly elections: E }, 'elections', Elections> &
-  ([V] extends [never] ? unknown : { readonly maps: Maps<V, I> });
+  ([V] extends [never] ? unknown : { readonly maps: ClusterMaps<V, I> });
 
 /** The API that the `schedules` option adds to a node. */
 export type SchedulesApi<C> = OffByDefault<{ readonly schedules: C }, 'schedules', Schedules>;
