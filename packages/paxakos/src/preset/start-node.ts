@@ -232,7 +232,8 @@ async function startWith(
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   const coordination = await loadCoordination({ state, locks, elections, schedules, presence, maps });
   const store = typeof storage === 'string' || isUrl(storage) ? fsStorage({ directory: storage }) : storage;
-  const metrics = setting ?? (admin !== undefined && !decorations.some((each) => each?.name === 'metrics'));
+  const isImplied = admin !== undefined && !decorations.some((each) => each?.name === 'metrics');
+  const metrics = setting === undefined ? isImplied : setting;
   const measured = await loadMetrics(
     metrics,
     { ...rest, features: features as Features, storage: store },
