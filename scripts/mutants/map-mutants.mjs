@@ -260,6 +260,11 @@ const ofRestores = [
         'true',
       ],
       ['H26 a second restore repeats the tokens of the first one', 'Math.floor(clock.wallNow?.() ?? 0) * 1_000', '0'],
+      [
+        'H26 a silent member keeps a restored cluster from raising its tokens',
+        'const isSilence = ',
+        'const isSilence = false && ',
+      ],
     ],
     restore,
   ),

@@ -1,5 +1,6 @@
 // Goal: after a restore from a backup, no token and no version of the lost cluster is issued or accepted again.
-import type { AnyLogEntry, NodeOptions, Snapshot, Voter } from '@paxakos/core';
+import { type AnyLogEntry, createNode, type NodeOptions, type Snapshot, type Voter } from '@paxakos/core';
+import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { ClientCluster, collect, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
@@ -91,4 +92,30 @@ test('restore: if a member is too old for the raise, the others warn and work, a
   await cluster.clock.run(cluster.node('a').members.remove('b'));
   await cluster.clock.pass(3_000);
   t.true((await step(cluster)).every((number) => number > 2 ** 32));
+});
+
+test('restore: the tokens and versions rise although one founder is never heard after the founding', async (t) => {
+  const { backup, last } = await lostCluster();
+  const cluster = new ClientCluster();
+  // As with `paxakos restore`, the nodes that found the cluster tell each other no formats.
+  const opaque = (frozen: unknown) => ({ apply: (): void => {}, freeze: () => frozen });
+  const disks = cluster.ids.map(() => new TestDisk());
+  const founders = await Promise.all(
+    cluster.ids.map((id, at) =>
+      createNode({
+        id,
+        members: cluster.founders,
+        state: { create: () => opaque(null), thaw: opaque },
+        transport: cluster.network.transport(id),
+        storage: (disks[at] as TestDisk).storage(),
+        clock: cluster.clock.view(),
+        starting: { as: 'founder', snapshot: backup },
+      }).start(),
+    ),
+  );
+  await cluster.clock.until(() => founders.every(({ clusterId }) => clusterId !== undefined));
+  await cluster.clock.run(Promise.all(founders.map((node) => node.stop())));
+  for (const [at, id] of ['a', 'b'].entries()) await cluster.start(id, { storage: (disks[at] as TestDisk).storage() });
+  const first = await step(cluster);
+  t.true(exceeds(first, last), `${first.join()} after ${last.join()}`);
 });

@@ -19,7 +19,10 @@ const hurriedMs = 50;
 const calmMs = 2_000;
 /** The time for which a change waits, in milliseconds. */
 const waitMsMax = 30_000;
-/** A member that stays silent beside a majority for this many milliseconds may be too old. It must not block all changes. */
+/**
+ * After this many milliseconds beside a majority, the raise no longer waits for a silent member. If that member is too old, it stops when it
+ * returns, which does less harm than a repeated token.
+ */
 const silenceMsMax = 10_000;
 
 /** The gate of each node, which its locks and its maps share. `members` is the same object in all layers of a node. */
@@ -61,7 +64,7 @@ export class RestoreGate {
   readonly #format: Format;
   readonly #waiting = new Set<(error?: AppendError) => void>();
   #isOpen = false;
-  #refusedSince: number | undefined;
+  #majoritySince: number | undefined;
 
   constructor(host: DecorationHost) {
     this.#host = host;
@@ -140,14 +143,15 @@ export class RestoreGate {
     if ((await node.read((state) => combinedState(state).raisedIn, { consistency: 'linearizable' })) === cluster)
       return;
     const refusal = this.#format.refusalOf(coordinationVersion, 'raising them');
-    if (refusal === undefined) {
+    this.#majoritySince ??= clock.now();
+    const isSilence = refusal?.isRetryable === true;
+    if (refusal === undefined || (isSilence && clock.now() >= this.#majoritySince + silenceMsMax)) {
       // With the time, a second restore from the same backup exceeds the first one.
       const atLeast = Math.floor(clock.wallNow?.() ?? 0) * 1_000;
       const entry: RaiseEntry = { id: randomId(random), type: 'coordination/raise', version: 2, cluster, atLeast };
       return void (await (await node.append(entry as AnyLogEntry)).applied());
     }
-    this.#refusedSince ??= clock.now();
-    if (this.#isOpen || (refusal.isRetryable && clock.now() < this.#refusedSince + silenceMsMax)) return;
+    if (this.#isOpen || isSilence) return;
     const problem = 'this cluster was restored from a backup, and can repeat tokens and versions of the lost cluster';
     this.#host.reportTrouble({ type: 'warning', reason: `${problem}, because ${refusal.message}` });
     this.#open();
