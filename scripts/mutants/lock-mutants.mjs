@@ -24,6 +24,11 @@ export const lockMutants = [
     ofLeaser('former-sessions'),
   ),
   ...mutantsOf(
+    `${leaser}/leaser.ts`,
+    [['H26 a restart frees a lock that outlives its process', "outlivesProcess ? '' : ", '']],
+    ofLeaser('former-sessions'),
+  ),
+  ...mutantsOf(
     `${leaser}/session-keeper.ts`,
     [['H90 a full queue of appends keeps a released lock held', "code === 'PAXAKOS_OVERLOADED'", 'false']],
     ofLeaser('batching'),

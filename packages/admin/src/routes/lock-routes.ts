@@ -70,6 +70,7 @@ async function hold(call: Call, holds: Map<string, Hold>): Promise<void> {
   const taking = locks.take(name, {
     ...fields.some('waitMs', 'shared', 'limit', 'label'),
     graceMs: ttlMs,
+    outlivesProcess: true,
     signal,
     onPlace,
   });

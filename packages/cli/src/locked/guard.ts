@@ -30,6 +30,8 @@ export const machineNow = (): number => Number(process.hrtime.bigint() / 1_000_0
 
 /** Serves the parent process until the command has ended. */
 export function runGuard(): void {
+  // `pkill -f paxakos` or `pkill node` must not kill the guard with its caller.
+  process.title = 'lock-guard';
   let guard: Guard | undefined;
   process.on('message', (request: GuardRequest) => {
     if (request.type === 'start') guard = new Guard(request);

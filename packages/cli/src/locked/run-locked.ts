@@ -168,7 +168,6 @@ class Hold {
     } catch (error) {
       this.#reason = `the connection to the member broke (${reasonOf((error as Error).cause ?? error)})`;
     }
-    // A member that was killed frees its locks as soon as it restarts, so a broken connection leaves no time.
     this.#guarded.send({ type: 'lost', mayLinger });
   }
 }

@@ -175,6 +175,13 @@ test('locks run: the command and its children have ended before the next holder 
   paused.process.kill('SIGCONT');
   t.deepEqual([await revoked.ended(), await paused.ended()], [123, 123]);
   await shell.run('kill -CONT $c; paxakos ready --wait 2m');
-  const restart = 'kill -9 $c; wait $c || true; paxakos serve --id c --data data/c --admin-port 7403 &';
+  const restart = 'kill -9 $c; wait $c || true; paxakos serve --id c --data data/c --admin-port 7403 & c=$!';
   t.is(await (await suffers('restarted member', 7403, () => shell.run(restart))).ended(), 123);
+  await shell.run('paxakos ready --wait 2m');
+  const unaware = await suffers('restarted member and paused caller', 7403, (run) => {
+    run.process.kill('SIGSTOP');
+    return shell.run(restart);
+  });
+  unaware.process.kill('SIGCONT');
+  t.is(await unaware.ended(), 123);
 });

@@ -39,6 +39,11 @@ export interface TakeLockOptions {
    */
   readonly holdMsMax?: number;
   /**
+   * If the process dies, its restart does not free the lock, which expires instead. For work that another process does under it.
+   * @defaultValue false
+   */
+  readonly outlivesProcess?: boolean;
+  /**
    * The name under which `list` and `watch` show this call: a line of 1 to 128 characters.
    * @defaultValue the label of the process
    */
@@ -71,6 +76,7 @@ const optionNames = [
   'endSignal',
   'reentrant',
   'holdMsMax',
+  'outlivesProcess',
   'label',
 ];
 

@@ -76,6 +76,11 @@ export interface TakeLeaseOptions {
    * @defaultValue no limit
    */
   readonly holdMsMax?: number;
+  /**
+   * If the process dies, its restart does not free the lease, which expires instead. For work that another process does under it.
+   * @defaultValue false
+   */
+  readonly outlivesProcess?: boolean;
   /** Replaces the label of the process for this claim. */
   readonly label?: string;
 }
@@ -122,6 +127,7 @@ const takeLeaseNames: readonly string[] = [
   'graceMs',
   'endSignal',
   'holdMsMax',
+  'outlivesProcess',
   'label',
 ];
 export const graceMsMax = 60_000;
@@ -138,6 +144,8 @@ export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions): rea
   checkNames('takeLease', options, takeLeaseNames);
   const { durationMs, waitMs, limit, value, onPlace, graceMs, holdMsMax, label } = options;
   if (holdMsMax !== undefined && holdMsMax !== Number.POSITIVE_INFINITY) checkedMs('takeLease.holdMsMax', holdMsMax);
+  if (options.outlivesProcess !== undefined && typeof options.outlivesProcess !== 'boolean')
+    throw new InvalidError('takeLease.outlivesProcess', options.outlivesProcess, 'pass true or false');
   if (label !== undefined) checkedLabel('takeLease.label', label);
   if (graceMs !== undefined) checkedMs('takeLease.graceMs', graceMs, 0, graceMsMax);
   if (durationMs !== undefined) checkedMs('takeLease.durationMs', durationMs);

@@ -91,9 +91,9 @@ class Leaser implements LeaserApi {
   readonly #options: CheckedLeaserOptions;
   readonly #durationMs: () => number;
   readonly #parts: { table(this: void): LeaseTable | undefined } & SessionKeeperParts;
-  /** This node's sessions, indexed by id and by duration. */
+  /** This node's sessions, indexed by id, and by what their claims have in common. */
   readonly #sessions = new Map<string, SessionKeeper>();
-  readonly #byDuration = new Map<number, SessionKeeper>();
+  readonly #byKind = new Map<string, SessionKeeper>();
   /** The sessions that have ended, but whose removal is still in flight. */
   readonly #ending = new Set<string>();
   readonly #places = new PlaceWatch();
@@ -176,7 +176,7 @@ class Leaser implements LeaserApi {
     const request = claimRequest(names, claim, options);
     if (options.onPlace !== undefined) this.#watchPlace(claim, options.onPlace);
     try {
-      return await this.#sessionFor(durationMs).take(request, options);
+      return await this.#sessionFor(durationMs, options.outlivesProcess ?? false).take(request, options);
     } finally {
       this.#places.unwatch(claim);
     }
@@ -192,21 +192,23 @@ class Leaser implements LeaserApi {
     });
   }
 
-  #sessionFor(durationMs: number): SessionKeeper {
-    const known = this.#byDuration.get(durationMs);
+  #sessionFor(durationMs: number, outlivesProcess: boolean): SessionKeeper {
+    const kind = `${durationMs} ${outlivesProcess}`;
+    const known = this.#byKind.get(kind);
     if (known !== undefined) return known;
-    const id = this.#parts.nextId() + sessionNote(this.#note, this.#host.clock) + this.#former.suffix;
+    const suffix = outlivesProcess ? '' : this.#former.suffix;
+    const id = this.#parts.nextId() + sessionNote(this.#note, this.#host.clock) + suffix;
     const session = new SessionKeeper(this.#parts, durationMs, id);
-    this.#byDuration.set(durationMs, session);
+    this.#byKind.set(kind, session);
     this.#sessions.set(session.session, session);
     // The node listens to `apply` events only while it has claims.
     this.#unlisten ??= this.#host.node.on('apply', this.#onApply);
     return session;
   }
 
-  #remove({ session, durationMs }: SessionKeeper): void {
-    this.#sessions.delete(session);
-    this.#byDuration.delete(durationMs);
+  #remove(keeper: SessionKeeper): void {
+    this.#sessions.delete(keeper.session);
+    for (const [kind, known] of this.#byKind) if (known === keeper) this.#byKind.delete(kind);
     if (this.#sessions.size > 0) return;
     this.#unlisten?.();
     this.#unlisten = undefined;

@@ -48,6 +48,16 @@ test('leaser: a restarted node frees all claims of the run that its storage prov
   );
 });
 
+test('H26: a lease that outlives its process is not freed by the restart, and expires', async (t) => {
+  const { cluster, restart } = await holding();
+  await cluster.clock.run(cluster.node('a').leaser.takeLease('z', { outlivesProcess: true }));
+  const { leaser } = await restart({ current: 'second', ended: 'first' });
+  await cluster.clock.pass(1_000);
+  t.is(cluster.table('b').holderOf('x'), undefined);
+  t.like(await cluster.failure(leaser.takeLease('z', { waitMs: 0 })), { reason: 'held' });
+  t.true((await cluster.clock.run(leaser.takeLease('z'))).isHeld);
+});
+
 test('leaser: a restarted node gets its former lease with waitMs 0, even in its first call', async (t) => {
   const { cluster, restart } = await holding();
   // The session cannot end before the first claim has met it.
