@@ -29,6 +29,8 @@ export interface NodeStatus {
   readonly status: Status;
   readonly isVoting: boolean;
   readonly isStopping: boolean;
+  /** True while the endpoint of this node removes, replaces or promotes a member. */
+  readonly isChangingMembers: boolean;
   readonly hasMajority: boolean;
   /** The node that last led. It may have stopped since then. */
   readonly leader: NodeId | null;

@@ -26,7 +26,7 @@ type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
 /** The time for which a status waits for the other members, in milliseconds. It waits twice as long for their own reports. */
 export const answerMs = 500;
 /** The same for a change. A refusal must not rest on a moment in which a member was busy. */
-const patientMs = 3_000;
+export const patientMs = 3_000;
 
 /** A node, as the routes use it. */
 export class AdminNode {
@@ -35,6 +35,8 @@ export class AdminNode {
   readonly recent: RecentProblems;
   hasStarted = false;
   isStopping = false;
+  /** The number of requests in progress that remove, replace or promote a member. */
+  changes = 0;
   #lastSurvey: Promise<unknown> = Promise.resolve();
   #nextSurvey: Promise<Survey> | undefined;
 
@@ -152,6 +154,7 @@ export class AdminNode {
       status,
       isVoting: isVoter && votes && status !== 'failed' && status !== 'stopped',
       isStopping: this.isStopping,
+      isChangingMembers: this.changes > 0,
       hasMajority: hasQuorum,
       leader: leader ?? null,
       appliedRound: round,

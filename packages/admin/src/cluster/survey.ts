@@ -73,6 +73,11 @@ export class Survey {
     };
   }
 
+  /** True if the endpoint of another member is changing the voters. */
+  get hasRivalChange(): boolean {
+    return [...this.#findings.reports.values()].some((report) => report.isChangingMembers);
+  }
+
   /** Returns the reason why the cluster would stop without this member; `undefined` if it would not. */
   stopObstacle(id: NodeId): string | undefined {
     if (!this.health.hasQuorum) return 'the cluster has no majority now';

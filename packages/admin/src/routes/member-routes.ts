@@ -1,6 +1,6 @@
 import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
 import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts';
-import { answerMs, noMajority } from '../cluster/admin-node.ts';
+import { answerMs, noMajority, patientMs } from '../cluster/admin-node.ts';
 import type { Survey } from '../cluster/survey.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -20,12 +20,33 @@ function memberIn({ fields, node }: Call, field = 'id'): Member {
   throw new Refusal('PAXAKOS_MEMBERS', `no member has the id ${showText(typed)}`, remedy, 'none');
 }
 
-/** Returns the route for a change of the members. `obstacleOf` says why the members that run now cannot carry it. */
+/** Says why the members that run now cannot carry a change. */
+type ObstacleOf = (survey: Survey, call: Call) => string | undefined;
+
+/**
+ * Refuses an unsafe change. Two changes can be safe alone, but not together. Each is announced before its survey, so one of them finds the
+ * other, in a report or in the log.
+ */
+async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
+  const { node, signal } = call;
+  const listed = (): string => JSON.stringify(node.host.node.members.all);
+  const before = listed();
+  const survey = await node.surveyUntil((each) => obstacleOf(each, call) === undefined);
+  const obstacle = obstacleOf(survey, call);
+  const remedy = 'start the missing members or remove them first, or force the change';
+  if (obstacle !== undefined) throw new Refusal('PAXAKOS_ADMIN_UNSAFE', obstacle, remedy, 'none');
+  const isAlone = node.changes === 1 && !survey.hasRivalChange;
+  if (isAlone && (await node.isCurrent(patientMs, signal)) && listed() === before) return;
+  const problem = 'another change of the members may be in progress';
+  throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'make one change at a time, and try again', 'none');
+}
+
+/** Returns the route for a change of the members. */
 function changeRoute(
   name: string,
   fields: readonly string[],
   change: (members: Members, call: Call, options: ForcibleChangeOptions) => Promise<void>,
-  obstacleOf?: (survey: Survey, call: Call) => string | undefined,
+  obstacleOf?: ObstacleOf,
 ): Route {
   return {
     method: 'POST',
@@ -36,16 +57,17 @@ function changeRoute(
     async answer(call): Promise<MembersAnswer> {
       const { node, signal } = call;
       const force = call.fields.flag('force');
-      if (!force) {
-        await node.demandMajority(signal);
-        const survey = obstacleOf && (await node.surveyUntil((each) => obstacleOf(each, call) === undefined));
-        const obstacle = survey && obstacleOf?.(survey, call);
-        const remedy = 'start the missing members or remove them first, or force the change';
-        if (obstacle !== undefined) throw new Refusal('PAXAKOS_ADMIN_UNSAFE', obstacle, remedy, 'none');
+      const weight = obstacleOf === undefined ? 0 : 1;
+      node.changes += weight;
+      try {
+        if (!force) await node.demandMajority(signal);
+        if (!force && obstacleOf !== undefined) await demandSafety(call, obstacleOf);
+        const { members } = node.host.node;
+        await change(members, call, { force, signal });
+        return { members: members.all, isStale: false };
+      } finally {
+        node.changes -= weight;
       }
-      const { members } = node.host.node;
-      await change(members, call, { force, signal });
-      return { members: members.all, isStale: false };
     },
   };
 }

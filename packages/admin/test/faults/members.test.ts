@@ -64,6 +64,20 @@ test('members: with one of three down, only that one can stop, be removed or be 
   await answerWith(a, '/api/cluster', (each) => stoppable(each) === 'a,b,d');
 });
 
+for (const endpoints of ['one endpoint', 'two endpoints'])
+  test(`members: two removals at ${endpoints}, which are safe only alone, do not both take effect`, async (t) => {
+    const { network, start } = testCluster(t, ['a', 'b', 'c', 'd']);
+    const [a, b, c] = await Promise.all([start('a'), start('b'), start('c'), start('d')]);
+    await answerWith(c, '/api/cluster', (status) => stoppable(status) === 'a,b,c,d');
+    network.cut('d');
+    const answers = await Promise.all([
+      ask(c, '/api/members/remove', { id: 'a', timeoutMs: 20_000 }),
+      ask(endpoints === 'one endpoint' ? c : a, '/api/members/remove', { id: 'b', timeoutMs: 20_000 }),
+    ]);
+    t.true(answers.some(({ json }) => json.code === 'PAXAKOS_ADMIN_UNSAFE'));
+    t.true([a, b, c].every(({ members }) => members.all.length >= 3));
+  });
+
 test('members: force makes a change that is otherwise refused', async (t) => {
   const { a, network } = await startThree(t);
   network.cut('c');
