@@ -1,3 +1,4 @@
+import { adminMutants } from './admin-mutants.mjs';
 import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
@@ -30,5 +31,6 @@ export const allMutants = [
   ...clientMutants,
   ...presenceMutants,
   ...scheduleMutants,
+  ...adminMutants,
   ...storageMutants,
 ];

@@ -7,10 +7,14 @@ import { transformSync } from 'esbuild';
 import { root } from '../bootstrap.mjs';
 import { mutated } from './mutants-of.mjs';
 
-const decorations = ['track-leadership', 'delegation', 'autofill', 'ensure-leadership', 'heartbeats', 'leaser'];
+const decorations = [
+  ...'track-leadership delegation autofill ensure-leadership heartbeats leaser'.split(' '),
+  ...'catch-up leadership logging metrics'.split(' '),
+];
 const packages = [
   ...'core settings errors storage-fs conformance simulator explorer coordination client'.split(' '),
   'schedules',
+  'admin',
   ...decorations.map((name) => `decorations/${name}`),
 ];
 /** The packages whose tests are compiled in the sandbox. */
@@ -22,6 +26,7 @@ const tested = [
   'decorations/leaser',
   'coordination',
   'client',
+  'admin',
 ];
 const timeoutMs = 7_200_000;
 const scratch = new Set(['reports', 'coverage', '.turbo']);
@@ -50,6 +55,7 @@ export class MutantSandbox {
     for (const name of ['package.json', 'tsconfig.base.json', 'tsconfig.test.base.json', 'ava.base.js'])
       cpSync(join(root, name), join(this.#folder, name));
     symlinkSync(join(root, 'node_modules'), join(this.#folder, 'node_modules'));
+    symlinkSync(join(root, 'browser'), join(this.#folder, 'browser'));
     mkdirSync(join(this.#folder, 'packages'));
     const filter = (path) => !scratch.has(basename(path));
     cpSync(join(root, 'testing'), join(this.#folder, 'testing'), { recursive: true, verbatimSymlinks: true, filter });

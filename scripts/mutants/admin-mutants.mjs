@@ -1,0 +1,41 @@
+// Bugs that let a request of the admin endpoint do or see too much.
+import { mutantsOf } from './mutants-of.mjs';
+
+const admin = 'packages/admin/src';
+const guard = ['admin', 'guard'];
+
+export const adminMutants = [
+  ...mutantsOf(
+    `${admin}/http/guard.ts`,
+    [
+      ['P14 any admin token is accepted', 'timingSafeEqual(digestOf(sent), this.#digest)', 'true'],
+      ['P14 this machine needs no admin token', "access === 'local' && isLocal(request)", 'isLocal(request)'],
+      ['P14 another machine needs no admin token to read', ' && isLocal(request)) return false', ') return false'],
+      ['P14 the admin endpoint accepts a foreign Host', "!this.#isOwnName(hostIn(host) ?? '', members)", 'false'],
+      ['P14 the admin endpoint accepts a foreign Origin', 'origin !== undefined &&', 'false &&'],
+      ['P14 a request through a proxy counts as local', ' && !isForwarded', ''],
+    ],
+    guard,
+  ),
+  ...mutantsOf(
+    `${admin}/http/fields.ts`,
+    [['P14 a body without a length has no limit', 'if (bytes > bodyBytesMax) refuse();', 'if (false) refuse();']],
+    guard,
+  ),
+  ...mutantsOf(
+    `${admin}/routes/listing-routes.ts`,
+    [
+      ['P14 the values of locks need no admin token', 'locks.map(plainLock)', 'locks'],
+      ['P14 the values of presence need no admin token', 'groups.map(plainGroup)', 'groups'],
+    ],
+    guard,
+  ),
+  ...mutantsOf(
+    `${admin}/routes/member-routes.ts`,
+    [
+      ['P11 two endpoints remove members at once', ' && !survey.hasRivalChange', ''],
+      ['P11 one endpoint removes two members at once', 'node.changes === 1 && ', ''],
+    ],
+    ['admin', 'faults/members'],
+  ),
+];
