@@ -14,6 +14,7 @@ const decorations = [
 const packages = [
   ...'core settings errors storage-fs conformance simulator explorer coordination client'.split(' '),
   'schedules',
+  'transport-tcp',
   'admin',
   ...decorations.map((name) => `decorations/${name}`),
 ];

@@ -67,15 +67,21 @@ test('members: with one of three down, only that one can stop, be removed or be 
 for (const endpoints of ['one endpoint', 'two endpoints'])
   test(`members: two removals at ${endpoints}, which are safe only alone, do not both take effect`, async (t) => {
     const { network, start } = testCluster(t, ['a', 'b', 'c', 'd']);
-    const [a, b, c] = await Promise.all([start('a'), start('b'), start('c'), start('d')]);
+    const [a, , c] = await Promise.all([start('a'), start('b'), start('c'), start('d')]);
     await answerWith(c, '/api/cluster', (status) => stoppable(status) === 'a,b,c,d');
     network.cut('d');
-    const answers = await Promise.all([
-      ask(c, '/api/members/remove', { id: 'a', timeoutMs: 20_000 }),
-      ask(endpoints === 'one endpoint' ? c : a, '/api/members/remove', { id: 'b', timeoutMs: 20_000 }),
-    ]);
-    t.true(answers.some(({ json }) => json.code === 'PAXAKOS_ADMIN_UNSAFE'));
-    t.true([a, b, c].every(({ members }) => members.all.length >= 3));
+    // Each removal that passes its check is then delayed on its way to the log.
+    const delayed: (() => void)[] = [];
+    for (const { members } of [a, c]) members.remove = () => new Promise((resolve) => delayed.push(resolve));
+    const first = ask(c, '/api/members/remove', { id: 'a' });
+    await until('the first removal has passed its check', () => delayed.length === 1);
+    const second = ask(endpoints === 'one endpoint' ? c : a, '/api/members/remove', { id: 'b' });
+    let refusal: unknown;
+    void second.then(({ json }) => (refusal = json));
+    await until('the second removal is checked', () => refusal !== undefined || delayed.length === 2);
+    for (const end of delayed) end();
+    await Promise.all([first, second]);
+    t.like(refusal, { code: 'PAXAKOS_ADMIN_UNSAFE', effect: 'none' });
   });
 
 test('members: force makes a change that is otherwise refused', async (t) => {
