@@ -210,6 +210,18 @@ test('H18: repeated calls to step down do not keep a node from bidding', (t) => 
   t.is(world.roundOf(key), 2);
 });
 
+test('H57: lost proposals do not delay the resends of later ones', (t) => {
+  const world = World.led('a', { founders: 'abc' });
+  for (let count = 0; count < 10; count += 1) {
+    world.loses = (_from, _to, { type }) => type === 'propose';
+    const [key] = world.append('a', `x${count}`);
+    world.run();
+    world.loses = () => false;
+    world.runFor(200);
+    t.truthy(world.roundOf(key), `append ${count}`);
+  }
+});
+
 test('H57: a request for a round that the peer lacks does not delay the next request', (t) => {
   const world = World.led('a', { founders: 'abc', tuning: { acceptAheadMax: 4 } });
   const fetches = world.watch('b → a: fetch');
