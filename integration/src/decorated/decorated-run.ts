@@ -102,7 +102,12 @@ export class DecoratedRun {
     const watchedNodes = [...this.#watchedNodes];
     const leader = watchedNodes.find(({ node }) => node.status === 'leading');
     if (leader === undefined) return 'no node leads';
-    const members = watchedNodes.filter(({ context }) => leader.node.members.all.some(({ id }) => id === context.id));
+    const { all } = leader.node.members;
+    // If the leader is the only member, no other member makes a second process under its id stop.
+    const members =
+      all.length === 1 && all[0]?.id === leader.context.id
+        ? [leader]
+        : watchedNodes.filter(({ context }) => all.some(({ id }) => id === context.id));
     for (const watch of this.#watches) {
       const unmetCondition = watch.unmetCondition?.(leader, members);
       if (unmetCondition !== undefined) return unmetCondition;
