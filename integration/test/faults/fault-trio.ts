@@ -14,6 +14,8 @@ export interface TrioNetwork {
   transportOf(id: TrioId): string | Transport;
   /** Returns the address of a member, for the `members` option. */
   addressOf?(id: TrioId): string;
+  /** For a test that restarts no node. It then does not depend on the speed of the disk. */
+  readonly isDiskless?: boolean;
 }
 
 type TrioNode = Awaited<ReturnType<typeof startOne>>;
@@ -22,10 +24,11 @@ function startOne(id: TrioId, network: TrioNetwork, data: string) {
   const members = ids.map(
     (each): Member => ({ id: each, ...(network.addressOf && { address: network.addressOf(each) }) }),
   );
-  return startNode({ id, members, state: testStates(), transport: network.transportOf(id), storage: join(data, id) });
+  const storage = network.isDiskless === true ? false : join(data, id);
+  return startNode({ id, members, state: testStates(), transport: network.transportOf(id), storage });
 }
 
-/** Three nodes with disks, in this process. A test can therefore control their resolver, their wall clock and their credentials. */
+/** Three nodes in this process. A test can therefore control their resolver, their wall clock and their credentials. */
 export class FaultTrio {
   readonly #t: ExecutionContext;
   readonly #network: TrioNetwork;

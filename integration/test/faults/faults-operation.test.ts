@@ -23,7 +23,10 @@ test('H93 Redis: a node whose connections stay with a demoted primary is heard a
   const old = endsWith(t, await redisServer());
   const next = endsWith(t, await redisServer({ args: ['--repl-diskless-sync-delay', '0'] }));
   const ways = await proxies(t, old.port);
-  const trio = await FaultTrio.start(t, { transportOf: (id) => `redis://127.0.0.1:${ways[ids.indexOf(id)]?.port}` });
+  const trio = await FaultTrio.start(t, {
+    isDiskless: true,
+    transportOf: (id) => `redis://127.0.0.1:${ways[ids.indexOf(id)]?.port}`,
+  });
   for (const way of ways) way.retarget(next.port);
   await old.command('replicaof', '127.0.0.1', `${next.port}`);
   // The connections of node a survive the failover.
@@ -44,7 +47,7 @@ test('H94 Redis: appends resume after the authority and the password are replace
   await setPassword('old');
   const server = endsWith(t, await redisServer({ tls, args: ['--aclfile', users] }));
   const address = `${server.url}?ca=${tls.certificateFile}&passwordFile=${passwordFile}`;
-  const trio = await FaultTrio.start(t, { transportOf: () => address });
+  const trio = await FaultTrio.start(t, { isDiskless: true, transportOf: () => address });
   await server.kill();
   await rotate();
   await setPassword('new');
@@ -60,6 +63,7 @@ test('H94 NATS: appends resume after the authority and the password are replaced
   const server = endsWith(t, await natsServer({ config: config() }));
   const authenticator = () => ({ user: 'u', pass });
   const trio = await FaultTrio.start(t, {
+    isDiskless: true,
     transportOf: () => natsTransport({ servers: server.url, tls: { caFile: certificateFile }, authenticator }),
   });
   await server.kill();
