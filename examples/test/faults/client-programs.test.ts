@@ -37,12 +37,15 @@ test.serial(
     await untilSeen(cluster, 1, watchers);
     for (const id of candidates) cluster.start(id, 'cron');
     await cluster.untilPrinted('a client runs the job', (lines) => usesIn(lines).length > 0);
-    for (const id of lockers) cluster.start(id, 'lock');
-    // Starting processes would starve the members during their first election.
-    await until('all clients have started', () => {
-      const users = new Set(usesIn(cluster.lines).map(({ id }) => id));
-      return lockers.every((id) => users.has(id));
-    });
+    // Many starts at once would starve the members, most of all during their first election.
+    for (let at = 0; at < lockers.length; at += 6) {
+      const group = lockers.slice(at, at + 6);
+      for (const id of group) cluster.start(id, 'lock');
+      await until(`${group.join()} have started`, () => {
+        const users = new Set(usesIn(cluster.lines).map(({ id }) => id));
+        return group.every((id) => users.has(id));
+      });
+    }
     let limit = 1;
     for (const member of programIds) {
       await cluster.end(member, 'SIGKILL');
