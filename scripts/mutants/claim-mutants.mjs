@@ -43,7 +43,7 @@ export const claimMutants = [
   ]),
   ...mutantsOf(
     'packages/core/src/protocol/lead/open-runs.ts',
-    [['H57 the wait for a resend counts as the delay of a link', 'now - open.sentAt', 'now - open.openedAt']],
+    [['H57 the wait for a resend counts as the delay of a link', 'if (!isOvertaken)', 'if (true)']],
     ['core', 'protocol/claims'],
   ),
   ...mutantsOf('packages/core/src/protocol/follow/fetcher.ts', [

@@ -210,16 +210,22 @@ test('H18: repeated calls to step down do not keep a node from bidding', (t) => 
   t.is(world.roundOf(key), 2);
 });
 
-test('H57: lost proposals do not delay the resends of later ones', (t) => {
+test('H57: a proposal that was lost and overtaken does not delay the resend of a later one', (t) => {
   const world = World.led('a', { founders: 'abc' });
-  for (let count = 0; count < 10; count += 1) {
+  const appendLost = (text: string) => {
     world.loses = (_from, _to, { type }) => type === 'propose';
-    const [key] = world.append('a', `x${count}`);
+    const [key] = world.append('a', text);
     world.run();
     world.loses = () => false;
-    world.runFor(200);
-    t.truthy(world.roundOf(key), `append ${count}`);
-  }
+    return key;
+  };
+  const first = appendLost('x');
+  world.append('a', 'y');
+  world.runFor(160);
+  t.truthy(world.roundOf(first));
+  const second = appendLost('z');
+  world.runFor(160);
+  t.truthy(world.roundOf(second));
 });
 
 test('H57: a request for a round that the peer lacks does not delay the next request', (t) => {

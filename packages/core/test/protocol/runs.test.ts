@@ -11,7 +11,7 @@ import { Resend } from '../../src/protocol/terms/resend.ts';
 import { entryOf } from './support/entries.ts';
 
 function runAt(from: number, isRepeated?: boolean): OpenRun {
-  const times = { openedAt: 0, sentAt: 0, resend: new Resend(), rejectedAt: 0 };
+  const times = { openedAt: 0, resend: new Resend(), rejectedAt: 0 };
   return { from, entries: [], bytes: 0, isRepeated, votes: [], rejections: [], ...times };
 }
 

@@ -31,8 +31,6 @@ export interface OpenRun extends ProposedRun {
   /** The members that have accepted the entries and whose votes count, each once (rule P6). */
   readonly votes: NodeId[];
   readonly openedAt: number;
-  /** The time at which the entries were last sent to any member. */
-  sentAt: number;
   readonly resend: Resend;
   /** A rejection concerns one round, so a run with rejections has one entry. */
   readonly rejections: EncodedRefusal[];
@@ -85,10 +83,7 @@ export class OpenRuns {
   readonly #runs: OpenRun[] = [];
   /** For each node, the greatest round in which it has accepted an entry, and the time of its last acceptance. */
   readonly #accepted = new Map<NodeId, { readonly through: RoundNum; readonly at: number }>();
-  /**
-   * The time from the last sending of a proposal to its acceptance, in milliseconds, as last measured in an open round. If the wait for a
-   * resend counted, each lost proposal would delay the resend of the next one further.
-   */
+  /** The time from proposal to acceptance, in milliseconds, as last measured in an open round. */
   #acceptedInMs = 0;
   #sentBytesMax = sentBytesMin;
   /** The shortest time from a proposal to its commit, in milliseconds. */
@@ -160,7 +155,10 @@ export class OpenRuns {
   noteAcceptance(node: NodeId, to: RoundNum, now: number): void {
     this.#accepted.set(node, { through: Math.max(to, this.#accepted.get(node)?.through ?? 0), at: now });
     const open = this.get(to);
-    if (open !== undefined) this.#acceptedInMs = now - open.sentAt;
+    if (open === undefined) return;
+    // An overtaken proposal was lost, not slow. If its wait counted, each loss would delay the next resend further.
+    const isOvertaken = [...this.#accepted.values()].some(({ through }) => through > to);
+    if (!isOvertaken) this.#acceptedInMs = now - open.openedAt;
   }
 
   /**

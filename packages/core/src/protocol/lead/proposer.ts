@@ -183,7 +183,6 @@ export class Proposer {
         votes: [],
         rejections: [],
         openedAt: now,
-        sentAt: now,
         resend: new Resend().sent(this.#shared),
         rejectedAt: now,
       };
@@ -300,7 +299,6 @@ export class Proposer {
         for (const open of message.parts) sent.add(open);
       }
     }
-    for (const open of sent) open.sentAt = now;
     for (const open of mandate.open.all) open.resend.take(this.#shared, sent.has(open));
   }
 
