@@ -65,6 +65,9 @@ export class HandOver {
     try {
       await this.#gate.close(this.#stepMs);
       this.#checkLeading();
+      // A removed node never bids, and this one would vote for no other until the time is up.
+      if (!this.#successors.voters.some(({ id }) => id === successor.id))
+        throw new TransferError(`"${successor.id}" is no longer a voter`);
       await this.#appoint(successor);
     } finally {
       this.#gate.open();

@@ -109,6 +109,19 @@ test('transfer: if the successor dies after its answer, the held appends succeed
   await cluster.stopAll();
 });
 
+test('transfer: the leader stays if its successor is removed after its answer', async (t) => {
+  const cluster = await ledCluster();
+  const a = cluster.node('a');
+  const changes: string[] = [];
+  a.on('statusChange', ({ to }) => changes.push(to));
+  const failure = a.leadership.transfer('b').catch(String);
+  await cluster.clock.pass(1);
+  await cluster.clock.run(Promise.all([a.members.remove('b'), a.append(add()), failure]));
+  t.regex(await failure, /"b" is no longer a voter/);
+  t.deepEqual(changes, []);
+  await cluster.stopAll();
+});
+
 test('transfer: refuses a call on a follower, a successor that is not a voter, and a second transfer', async (t) => {
   const cluster = await ledCluster();
   const { transfer } = cluster.node('a').leadership;
