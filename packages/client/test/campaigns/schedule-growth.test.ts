@@ -7,12 +7,9 @@ import { kinds, range, scheduleCluster } from './schedule-cluster.ts';
 
 // The calls of an optimised function are not counted.
 setFlagsFromString('--no-opt');
-const stepsOf = stepCounter([
-  '/packages/client/build/src/',
-  '/packages/coordination/',
-  '/packages/schedules/',
-  '/leaser/',
-]);
+const above = ['/packages/coordination/', '/packages/schedules/', '/leaser/'];
+// The link of a client is left out. It lists all open watches one to four times a second, however many operations there are.
+const counters = { members: stepCounter([...above, '/packages/client/build/src/']), clients: stepCounter(above) };
 
 // Registering the schedules is slow, so clients are measured only with `ALL_KINDS=1`.
 for (const kind of process.env.ALL_KINDS ? kinds : (['members'] as const))
@@ -59,7 +56,7 @@ for (const kind of process.env.ALL_KINDS ? kinds : (['members'] as const))
       t.is((await cluster.list()).length, last);
       await cluster.passTo(Math.ceil(cluster.seconds) + 1.5);
       const cost: number[] = [];
-      for (const operate of Object.values(operations)) cost.push(await stepsOf(operate));
+      for (const operate of Object.values(operations)) cost.push(await counters[kind](operate));
       costs.push(cost);
     }
     for (const [at, name] of Object.keys(operations).entries()) {
