@@ -167,7 +167,13 @@ const ofOutages = [
   ),
   ...mutantsOf(
     `${member}/client-roll.ts`,
-    [['P15 a late message of a crashed client ends its successor', 'now >= former.returnedAt + proofMs', 'true']],
+    [
+      [
+        'P15 a late message of a crashed client ends its successor',
+        'bursts.length >= proofsMin && now >= (bursts[0] as number) + proofMs',
+        'true',
+      ],
+    ],
     outages,
   ),
   ...mutantsOf(
@@ -250,6 +256,11 @@ const ofAccess = [
       ],
     ],
     ['coordination', 'client-guard'],
+  ),
+  ...mutantsOf(
+    `${member}/client-roll.ts`,
+    [['P11 two late messages of a former process end a client', 'bursts.length >= proofsMin && ', '']],
+    ['client', 'client-roll'],
   ),
 ];
 

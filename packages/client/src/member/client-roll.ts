@@ -10,8 +10,9 @@ const idsMax = 8_192;
 const idleHoldMs = 700;
 const activeHoldMs = 2_000;
 const activeMs = 5_000;
-/** A former process that keeps sending for this many milliseconds is running. A single message may merely be late. */
+/** A former process that keeps sending for this many milliseconds is running. Fewer than `proofsMin` bursts may merely be late. */
 const proofMs = 1_500;
+const proofsMin = 3;
 /** The shortest interval between two roll calls for one id, in milliseconds. */
 const rollCallMs = 200;
 
@@ -20,8 +21,8 @@ interface Listed {
   life: LifeId;
   heardAt: number;
   heldUntil: number;
-  /** The process before it, and the time of the first message that it has sent since. */
-  former: { readonly life: LifeId; returnedAt: number | undefined; isRunning?: true } | undefined;
+  /** The process before it, and the times at which its first bursts of messages have arrived since. */
+  former: { readonly life: LifeId; readonly bursts: number[]; isRunning?: true } | undefined;
   calledAt: number;
 }
 
@@ -59,12 +60,13 @@ export class ClientRoll {
       [listed.life, listed.former] = [life, undefined];
     const { former } = listed;
     if (life === former?.life) {
-      former.returnedAt ??= now;
+      const { bursts } = former;
+      if (bursts.length < proofsMin && bursts.every((at) => now >= at + rollCallMs)) bursts.push(now);
       listed.heldUntil = now + activeHoldMs;
-      if (now >= former.returnedAt + proofMs) former.isRunning = true;
+      if (bursts.length >= proofsMin && now >= (bursts[0] as number) + proofMs) former.isRunning = true;
     } else {
       if (life !== listed.life) {
-        listed.former = { life: listed.life, returnedAt: undefined };
+        listed.former = { life: listed.life, bursts: [] };
         listed.life = life;
         listed.heldUntil = now + (now < listed.heardAt + activeMs ? activeHoldMs : idleHoldMs);
         listed.calledAt = Number.NEGATIVE_INFINITY;
