@@ -7,11 +7,14 @@ import { kinds, range, scheduleCluster } from './schedule-cluster.ts';
 
 // The calls of an optimised function are not counted.
 setFlagsFromString('--no-opt');
-const above = ['/packages/coordination/', '/packages/schedules/', '/leaser/'];
-// The link of a client is left out. It lists all open watches one to four times a second, however many operations there are.
-const counters = { members: stepCounter([...above, '/packages/client/build/src/']), clients: stepCounter(above) };
+const stepsOf = stepCounter([
+  '/packages/client/build/src/',
+  '/packages/coordination/',
+  '/packages/schedules/',
+  '/leaser/',
+]);
 
-// Registering the schedules is slow, so clients are measured only with `ALL_KINDS=1`.
+// `ALL_KINDS=1` also measures clients. They miss the bound, because they list all their open watches one to four times a second.
 for (const kind of process.env.ALL_KINDS ? kinds : (['members'] as const))
   test.serial(`growth: on ${kind}, no operation of a schedule depends on the number of schedules`, async (t) => {
     const cluster = await scheduleCluster(kind);
@@ -56,7 +59,7 @@ for (const kind of process.env.ALL_KINDS ? kinds : (['members'] as const))
       t.is((await cluster.list()).length, last);
       await cluster.passTo(Math.ceil(cluster.seconds) + 1.5);
       const cost: number[] = [];
-      for (const operate of Object.values(operations)) cost.push(await counters[kind](operate));
+      for (const operate of Object.values(operations)) cost.push(await stepsOf(operate));
       costs.push(cost);
     }
     for (const [at, name] of Object.keys(operations).entries()) {
