@@ -1,8 +1,10 @@
 // Goal: the storage survives and reports a disk that is full or fails only while spare work runs, and a failed file frees its space (H46).
 // Method: fill a small tmpfs for a moment, and make calls to a simulated disk fail.
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Storage, StorageTrouble } from '@paxakos/core/contracts';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
@@ -42,6 +44,8 @@ test('H46 the log continues if a real disk is full while a segment is preallocat
     ['full', 'recovered'],
   );
   t.regex(troubles[0]?.reason ?? '', /\/log: could not prepare the next log file .*free some space/);
+  // Until then, the next segment has a draft of its own.
+  while (!existsSync(join(directory, 'log-0000000000000003.seg'))) await sleep(5);
   await t.throwsAsync(storage.saveSnapshot(snapshotOf(1, bytesOf(1, 900_000))), { code: 'PAXAKOS_STORAGE_FULL' });
   t.deepEqual(drafts(await readdir(directory)), []);
   await storage.close();
