@@ -1,6 +1,6 @@
 // A terminal chat without a server. Everybody sees the same messages in the same order, as long as two of the three processes run.
 import { createInterface } from 'node:readline';
-import { isPaxakosError, startNode } from 'paxakos';
+import { backoff, isPaxakosError, type RetryPolicy, startNode } from 'paxakos';
 import { clusterOptions } from '../launch/cluster-options.ts';
 import { History, type Message, said } from './history.ts';
 
@@ -25,9 +25,13 @@ node.on('apply', refresh);
 node.on('install', refresh);
 refresh();
 
+// By default, an append fails after two seconds if a founder has not started yet. At the first start, the chat waits for it instead.
+const usual = backoff();
+const retry: RetryPolicy = (attempt) => (attempt.error.code === 'PAXAKOS_UNFOUNDED' ? 0 : usual(attempt));
+
 for await (const text of createInterface(process.stdin)) {
   try {
-    await node.append({ id: crypto.randomUUID(), type: 'say', author: node.id, text });
+    await node.append({ id: crypto.randomUUID(), type: 'say', author: node.id, text }, { retry });
   } catch (error) {
     if (!isPaxakosError(error)) throw error;
     const isInDoubt = 'effect' in error && error.effect === 'unknown';

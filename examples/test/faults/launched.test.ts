@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { dataFolder, livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -18,7 +19,9 @@ function launch(t: ExecutionContext, example: string) {
   createInterface(child.stdout).on('line', (line) => lines.push(line));
   const matches = (pattern: RegExp) => lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
   const printed = async (pattern: RegExp, count = 1) => {
-    await until(`${count} of ${pattern}`, () => matches(pattern).length >= count);
+    await until(`${count} of ${pattern}`, () => matches(pattern).length >= count).catch((error: Error) => {
+      throw new Error([error.message, ...lines].join(' | '));
+    });
     return matches(pattern);
   };
   const url = async (id: string) => (await printed(new RegExp(`^\\[${id}\\] listens at (.*)`)))[0];
@@ -49,6 +52,19 @@ test.serial('chat example: everybody has the same history, also a node that was 
   chat.type('start b');
   t.deepEqual(await history('b', 7), [...first, ...all]);
   t.deepEqual(await chat.end(), [0, null]);
+});
+
+test.serial('chat example: a line waits for a founder that starts late', async (t) => {
+  const chat = launch(t, 'chat');
+  chat.type('kill c');
+  await chat.printed(/^(c) has ended/);
+  // The refusal of this line shows that a has started, and is about to append the next one.
+  chat.type('a: \u001b[2J');
+  chat.type('a: hello');
+  await chat.printed(/^\[a\] not sent: (.*)/);
+  await sleep(3_000);
+  chat.type('start c');
+  t.deepEqual(await chat.printed(/^\[c\] (#.*)/), ['#1 a: hello']);
 });
 
 test.serial('Fastify example: the replicas share settings, and build a report one at a time', async (t) => {
