@@ -40,6 +40,15 @@ const ofCalls = [
   ...mutantsOf(
     `${connection}/request-sender.ts`,
     [
+      ['P14 a client ignores a digest that differs', 'this.#expected.digest === digest', 'digest >= 0'],
+      ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
+      ['P14 a tally names no withdrawn request', 'last: this.#last, withdrawn }', 'last: this.#last, withdrawn: [] }'],
+    ],
+    ['client', 'tallies'],
+  ),
+  ...mutantsOf(
+    `${connection}/request-sender.ts`,
+    [
       [
         'P14 a client that makes no progress keeps its pace',
         'if (this.#stalledTicks > hurriedTicks && !isCheck) return;',

@@ -55,7 +55,13 @@ export class MemberBus {
     this.#greeter = overTransport(sendingHalfOf(transport), { cluster });
     this.reports = new MemberReports(clock, cluster);
     this.choice = new MemberChoice(members, random);
-    this.sender = new RequestSender(clock, random, this.choice, (member, message) => this.send(member, message));
+    this.sender = new RequestSender(
+      clock,
+      random,
+      this.choice,
+      (member, message) => this.send(member, message),
+      () => (this.formatOf('clients') ?? 1) >= 3,
+    );
     this.#formats = new FormatExchange(clock, (id, bytes) =>
       this.#communicator.send([this.choice.memberOf(id) ?? { id }], {
         type: 'channel',

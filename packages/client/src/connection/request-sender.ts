@@ -1,5 +1,5 @@
 import type { Clock, NodeId, NodeInfo, Random } from '@paxakos/core/contracts';
-import { type AppendRequest, type ClientMessage, openMax, type QueryRequest } from '../wire/client-message.ts';
+import { type AppendRequest, type ClientMessage, openMax, type QueryRequest, toggled } from '../wire/client-message.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
 import { isTransient } from './is-transient.ts';
 import type { MemberChoice } from './member-choice.ts';
@@ -17,6 +17,8 @@ export const hurriedTicks = 6;
 const resendTicksMax = 16;
 /** A request after this many milliseconds without a welcome also asks for the members. */
 const welcomeMs = 5_000;
+/** A client with more open requests than this lists them only if their digest differs from that of its member. */
+const listedMax = 32;
 
 /** A request, and the functions that receive its answers. */
 export interface OpenRequest {
@@ -47,6 +49,7 @@ export class RequestSender {
   readonly #clock: Clock;
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
+  readonly #readsTallies: () => boolean;
   readonly #open = new Map<number, Transmission>();
   /** The ids of the open appends, in ascending order. */
   readonly #appends = new Set<number>();
@@ -57,8 +60,12 @@ export class RequestSender {
   /** The number of ticks in a row on which this client has waited for its member, without any call being completed. */
   #stalledTicks = 0;
   #cancelTick: (() => void) | undefined;
-  /** True if a request was withdrawn, and no probe has told the member yet. */
-  #isProbeDue = false;
+  /** The requests that were withdrawn since the member was last told. */
+  #withdrawn: number[] = [];
+  /** The digest of the open requests. */
+  #digest = 0;
+  /** What the member should answer to the last tally; `undefined` if no answer is due. */
+  #expected: { readonly last: number; digest: number } | undefined;
   #welcomedAt = 0;
 
   constructor(
@@ -66,10 +73,12 @@ export class RequestSender {
     random: Random,
     choice: MemberChoice,
     send: (member: NodeInfo, message: ClientMessage) => void,
+    readsTallies: () => boolean,
   ) {
     this.#clock = clock;
     this.#choice = choice;
     this.#send = send;
+    this.#readsTallies = readsTallies;
     this.#last = Math.floor(random() * 2 ** 32) * 2 ** 16;
   }
 
@@ -93,14 +102,14 @@ export class RequestSender {
     }
     this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());
     return () => {
-      this.#isProbeDue = this.#leave(transmission) || this.#isProbeDue;
+      if (this.#leave(transmission)) this.#withdrawn.push(transmission.id);
     };
   }
 
   /** Ends the timer, and tells the member about withdrawn requests. Withdraw all requests first. */
   close(): void {
     this.#cancelTick?.();
-    if (this.#isProbeDue) this.#probe();
+    if (this.#withdrawn.length > 0) this.#probe();
   }
 
   /** Asks all other members whether they serve clients. The first one that does becomes the current member. */
@@ -121,6 +130,7 @@ export class RequestSender {
     if (choice.hear(sender, message)) for (const transmission of this.#open.values()) this.#transmit(transmission);
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
     if (message.type === 'status' && sender === choice.current?.id) for (const id of message.missing) this.#resend(id);
+    if (message.type === 'digest' && sender === choice.current?.id) this.#onDigest(message);
     if (!wasSearching && choice.isSearching) this.search();
   }
 
@@ -129,6 +139,9 @@ export class RequestSender {
     // A former member may still complete a request. Its failures do not count, because the current member may succeed.
     if (transmission === undefined || (answer.type === 'failure' && sender !== this.#choice.current?.id)) return;
     this.#leave(transmission);
+    // This answer was sent before the digest, so the digest will lack its request.
+    if (this.#expected !== undefined && id <= this.#expected.last)
+      this.#expected.digest = toggled(this.#expected.digest, id);
     if (answer.type === 'failure' && answer.error.effect === 'none') transmission.copies -= 1;
     if (answer.type === 'failure' && isTransient(answer.error)) {
       // The member remembers this answer, so the next attempt needs a new id. A move or a probe leads to that attempt.
@@ -144,16 +157,24 @@ export class RequestSender {
     transmission.request.onAnswer(answer, sender, transmission.copies > 0);
   }
 
+  #onDigest({ last, digest }: Extract<MemberMessage, { type: 'digest' }>): void {
+    if (this.#expected?.last !== last) return;
+    if (this.#expected.digest === digest) this.#expected = undefined;
+    else this.#probe();
+  }
+
   #enter(transmission: Transmission): void {
     this.#last += 1;
     transmission.id = this.#last;
     this.#open.set(this.#last, transmission);
+    this.#digest = toggled(this.#digest, this.#last);
     if (transmission.request.body.type === 'append') this.#appends.add(this.#last);
     if (!transmission.request.isWaiting) this.#calls += 1;
   }
 
   #leave({ id, request }: Transmission): boolean {
     if (!this.#open.delete(id)) return false;
+    this.#digest = toggled(this.#digest, id);
     this.#appends.delete(id);
     if (!request.isWaiting) this.#calls -= 1;
     return true;
@@ -192,7 +213,7 @@ export class RequestSender {
     if (this.#stalledTicks > hurriedTicks && !isCheck) return;
     // A member that belongs to another cluster now answers only a hello.
     if (choice.isGone && choice.current !== undefined && !isIdle) this.#send(choice.current, { type: 'hello' });
-    else if (isCheck || isWaiting || this.#isProbeDue) this.#probe();
+    else if (isCheck || isWaiting || this.#withdrawn.length > 0) this.#check();
     if (!isIdle && choice.isSearching) this.search();
     else if (isCheck) this.#askWitness();
   }
@@ -202,10 +223,24 @@ export class RequestSender {
     if (witness !== undefined) this.#send(witness, { type: 'hello' });
   }
 
+  /** Finds out whether a request or an answer was lost. After a tally without an answer, only a probe can tell. */
+  #check(): void {
+    const { current } = this.#choice;
+    const withdrawn = this.#withdrawn;
+    const isShorter = this.#open.size > listedMax + withdrawn.length;
+    if (current === undefined || !isShorter || this.#expected !== undefined || !this.#readsTallies())
+      return this.#probe();
+    this.#withdrawn = [];
+    this.#expected = { last: this.#last, digest: this.#digest };
+    this.#choice.onProbe();
+    this.#send(current, { type: 'tally', floor: this.#floor, last: this.#last, withdrawn });
+  }
+
   #probe(): void {
     const { current } = this.#choice;
+    this.#withdrawn = [];
+    this.#expected = undefined;
     if (current === undefined) return;
-    this.#isProbeDue = false;
     this.#choice.onProbe();
     // A test may exceed the limit of a probe.
     const open = [...this.#open.keys()];

@@ -17,6 +17,7 @@ import {
   decodeClientMessage,
   type ProbeMessage,
   type RequestMessage,
+  type TallyMessage,
   wireVersion,
 } from '../wire/client-message.ts';
 import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement } from '../wire/member-message.ts';
@@ -117,20 +118,26 @@ export class ClientServer {
       const client = this.#table.hear(sender, message.floor);
       if (client === undefined) this.#send(id, { type: 'status', missing: [] }, false);
       else if (message.type === 'probe') this.#probe(sender, client, message);
+      else if (message.type === 'tally') this.#tally(sender, client, message);
       else this.#request(sender, client, message);
     }
     if (twinStatement !== undefined) this.#send(id, twinStatement);
   }
 
-  #probe(sender: Sender, { queries, appends }: KnownClient, { last, open }: ProbeMessage): void {
+  #probe(sender: Sender, client: KnownClient, { last, open }: ProbeMessage): void {
+    const { queries, appends } = client;
     const wanted = new Set(open);
-    for (const id of queries.keys()) if (id <= last && !wanted.has(id)) this.#table.remove(queries, id);
-    for (const [id, { cancel, answer }] of appends)
-      if (id <= last && !wanted.has(id) && answer === undefined) cancel.abort();
+    for (const requests of [queries, appends])
+      for (const id of requests.keys()) if (id <= last && !wanted.has(id)) this.#table.withdraw(client, id);
     const missing = open.filter(
       (id) => !queries.has(id) && (!appends.has(id) || appends.get(id)?.answer !== undefined),
     );
     this.#send(sender.id, { type: 'status', missing }, this.#table.hasRoomFor(sender));
+  }
+
+  #tally(sender: Sender, client: KnownClient, { last, withdrawn }: TallyMessage): void {
+    for (const id of withdrawn) this.#table.withdraw(client, id);
+    this.#send(sender.id, { type: 'digest', last, digest: client.digest }, this.#table.hasRoomFor(sender));
   }
 
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
@@ -149,7 +156,7 @@ export class ClientServer {
   async #run(sender: Sender, client: KnownClient, message: RequestMessage): Promise<void> {
     const { id, payload } = message;
     const requests = message.type === 'append' ? client.appends : client.queries;
-    const request = this.#table.add(requests, id, payload.length);
+    const request = this.#table.add(client, requests, id, payload.length);
     const caller = this.#policy.callerOf(sender, request.cancel.signal);
     const running =
       message.type === 'append' ? this.#append(client, message, caller) : this.#queries.run(message, caller);
@@ -157,8 +164,8 @@ export class ClientServer {
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
     if (requests.get(id) !== request) return;
-    this.#table.remember(request, answer);
-    if (message.type === 'query') this.#table.remove(requests, id);
+    this.#table.remember(client, request, answer);
+    if (message.type === 'query') this.#table.remove(client, requests, id);
     this.#send(client.id, { type: 'answer', id, answer });
   }
 

@@ -1,5 +1,5 @@
 import type { Clock, DecorationHost, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
-import { openMax } from '../wire/client-message.ts';
+import { openMax, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 
 /** The limits of one member: its clients, and the number and the total size of their requests. */
@@ -13,6 +13,7 @@ const goneMax = 131_072;
 
 /** A request that is running, or an append whose answer is remembered. */
 export interface KnownRequest {
+  readonly id: number;
   readonly cancel: AbortController;
   bytes: number;
   answer: Answer | undefined;
@@ -26,6 +27,8 @@ export interface KnownClient {
   /** The client no longer waits for any append with a lower id. */
   floor: number;
   heardAt: number;
+  /** The digest of the requests that have no answer yet. */
+  digest: number;
   /** Settles once the latest append has been checked. Appends reach the log in the order of their arrival. */
   admission: Promise<unknown>;
 }
@@ -92,6 +95,7 @@ export class ClientTable {
       appends: new Map(),
       floor,
       heardAt: 0,
+      digest: 0,
       admission: Promise.resolve(),
     };
     client.heardAt = this.#clock.now();
@@ -102,13 +106,14 @@ export class ClientTable {
     // An append that arrived out of order is removed a little later, with its predecessor.
     for (const id of client.appends.keys()) {
       if (id >= client.floor) break;
-      this.remove(client.appends, id);
+      this.remove(client, client.appends, id);
     }
     return client;
   }
 
-  add(requests: Map<number, KnownRequest>, id: number, bytes: number): KnownRequest {
-    const request = { cancel: new AbortController(), bytes, answer: undefined };
+  add(client: KnownClient, requests: Map<number, KnownRequest>, id: number, bytes: number): KnownRequest {
+    client.digest = toggled(client.digest, id);
+    const request = { id, cancel: new AbortController(), bytes, answer: undefined };
     requests.set(id, request);
     this.#requests += 1;
     this.#bytes += bytes;
@@ -116,7 +121,8 @@ export class ClientTable {
   }
 
   /** Remembers the answer to an append. From now on, the size of the answer counts instead of the size of the entry. */
-  remember(request: KnownRequest, answer: Answer): void {
+  remember(client: KnownClient, request: KnownRequest, answer: Answer): void {
+    client.digest = toggled(client.digest, request.id);
     const bytes = answer.type === 'value' ? (answer.value?.length ?? 0) : errorBytes(answer);
     this.#bytes += bytes - request.bytes;
     request.bytes = bytes;
@@ -124,13 +130,22 @@ export class ClientTable {
   }
 
   /** Forgets a request. Cancels it unless it has an answer. */
-  remove(requests: Map<number, KnownRequest>, id: number): void {
+  remove(client: KnownClient, requests: Map<number, KnownRequest>, id: number): void {
     const request = requests.get(id);
     if (request === undefined) return;
     requests.delete(id);
     this.#requests -= 1;
     this.#bytes -= request.bytes;
-    if (request.answer === undefined) request.cancel.abort();
+    if (request.answer !== undefined) return;
+    client.digest = toggled(client.digest, id);
+    request.cancel.abort();
+  }
+
+  /** Cancels a request for which the client no longer waits. An append stays known, so that a late copy does not run. */
+  withdraw(client: KnownClient, id: number): void {
+    this.remove(client, client.queries, id);
+    const append = client.appends.get(id);
+    if (append?.answer === undefined) append?.cancel.abort();
   }
 
   #expire(now: number): void {
@@ -145,7 +160,7 @@ export class ClientTable {
     if (client === undefined) return;
     this.#clients.delete(key);
     for (const requests of [client.queries, client.appends])
-      for (const id of requests.keys()) this.remove(requests, id);
+      for (const id of requests.keys()) this.remove(client, requests, id);
   }
 }
 

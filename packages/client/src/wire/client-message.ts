@@ -10,7 +10,7 @@ import {
 } from '@paxakos/core/plugin-kit';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 2;
+export const wireVersion = 3;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -54,6 +54,23 @@ export interface ProbeMessage {
   readonly open: readonly number[];
 }
 
+/** Cancels the `withdrawn` requests, and asks for the digest of those that still run. Unlike a probe, it does not grow with them. */
+export interface TallyMessage {
+  readonly type: 'tally';
+  readonly floor: number;
+  /** The greatest id so far. The answer repeats it. */
+  readonly last: number;
+  readonly withdrawn: readonly number[];
+}
+
+/** Adds an id to the digest of a set of requests, or takes it out again. The digest of the empty set is 0. */
+export function toggled(digest: number, id: number): number {
+  // Without the mixing, sets of neighbouring ids would often have the same digest.
+  let hash = Math.imul(id ^ 0x5bd1e995, 0x9e3779b1);
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  return (digest ^ hash ^ (hash >>> 13)) >>> 0;
+}
+
 /** Answers a roll call for the life `rival`: this process has had the same id `since` a wall-clock time. */
 export interface PresentMessage {
   readonly type: 'present';
@@ -67,14 +84,16 @@ export type ClientMessage =
   | { readonly type: 'goodbye' }
   | PresentMessage
   | ProbeMessage
+  | TallyMessage
   | RequestMessage;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present'] as const;
+const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally'] as const;
+const laterVersions: Partial<Record<ClientMessage['type'], number>> = { goodbye: 2, present: 2, tally: 3 };
 
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
-  writer.u8(message.type === 'goodbye' || message.type === 'present' ? 2 : 1);
+  writer.u8(laterVersions[message.type] ?? 1);
   writer.u8(types.indexOf(message.type));
   if (message.type === 'hello' || message.type === 'goodbye') return writer.view();
   if (message.type === 'present') {
@@ -83,9 +102,9 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
     return writer.view();
   }
   writer.varint(message.floor);
-  if (message.type === 'probe') {
+  if (message.type === 'probe' || message.type === 'tally') {
     writer.varint(message.last);
-    for (const id of message.open) writer.varint(message.last - id);
+    for (const id of message.type === 'probe' ? message.open : message.withdrawn) writer.varint(message.last - id);
     return writer.view();
   }
   writer.varint(message.id);
@@ -139,9 +158,10 @@ function readMessage(reader: ByteReader): ClientMessage {
   if (type === 'hello' || type === 'goodbye') return { type };
   if (type === 'present') return { type, rival: reader.longId(), since: reader.varint() };
   const floor = reader.varint();
-  if (type === 'probe') {
+  if (type === 'probe' || type === 'tally') {
     const last = reader.varint();
-    return { type, floor, last, open: readAll(reader, () => last - reader.varint()) };
+    const ids = readAll(reader, () => last - reader.varint());
+    return type === 'probe' ? { type, floor, last, open: ids } : { type, floor, last, withdrawn: ids };
   }
   const head = { floor, id: reader.varint(), stamp: reader.varint() };
   if (type === 'append')

@@ -40,17 +40,20 @@ export type MemberStatement =
   | { readonly type: 'welcome'; readonly members: readonly NodeInfo[] }
   /** The member is not working on the `missing` requests. Either they or their answers were lost. */
   | { readonly type: 'status'; readonly missing: readonly number[] }
+  /** Answers a tally. */
+  | { readonly type: 'digest'; readonly last: number; readonly digest: number }
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer };
 
 /** The messages from a member to a client. */
 export type MemberMessage = MemberCondition & MemberStatement;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['welcome', 'status', 'value', 'noOutcome', 'failure', 'rollCall', 'twin'] as const;
+const types = ['welcome', 'status', 'value', 'noOutcome', 'failure', 'rollCall', 'twin', 'digest'] as const;
+const laterVersions: Partial<Record<MemberMessage['type'], number>> = { rollCall: 2, twin: 2, digest: 3 };
 
 export function encodeMemberMessage(message: MemberMessage): Uint8Array {
   const writer = new ByteWriter();
-  writer.u8(message.type === 'rollCall' || message.type === 'twin' ? 2 : 1);
+  writer.u8(laterVersions[message.type] ?? 1);
   writer.varint(message.applied);
   writer.varint(message.stamp);
   writer.u8(message.isServing ? 1 : 0);
@@ -58,6 +61,7 @@ export function encodeMemberMessage(message: MemberMessage): Uint8Array {
   if (message.type === 'welcome') for (const member of message.members) writer.nodeInfo(member);
   else if (message.type === 'status') for (const id of message.missing) writer.varint(id);
   else if (message.type === 'answer') writeAnswer(writer, message.id, message.answer);
+  else if (message.type === 'digest') for (const number of [message.last, message.digest]) writer.varint(number);
   else writer.longId(message.life);
   if (message.type === 'twin') {
     writer.longId(message.rival);
@@ -88,6 +92,7 @@ function readStatement(reader: ByteReader): MemberStatement {
   if (type === undefined) throw new MalformedError('an unknown type');
   if (type === 'welcome') return { type, members: readAll(reader, () => reader.nodeInfo()) };
   if (type === 'status') return { type, missing: readAll(reader, () => reader.varint()) };
+  if (type === 'digest') return { type, last: reader.varint(), digest: reader.varint() };
   if (type === 'rollCall') return { type, life: reader.longId() };
   if (type === 'twin') return { type, life: reader.longId(), rival: reader.longId(), since: reader.varint() };
   return { type: 'answer', id: reader.varint(), answer: readAnswer(reader, type) };

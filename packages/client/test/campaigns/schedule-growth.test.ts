@@ -14,8 +14,7 @@ const stepsOf = stepCounter([
   '/leaser/',
 ]);
 
-// `ALL_KINDS=1` also measures clients. They miss the bound, because they list all their open watches one to four times a second.
-for (const kind of process.env.ALL_KINDS ? kinds : (['members'] as const))
+for (const kind of kinds)
   test.serial(`growth: on ${kind}, no operation of a schedule depends on the number of schedules`, async (t) => {
     const cluster = await scheduleCluster(kind);
     const { clock, calls } = cluster;
