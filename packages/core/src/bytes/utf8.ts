@@ -3,8 +3,13 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** The longest strings for which a loop is faster than a call into the platform, in characters: with new bytes, into bytes, and from bytes. */
 const loopCharsMax = 64;
-const putCharsMax = 24;
-const decodedCharsMax = 12;
+const putCharsMax = 64;
+const decodedCharsMax = 24;
+
+/** An array of each length, for the codes of a short string. */
+const codesOf: readonly number[][] = Array.from({ length: decodedCharsMax + 1 }, (_, length) =>
+  new Array<number>(length).fill(0),
+);
 
 /** Writes an ASCII string at `at`. If the string is not ASCII, returns false, and may have written a part of it. */
 export function putAscii(text: string, bytes: Uint8Array, at: number): boolean {
@@ -34,14 +39,13 @@ export function encodeUtf8(text: string): Uint8Array {
 /** Decodes UTF-8 from `from` up to, but not including, `to`. Throws a `TypeError` if the bytes are not valid UTF-8. */
 export function decodeUtf8(bytes: Uint8Array, from = 0, to: number = bytes.length): string {
   if (to - from <= decodedCharsMax) {
-    let text = '';
-    let at = from;
-    for (; at < to; at++) {
-      const code = bytes[at] as number;
-      if (code >= 0x80) break;
-      text += String.fromCharCode(code);
+    const codes = codesOf[to - from] as number[];
+    let bits = 0;
+    for (let at = from; at < to; at++) {
+      codes[at - from] = bytes[at] as number;
+      bits |= bytes[at] as number;
     }
-    if (at === to) return text;
+    if (bits < 0x80) return String.fromCharCode.apply(undefined, codes);
   }
   return decoder.decode(to - from === bytes.length ? bytes : bytes.subarray(from, to));
 }

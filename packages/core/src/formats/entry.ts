@@ -21,6 +21,7 @@ const nothing: Uint8Array = new Uint8Array(0);
 /** Small entries share slabs of memory, because a buffer of their own would cost more than the rest of an append. */
 const slabBytes = 16_384;
 const sharedBytesMax = 2_048;
+let slabBuffer: ArrayBuffer = new ArrayBuffer(0);
 let slab: Uint8Array = nothing;
 let slabUsed = 0;
 const ticketWriter: ByteWriter = new ByteWriter();
@@ -77,30 +78,55 @@ export function applicationEntry(
       encodeUtf8(type),
       ticketBytes,
     );
-  if (slabUsed + bytesMax > slab.length) {
-    slab = new Uint8Array(slabBytes);
-    slabUsed = 0;
-  }
-  const from = slabUsed;
+  const from = reserve(bytesMax);
   const typeAt = putUtf8(id, slab, from + idAt);
   let at = putUtf8(type, slab, typeAt);
   slab[from] = entryVersion;
   slab[from + 1] = ticket === undefined ? 0 : ticketedCode;
   slab[from + 2] = typeAt - from - idAt;
   slab[from + 3] = at - typeAt;
-  if (ticketBytes !== undefined) {
-    slab[at] = ticketBytes.length;
-    slab.set(ticketBytes, at + 1);
-    at += 1 + ticketBytes.length;
-  }
+  if (ticketBytes !== undefined) at = putTicket(ticketBytes, at);
   if (!isText) slab.set(payload, at);
   slabUsed = isText ? putUtf8(payload, slab, at) : at + payload.length;
-  return { kind: 'application', id: slab.subarray(from + idAt, typeAt), bytes: slab.subarray(from, slabUsed) };
+  return lastOfSlab(from);
+}
+
+/** Returns the offset in the slab at which there is room for an entry. */
+function reserve(bytesMax: number): number {
+  if (slabUsed + bytesMax <= slab.length) return slabUsed;
+  slabBuffer = new ArrayBuffer(slabBytes);
+  slab = new Uint8Array(slabBuffer);
+  slabUsed = 0;
+  return 0;
+}
+
+function putTicket(bytes: Uint8Array, at: number): number {
+  slab[at] = bytes.length;
+  slab.set(bytes, at + 1);
+  return at + 1 + bytes.length;
+}
+
+/** The constructor takes half the time of `subarray`. */
+function lastOfSlab(from: number): Entry {
+  const id = new Uint8Array(slabBuffer, from + idAt, slab[from + 2]);
+  return { kind: 'application', id, bytes: new Uint8Array(slabBuffer, from, slabUsed - from) };
 }
 
 /** Returns a copy of an application entry with this ticket. */
 export function withTicket(entry: Entry, ticket: SessionTicket): Entry {
-  return makeEntry('application', entry.id, payloadOf(entry), typeBytesOf(entry), bytesOf(ticket));
+  const { bytes } = entry;
+  const ticketBytes = bytesOf(ticket);
+  const bytesMax = bytes.length + 1 + ticketBytes.length;
+  if (bytesMax > sharedBytesMax)
+    return makeEntry('application', entry.id, payloadOf(entry), typeBytesOf(entry), ticketBytes);
+  const from = reserve(bytesMax);
+  const ticketAt = from + typeEnd(bytes);
+  const payloadAt = ticketAt + 1 + ticketBytes.length;
+  slab.set(bytes, from);
+  slab[from + 1] = ticketedCode;
+  slab.copyWithin(payloadAt, from + payloadStart(bytes), from + bytes.length);
+  slabUsed = putTicket(ticketBytes, ticketAt) + bytes.length - payloadStart(bytes);
+  return lastOfSlab(from);
 }
 
 /** The result is valid until the next call. */

@@ -187,7 +187,7 @@ export class DelegateeSession {
         else {
           // Delays the next poll. If the poll overtook the resent request, the peer would report the request as missing again.
           request.sentAt = this.#parts.clock.now();
-          this.#send([{ type: 'append', id: request.id, ...request.item }], request.floor);
+          this.#send([request.item], request.floor);
         }
     }
   }
@@ -281,7 +281,8 @@ export class DelegateeSession {
       request.sentAt = now;
       this.#open.set(request.id, request);
       request.floor = floor;
-      const item = { type: 'append', id: request.id, ...request.item } as const;
+      const { item } = request;
+      item.id = request.id;
       if (item.payload.length >= loneBytesMin) {
         this.#send([item], request.floor);
         continue;

@@ -94,6 +94,8 @@ export class Delegator implements Route, AttemptSurroundings {
     const session = this.#sessionWith(peer);
     const request: Request = {
       item: {
+        type: 'append',
+        id: 0,
         leadership,
         mustLead,
         from: rounds?.from,

@@ -16,7 +16,8 @@ export type RequestResult =
 
 /** A request to one delegatee to append one entry. It commits the entry at most once. */
 export interface Request {
-  readonly item: Omit<AppendItem, 'id' | 'type'>;
+  /** Its id is that of the request. */
+  readonly item: Omit<AppendItem, 'id'> & { id: number };
   readonly finish: (result: RequestResult) => void;
   /** The id of the request. It is 0 until the request is sent, and then unique between this node and the delegatee. */
   id: number;

@@ -55,6 +55,7 @@ const retryDefault: RetryPolicy = backoff();
  * one attempt after another. After an attempt whose effect is unknown, another one begins only if the entry has a ticket.
  */
 export class AppendCall implements RoutedAppend, AttemptListener {
+  readonly id: string;
   readonly value: AnyLogEntry | undefined;
   readonly options: AppendOptions;
   readonly rounds: RoundRange | undefined;
@@ -95,6 +96,7 @@ export class AppendCall implements RoutedAppend, AttemptListener {
     this.#around = around;
     this.#route = route;
     this.#entry = entry;
+    this.id = value?.id ?? decodeUtf8(entry.id);
     this.value = value;
     this.options = options;
     this.#resolve = resolve;
@@ -110,10 +112,6 @@ export class AppendCall implements RoutedAppend, AttemptListener {
 
   get kind(): RoutedAppend['kind'] {
     return this.value === undefined ? 'members' : 'application';
-  }
-
-  get id(): string {
-    return decodeUtf8(this.#entry.id);
   }
 
   get payload(): Uint8Array {
