@@ -2,7 +2,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { encodeUtf8 } from '../../src/bytes/utf8.ts';
-import { entryFrom, makeEntry, payloadOf, typeOf } from '../../src/formats/entry.ts';
+import { applicationEntry, entryFrom, makeEntry, payloadOf, typeOf, withTicket } from '../../src/formats/entry.ts';
 import { noopEntry } from '../../src/formats/system-entries.ts';
 import { entry } from './arbitraries.ts';
 
@@ -42,4 +42,20 @@ test('H67: entryFrom: refuses malformed bytes and unknown versions', (t) => {
   const nothing = new Uint8Array(0);
   t.throws(() => makeEntry('application', nothing, nothing, new Uint8Array(256)), { instanceOf: RangeError });
   t.throws(() => makeEntry('application', new Uint8Array(256), new Uint8Array(0)), { instanceOf: RangeError });
+});
+
+test('withTicket: returns the entry that has had this ticket from the start, and leaves the original as it is', (t) => {
+  const ticket = fc
+    .record({ since: fc.maxSafeNat(), number: fc.integer({ min: 1 }) })
+    .map((numbers) => ({ ...numbers, session: 'ab'.repeat(16), settled: 0, keepsOutcome: false }));
+  // The sizes lie on both sides of the limit for entries that share memory.
+  const payload = fc.uint8Array({ maxLength: 4_000, size: 'max' });
+  fc.assert(
+    fc.property(payload, fc.option(ticket, { nil: undefined }), ticket, (payload, before, after) => {
+      const original = applicationEntry('id', 'type', payload, before);
+      const copy = withTicket(original, after);
+      const expected = [after, before].map((each) => applicationEntry('id', 'type', payload, each));
+      t.deepEqual([copy, original], expected);
+    }),
+  );
 });
