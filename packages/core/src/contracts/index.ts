@@ -3,28 +3,7 @@ export { cleanSetting } from './clean-setting.ts';
 export type { Clock, Random } from './clock.ts';
 export type { Codec } from './codec.ts';
 export type { Communicator, CommunicatorTrouble } from './communicator.ts';
-export type {
-  AppendFunction,
-  Channel,
-  ClientChannel,
-  Decoration,
-  DecorationDefinition,
-  DecorationHost,
-  DueTimer,
-  GoverningCluster,
-  Later,
-  LikelyLeader,
-  MandateSeen,
-  Need,
-  Needs,
-  OfState,
-  OpenRounds,
-  ReadFunction,
-  ReadsState,
-  Stability,
-  Uses,
-  VoteSeen,
-} from './decoration.ts';
+export type * from './decoration.ts';
 export { defineDecoration, later, optional, required } from './decoration.ts';
 export type { EarlySnapshot, EarlyValue, Effect, Importance, Memories, MemoryId } from './early-names.ts';
 export { type ErrorsByCode, isPaxakosError, type PaxakosErrorCode } from './error-codes.ts';
@@ -70,48 +49,7 @@ export type { Health, HealthOptions, HealthProblem, HealthProblemCode, MemberHea
 export type { AnyLogEntry, EntryOfType, LogEntry, OutcomeOf } from './log-entry.ts';
 export type { ChangeRefusal, MemberChange, Rejoin } from './member-change.ts';
 export type { ForcibleChangeOptions, MemberChangeOptions, Members } from './members.ts';
-export type {
-  AbstentionMessage,
-  AcceptanceMessage,
-  AnnouncedMessage,
-  AnnounceMessage,
-  ChallengeMessage,
-  ChannelMessage,
-  CommitMessage,
-  ConvergedMessage,
-  EntriesMessage,
-  Entry,
-  EntryKind,
-  FetchMessage,
-  FoundedMessage,
-  Founding,
-  FoundingSnapshot,
-  Incarnations,
-  InquireMessage,
-  LeaderVote,
-  LeadMessage,
-  MeetMessage,
-  MemberFact,
-  Message,
-  OccupiedMessage,
-  OfferMessage,
-  OverlapMessage,
-  PrepareMessage,
-  ProgressMessage,
-  PromiseMessage,
-  Proposal,
-  ProposeMessage,
-  ReadAnswerMessage,
-  ReadQueryMessage,
-  ReceivedMessage,
-  RejectionMessage,
-  RejoinMessage,
-  ReplacedEntry,
-  ResponseMessage,
-  SeenVote,
-  SupplantedMessage,
-  SupportMessage,
-} from './message.ts';
+export type * from './message.ts';
 export type { Member, NodeInfo, Sender } from './node-info.ts';
 export type { ClusterId, CoordNum, IncarnationId, LifeId, NodeId, RoundNum, RoundRange } from './numbers.ts';
 export { OutdatedError, UnknownEntryError } from './outdated-error.ts';

@@ -13,7 +13,6 @@ import type {
   Entry,
   EventOfType,
   Format,
-  LikelyLeader,
   MandateSeen,
   NodeInfo,
   OfState,
@@ -21,7 +20,6 @@ import type {
   PaxakosEvent,
   ReadFunction,
   RoundNum,
-  Route,
   RoutedAppend,
   StorageHolders,
   StoredSnapshot,
@@ -40,16 +38,13 @@ import type { NodeCore } from './node-core.ts';
 import { RunningNode } from './running-node.ts';
 
 /** The layer of one decoration, above the layers of the decorations that were installed before it. */
-export interface DecorationLayer {
+export interface DecorationLayer extends Pick<DecorationHost, 'aroundAppend' | 'aroundRoute' | 'aroundRead'> {
   readonly name: string;
   readonly uses: Readonly<Record<string, unknown>>;
   /** The append function of the layers below. */
   readonly below: AppendFunction;
-  wrapAppend(wrap: (next: AppendFunction) => AppendFunction): void;
-  wrapRoute(wrap: (next: Route) => Route): void;
   /** The read function of the layers below. */
   readonly read: ReadFunction;
-  wrapRead(wrap: (next: ReadFunction) => ReadFunction): void;
 }
 
 /** The host of one decoration. Everything that the decoration starts through it ends when the node stops. */
@@ -58,40 +53,33 @@ export class CoreDecorationHost implements DecorationHost {
   readonly #layer: DecorationLayer;
   /** Each decoration has its own signal, because Node.js warns if one signal has more than ten listeners. */
   readonly #ending = new AbortController();
+  readonly signal: AbortSignal = this.#ending.signal;
   readonly node: RunningNode;
+  readonly uses: never;
+  readonly clock: DecorationHost['clock'];
+  readonly random: DecorationHost['random'];
+  readonly codec: DecorationHost['codec'];
+  readonly likelyLeader: DecorationHost['likelyLeader'];
+  readonly aroundAppend: DecorationHost['aroundAppend'];
+  readonly aroundRoute: DecorationHost['aroundRoute'];
+  readonly aroundRead: DecorationHost['aroundRead'];
 
   constructor(core: NodeCore, layer: DecorationLayer) {
     this.#core = core;
     this.#layer = layer;
     this.node = new RunningNode(core, layer.below, layer.read);
+    this.uses = layer.uses as never;
+    this.likelyLeader = core.likelyLeader;
+    ({ clock: this.clock, random: this.random, codec: this.codec } = core.options);
+    ({ aroundAppend: this.aroundAppend, aroundRoute: this.aroundRoute, aroundRead: this.aroundRead } = layer);
     core.stopHooks.listeners.add(() => this.#ending.abort(new StoppedError(layer.name)));
     // Bound, so that a decoration can destructure its host: `install({ node, poll }) { … }`.
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(CoreDecorationHost.prototype)))
       if (typeof value === 'function' && name !== 'constructor') Object.assign(this, { [name]: value.bind(this) });
   }
 
-  get uses(): never {
-    return this.#layer.uses as never;
-  }
-
-  get clock(): NodeCore['options']['clock'] {
-    return this.#core.options.clock;
-  }
-
-  get random(): NodeCore['options']['random'] {
-    return this.#core.options.random;
-  }
-
-  get codec(): NodeCore['options']['codec'] {
-    return this.#core.options.codec;
-  }
-
   get promised(): CoordNum | undefined {
     return this.#core.replica.view.acceptor.promised;
-  }
-
-  get likelyLeader(): LikelyLeader {
-    return this.#core.likelyLeader;
   }
 
   get restoredRound(): RoundNum | undefined {
@@ -106,23 +94,11 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.options.early !== undefined;
   }
 
-  get signal(): AbortSignal {
-    return this.#ending.signal;
-  }
-
   onEvent<Type extends PaxakosEvent['type']>(
     type: Type,
     listener: (event: EventOfType<PaxakosEvent, Type>) => void,
   ): void {
     this.#core.hub.on(type, listener as (event: PaxakosEvent) => void);
-  }
-
-  aroundAppend(wrap: (next: AppendFunction) => AppendFunction): void {
-    this.#layer.wrapAppend(wrap);
-  }
-
-  aroundRoute(wrap: (next: Route) => Route): void {
-    this.#layer.wrapRoute(wrap);
   }
 
   receiveAppend(append: TravellingAppend): RoutedAppend {
@@ -133,16 +109,17 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.applier.commitOf(round);
   }
 
-  aroundRead(wrap: (next: ReadFunction) => ReadFunction): void {
-    this.#layer.wrapRead(wrap);
-  }
-
   aroundVoter(wrap: (next: Required<Voter<AnyLogEntry>>) => Voter<AnyLogEntry>): void {
     this.#core.voter.wrap(wrap);
   }
 
   onVote(listener: (vote: VoteSeen) => void): void {
-    this.#core.voteListeners.push((vote) => this.#guard('onVote', () => listener(vote)));
+    this.#core.voteListeners.push((vote) =>
+      callHook(
+        () => listener(vote),
+        (error) => this.reportError('onVote', error),
+      ),
+    );
   }
 
   openRounds(): OpenRounds {
@@ -325,9 +302,5 @@ export class CoreDecorationHost implements DecorationHost {
 
   reportTrouble(trouble: CommunicatorTrouble): void {
     this.#core.reportTrouble(trouble);
-  }
-
-  #guard(hook: string, call: () => unknown): void {
-    callHook(call, (error) => this.reportError(hook, error));
   }
 }

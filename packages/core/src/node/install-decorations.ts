@@ -95,24 +95,24 @@ export async function installDecorations(
     const checkTime = (what: string): void => {
       if (!isInstalling) throw new InvalidError(what, undefined, 'call it while install() runs', 'was called too late');
     };
-    const wrapAppend = (wrap: (next: AppendFunction) => AppendFunction): void => {
+    const aroundAppend = (wrap: (next: AppendFunction) => AppendFunction): void => {
       checkTime('aroundAppend()');
       append = wrapped(wrap(append), core);
       wrappers = append;
       appends.outermost = wrapperRoute(append, appends.outermost);
     };
-    const wrapRoute = (wrap: (next: Route) => Route): void => {
+    const aroundRoute = (wrap: (next: Route) => Route): void => {
       checkTime('aroundRoute()');
       appends.outermost = wrap(appends.outermost);
       append = appends.over(appends.outermost, wrappers);
     };
-    const wrapRead = (wrap: (next: ReadFunction) => ReadFunction): void => {
+    const aroundRead = (wrap: (next: ReadFunction) => ReadFunction): void => {
       checkTime('aroundRead()');
       read = wrap(read);
     };
     try {
       apis[name] = await decoration.install(
-        new CoreDecorationHost(core, { ...place, wrapAppend, wrapRoute, wrapRead }) as never,
+        new CoreDecorationHost(core, { ...place, aroundAppend, aroundRoute, aroundRead }) as never,
       );
       isInstalling = false;
     } catch (cause) {

@@ -22,7 +22,7 @@ import { DisorientedError, escapeText, ShutDownError, StorageError } from '../co
 import { EntryCodec } from '../formats/entry-codec.ts';
 import type { AnyState } from '../formats/frozen-state.ts';
 import { noopEntry } from '../formats/system-entries.ts';
-import { type AttemptFailure, type Effect, type Input, Replica, type ReplicaEvent } from '../protocol/index.ts';
+import { type AttemptFailure, type Effect, Replica, type ReplicaEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
 import { Appends, type AppendsParts } from './append/appends.ts';
 import { LocalRoute, type LocalRouteParts } from './append/local-route.ts';
@@ -44,6 +44,7 @@ import { LeaderWatch } from './operate/leader-watch.ts';
 import { MemberFormats } from './operate/member-formats.ts';
 import { MemberVersions } from './operate/member-versions.ts';
 import { MovedNodes } from './operate/moved-nodes.ts';
+import type { NodeParts } from './operate/node-parts.ts';
 import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
 import { isTrouble, troubleOf } from './trouble-of.ts';
@@ -88,7 +89,7 @@ export class NodeCore {
   constructor(options: CheckedOptions<AnyState>, communicator: Communicator, identity: NodeIdentity) {
     this.options = options;
     this.communicator = communicator;
-    const { clock, codec, random, storage, tuning } = options;
+    const { clock, codec, storage, tuning } = options;
     this.entryCodec = new EntryCodec(codec, tuning.entryBytesMax);
     const onHookError = (hook: string, error: unknown): void => this.emit({ type: 'hookError', hook, error });
     this.channels = new ChannelListeners(onHookError);
@@ -102,24 +103,17 @@ export class NodeCore {
     this.contacts = new Contacts(clock, this.replica);
     this.likelyLeader = new LeaderWatch(this.replica, onHookError);
     this.driver = this.#createDriver();
-    const feed = (input: Input): void => this.driver.feed(input);
-    this.versions = new MemberVersions(options, this.replica.view, feed);
-    const onTrouble = (trouble: CommunicatorTrouble): void => this.reportTrouble(trouble);
-    this.formats = new MemberFormats({
+    const parts: NodeParts = {
       options,
-      view: this.replica.view,
-      communicator,
-      versions: this.versions,
-      onTrouble,
-    });
-    this.moved = new MovedNodes({
-      view: this.replica.view,
       clock,
       communicator,
-      contacts: this.contacts,
-      feed,
-      onTrouble,
-    });
+      view: this.replica.view,
+      feed: (input) => this.driver.feed(input),
+      onTrouble: (trouble) => this.reportTrouble(trouble),
+    };
+    this.versions = new MemberVersions(parts);
+    this.formats = new MemberFormats(parts, this.versions);
+    this.moved = new MovedNodes(parts, this.contacts);
     this.applier = new Applier({
       clock,
       versions: this.versions,
@@ -134,14 +128,9 @@ export class NodeCore {
     const errorOf = (failure: AttemptFailure): AppendError => this.health.errorOf(failure);
     this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf);
     this.appends = this.#createAppends(errorOf, onHookError);
-    this.members = new ClusterMembers({
-      view: this.replica.view,
-      options,
-      clock,
-      random,
-      append: (entry, given) => this.appends.appendSystemEntry(this.appends.outermost, entry, given),
-      feed,
-    });
+    this.members = new ClusterMembers(parts, (entry, given) =>
+      this.appends.appendSystemEntry(this.appends.outermost, entry, given),
+    );
     this.snapshots = this.#createSnapshots();
   }
 

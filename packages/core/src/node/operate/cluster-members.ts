@@ -1,7 +1,6 @@
 import type {
   AppendError,
   ChangeRefusal,
-  Clock,
   Commit,
   Entry,
   ForcibleChangeOptions,
@@ -11,9 +10,7 @@ import type {
   Members,
   NodeId,
   NodeInfo,
-  Random,
   RoundNum,
-  Transport,
 } from '../../contracts/index.ts';
 import {
   AbortedError,
@@ -29,20 +26,13 @@ import { memberChangeEntry } from '../../formats/system-entries.ts';
 import { checkFields, cleanName, literalRemedy, lookAlikeOf, memberOf } from '../../plugin-kit/clean-names.ts';
 import { checkNames, whenAborted } from '../../plugin-kit/index.ts';
 import { randomId } from '../../plugin-kit/random-id.ts';
-import { hasAnswers, type Input, type ReplicaView } from '../../protocol/index.ts';
+import { hasAnswers } from '../../protocol/index.ts';
 import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
 import { cleanAddress, knownIdOf } from '../base/node-names.ts';
+import type { NodeParts } from './node-parts.ts';
 
-/** The parts of a node that `ClusterMembers` uses. */
-export interface ClusterMembersParts {
-  readonly view: ReplicaView;
-  readonly options: { readonly literalNames: boolean; readonly transport: Transport | undefined };
-  readonly clock: Clock;
-  readonly random: Random;
-  append(entry: Entry, options: MemberChangeOptions): Promise<Commit<unknown>>;
-  feed(input: Input): void;
-}
+type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
 
 interface Waiter {
   isMet(): boolean;
@@ -51,14 +41,16 @@ interface Waiter {
 
 /** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
-  readonly #parts: ClusterMembersParts;
+  readonly #parts: NodeParts;
+  readonly #append: Append;
   /** The results of `members` entries that were applied while a call was in progress. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
   readonly #waiters = new Set<Waiter>();
   #calls = 0;
   #refusal: AppendError | undefined;
 
-  constructor(parts: ClusterMembersParts) {
+  constructor(parts: NodeParts, append: Append) {
+    this.#append = append;
     this.#parts = parts;
   }
 
@@ -150,8 +142,8 @@ export class ClusterMembers implements Members {
   async #change(change: MemberChange, { signal }: MemberChangeOptions): Promise<void> {
     this.#calls += 1;
     try {
-      const entry = memberChangeEntry(change, randomId(this.#parts.random));
-      const commit = await this.#parts.append(entry, signal === undefined ? {} : { signal });
+      const entry = memberChangeEntry(change, randomId(this.#parts.options.random));
+      const commit = await this.#append(entry, signal === undefined ? {} : { signal });
       await outcomeOf(commit, signal);
       await this.#waitUntil(() => this.#results.has(commit.round), signal);
       const refusal = this.#results.get(commit.round);

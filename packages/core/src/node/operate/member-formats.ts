@@ -1,35 +1,26 @@
 import { TroubleCounter } from '../../communicator/trouble-counter.ts';
-import type { Communicator, CommunicatorTrouble, Format, Message, NodeId, Sender } from '../../contracts/index.ts';
+import type { Format, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { InvalidError, UpgradeError } from '../../contracts/index.ts';
-import type { AnyState } from '../../formats/frozen-state.ts';
 import { formatNameBytesMax, formatsMax } from '../../plugin-kit/format-exchange.ts';
 import { checkedInteger, FormatExchange, formatsChannel, unknownVersionText } from '../../plugin-kit/index.ts';
-import type { ReplicaView } from '../../protocol/index.ts';
 import { isText } from '../base/checked-members.ts';
-import type { CheckedOptions } from '../base/node-options.ts';
 import type { MemberVersions } from './member-versions.ts';
-
-/** The parts of a node that `MemberFormats` uses. */
-export interface MemberFormatsParts {
-  readonly options: Pick<CheckedOptions<AnyState>, 'clock' | 'formatVersionMax' | 'state'>;
-  readonly view: ReplicaView;
-  readonly communicator: Communicator;
-  readonly versions: MemberVersions;
-  onTrouble(trouble: CommunicatorTrouble): void;
-}
+import type { NodeParts } from './node-parts.ts';
 
 /** Knows which versions of each format this node and the other members read. */
 export class MemberFormats {
-  readonly #parts: MemberFormatsParts;
+  readonly #parts: NodeParts;
+  readonly #versions: MemberVersions;
   readonly #exchange: FormatExchange;
   readonly #troubles: TroubleCounter;
   /** The versions that the code of this node reads. The `formatVersionMax` option lowers only those that it tells its peers. */
   readonly #readable = new Map<string, number>();
 
-  constructor(parts: MemberFormatsParts) {
+  constructor(parts: NodeParts, versions: MemberVersions) {
     const { communicator, options, view } = parts;
     this.#parts = parts;
-    this.#troubles = new TroubleCounter((trouble) => parts.onTrouble(trouble));
+    this.#versions = versions;
+    this.#troubles = new TroubleCounter(parts.onTrouble);
     this.#exchange = new FormatExchange(options.clock, (id, bytes) =>
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
     );
@@ -46,7 +37,7 @@ export class MemberFormats {
     this.#readable.set(name, Math.max(version, this.#readable.get(name) ?? 1));
     this.#exchange.declare(name, Math.min(version, this.#parts.options.formatVersionMax));
     const readBy = (member: NodeId): number => this.#versionOf(member, name) ?? 1;
-    const readByAll = (): number => Math.min(this.#exchange.own(name), ...this.#parts.versions.started.map(readBy));
+    const readByAll = (): number => Math.min(this.#exchange.own(name), ...this.#versions.started.map(readBy));
     return {
       get readByAll() {
         return readByAll();
@@ -78,15 +69,14 @@ export class MemberFormats {
   }
 
   #refusalOf(name: string, needed: number, what: string): UpgradeError | undefined {
-    const { versions, view } = this.#parts;
     const older = new Map<NodeId, number | undefined>();
-    for (const id of new Set([view.self.id, ...versions.started])) {
+    for (const id of new Set([this.#parts.view.self.id, ...this.#versions.started])) {
       const version = this.#versionOf(id, name);
       if ((version ?? 1) < needed) older.set(id, version);
     }
     if (older.size === 0) return undefined;
     // Each answer to a probe leads to a question.
-    versions.probe([...older.keys()]);
+    this.#versions.probe([...older.keys()]);
     return new UpgradeError(what, needed, older, name);
   }
 

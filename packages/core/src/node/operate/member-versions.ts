@@ -1,29 +1,23 @@
 import type { NodeId, Sender, Versions } from '../../contracts/index.ts';
 import { UpgradeError } from '../../contracts/index.ts';
-import type { AnyState } from '../../formats/frozen-state.ts';
-import type { Input, ReplicaView } from '../../protocol/index.ts';
-import type { CheckedOptions } from '../base/node-options.ts';
+import type { NodeParts } from './node-parts.ts';
 
 /** Learns from each frame which version of the application its sender runs. Refuses entries that a member's code might not handle. */
 export class MemberVersions implements Versions {
-  readonly #options: Pick<CheckedOptions<AnyState>, 'clock' | 'version'>;
-  readonly #view: ReplicaView;
-  readonly #feed: (input: Input) => void;
+  readonly #parts: NodeParts;
   /** The version that each entry type requires. */
   readonly #needed: ReadonlyMap<string, number | undefined>;
   readonly #heard = new Map<NodeId, number>();
   #askedAt = Number.NEGATIVE_INFINITY;
   #used = 1;
 
-  constructor(options: CheckedOptions<AnyState>, view: ReplicaView, feed: (input: Input) => void) {
-    this.#options = options;
-    this.#view = view;
-    this.#feed = feed;
-    this.#needed = new Map(Object.entries(options.entryVersions));
+  constructor(parts: NodeParts) {
+    this.#parts = parts;
+    this.#needed = new Map(Object.entries(parts.options.entryVersions));
   }
 
   get own(): number {
-    return this.#options.version;
+    return this.#parts.options.version;
   }
 
   get lowest(): number | undefined {
@@ -33,13 +27,13 @@ export class MemberVersions implements Versions {
   }
 
   get members(): ReadonlyMap<NodeId, number | undefined> {
-    const started = this.#view.founding === undefined ? [] : this.started;
-    return new Map(started.map((id) => [id, id === this.#view.self.id ? this.own : this.#heard.get(id)]));
+    const started = this.#parts.view.founding === undefined ? [] : this.started;
+    return new Map(started.map((id) => [id, id === this.#parts.view.self.id ? this.own : this.#heard.get(id)]));
   }
 
   /** The members whose versions count. A member that has never started must not block new types of entries (H32). */
   get started(): readonly NodeId[] {
-    const { founding, settings, window } = this.#view;
+    const { founding, settings, window } = this.#parts.view;
     // Before a node knows the log, nothing proves that any member has never started.
     if (founding === undefined) return settings.initial.members.map(({ id }) => id);
     return window.members.map(({ id }) => id).filter((id) => window.incarnationOf(id) !== undefined);
@@ -48,7 +42,7 @@ export class MemberVersions implements Versions {
   /** Records the version that a member's frame carries. */
   note({ cluster, id, version }: Sender): void {
     if (version === undefined || this.#heard.get(id) === version) return;
-    const { audience, clusterId } = this.#view;
+    const { audience, clusterId } = this.#parts.view;
     const isMember = (node: NodeId): boolean => audience.some((member) => member.id === node);
     if (cluster !== clusterId || !isMember(id)) return;
     for (const node of this.#heard.keys()) if (!isMember(node)) this.#heard.delete(node);
@@ -92,9 +86,9 @@ export class MemberVersions implements Versions {
 
   /** Prompts these members to answer, because the frames that carried their versions may have been lost. */
   probe(members: readonly NodeId[]): void {
-    const now = this.#options.clock.now();
-    if (now < this.#askedAt + this.#view.settings.tuning.retransmitMs) return;
+    const now = this.#parts.clock.now();
+    if (now < this.#askedAt + this.#parts.view.settings.tuning.retransmitMs) return;
     this.#askedAt = now;
-    for (const node of members) this.#feed({ type: 'probe', node });
+    for (const node of members) this.#parts.feed({ type: 'probe', node });
   }
 }

@@ -1,8 +1,8 @@
 import { addressBytesMax } from '../../bytes/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../../bytes/utf8.ts';
-import type { Clock, Communicator, CommunicatorTrouble, Message, NodeId, Sender } from '../../contracts/index.ts';
-import type { Input, ReplicaView } from '../../protocol/index.ts';
+import type { Message, NodeId, Sender } from '../../contracts/index.ts';
 import type { Contacts } from './contacts.ts';
+import type { NodeParts } from './node-parts.ts';
 
 /** The channel on which a node names its address. Releases that do not know the channel ignore it. */
 const channel = 'address';
@@ -11,26 +11,18 @@ const noticeMs = 1_000;
 /** The minimum time between two reports about a member that has moved without proof, in milliseconds. */
 const reportMs = 10_000;
 
-/** The parts of a node that `MovedNodes` uses. */
-export interface MovedNodesParts {
-  readonly view: ReplicaView;
-  readonly clock: Clock;
-  readonly communicator: Communicator;
-  readonly contacts: Contacts;
-  feed(input: Input): void;
-  onTrouble(trouble: CommunicatorTrouble): void;
-}
-
 /**
  * Finds a member that has returned at an address which the log does not name. The member tells the others where it is. They try the address
  * only if the bus proves who named it (H81). Otherwise, they tell the operator.
  */
 export class MovedNodes {
-  readonly #parts: MovedNodesParts;
+  readonly #parts: NodeParts;
+  readonly #contacts: Contacts;
   readonly #reportedAt = new Map<NodeId, number>();
   #cancel: (() => void) | undefined;
 
-  constructor(parts: MovedNodesParts) {
+  constructor(parts: NodeParts, contacts: Contacts) {
+    this.#contacts = contacts;
     this.#parts = parts;
   }
 
@@ -48,9 +40,9 @@ export class MovedNodes {
 
   /** Names the address of this node until the log does. */
   start(silentMsMin = 0): void {
-    const { clock, communicator, contacts, view } = this.#parts;
+    const { clock, communicator, view } = this.#parts;
     if (this.remedy === undefined) return;
-    const silent = view.audience.filter(({ id }) => contacts.silentMsOf([id]) >= silentMsMin);
+    const silent = view.audience.filter(({ id }) => this.#contacts.silentMsOf([id]) >= silentMsMin);
     const bytes = encodeUtf8(view.self.address ?? '');
     communicator.send(view.addresses.resolve(silent), { type: 'channel', channel, bytes });
     this.#cancel = clock.after(noticeMs, () => this.start(noticeMs));
