@@ -64,6 +64,8 @@ export class RequestSender {
   #withdrawn: number[] = [];
   /** The digest of the open requests. */
   #digest = 0;
+  /** The number of tallies since the last probe. */
+  #tallies = 0;
   /** What the member should answer to the last tally; `undefined` if no answer is due. */
   #expected: { readonly last: number; digest: number } | undefined;
   #welcomedAt = 0;
@@ -102,7 +104,8 @@ export class RequestSender {
     }
     this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());
     return () => {
-      if (this.#leave(transmission)) this.#withdrawn.push(transmission.id);
+      // A longer list is not needed, because it leads to a probe.
+      if (this.#leave(transmission) && this.#withdrawn.length < openMax) this.#withdrawn.push(transmission.id);
     };
   }
 
@@ -227,10 +230,12 @@ export class RequestSender {
   #check(): void {
     const { current } = this.#choice;
     const withdrawn = this.#withdrawn;
-    const isShorter = this.#open.size > listedMax + withdrawn.length;
+    // Different sets can have the same digest. A probe now and then finds that, and is so rare that its share does not grow with its size.
+    const isShorter = this.#open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
     if (current === undefined || !isShorter || this.#expected !== undefined || !this.#readsTallies())
       return this.#probe();
     this.#withdrawn = [];
+    this.#tallies += 1;
     this.#expected = { last: this.#last, digest: this.#digest };
     this.#choice.onProbe();
     this.#send(current, { type: 'tally', floor: this.#floor, last: this.#last, withdrawn });
@@ -239,6 +244,7 @@ export class RequestSender {
   #probe(): void {
     const { current } = this.#choice;
     this.#withdrawn = [];
+    this.#tallies = 0;
     this.#expected = undefined;
     if (current === undefined) return;
     this.#choice.onProbe();

@@ -68,7 +68,8 @@ export function toggled(digest: number, id: number): number {
   // Without the mixing, sets of neighbouring ids would often have the same digest.
   let hash = Math.imul(id ^ 0x5bd1e995, 0x9e3779b1);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  return (digest ^ hash ^ (hash >>> 13)) >>> 0;
+  // The lowest bit counts the ids, so that a single missing one always shows.
+  return (digest ^ ((hash ^ (hash >>> 13)) | 1)) >>> 0;
 }
 
 /** Answers a roll call for the life `rival`: this process has had the same id `since` a wall-clock time. */
