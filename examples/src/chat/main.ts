@@ -1,6 +1,6 @@
 // A terminal chat without a server. Everybody sees the same messages in the same order, as long as two of the three processes run.
 import { createInterface } from 'node:readline';
-import { backoff, isPaxakosError, type RetryPolicy, startNode } from 'paxakos';
+import { indefinitely, isPaxakosError, type RetryPolicy, startNode } from 'paxakos';
 import { clusterOptions } from '../launch/cluster-options.ts';
 import { History, type Message, said } from './history.ts';
 
@@ -25,9 +25,9 @@ node.on('apply', refresh);
 node.on('install', refresh);
 refresh();
 
-// By default, an append fails after two seconds if a founder has not started yet. At the first start, the chat waits for it instead.
-const usual = backoff();
-const retry: RetryPolicy = (attempt) => (attempt.error.code === 'PAXAKOS_UNFOUNDED' ? 0 : usual(attempt));
+// A line waits as long as it takes: for a majority, and at the first start also for all founders.
+const patient = indefinitely();
+const retry: RetryPolicy = (attempt) => (attempt.error.code === 'PAXAKOS_UNFOUNDED' ? 0 : patient(attempt));
 
 for await (const text of createInterface(process.stdin)) {
   try {
