@@ -8,7 +8,7 @@ const decodedCharsMax = 24;
 
 /** An array of each length, for the codes of a short string. */
 const codesOf: readonly number[][] = Array.from({ length: decodedCharsMax + 1 }, (_, length) =>
-  new Array<number>(length).fill(0),
+  Array.from({ length }, () => 0),
 );
 
 /** Writes an ASCII string at `at`. If the string is not ASCII, returns false, and may have written a part of it. */

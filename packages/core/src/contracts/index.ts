@@ -3,7 +3,28 @@ export { cleanSetting } from './clean-setting.ts';
 export type { Clock, Random } from './clock.ts';
 export type { Codec } from './codec.ts';
 export type { Communicator, CommunicatorTrouble } from './communicator.ts';
-export type * from './decoration.ts';
+export type {
+  AppendFunction,
+  Channel,
+  ClientChannel,
+  Decoration,
+  DecorationDefinition,
+  DecorationHost,
+  DueTimer,
+  GoverningCluster,
+  Later,
+  LikelyLeader,
+  MandateSeen,
+  Need,
+  Needs,
+  OfState,
+  OpenRounds,
+  ReadFunction,
+  ReadsState,
+  Stability,
+  Uses,
+  VoteSeen,
+} from './decoration.ts';
 export { defineDecoration, later, optional, required } from './decoration.ts';
 export type { EarlySnapshot, EarlyValue, Effect, Importance, Memories, MemoryId } from './early-names.ts';
 export { type ErrorsByCode, isPaxakosError, type PaxakosErrorCode } from './error-codes.ts';

@@ -33,6 +33,8 @@ function sessionOf() {
   const submit = (): Request => {
     const payload = jsonCodec.encode({ type: 'add', value: 1 });
     const item = {
+      type: 'append',
+      id: 0,
       leadership: 'acquire',
       mustLead: true,
       from: undefined,
