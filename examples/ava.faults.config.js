@@ -1,1 +1,4 @@
-export { faults as default } from '../ava.base.js';
+import { faults } from '../ava.base.js';
+
+// One file runs 50 processes, beside which the programs of another file can take a minute to start.
+export default { ...faults, concurrency: 1 };
