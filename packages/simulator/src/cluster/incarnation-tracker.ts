@@ -18,6 +18,8 @@ export class IncarnationTracker {
   readonly #world: TrackedWorld;
   /** The nodes that are being removed, or whose removal may have succeeded. */
   readonly #leaving: NodeId[] = [];
+  /** The learners that an entry of the application may turn into voters. Unlike `promote`, it does not ask whether they still run. */
+  readonly #admitted = new Set<NodeId>();
 
   constructor(world: TrackedWorld) {
     this.#world = world;
@@ -49,6 +51,17 @@ export class IncarnationTracker {
     return undefined;
   }
 
+  /** Records that the application is about to name a voter. Returns false if that is a learner whose lost data would cost the majority. */
+  beginAdmission(id: NodeId): boolean {
+    const isLearner = this.#world.log.model?.members.some((member) => member.id === id && member.votes === false);
+    if (isLearner !== true || this.#admitted.has(id)) return true;
+    const hadFuture = this.#hasFuture(undefined);
+    this.#admitted.add(id);
+    if (!hadFuture || this.#hasFuture(undefined)) return true;
+    this.#admitted.delete(id);
+    return false;
+  }
+
   /** True if the cluster can continue. */
   get isHealable(): boolean {
     let known = 0;
@@ -78,7 +91,9 @@ export class IncarnationTracker {
   #hasFuture(without: Host | undefined): boolean {
     const next = this.#nextVoters;
     const intact = this.#intactAmong(next, without);
-    const named = (this.#world.log.model?.members ?? []).filter(({ votes }) => votes !== false);
+    const named = (this.#world.log.model?.members ?? []).filter(
+      ({ id, votes }) => votes !== false || this.#admitted.has(id),
+    );
     const lost = named.filter(({ id }) => {
       const host = this.#world.host(id);
       return !next.has(id) && (host === without || host.isMemoryAtRisk || host.isContested || host.hasForgotten);

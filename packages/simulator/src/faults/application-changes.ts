@@ -24,6 +24,7 @@ export class ApplicationChanges {
   }
 
   admit(node: NodeId): boolean {
+    if (!this.#world.incarnations.beginAdmission(node)) return false;
     return this.#setMembers(
       this.#unlisted.filter((id) => id !== node),
       (id) => this.#changes.admit?.(id, node),

@@ -8,6 +8,7 @@ for (const [seed, fault] of [
   [4_393, 'the simulator let the application drop a member that the majority needed'],
   [5_586, 'a removal waited for voters that had been removed in the meantime'],
   [6_271, 'a removal waited for voters that had been removed in the meantime'],
+  [9_558, 'the simulator let the application give a vote to a learner without a disk, which cost the majority'],
   [301_286, 'appends that waited for a later round filled the queue'],
 ] as const)
   test(`seed ${seed} passes, but once failed because ${fault}`, async (t) => {
