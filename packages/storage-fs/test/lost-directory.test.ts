@@ -6,7 +6,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Storage, StorageError } from '@paxakos/core/contracts';
 import test, { type ExecutionContext } from 'ava';
 import { fsStorageOver } from '../src/fs-storage-over.ts';
+import { guardedFiles } from '../src/guarded-files.ts';
 import { fsStorage } from '../src/index.ts';
+import { nodeFileSystem } from '../src/node-file-system.ts';
 import { bytesOf, snapshotOf } from './model.ts';
 import { RecordedFiles } from './recorded-files.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
@@ -84,6 +86,25 @@ test('H98 a storage whose directory was replaced changes no file of the new hold
   await pause(boundMs);
   await later.append(records);
   await t.throwsAsync(fsStorage({ directory }).open(), { message: /is in use/ });
+});
+
+test('H98 guardedFiles: creates, renames and deletes nothing once the directory has another holder', async (t) => {
+  const directory = join(await temporaryDirectory(t), 'log');
+  await mkdir(directory);
+  const lock = await nodeFileSystem.lock(directory, () => {});
+  t.teardown(() => lock.release());
+  const files = guardedFiles(nodeFileSystem, lock);
+  await rm(directory, { recursive: true });
+  await opened(t, directory);
+  const names = await readdir(directory);
+  const [existing, other] = [join(directory, names[0] as string), join(directory, 'other')];
+  for (const change of [
+    () => files.open(other, 'create'),
+    () => files.rename(existing, other),
+    () => files.remove(existing),
+  ])
+    await t.throwsAsync<Error>(change, { message: /deleted, replaced, or taken over/ });
+  t.deepEqual(await readdir(directory), names);
 });
 
 test('H98 an idle storage notices that its directory was deleted, without any write or sync', async (t) => {
