@@ -1,8 +1,8 @@
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { itemsMax } from '../bytes/byte-writer.ts';
-import type { CoordNum, Entry, Proposal } from '../contracts/index.ts';
+import type { Entry, Proposal } from '../contracts/index.ts';
 import { unknownVersionText } from '../plugin-kit/format-exchange.ts';
-import { sameCoordNum } from '../protocol/index.ts';
+import { addToRuns, proposalsOf, type ReadonlyRun, type Run } from '../protocol/terms/run.ts';
 import { entryFrom, entryVersion } from './entry.ts';
 import { block, checked, type Layout, list, number, record, round, storedAs } from './layout.ts';
 
@@ -38,34 +38,14 @@ export const entry: Layout<Entry> = storedAs(block(), ({ bytes }: Entry) => byte
 /** An entry takes at least five bytes: its length, version, kind, an empty id and an empty type. */
 export const entries: Layout<readonly Entry[]> = list(entry, 5);
 
-/** Consecutive rounds with the same coordination number, which is stored only once. */
-export interface StoredRun<Item> {
-  readonly number: CoordNum;
-  readonly from: number;
-  readonly items: readonly Item[];
-}
-
-export function runsOf(all: readonly Proposal[]): readonly StoredRun<Entry>[] {
-  const runs: (StoredRun<Entry> & { items: Entry[] })[] = [];
-  for (const proposal of all) {
-    const last = runs.at(-1);
-    const isNext = last !== undefined && proposal.round === last.from + last.items.length;
-    if (isNext && sameCoordNum(last.number, proposal.number)) last.items.push(proposal.entry);
-    else runs.push({ number: proposal.number, from: proposal.round, items: [proposal.entry] });
-  }
+/** Groups proposals into runs, so that a coordination number is stored only once. */
+export function runsOf(all: readonly Proposal[]): readonly Run[] {
+  const runs: Run[] = [];
+  for (const each of all) addToRuns(runs, each.round, each.number, each.entry);
   return runs;
 }
 
-export function proposalsOf<Item>(
-  runs: readonly StoredRun<Item>[],
-  entryOf: (item: Item) => Entry,
-): readonly Proposal[] {
-  return runs.flatMap((each) =>
-    each.items.map((item, at) => ({ round: each.from + at, number: each.number, entry: entryOf(item) })),
-  );
-}
-
-const storedRun = run(record<StoredRun<Entry>>({ number, from: round, items: entries }), ({ items }) => items.length);
+const storedRun = run(record<ReadonlyRun>({ number, from: round, entries }), (each) => each.entries.length);
 
 /** A run takes at least 26 bytes: a coordination number of 19, its first round, its length and one entry. */
 const runBytesMin = 26;
@@ -78,10 +58,10 @@ export const proposals: Layout<readonly Proposal[]> = {
   read(reader) {
     let count = 0;
     // Checked after each run, because all runs together could take too much memory (H67).
-    const counted = checked(storedRun, ({ items }) => {
-      count += items.length;
+    const counted = checked(storedRun, (each) => {
+      count += each.entries.length;
       if (count > itemsMax) throw new MalformedError('a list is too long');
     });
-    return proposalsOf(list(counted, runBytesMin).read(reader), (each) => each);
+    return list(counted, runBytesMin).read(reader).flatMap(proposalsOf);
   },
 };

@@ -1,37 +1,37 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter, clusterBytesMax } from '../bytes/byte-writer.ts';
-import type { Entry, LogRecord } from '../contracts/index.ts';
+import type { LogRecord } from '../contracts/index.ts';
 import { StorageError } from '../contracts/index.ts';
 import type { AcceptRecord, DurableRecord, EntriesRecord } from '../protocol/index.ts';
+import { proposalsOf, type ReadonlyRun } from '../protocol/terms/run.ts';
 import { type Layout, list, longId, nodeId, number, readWhole, record, round, text, union, varint } from './layout.ts';
 import { founding } from './members.ts';
-import { proposalsOf, readEntry, run, runsOf, type StoredRun } from './proposals.ts';
+import { readEntry, run, runsOf } from './proposals.ts';
 
 /** The record format version. Every later release of this library can read the earlier versions. */
 export const recordCodecVersion = 1;
 
 /** A run with the length of each entry. The entries, of at least four bytes each, follow after all runs of a record. */
-const head = run(
-  record<StoredRun<number>>({ number, from: round, items: list(varint, 4) }),
-  ({ items }) => items.length,
-);
+type Head = Omit<ReadonlyRun, 'entries'> & { readonly lengths: readonly number[] };
+const head = run(record<Head>({ number, from: round, lengths: list(varint, 4) }), ({ lengths }) => lengths.length);
 const heads = list(head, 21);
-const headOf = (stored: StoredRun<Entry>): StoredRun<number> => ({
-  ...stored,
-  items: stored.items.map(({ bytes }) => bytes.length),
-});
+
+function headOf(whole: ReadonlyRun): Head {
+  return { number: whole.number, from: whole.from, lengths: whole.entries.map(({ bytes }) => bytes.length) };
+}
+
+function withEntries({ lengths, ...rest }: Head, from: ByteReader): ReadonlyRun {
+  return { ...rest, entries: lengths.map((length) => readEntry(from.raw(length))) };
+}
 
 // These two write no entries, because `encodeRecord` adds them without a copy.
 const accept: Layout<Omit<AcceptRecord, 'type'>> = {
-  write: (to, value) => head.write(to, headOf({ number: value.number, from: value.from, items: value.entries })),
-  read(from) {
-    const { items, ...rest } = head.read(from);
-    return { ...rest, entries: items.map((length) => readEntry(from.raw(length))) };
-  },
+  write: (to, value) => head.write(to, headOf(value)),
+  read: (from) => withEntries(head.read(from), from),
 };
 const entries: Layout<Omit<EntriesRecord, 'type'>> = {
   write: (to, value) => heads.write(to, runsOf(value.entries).map(headOf)),
-  read: (from) => ({ entries: proposalsOf(heads.read(from), (length) => readEntry(from.raw(length))) }),
+  read: (from) => ({ entries: heads.read(from).flatMap((each) => proposalsOf(withEntries(each, from))) }),
 };
 
 const layout = union<DurableRecord>('the type of the record is unknown', {

@@ -8,12 +8,14 @@ export interface Run {
   readonly entries: Entry[];
 }
 
+export type ReadonlyRun = Omit<Run, 'entries'> & { readonly entries: readonly Entry[] };
+
 /** Returns the last round of a run. */
 export function endOf({ from, entries }: Pick<Run, 'from' | 'entries'>): RoundNum {
   return from + entries.length - 1;
 }
 
-export function proposalsOf({ from, number, entries }: Run): Proposal[] {
+export function proposalsOf({ from, number, entries }: ReadonlyRun): Proposal[] {
   return entries.map((entry, at) => ({ round: from + at, number, entry }));
 }
 
