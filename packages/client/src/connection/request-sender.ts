@@ -17,7 +17,7 @@ export const hurriedTicks = 6;
 const resendTicksMax = 16;
 /** A request after this many milliseconds without a welcome also asks for the members. */
 const welcomeMs = 5_000;
-/** A client with more open requests than this lists them only if their digest differs from that of its member. */
+/** A client with more open requests than this sends a tally instead of a probe. */
 const listedMax = 32;
 
 /** A request, and the functions that receive its answers. */
@@ -66,7 +66,7 @@ export class RequestSender {
   #digest = 0;
   /** The number of tallies since the last probe. */
   #tallies = 0;
-  /** What the member should answer to the last tally; `undefined` if no answer is due. */
+  /** The answer that is due for the last tally. */
   #expected: { readonly last: number; digest: number } | undefined;
   #welcomedAt = 0;
 
@@ -104,7 +104,7 @@ export class RequestSender {
     }
     this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());
     return () => {
-      // A longer list is not needed, because it leads to a probe.
+      // A full list leads to a probe.
       if (this.#leave(transmission) && this.#withdrawn.length < openMax) this.#withdrawn.push(transmission.id);
     };
   }
@@ -112,7 +112,7 @@ export class RequestSender {
   /** Ends the timer, and tells the member about withdrawn requests. Withdraw all requests first. */
   close(): void {
     this.#cancelTick?.();
-    if (this.#withdrawn.length > 0) this.#probe();
+    if (this.#withdrawn.length > 0) this.#check();
   }
 
   /** Asks all other members whether they serve clients. The first one that does becomes the current member. */
@@ -132,8 +132,7 @@ export class RequestSender {
     if (message.type === 'welcome') this.#welcomedAt = this.#clock.now();
     if (choice.hear(sender, message)) for (const transmission of this.#open.values()) this.#transmit(transmission);
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
-    if (message.type === 'status' && sender === choice.current?.id) for (const id of message.missing) this.#resend(id);
-    if (message.type === 'digest' && sender === choice.current?.id) this.#onDigest(message);
+    else if (sender === choice.current?.id) this.#onCheckAnswer(message);
     if (!wasSearching && choice.isSearching) this.search();
   }
 
@@ -160,10 +159,11 @@ export class RequestSender {
     transmission.request.onAnswer(answer, sender, transmission.copies > 0);
   }
 
-  #onDigest({ last, digest }: Extract<MemberMessage, { type: 'digest' }>): void {
-    if (this.#expected?.last !== last) return;
-    if (this.#expected.digest === digest) this.#expected = undefined;
-    else this.#probe();
+  #onCheckAnswer(message: MemberMessage): void {
+    if (message.type === 'status') for (const id of message.missing) this.#resend(id);
+    if (message.type !== 'digest' || this.#expected?.last !== message.last) return;
+    if (this.#expected.digest === message.digest) this.#expected = undefined;
+    else this.#check();
   }
 
   #enter(transmission: Transmission): void {
@@ -226,28 +226,19 @@ export class RequestSender {
     if (witness !== undefined) this.#send(witness, { type: 'hello' });
   }
 
-  /** Finds out whether a request or an answer was lost. After a tally without an answer, only a probe can tell. */
+  /** Finds out whether a request or an answer was lost. A probe follows a tally that has failed. */
   #check(): void {
     const { current } = this.#choice;
     const withdrawn = this.#withdrawn;
-    // Different sets can have the same digest. A probe now and then finds that, and is so rare that its share does not grow with its size.
+    // Different sets can have the same digest, so n open requests are listed after n tallies.
     const isShorter = this.#open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
-    if (current === undefined || !isShorter || this.#expected !== undefined || !this.#readsTallies())
-      return this.#probe();
+    const isTally = isShorter && this.#expected === undefined && this.#readsTallies();
     this.#withdrawn = [];
-    this.#tallies += 1;
-    this.#expected = { last: this.#last, digest: this.#digest };
-    this.#choice.onProbe();
-    this.#send(current, { type: 'tally', floor: this.#floor, last: this.#last, withdrawn });
-  }
-
-  #probe(): void {
-    const { current } = this.#choice;
-    this.#withdrawn = [];
-    this.#tallies = 0;
-    this.#expected = undefined;
+    this.#tallies = isTally ? this.#tallies + 1 : 0;
+    this.#expected = isTally ? { last: this.#last, digest: this.#digest } : undefined;
     if (current === undefined) return;
     this.#choice.onProbe();
+    if (isTally) return this.#send(current, { type: 'tally', floor: this.#floor, last: this.#last, withdrawn });
     // A test may exceed the limit of a probe.
     const open = [...this.#open.keys()];
     const last = open.length > openMax ? (open[openMax - 1] as number) : this.#last;

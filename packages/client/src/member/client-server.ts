@@ -117,27 +117,27 @@ export class ClientServer {
     } else {
       const client = this.#table.hear(sender, message.floor);
       if (client === undefined) this.#send(id, { type: 'status', missing: [] }, false);
-      else if (message.type === 'probe') this.#probe(sender, client, message);
-      else if (message.type === 'tally') this.#tally(sender, client, message);
-      else this.#request(sender, client, message);
+      else if ('payload' in message) this.#request(sender, client, message);
+      else this.#send(id, this.#check(client, message), this.#table.hasRoomFor(sender));
     }
     if (twinStatement !== undefined) this.#send(id, twinStatement);
   }
 
-  #probe(sender: Sender, client: KnownClient, { last, open }: ProbeMessage): void {
+  /** Answers a probe or a tally. */
+  #check(client: KnownClient, message: ProbeMessage | TallyMessage): MemberStatement {
     const { queries, appends } = client;
-    const wanted = new Set(open);
+    const { last } = message;
+    if (message.type === 'tally') {
+      for (const id of message.withdrawn) this.#table.withdraw(client, id);
+      return { type: 'digest', last, digest: client.digest };
+    }
+    const wanted = new Set(message.open);
     for (const requests of [queries, appends])
       for (const id of requests.keys()) if (id <= last && !wanted.has(id)) this.#table.withdraw(client, id);
-    const missing = open.filter(
+    const missing = message.open.filter(
       (id) => !queries.has(id) && (!appends.has(id) || appends.get(id)?.answer !== undefined),
     );
-    this.#send(sender.id, { type: 'status', missing }, this.#table.hasRoomFor(sender));
-  }
-
-  #tally(sender: Sender, client: KnownClient, { last, withdrawn }: TallyMessage): void {
-    for (const id of withdrawn) this.#table.withdraw(client, id);
-    this.#send(sender.id, { type: 'digest', last, digest: client.digest }, this.#table.hasRoomFor(sender));
+    return { type: 'status', missing };
   }
 
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
@@ -164,7 +164,7 @@ export class ClientServer {
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
     if (requests.get(id) !== request) return;
-    this.#table.remember(client, request, answer);
+    this.#table.remember(client, id, request, answer);
     if (message.type === 'query') this.#table.remove(client, requests, id);
     this.#send(client.id, { type: 'answer', id, answer });
   }

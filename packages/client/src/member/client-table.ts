@@ -13,7 +13,6 @@ const goneMax = 131_072;
 
 /** A request that is running, or an append whose answer is remembered. */
 export interface KnownRequest {
-  readonly id: number;
   readonly cancel: AbortController;
   bytes: number;
   answer: Answer | undefined;
@@ -113,7 +112,7 @@ export class ClientTable {
 
   add(client: KnownClient, requests: Map<number, KnownRequest>, id: number, bytes: number): KnownRequest {
     client.digest = toggled(client.digest, id);
-    const request = { id, cancel: new AbortController(), bytes, answer: undefined };
+    const request = { cancel: new AbortController(), bytes, answer: undefined };
     requests.set(id, request);
     this.#requests += 1;
     this.#bytes += bytes;
@@ -121,8 +120,8 @@ export class ClientTable {
   }
 
   /** Remembers the answer to an append. From now on, the size of the answer counts instead of the size of the entry. */
-  remember(client: KnownClient, request: KnownRequest, answer: Answer): void {
-    client.digest = toggled(client.digest, request.id);
+  remember(client: KnownClient, id: number, request: KnownRequest, answer: Answer): void {
+    client.digest = toggled(client.digest, id);
     const bytes = answer.type === 'value' ? (answer.value?.length ?? 0) : errorBytes(answer);
     this.#bytes += bytes - request.bytes;
     request.bytes = bytes;

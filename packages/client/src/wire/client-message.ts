@@ -11,6 +11,8 @@ import {
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
 export const wireVersion = 3;
+/** The version that introduced tallies. */
+export const tallyVersion = 3;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -54,7 +56,7 @@ export interface ProbeMessage {
   readonly open: readonly number[];
 }
 
-/** Cancels the `withdrawn` requests, and asks for the digest of those that still run. Unlike a probe, it does not grow with them. */
+/** Cancels the `withdrawn` requests, and asks for the digest of those that still run. */
 export interface TallyMessage {
   readonly type: 'tally';
   readonly floor: number;
@@ -63,9 +65,9 @@ export interface TallyMessage {
   readonly withdrawn: readonly number[];
 }
 
-/** Adds an id to the digest of a set of requests, or takes it out again. The digest of the empty set is 0. */
+/** Adds an id to the digest of a set of requests, or takes it out again. The empty set has 0. */
 export function toggled(digest: number, id: number): number {
-  // Without the mixing, sets of neighbouring ids would often have the same digest.
+  // Without mixing, different sets would often have the same digest.
   let hash = Math.imul(id ^ 0x5bd1e995, 0x9e3779b1);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   // The lowest bit counts the ids, so that a single missing one always shows.
@@ -90,7 +92,7 @@ export type ClientMessage =
 
 /** Each type is encoded as its index, so new types belong at the end. */
 const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally'] as const;
-const laterVersions: Partial<Record<ClientMessage['type'], number>> = { goodbye: 2, present: 2, tally: 3 };
+const laterVersions: Partial<Record<ClientMessage['type'], number>> = { goodbye: 2, present: 2, tally: tallyVersion };
 
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
