@@ -3,6 +3,7 @@ import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
 import { delegationMutants } from './delegation-mutants.mjs';
+import { formatMutants } from './format-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
@@ -23,6 +24,7 @@ export const allMutants = [
   ...identityMutants,
   ...restartMutants,
   ...sessionMutants,
+  ...formatMutants,
   ...delegationMutants,
   ...lockMutants,
   ...revocationMutants,

@@ -2,9 +2,11 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { ByteReader, MalformedError } from '../../src/bytes/byte-reader.ts';
-import { ByteWriter } from '../../src/bytes/byte-writer.ts';
+import { ByteWriter, itemsMax } from '../../src/bytes/byte-writer.ts';
 import type { Message } from '../../src/contracts/index.ts';
+import { members } from '../../src/formats/members.ts';
 import { decodeMessage, encodeMessage } from '../../src/formats/message.ts';
+import { entries, proposals } from '../../src/formats/proposals.ts';
 import { message, messages } from './arbitraries.ts';
 import { hello, incarnation, number, samples } from './samples.ts';
 
@@ -86,6 +88,27 @@ test('H67: a length that exceeds the remaining bytes is refused before memory is
   t.is(decode(Uint8Array.of(17, ...huge)), 'refused');
   const after = process.memoryUsage();
   t.true(after.rss + after.arrayBuffers - before.rss - before.arrayBuffers < 64 * 1_024 * 1_024);
+});
+
+test('H67: runs of proposals are refused if together they have too many entries', (t) => {
+  const read = (...lengths: number[]) => {
+    const writer = new ByteWriter();
+    writer.count(lengths.length);
+    for (const [at, length] of lengths.entries()) {
+      writer.number(number);
+      writer.round(1 + at * itemsMax);
+      entries.write(writer, Array(length).fill(hello));
+    }
+    return proposals.read(new ByteReader(writer.view()));
+  };
+  t.is(read(itemsMax - 1, 1).length, itemsMax);
+  t.throws(() => read(itemsMax - 1, 2), { instanceOf: MalformedError, message: /too long/ });
+});
+
+test('members: a list with the same member twice is refused', (t) => {
+  const writer = new ByteWriter();
+  members.write(writer, [{ id: 'a' }, { id: 'b' }, { id: 'a', votes: false }]);
+  t.throws(() => members.read(new ByteReader(writer.view())), { instanceOf: MalformedError, message: /twice/ });
 });
 
 test('H63: the encoder and the decoder refuse a run that extends past the last possible round', (t) => {

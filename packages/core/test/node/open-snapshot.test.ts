@@ -5,7 +5,7 @@ import { encodeUtf8 } from '../../src/bytes/utf8.ts';
 import type { Proposal } from '../../src/contracts/index.ts';
 import { makeEntry } from '../../src/formats/entry.ts';
 import { decodeImage, encodeSnapshot, openSnapshot } from '../../src/formats/snapshot.ts';
-import { encodeSections, snapshotCodecVersion } from '../../src/formats/snapshot-sections.ts';
+import { encodeSections, SectionReader, snapshotCodecVersion } from '../../src/formats/snapshot-sections.ts';
 import type { SnapshotImage } from '../../src/protocol/index.ts';
 import {
   bytes,
@@ -182,4 +182,13 @@ test('encodeSnapshot: distributes large entries over several sections', (t) => {
   const chunks = [...encodeSnapshot(image, parts)];
   t.true(chunks.every(({ length }) => length < 70_000));
   t.deepEqual(decodeImage(new Uint8Array(Buffer.concat(chunks))), image);
+});
+
+test('decodeImage: refuses a snapshot that calls a round committed but lacks its entry', (t) => {
+  const reader = new SectionReader();
+  for (const chunk of encodeSnapshot({ ...pinned, committed: pinned.accepted }, parts)) reader.add(chunk);
+  const sections = [];
+  for (let section = reader.next(); section !== undefined; section = reader.next()) sections.push(section);
+  const rest = sections.filter(({ type }) => type !== 'accepted' && type !== 'end');
+  t.throws(() => decodeImage(Buffer.concat([...encodeSections(rest)])), { message: /a committed entry is missing/ });
 });

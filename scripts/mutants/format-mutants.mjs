@@ -1,0 +1,50 @@
+// Bugs in the formats of core: checks of a decoder that are missing, and bytes in the wrong place.
+import { mutantsOf } from './mutants-of.mjs';
+
+const src = 'packages/core/src/formats';
+const messages = ['core', 'communicator/message-codec'];
+
+export const formatMutants = [
+  ...mutantsOf(
+    `${src}/proposals.ts`,
+    [
+      [
+        'H63 a decoded run may be empty or too long',
+        'storedAs(layout, passed, passed)',
+        'storedAs(layout, passed, (value) => value)',
+      ],
+      [
+        'H67 only each run of decoded proposals has a limit',
+        'count += each.entries.length',
+        'count = each.entries.length',
+      ],
+    ],
+    messages,
+  ),
+  ...mutantsOf(
+    `${src}/layout.ts`,
+    [['H67 a decoded value is not checked', '    check(value);', '    void check;']],
+    messages,
+  ),
+  ...mutantsOf(
+    `${src}/members.ts`,
+    [['H67 a decoded list may name a member twice', '.size < all.length', '.size < 0']],
+    messages,
+  ),
+  ...mutantsOf(
+    `${src}/snapshot.ts`,
+    [['H67 a decoded snapshot may lack a committed entry', 'held.length < rounds.length', 'held.length < 0']],
+    ['core', 'node/open-snapshot'],
+  ),
+  ...mutantsOf(
+    `${src}/entry.ts`,
+    [
+      [
+        'P11 a new ticket overwrites the encoded payload',
+        'ticketAt + 1 + ticketBytes.length',
+        'ticketAt + ticketBytes.length',
+      ],
+    ],
+    ['core', 'communicator/entry-bytes'],
+  ),
+];
