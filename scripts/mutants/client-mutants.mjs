@@ -40,10 +40,17 @@ const ofCalls = [
   ...mutantsOf(
     `${connection}/request-sender.ts`,
     [
-      ['P14 a client ignores a digest that differs', 'this.#expected.digest === digest', 'digest >= 0'],
+      ['P14 a client ignores a digest that differs', 'this.#expected.digest === message.digest', 'message.digest >= 0'],
+      ['P14 an older member gets a tally', '&& this.#readsTallies()', '&& (this.#readsTallies() || true)'],
+      ['P14 a client trusts digests for ever', 'this.#tallies + 1', 'this.#tallies'],
       ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
       ['P14 a tally names no withdrawn request', 'last: this.#last, withdrawn }', 'last: this.#last, withdrawn: [] }'],
     ],
+    ['client', 'tallies'],
+  ),
+  ...mutantsOf(
+    'packages/client/src/wire/client-message.ts',
+    [['P14 an id may leave a digest as it is', '>>> 13)) | 1)', '>>> 13)) | 0)']],
     ['client', 'tallies'],
   ),
   ...mutantsOf(

@@ -1,14 +1,17 @@
 // Goal: a client with many open requests notices each lost message, although it does not list its requests. Method: cut one link briefly.
+import { mock } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
+import { MemberBus } from '../src/connection/member-bus.ts';
+import { toggled } from '../src/wire/client-message.ts';
 import { collect, startedCluster } from './client-cluster.ts';
 
 // The calls of an optimised function are not counted.
 setFlagsFromString('--no-opt');
 
-async function watching(count = 200) {
-  const cluster = await startedCluster();
+async function watching(count = 200, options = {}) {
+  const cluster = await startedCluster(undefined, options);
   const { clock, network } = cluster;
   const client = await cluster.connect('w', 'a');
   for (let at = 0; at < count; at += 1) collect(client.maps.stock.watch(`idle/${at}`));
@@ -79,3 +82,20 @@ test.serial(
     t.true((costs[1] as number) <= (costs[0] as number) * 1.5, String(costs));
   },
 );
+
+for (const [what, formatVersionMax, expected] of [
+  ['a member of version 2 gets only probes', 2, ['probe']],
+  ['a probe follows now and then, although every digest matches', 3, ['probe', 'tally']],
+] as const)
+  test.serial(`tallies: ${what}`, async (t) => {
+    const { clock } = await watching(40, { formatVersionMax });
+    const send = mock.method(MemberBus.prototype, 'send');
+    t.teardown(() => send.mock.restore());
+    await clock.pass(45_000);
+    const types = send.mock.calls.map((call) => call.arguments[1].type).filter((type) => type !== 'hello');
+    t.deepEqual([...new Set<string>(types)].sort(), [...expected]);
+  });
+
+test('toggled: each id changes the lowest bit, so a single missing one always shows', (t) => {
+  for (let id = 0; id < 1_000; id += 1) t.is(toggled(0, id) & 1, 1);
+});
