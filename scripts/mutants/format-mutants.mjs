@@ -22,7 +22,7 @@ export const formatMutants = [
     messages,
   ),
   ...mutantsOf(
-    `${src}/layout.ts`,
+    'packages/core/src/bytes/layout.ts',
     [['H67 a decoded value is not checked', '    check(value);', '    void check;']],
     messages,
   ),

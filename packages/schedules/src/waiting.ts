@@ -1,5 +1,5 @@
 import { AbortedError, type Clock } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
 
 /** Resolves after `ms` milliseconds, or when `signal` is aborted. */
 export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
@@ -17,11 +17,7 @@ export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<vo
 
 /** Settles as `work` does, or rejects with an `AbortedError` when `signal` is aborted. */
 export function abortable<Result>(work: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
-  return new Promise((resolve, reject) => {
-    const abort = (): void => reject(new AbortedError('none', signal?.reason));
-    void work.then(resolve, reject).then(whenAborted(signal, abort));
-    if (signal?.aborted) abort();
-  });
+  return unlessAborted(work, signal, (reason) => new AbortedError('none', reason));
 }
 
 /** Lets one loop sleep until something happens. */

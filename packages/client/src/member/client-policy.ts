@@ -7,7 +7,7 @@ import {
   type NodeId,
   type Sender,
 } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { unlessAborted } from '@paxakos/core/plugin-kit';
 import { ForbiddenError } from '@paxakos/errors';
 import { showText } from '@paxakos/settings';
 import { asScheduleAccess } from './schedule-access.ts';
@@ -65,18 +65,17 @@ export class ClientPolicy {
     return entry;
   }
 
-  #demand({ id, isProven }: Sender, accesses: readonly ClientAccess[], signal: AbortSignal): Promise<void> {
+  async #demand({ id, isProven }: Sender, accesses: readonly ClientAccess[], signal: AbortSignal): Promise<void> {
     const check = async (access: ClientAccess): Promise<void> => {
       if (!(await this.#allows({ client: id, isProven: isProven === true, ...access })))
         throw new ForbiddenError(textOf(access));
     };
-    return new Promise((resolve, reject) => {
-      // A function that never returns must not delay the later appends of the client for ever.
-      const unwatch = whenAborted(signal, () => reject(new AbortedError('none', signal.reason)));
-      void Promise.all(accesses.map(asScheduleAccess).map(check))
-        .then(() => resolve(), reject)
-        .finally(unwatch);
-    });
+    // A function that never returns must not delay the later appends of the client for ever.
+    await unlessAborted(
+      Promise.all(accesses.map(asScheduleAccess).map(check)),
+      signal,
+      (reason) => new AbortedError('none', reason),
+    );
   }
 
   async #allows(request: ClientRequest): Promise<boolean> {

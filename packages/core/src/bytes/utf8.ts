@@ -54,3 +54,9 @@ export function decodeUtf8(bytes: Uint8Array, from = 0, to: number = bytes.lengt
 export function isWellFormed(text: string): boolean {
   return !/[\ud800-\udfff]/.test(text) || !/\p{Surrogate}/u.test(text);
 }
+
+/** Returns true if `value` is a non-empty string that UTF-8 preserves in at most `bytesMax` bytes. */
+export function isText(value: unknown, bytesMax: number): value is string {
+  if (typeof value !== 'string' || value === '' || !isWellFormed(value)) return false;
+  return value.length * 3 <= bytesMax || encodeUtf8(value).length <= bytesMax;
+}

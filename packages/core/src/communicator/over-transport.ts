@@ -1,6 +1,6 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { clusterBytesMax } from '../bytes/byte-writer.ts';
-import { encodeUtf8, isWellFormed } from '../bytes/utf8.ts';
+import { isText } from '../bytes/utf8.ts';
 import { ValueCache } from '../bytes/value-cache.ts';
 import type {
   Clock,
@@ -357,20 +357,11 @@ class TransportCommunicator implements Communicator {
 
 const stoppedClock: Clock = { now: () => 0, after: () => () => {} };
 
-interface CheckedOptions {
-  readonly clock: Clock;
-  readonly cluster: string;
-  readonly messageBytesMax: number;
-  readonly reassemblyBytesMax: number;
-}
-
-function checkedOptions(options: OverTransportOptions): CheckedOptions {
+function checkedOptions(options: OverTransportOptions): Required<Omit<OverTransportOptions, 'defer'>> {
   const { clock = stoppedClock, cluster, messageBytesMax = 64 * 1_024 * 1_024 } = options;
   const { reassemblyBytesMax = 4 * messageBytesMax } = options;
-  const isName = typeof cluster === 'string' && isWellFormed(cluster) && cluster.length > 0;
-  if (!isName || encodeUtf8(cluster).length > clusterBytesMax) {
+  if (!isText(cluster, clusterBytesMax))
     throw new InvalidError('cluster', cluster, `pass a name of 1 to ${clusterBytesMax} bytes`);
-  }
   if (!Number.isInteger(messageBytesMax) || messageBytesMax < 1_024 || messageBytesMax > 0xffffffff) {
     throw new InvalidError('messageBytesMax', messageBytesMax, 'pass an integer from 1,024 to 2^32 - 1');
   }

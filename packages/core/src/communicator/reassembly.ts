@@ -37,12 +37,6 @@ interface PartialMessage {
   /** The chunks by offset. `undefined` once the message is complete, so that a late copy of a chunk does not restart reassembly. */
   pieces: Map<number, Uint8Array> | undefined;
   receivedBytes: number;
-  heldBytes: number;
-}
-
-interface SenderUsage {
-  partials: number;
-  heldBytes: number;
 }
 
 /**
@@ -58,8 +52,6 @@ export class Reassembly {
   readonly #onGivenUp: (sender: string) => void;
   /** The messages, in the order in which their most recent chunks arrived. */
   readonly #partials = new Map<string, PartialMessage>();
-  readonly #usages = new Map<string, SenderUsage>();
-  #heldBytes = 0;
 
   constructor(limits: ReassemblyLimits, onGivenUp: (sender: string) => void) {
     this.#limits = limits;
@@ -68,7 +60,7 @@ export class Reassembly {
 
   /** The memory currently used by chunks, in bytes. */
   get heldBytes(): number {
-    return this.#heldBytes;
+    return bytesOf([...this.#partials.values()]);
   }
 
   /**
@@ -80,88 +72,48 @@ export class Reassembly {
     if (bytes.length === 0 || offset > messageBytes - bytes.length)
       throw new MalformedError('a chunk lies outside of its message');
     const partial = this.#partialOf(sender, chunk);
-    if (partial.pieces === undefined || partial.pieces.has(offset)) return undefined;
-    partial.pieces.set(offset, bytes);
-    partial.receivedBytes += bytes.length;
-    this.#hold(partial, bytes.length + chunkOverheadBytes);
-    if (partial.receivedBytes < messageBytes) {
-      this.#enforceLimits(sender);
-      return undefined;
-    }
     const { pieces } = partial;
-    this.#hold(partial, -partial.heldBytes);
-    partial.pieces = undefined;
-    this.#enforceLimits(sender);
-    return join(pieces, chunk);
+    if (pieces === undefined || pieces.has(offset)) return undefined;
+    pieces.set(offset, bytes);
+    partial.receivedBytes += bytes.length;
+    const isComplete = partial.receivedBytes >= messageBytes;
+    if (isComplete) partial.pieces = undefined;
+    const { reassemblyBytesMax } = this.#limits;
+    this.#trim((each) => each.sender === sender, partialsOfSenderMax, reassemblyBytesMax / 2);
+    this.#trim(() => true, partialsMax, reassemblyBytesMax);
+    return isComplete ? join(pieces, chunk) : undefined;
   }
 
   #partialOf(sender: string, { sequence, messageBytes, checksum }: Chunk): PartialMessage {
     // The key contains the length of the sender's id, so that no sender can forge another sender's key.
     const key = `${sender.length}:${sender}:${sequence}:${messageBytes}:${checksum}`;
-    const known = this.#partials.get(key);
-    if (known !== undefined) {
-      this.#partials.delete(key);
-      this.#partials.set(key, known);
-      return known;
-    }
-    const partial: PartialMessage = { key, sender, pieces: new Map(), receivedBytes: 0, heldBytes: 0 };
+    const partial = this.#partials.get(key) ?? { key, sender, pieces: new Map(), receivedBytes: 0 };
+    this.#partials.delete(key);
     this.#partials.set(key, partial);
-    const usage = this.#usages.get(sender);
-    if (usage === undefined) this.#usages.set(sender, { partials: 1, heldBytes: 0 });
-    else usage.partials++;
     return partial;
   }
 
-  #hold(partial: PartialMessage, bytes: number): void {
-    partial.heldBytes += bytes;
-    this.#heldBytes += bytes;
-    (this.#usages.get(partial.sender) as SenderUsage).heldBytes += bytes;
-  }
-
-  #enforceLimits(sender: string): void {
-    const { reassemblyBytesMax } = this.#limits;
+  /** Drops messages until those that `counts` selects are within the limits. */
+  #trim(counts: (partial: PartialMessage) => boolean, countMax: number, bytesMax: number): void {
     for (;;) {
-      const usage = this.#usages.get(sender);
-      if (usage === undefined) break;
-      if (usage.partials > partialsOfSenderMax) this.#giveUp(this.#smallest(sender));
-      else if (usage.heldBytes > reassemblyBytesMax / 2) this.#giveUp(this.#oldest(sender));
-      else break;
+      const all = [...this.#partials.values()].filter(counts);
+      if (all.length <= countMax && bytesOf(all) <= bytesMax) return;
+      const dropped =
+        all.length > countMax
+          ? all.slice(0, Math.ceil(all.length / 2)).reduce((a, b) => (sizeOf(b) < sizeOf(a) ? b : a))
+          : (all.find((partial) => sizeOf(partial) > 0) as PartialMessage);
+      this.#partials.delete(dropped.key);
+      if (dropped.pieces !== undefined) this.#onGivenUp(dropped.sender);
     }
-    while (this.#partials.size > partialsMax) this.#giveUp(this.#smallest(undefined));
-    while (this.#heldBytes > reassemblyBytesMax) this.#giveUp(this.#oldest(undefined));
   }
+}
 
-  /** Looks at the half of the messages that have waited longest, and returns the one with the fewest bytes. */
-  #smallest(sender: string | undefined): PartialMessage | undefined {
-    const partials = [...this.#partials.values()].filter(
-      (partial) => sender === undefined || partial.sender === sender,
-    );
-    const waiting = partials.slice(0, Math.ceil(partials.length / 2));
-    let smallest = waiting[0];
-    for (const partial of waiting) if (partial.heldBytes < (smallest as PartialMessage).heldBytes) smallest = partial;
-    return smallest;
-  }
+function sizeOf({ pieces, receivedBytes }: PartialMessage): number {
+  return pieces === undefined ? 0 : receivedBytes + pieces.size * chunkOverheadBytes;
+}
 
-  /** Returns the message that has waited longest. */
-  #oldest(sender: string | undefined): PartialMessage | undefined {
-    for (const partial of this.#partials.values())
-      if (partial.heldBytes > 0 && (sender === undefined || partial.sender === sender)) return partial;
-    return undefined;
-  }
-
-  #giveUp(partial: PartialMessage | undefined): void {
-    if (partial === undefined) return;
-    this.#remove(partial);
-    if (partial.pieces !== undefined) this.#onGivenUp(partial.sender);
-  }
-
-  #remove(partial: PartialMessage): void {
-    this.#hold(partial, -partial.heldBytes);
-    this.#partials.delete(partial.key);
-    const usage = this.#usages.get(partial.sender) as SenderUsage;
-    usage.partials--;
-    if (usage.partials === 0) this.#usages.delete(partial.sender);
-  }
+function bytesOf(partials: readonly PartialMessage[]): number {
+  return partials.reduce((bytes, partial) => bytes + sizeOf(partial), 0);
 }
 
 /** Joins the pieces. Throws a `MalformedError` if the checksum of the result is wrong, for example because pieces overlap. */

@@ -1,4 +1,4 @@
-import { decodeUtf8, encodeUtf8, isWellFormed } from '../bytes/utf8.ts';
+import { decodeUtf8, isText } from '../bytes/utf8.ts';
 import type { AnyLogEntry, Codec, Entry, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { forwardedEntry } from '../plugin-kit/index.ts';
@@ -85,9 +85,4 @@ function checked(entry: unknown): AnyLogEntry {
 function checkedBytes(payload: unknown): Uint8Array {
   if (payload instanceof Uint8Array) return payload;
   throw new InvalidError('codec.encode()', payload, 'return a Uint8Array');
-}
-
-function isText(text: unknown, bytesMax: number): text is string {
-  if (typeof text !== 'string' || text.length === 0 || !isWellFormed(text)) return false;
-  return text.length * 3 <= bytesMax || encodeUtf8(text).length <= bytesMax;
 }

@@ -16,117 +16,73 @@ const idAt = 4;
 /** The kinds, by their codes. The last code stands for an application entry with a session ticket. */
 const kinds: readonly EntryKind[] = ['application', 'noop', 'rejoin', 'members', 'application'];
 const ticketedCode = 4;
-const nothing: Uint8Array = new Uint8Array(0);
 
 /** Small entries share slabs of memory, because a buffer of their own would cost more than the rest of an append. */
 const slabBytes = 16_384;
 const sharedBytesMax = 2_048;
-let slabBuffer: ArrayBuffer = new ArrayBuffer(0);
-let slab: Uint8Array = nothing;
+let slab = memoryOf(0);
 let slabUsed = 0;
 const ticketWriter: ByteWriter = new ByteWriter();
+
+/** Bytes, or a string that stands for its bytes in UTF-8. */
+type Part = Uint8Array | string;
+
+const bytesMaxOf = (part: Part): number => (typeof part === 'string' ? 3 * part.length : part.length);
 
 /**
  * Creates an entry and its bytes: version, kind, length of the id, length of the type, id, type, payload. Only application entries have a
  * type. If such an entry has a session ticket, the length of the ticket and the ticket precede the payload.
  */
-export function makeEntry(
-  kind: EntryKind,
-  id: Uint8Array,
-  payload: Uint8Array,
-  type: Uint8Array = nothing,
-  ticket?: Uint8Array,
-): Entry {
-  if (id.length > entryIdBytesMax)
-    throw new RangeError(`an entry's id has ${id.length} bytes; the limit is ${entryIdBytesMax}`);
-  if (type.length > entryTypeBytesMax)
-    throw new RangeError(`an entry's type has ${type.length} bytes; the limit is ${entryTypeBytesMax}`);
-  const typeAt = idAt + id.length;
-  const typeTo = typeAt + type.length;
-  const payloadAt = ticket === undefined ? typeTo : typeTo + 1 + ticket.length;
-  const bytes = new Uint8Array(payloadAt + payload.length);
-  bytes[0] = entryVersion;
-  bytes[1] = ticket === undefined ? kinds.indexOf(kind) : ticketedCode;
-  bytes[2] = id.length;
-  bytes[3] = type.length;
-  bytes.set(id, idAt);
-  bytes.set(type, typeAt);
+export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part = '', ticket?: Uint8Array): Entry {
+  const bytesMax = idAt + bytesMaxOf(id) + bytesMaxOf(type) + 1 + (ticket?.length ?? 0) + bytesMaxOf(payload);
+  const isShared = bytesMax <= sharedBytesMax;
+  if (!isShared && typeof payload === 'string') return makeEntry(kind, id, encodeUtf8(payload), type, ticket);
+  if (isShared && slabUsed + bytesMax > slab.bytes.length) [slab, slabUsed] = [memoryOf(slabBytes), 0];
+  const { buffer, bytes } = isShared ? slab : memoryOf(bytesMax);
+  const from = isShared ? slabUsed : 0;
+  const typeAt = put(id, bytes, from + idAt);
+  let at = put(type, bytes, typeAt);
+  bytes[from] = entryVersion;
+  bytes[from + 1] = ticket === undefined ? kinds.indexOf(kind) : ticketedCode;
+  bytes[from + 2] = checkedLength('id', typeAt - from - idAt, entryIdBytesMax);
+  bytes[from + 3] = checkedLength('type', at - typeAt, entryTypeBytesMax);
   if (ticket !== undefined) {
-    bytes[typeTo] = ticket.length;
-    bytes.set(ticket, typeTo + 1);
+    bytes[at] = ticket.length;
+    at = put(ticket, bytes, at + 1);
   }
-  bytes.set(payload, payloadAt);
-  return { kind, id: bytes.subarray(idAt, typeAt), bytes };
+  at = put(payload, bytes, at);
+  if (isShared) slabUsed = at;
+  // The constructor takes half the time of `subarray`.
+  const idBytes = new Uint8Array(buffer, from + idAt, bytes[from + 2]);
+  return { kind, id: idBytes, bytes: new Uint8Array(buffer, from, at - from) };
 }
 
-/** Creates an application entry in the form of `makeEntry`. A payload that is a string is encoded in UTF-8. The id and the type must fit. */
-export function applicationEntry(
-  id: string,
-  type: string,
-  payload: Uint8Array | string,
-  ticket?: SessionTicket,
-): Entry {
-  const isText = typeof payload === 'string';
-  const ticketBytes = ticket && bytesOf(ticket);
-  const bytesMax =
-    idAt + 1 + (ticketBytes?.length ?? 0) + 3 * (id.length + type.length) + payload.length * (isText ? 3 : 1);
-  if (bytesMax > sharedBytesMax)
-    return makeEntry(
-      'application',
-      encodeUtf8(id),
-      isText ? encodeUtf8(payload) : payload,
-      encodeUtf8(type),
-      ticketBytes,
-    );
-  const from = reserve(bytesMax);
-  const typeAt = putUtf8(id, slab, from + idAt);
-  let at = putUtf8(type, slab, typeAt);
-  slab[from] = entryVersion;
-  slab[from + 1] = ticket === undefined ? 0 : ticketedCode;
-  slab[from + 2] = typeAt - from - idAt;
-  slab[from + 3] = at - typeAt;
-  if (ticketBytes !== undefined) at = putTicket(ticketBytes, at);
-  if (!isText) slab.set(payload, at);
-  slabUsed = isText ? putUtf8(payload, slab, at) : at + payload.length;
-  return lastOfSlab(from);
-}
-
-/** Returns the offset in the slab at which there is room for an entry. */
-function reserve(bytesMax: number): number {
-  if (slabUsed + bytesMax <= slab.length) return slabUsed;
-  slabBuffer = new ArrayBuffer(slabBytes);
-  slab = new Uint8Array(slabBuffer);
-  slabUsed = 0;
-  return 0;
-}
-
-function putTicket(bytes: Uint8Array, at: number): number {
-  slab[at] = bytes.length;
-  slab.set(bytes, at + 1);
-  return at + 1 + bytes.length;
-}
-
-/** The constructor takes half the time of `subarray`. */
-function lastOfSlab(from: number): Entry {
-  const id = new Uint8Array(slabBuffer, from + idAt, slab[from + 2]);
-  return { kind: 'application', id, bytes: new Uint8Array(slabBuffer, from, slabUsed - from) };
+/** Creates an application entry. */
+export function applicationEntry(id: Part, type: Part, payload: Part, ticket?: SessionTicket): Entry {
+  return makeEntry('application', id, payload, type, ticket && bytesOf(ticket));
 }
 
 /** Returns a copy of an application entry with this ticket. */
 export function withTicket(entry: Entry, ticket: SessionTicket): Entry {
-  const { bytes } = entry;
-  const ticketBytes = bytesOf(ticket);
-  const bytesMax = bytes.length + 1 + ticketBytes.length;
-  if (bytesMax > sharedBytesMax)
-    return makeEntry('application', entry.id, payloadOf(entry), typeBytesOf(entry), ticketBytes);
-  const from = reserve(bytesMax);
-  const ticketAt = from + typeEnd(bytes);
-  const payloadAt = ticketAt + 1 + ticketBytes.length;
-  slab.set(bytes, from);
-  slab[from + 1] = ticketedCode;
-  slab.copyWithin(payloadAt, from + payloadStart(bytes), from + bytes.length);
-  slabUsed = putTicket(ticketBytes, ticketAt) + bytes.length - payloadStart(bytes);
-  return lastOfSlab(from);
+  return applicationEntry(entry.id, typeBytesOf(entry), payloadOf(entry), ticket);
+}
+
+/** Returns the offset after the part. */
+function put(part: Part, bytes: Uint8Array, at: number): number {
+  if (typeof part === 'string') return putUtf8(part, bytes, at);
+  bytes.set(part, at);
+  return at + part.length;
+}
+
+function checkedLength(name: string, length: number, lengthMax: number): number {
+  if (length > lengthMax) throw new RangeError(`an entry's ${name} has ${length} bytes; the limit is ${lengthMax}`);
+  return length;
+}
+
+/** Keeps the buffer beside its bytes, because the getter `buffer` is slow. */
+function memoryOf(length: number): { readonly buffer: ArrayBuffer; readonly bytes: Uint8Array } {
+  const buffer = new ArrayBuffer(length);
+  return { buffer, bytes: new Uint8Array(buffer) };
 }
 
 /** The result is valid until the next call. */

@@ -1,13 +1,4 @@
 import { MalformedError } from '../bytes/byte-reader.ts';
-import type {
-  Founding,
-  FoundingSnapshot,
-  Incarnations,
-  Member,
-  MemberFact,
-  NodeId,
-  NodeInfo,
-} from '../contracts/index.ts';
 import {
   boolean,
   checked,
@@ -20,7 +11,16 @@ import {
   optional,
   record,
   varint,
-} from './layout.ts';
+} from '../bytes/layout.ts';
+import type {
+  Founding,
+  FoundingSnapshot,
+  Incarnations,
+  Member,
+  MemberFact,
+  NodeId,
+  NodeInfo,
+} from '../contracts/index.ts';
 
 /** A list of pairs, each of a node and a value. */
 export function byNode<Value>(

@@ -1,7 +1,5 @@
 import { type ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import type { ByteWriter } from '../bytes/byte-writer.ts';
-import type { AcceptanceMessage, CommitMessage, Message, ProgressMessage, PromiseMessage } from '../contracts/index.ts';
-import { entryIdBytesMax } from './entry.ts';
 import {
   block,
   boolean,
@@ -19,7 +17,9 @@ import {
   text,
   union,
   varint,
-} from './layout.ts';
+} from '../bytes/layout.ts';
+import type { AcceptanceMessage, CommitMessage, Message, ProgressMessage, PromiseMessage } from '../contracts/index.ts';
+import { entryIdBytesMax } from './entry.ts';
 import { fact, founding } from './members.ts';
 import { checkRun, entries, entry, proposals, run } from './proposals.ts';
 

@@ -1,10 +1,22 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter, clusterBytesMax } from '../bytes/byte-writer.ts';
+import {
+  type Layout,
+  list,
+  longId,
+  nodeId,
+  number,
+  readWhole,
+  record,
+  round,
+  text,
+  union,
+  varint,
+} from '../bytes/layout.ts';
 import type { LogRecord } from '../contracts/index.ts';
 import { StorageError } from '../contracts/index.ts';
 import type { AcceptRecord, DurableRecord, EntriesRecord } from '../protocol/index.ts';
 import { proposalsOf, type ReadonlyRun } from '../protocol/terms/run.ts';
-import { type Layout, list, longId, nodeId, number, readWhole, record, round, text, union, varint } from './layout.ts';
 import { founding } from './members.ts';
 import { readEntry, run, runsOf } from './proposals.ts';
 

@@ -1,8 +1,5 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { clusterBytesMax } from '../bytes/byte-writer.ts';
-import type { CoordNum, Participation, Proposal, RoundNum, SnapshotSource } from '../contracts/index.ts';
-import { SnapshotError } from '../contracts/index.ts';
-import { type Epoch, type LogFacts, type SnapshotImage, sameCoordNum } from '../protocol/index.ts';
 import {
   boolean,
   bytesOf,
@@ -19,7 +16,10 @@ import {
   text,
   union,
   varint,
-} from './layout.ts';
+} from '../bytes/layout.ts';
+import type { CoordNum, Participation, Proposal, RoundNum, SnapshotSource } from '../contracts/index.ts';
+import { SnapshotError } from '../contracts/index.ts';
+import { type Epoch, type LogFacts, type SnapshotImage, sameCoordNum } from '../protocol/index.ts';
 import { byNode, fact, founding, incarnations, members, nodeInfo } from './members.ts';
 import { proposals } from './proposals.ts';
 import { encodeSections, type Section, SectionReader } from './snapshot-sections.ts';

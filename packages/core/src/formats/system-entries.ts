@@ -1,8 +1,5 @@
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { addressBytesMax } from '../bytes/byte-writer.ts';
-import { encodeUtf8 } from '../bytes/utf8.ts';
-import type { Entry, IncarnationId, MemberChange, NodeId, Rejoin, ReplacedEntry } from '../contracts/index.ts';
-import { entryIdBytesMax, entryTypeBytesMax, makeEntry, payloadOf, typeBytesOf } from './entry.ts';
 import {
   block,
   boolean,
@@ -18,13 +15,13 @@ import {
   text,
   union,
   varint,
-} from './layout.ts';
+} from '../bytes/layout.ts';
+import type { Entry, IncarnationId, MemberChange, NodeId, Rejoin, ReplacedEntry } from '../contracts/index.ts';
+import { entryIdBytesMax, entryTypeBytesMax, makeEntry, payloadOf, typeBytesOf } from './entry.ts';
 import { member } from './members.ts';
 
-const nothing: Uint8Array = new Uint8Array(0);
-
 /** The no-op: a system entry that only fills its round. */
-export const noopEntry: Entry = makeEntry('noop', nothing, nothing);
+export const noopEntry: Entry = makeEntry('noop', '', '');
 
 const rejoin = record<Rejoin>({ node: nodeId, incarnation: longId, since: varint });
 
@@ -53,12 +50,12 @@ const replacement = record<{ id: Uint8Array; entryType: Uint8Array; rejectedBy: 
 
 /** Creates a `rejoin` entry. */
 export function rejoinEntry(value: Rejoin): Entry {
-  return makeEntry('rejoin', encodeUtf8(value.incarnation), bytesOf(rejoin, value));
+  return makeEntry('rejoin', value.incarnation, bytesOf(rejoin, value));
 }
 
 /** Creates a `members` entry. Pass a new `id` each time, so that two identical changes are still different entries. */
 export function memberChangeEntry(change: MemberChange, id: IncarnationId): Entry {
-  return makeEntry('members', encodeUtf8(id), bytesOf(memberChange, change));
+  return makeEntry('members', id, bytesOf(memberChange, change));
 }
 
 /**
@@ -74,11 +71,8 @@ export function changeOf(entry: Entry): Rejoin | MemberChange | undefined {
  * voters that have rejected it.
  */
 export function replacementEntry(rejected: Entry, rejectedBy: readonly NodeId[]): Entry {
-  return makeEntry(
-    'noop',
-    nothing,
-    bytesOf(replacement, { id: rejected.id, entryType: typeBytesOf(rejected), rejectedBy }),
-  );
+  const entryType = typeBytesOf(rejected);
+  return makeEntry('noop', '', bytesOf(replacement, { id: rejected.id, entryType, rejectedBy }));
 }
 
 /** Returns the entry that a no-op replaces; `undefined` for any other entry, and if the payload is malformed. */

@@ -3,22 +3,59 @@ import { systemClock } from '../platform/index.ts';
 import { TurnGuard } from '../plugin-kit/turn-guard.ts';
 import type { LinkFaults } from './link-faults.ts';
 
-/** The limits of a hub, and the functions that it uses. */
-export interface MemoryHubParts {
-  readonly frameBytesMax: number;
-  readonly queuedFramesMax: number;
-  readonly queuedBytesMax: number;
-  readonly scribbles: boolean;
-  readonly defer: (run: () => void) => void;
+/** The options of an in-memory network. */
+export interface MemoryNetworkOptions {
+  /** The source of time, required for delays. Its timers fire even if the nodes never stop sending, and so do the platform's without it. */
+  readonly clock?: Clock;
+  /** The source of random numbers, required for loss, duplication and jitter. A seeded source makes runs reproducible. */
+  readonly random?: Random;
+  /**
+   * The size of the largest frame, in bytes.
+   * @defaultValue 1 MiB
+   */
+  readonly frameBytesMax?: number;
+  /**
+   * The number of frames that may be on their way to one node. Further frames are dropped.
+   * @defaultValue 65,536
+   */
+  readonly queuedFramesMax?: number;
+  /**
+   * The number of bytes that may be on their way to one node. Further frames are dropped.
+   * @defaultValue 64 MiB
+   */
+  readonly queuedBytesMax?: number;
+  /**
+   * If true, each receiver gets its own copy of a frame, which is overwritten as soon as the receiver returns. Some transports
+   * reuse their buffers in this way.
+   * @defaultValue `false`
+   */
+  readonly scribbles?: boolean;
+  /**
+   * Schedules a delivery.
+   * @defaultValue `queueMicrotask`
+   */
+  readonly defer?: (deliver: () => void) => void;
+}
+
+/** The state of the link from one node to another. */
+export interface Link {
+  faults: Required<LinkFaults>;
+  /** The time at which a slow link will have carried all its frames. */
+  carriedAt: number;
+}
+
+/** The settings of a hub, and its view of the links. */
+export interface MemoryHubParts extends Required<Omit<MemoryNetworkOptions, 'clock'>> {
   readonly clock: Clock | undefined;
-  readonly random: Random;
-  readonly faultsOf: (from: NodeId, to: NodeId) => Required<LinkFaults>;
+  /** Returns `undefined` if the link is cut. */
+  readonly linkOf: (from: NodeId, to: NodeId) => Link | undefined;
 }
 
 /** Receives the frames for one node. */
 export type Deliver = (frame: Uint8Array) => void;
 
 interface Receiver {
+  readonly id: NodeId;
   /** Receives the frames for the transport that was opened last; `undefined` while no transport is open. */
   deliver: Deliver | undefined;
   /** The functions of the earlier transports that are still open. */
@@ -26,8 +63,7 @@ interface Receiver {
   /** The number of frames on their way to the node, including those that are held back. */
   frames: number;
   bytes: number;
-  isPaused: boolean;
-  held: Uint8Array[];
+  readonly held: Uint8Array[];
 }
 
 interface Delivery {
@@ -38,13 +74,11 @@ interface Delivery {
 /** Carries frames between the nodes. */
 export class MemoryHub {
   readonly parts: MemoryHubParts;
-  readonly #clusters = new Map<string, Map<NodeId, Receiver>>();
+  /** By id and cluster. */
+  readonly #receivers = new Map<NodeId, Map<string, Receiver>>();
   readonly #paused = new Set<NodeId>();
-  #deliveries: Delivery[] = [];
-  #isDeliveryDue = false;
+  readonly #deliveries: Delivery[] = [];
   readonly #turns: TurnGuard;
-  /** The time at which each slow link will have carried all its frames, by sender and receiver. */
-  readonly #carriedAt = new Map<NodeId, Map<NodeId, number>>();
 
   constructor(parts: MemoryHubParts) {
     this.parts = parts;
@@ -64,48 +98,41 @@ export class MemoryHub {
     receiver.replaced = receiver.replaced.filter((other) => other !== deliver);
     if (receiver.deliver !== deliver) return;
     receiver.deliver = receiver.replaced.pop();
-    for (const frame of receiver.held) this.#forget({ receiver, frame });
-    receiver.held = [];
+    for (const frame of receiver.held.splice(0)) this.#forget({ receiver, frame });
   }
 
   /** Sends a frame along a link, subject to its faults. Returns false if the queue of the receiver is full. */
   carry(cluster: string, from: NodeId, to: NodeId, frame: Uint8Array): boolean {
-    const receiver = this.#clusters.get(cluster)?.get(to);
-    if (receiver?.deliver === undefined) return true;
-    const { random, faultsOf } = this.parts;
-    const { isCut, loss, duplication, delayMs, jitterMs, bytesPerSecond } = faultsOf(from, to);
-    if (isCut || (loss > 0 && random() < loss)) return true;
+    const receiver = this.#receivers.get(to)?.get(cluster);
+    const { linkOf, random } = this.parts;
+    const link = receiver?.deliver && linkOf(from, to);
+    if (receiver === undefined || link === undefined) return true;
+    const { loss, duplication, delayMs, jitterMs, bytesPerSecond } = link.faults;
+    if (loss > 0 && random() < loss) return true;
     const copies = duplication > 0 && random() < duplication ? 2 : 1;
     let hasRoom = true;
     for (let copy = 0; copy < copies; copy++) {
-      const linkMs = bytesPerSecond < Number.POSITIVE_INFINITY ? this.#pass(from, to, frame, bytesPerSecond) : 0;
+      const linkMs = bytesPerSecond < Number.POSITIVE_INFINITY ? this.#pass(link, frame) : 0;
       hasRoom &&= this.#send({ receiver, frame }, linkMs + delayMs + (jitterMs > 0 ? jitterMs * random() : 0));
     }
     return hasRoom;
   }
 
   /** Returns how many milliseconds a frame takes to cross a slow link, including the wait for earlier frames. */
-  #pass(from: NodeId, to: NodeId, { length }: Uint8Array, bytesPerSecond: number): number {
+  #pass(link: Link, { length }: Uint8Array): number {
     const now = this.parts.clock?.now() ?? 0;
-    const links = this.#carriedAt.get(from) ?? new Map<NodeId, number>();
-    this.#carriedAt.set(from, links);
-    const carriedAt = Math.max(now, links.get(to) ?? 0) + (length * 1_000) / bytesPerSecond;
-    links.set(to, carriedAt);
-    return carriedAt - now;
+    link.carriedAt = Math.max(now, link.carriedAt) + (length * 1_000) / link.faults.bytesPerSecond;
+    return link.carriedAt - now;
   }
 
   pause(id: NodeId): void {
     this.#paused.add(id);
-    for (const receiver of this.#receiversOf(id)) receiver.isPaused = true;
   }
 
   resume(id: NodeId): void {
     this.#paused.delete(id);
-    for (const receiver of this.#receiversOf(id)) {
-      receiver.isPaused = false;
-      for (const frame of receiver.held) this.#deliverSoon({ receiver, frame });
-      receiver.held = [];
-    }
+    for (const receiver of this.#receiversOf(id))
+      for (const frame of receiver.held.splice(0)) this.#deliverSoon({ receiver, frame });
   }
 
   queuedFrames(id: NodeId): number {
@@ -113,20 +140,13 @@ export class MemoryHub {
   }
 
   #receiversOf(id: NodeId): readonly Receiver[] {
-    return [...this.#clusters.values()].flatMap((receivers) => receivers.get(id) ?? []);
+    return [...(this.#receivers.get(id)?.values() ?? [])];
   }
 
   #receiverOf(cluster: string, id: NodeId): Receiver {
-    let receivers = this.#clusters.get(cluster);
-    if (receivers === undefined) {
-      receivers = new Map();
-      this.#clusters.set(cluster, receivers);
-    }
-    let receiver = receivers.get(id);
-    if (receiver === undefined) {
-      receiver = { deliver: undefined, replaced: [], frames: 0, bytes: 0, isPaused: this.#paused.has(id), held: [] };
-      receivers.set(id, receiver);
-    }
+    const receivers = this.#receivers.get(id) ?? new Map<string, Receiver>();
+    const receiver = receivers.get(cluster) ?? { id, deliver: undefined, replaced: [], frames: 0, bytes: 0, held: [] };
+    this.#receivers.set(id, receivers.set(cluster, receiver));
     return receiver;
   }
 
@@ -143,34 +163,23 @@ export class MemoryHub {
 
   /** Schedules a delivery. All frames that are sent before the delivery runs are delivered together. */
   #deliverSoon(delivery: Delivery): void {
-    this.#deliveries.push(delivery);
-    if (this.#isDeliveryDue) return;
-    this.#isDeliveryDue = true;
-    this.#turns.defer(this.#deliverAll);
+    if (this.#deliveries.push(delivery) === 1) this.#turns.defer(this.#deliverAll);
   }
 
   readonly #deliverAll: () => void = () => {
-    const deliveries = this.#deliveries;
-    this.#deliveries = [];
-    this.#isDeliveryDue = false;
-    for (const delivery of deliveries) this.#deliver(delivery);
+    for (const delivery of this.#deliveries.splice(0)) this.#deliver(delivery);
   };
 
   #deliver(delivery: Delivery): void {
     const { receiver, frame } = delivery;
-    if (receiver.isPaused && receiver.deliver !== undefined) {
+    if (this.#paused.has(receiver.id) && receiver.deliver !== undefined) {
       receiver.held.push(frame);
       return;
     }
     this.#forget(delivery);
-    if (receiver.deliver === undefined) return;
-    if (!this.parts.scribbles) {
-      receiver.deliver(frame);
-      return;
-    }
-    const lent = new Uint8Array(frame);
-    receiver.deliver(lent);
-    lent.fill(0xa5);
+    const lent = this.parts.scribbles ? new Uint8Array(frame) : undefined;
+    receiver.deliver?.(lent ?? frame);
+    lent?.fill(0xa5);
   }
 
   #forget({ receiver, frame }: Delivery): void {

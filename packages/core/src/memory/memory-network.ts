@@ -1,43 +1,9 @@
-import type { Clock, NodeId, Random, Transport } from '../contracts/index.ts';
+import type { NodeId, Transport } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { realTime } from '../platform/real-time.ts';
 import { checkFaults, type LinkFaults, noFaults } from './link-faults.ts';
-import { MemoryHub } from './memory-hub.ts';
+import { type Link, MemoryHub, type MemoryNetworkOptions } from './memory-hub.ts';
 import { MemoryTransport } from './memory-transport.ts';
-
-/** The options of an in-memory network. */
-export interface MemoryNetworkOptions {
-  /** The source of time, required for delays. Its timers fire even if the nodes never stop sending, and so do the platform's without it. */
-  readonly clock?: Clock;
-  /** The source of random numbers, required for loss, duplication and jitter. A seeded source makes runs reproducible. */
-  readonly random?: Random;
-  /**
-   * The size of the largest frame, in bytes.
-   * @defaultValue 1 MiB
-   */
-  readonly frameBytesMax?: number;
-  /**
-   * The number of frames that may be on their way to one node. Further frames are dropped.
-   * @defaultValue 65,536
-   */
-  readonly queuedFramesMax?: number;
-  /**
-   * The number of bytes that may be on their way to one node. Further frames are dropped.
-   * @defaultValue 64 MiB
-   */
-  readonly queuedBytesMax?: number;
-  /**
-   * If true, each receiver gets its own copy of a frame, which is overwritten as soon as the receiver returns. Some transports
-   * reuse their buffers in this way.
-   * @defaultValue `false`
-   */
-  readonly scribbles?: boolean;
-  /**
-   * Schedules a delivery.
-   * @defaultValue `queueMicrotask`
-   */
-  readonly defer?: (deliver: () => void) => void;
-}
 
 /** The link from one node to another. */
 export interface MemoryLink {
@@ -94,14 +60,10 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   return new FaultyNetwork(options);
 }
 
-interface MutableLink {
-  faults: Required<LinkFaults>;
-}
-
 class FaultyNetwork implements MemoryNetwork {
   readonly #hub: MemoryHub;
   readonly #has: { readonly clock: boolean; readonly random: boolean };
-  readonly #links = new Map<NodeId, Map<NodeId, MutableLink>>();
+  readonly #links = new Map<NodeId, Map<NodeId, Link>>();
   #common: Required<LinkFaults> = noFaults;
   readonly #isolated = new Set<NodeId>();
   #groups: ReadonlyMap<NodeId, number> | undefined;
@@ -120,7 +82,7 @@ class FaultyNetwork implements MemoryNetwork {
       defer: options.defer ?? realTime.queueMicrotask,
       clock,
       random: random ?? (() => 0.5),
-      faultsOf: (from, to) => this.#faultsOf(from, to),
+      linkOf: (from, to) => this.#unlessCut(from, to),
     });
   }
 
@@ -181,24 +143,16 @@ class FaultyNetwork implements MemoryNetwork {
     return this.#hub.queuedFrames(id);
   }
 
-  #linkOf(from: NodeId, to: NodeId): MutableLink {
-    let links = this.#links.get(from);
-    if (links === undefined) {
-      links = new Map();
-      this.#links.set(from, links);
-    }
-    let link = links.get(to);
-    if (link === undefined) {
-      link = { faults: this.#common };
-      links.set(to, link);
-    }
+  #linkOf(from: NodeId, to: NodeId): Link {
+    const links = this.#links.get(from) ?? new Map<NodeId, Link>();
+    const link = links.get(to) ?? { faults: this.#common, carriedAt: 0 };
+    this.#links.set(from, links.set(to, link));
     return link;
   }
 
-  #faultsOf(from: NodeId, to: NodeId): Required<LinkFaults> {
-    const { faults } = this.#linkOf(from, to);
-    const isApart = this.#groups !== undefined && this.#groups.get(from) !== this.#groups.get(to);
-    const isCut = isApart || this.#isolated.has(from) || this.#isolated.has(to);
-    return isCut && !faults.isCut ? { ...faults, isCut } : faults;
+  #unlessCut(from: NodeId, to: NodeId): Link | undefined {
+    const link = this.#linkOf(from, to);
+    const isApart = this.#groups?.get(from) !== this.#groups?.get(to);
+    return link.faults.isCut || isApart || this.#isolated.has(from) || this.#isolated.has(to) ? undefined : link;
   }
 }

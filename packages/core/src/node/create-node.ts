@@ -84,18 +84,18 @@ export interface NodeBuilder<S extends AnyState, Apis extends object> {
 export function createNode<S extends AnyState>(
   options: Omit<NodeOptions<S>, 'members' | 'starting'> & NoInfer<LenientOptions<S>>,
 ): NodeBuilder<S, object> {
-  const checked = checkedOptions(options as NodeOptions<S>) as unknown as CheckedOptions<AnyState>;
+  const checked = checkedOptions(options as unknown as NodeOptions<AnyState>);
   // Only data could excuse an ambiguous name, so a node that cannot have any is refused at once.
   if (!options.storage && checked.early === undefined && !('snapshot' in checked.starting)) withNames(checked, {});
   return new CoreNodeBuilder<S, object>(checked, []);
 }
 
 class CoreNodeBuilder<S extends AnyState, Apis extends object> implements NodeBuilder<S, Apis> {
-  readonly #options: CheckedOptions<AnyState>;
+  readonly #options: CheckedOptions;
   readonly #decorations: readonly AnyDecoration[];
   #started = false;
 
-  constructor(options: CheckedOptions<AnyState>, decorations: readonly AnyDecoration[]) {
+  constructor(options: CheckedOptions, decorations: readonly AnyDecoration[]) {
     this.#options = options;
     this.#decorations = decorations;
   }

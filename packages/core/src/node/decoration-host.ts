@@ -29,8 +29,8 @@ import type {
 } from '../contracts/index.ts';
 import { AbortedError, InvalidError, StoppedError } from '../contracts/index.ts';
 import { FrozenState } from '../formats/frozen-state.ts';
-import { checkedMs, whenAborted } from '../plugin-kit/index.ts';
-import { supportedAt } from '../protocol/index.ts';
+import { checkedMs, unlessAborted } from '../plugin-kit/index.ts';
+import { sameBytes, supportedAt } from '../protocol/index.ts';
 import { callHook } from './base/call-hook.ts';
 import { HostDueTimer } from './due-timer.ts';
 import { withMemories } from './early/early-api.ts';
@@ -236,35 +236,23 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.snapshots.open(atLeast);
   }
 
-  awaitCommitOf(entryId: string, signal?: AbortSignal): Promise<RoundNum> {
+  async awaitCommitOf(entryId: string, signal?: AbortSignal): Promise<RoundNum> {
     const { idListeners } = this.#core;
-    const stopListeners = this.#core.stopHooks.listeners;
     const wanted = encodeUtf8(entryId);
-    return new Promise((resolve, reject) => {
-      const leave = (): void => {
-        idListeners.delete(listener);
-        unwatch();
-        stopListeners.delete(onStop);
-      };
-      const listener = (entry: Entry, round: RoundNum): void => {
-        if (entry.id.length !== wanted.length || entry.id.some((byte, at) => byte !== wanted[at])) return;
-        leave();
-        resolve(round);
-      };
-      const onAbort = (): void => {
-        leave();
-        reject(new AbortedError('unknown', signal?.reason));
-      };
-      const onStop = (): void => {
-        leave();
-        reject(new StoppedError('awaitCommitOf'));
-      };
-      const unwatch = whenAborted(signal, onAbort);
-      if (this.signal.aborted) return onStop();
-      if (signal?.aborted) return onAbort();
-      idListeners.add(listener);
-      stopListeners.add(onStop);
+    let settle = (_: RoundNum): void => {};
+    const found = new Promise<RoundNum>((resolve) => {
+      settle = resolve;
     });
+    const listener = (entry: Entry, round: RoundNum): void => void (sameBytes(entry.id, wanted) && settle(round));
+    idListeners.add(listener);
+    try {
+      const awaited = unlessAborted(found, signal, (reason) => new AbortedError('unknown', reason));
+      return await unlessAborted(awaited, this.signal, () => new StoppedError('awaitCommitOf'));
+    } finally {
+      idListeners.delete(listener);
+      // After a stop, this removes the listener from the caller's signal.
+      settle(0);
+    }
   }
 
   appendNoop(options?: AppendOptions): Promise<Commit<void>> {

@@ -48,16 +48,8 @@ function nameOf(variable: string): string {
 }
 
 function isOn(variable: string, text: string): boolean {
-  switch (cleanSetting(text).toLowerCase()) {
-    case 'on':
-    case 'true':
-    case '1':
-      return true;
-    case 'off':
-    case 'false':
-    case '0':
-      return false;
-    default:
-      throw new InvalidError(variable, text, 'set it to on or off');
-  }
+  const word = cleanSetting(text).toLowerCase();
+  if (['on', 'true', '1'].includes(word)) return true;
+  if (['off', 'false', '0'].includes(word)) return false;
+  throw new InvalidError(variable, text, 'set it to on or off');
 }

@@ -1,5 +1,14 @@
-import type { AppendFunction, Decoration, Need, Needs, ReadFunction, Route } from '../contracts/index.ts';
+import type {
+  AppendFunction,
+  Decoration,
+  DecorationErrorCode,
+  Need,
+  Needs,
+  ReadFunction,
+  Route,
+} from '../contracts/index.ts';
 import { DecorationAppendError, DecorationError, InvalidError, isPaxakosError } from '../contracts/index.ts';
+import { isAppendError } from '../plugin-kit/index.ts';
 import { noOptions } from './append/append-options.ts';
 import { wrapperRoute } from './append/wrapper-route.ts';
 import { CoreDecorationHost } from './decoration-host.ts';
@@ -34,35 +43,23 @@ export function checkDecorations(decorations: readonly AnyDecoration[]): void {
     const { name, needs, contract } = decoration ?? {};
     if (typeof name !== 'string' || name === '')
       throw new InvalidError('decoration.name', name, 'pass a decoration from defineDecoration() to .with()');
-    if (contract !== 1) {
-      throw new DecorationError(
-        'PAXAKOS_DECORATION_FAILED',
-        `decoration "${name}" needs version ${String(contract)} of the decoration API, but core has version 1: install matching versions`,
-      );
-    }
+    const refuse = (code: DecorationErrorCode, problem: string): never => {
+      throw new DecorationError(code, `decoration "${name}" ${problem}`);
+    };
+    const version = `version ${String(contract)} of the decoration API, but core has version 1`;
+    if (contract !== 1) refuse('PAXAKOS_DECORATION_FAILED', `needs ${version}: install matching versions`);
     if (reservedNames.has(name))
-      throw new DecorationError(
-        'PAXAKOS_DECORATION_TWICE',
-        `decoration "${name}" has the same name as a property of every node: rename the decoration`,
-      );
-    if (seen.has(name))
-      throw new DecorationError('PAXAKOS_DECORATION_TWICE', `decoration "${name}" is added twice: remove one .with()`);
-    const early = Object.keys(needs).filter((need) => isLater(needs[need]) && seen.has(need));
-    if (early.length > 0) {
-      const names = early.map((each) => `"${each}"`).join(', ');
-      throw new DecorationError(
-        'PAXAKOS_DECORATION_ORDER',
-        `decoration "${name}" must come before ${names}: move its .with() up`,
-      );
-    }
-    const missing = Object.keys(needs).filter((need) => needs[need]?.optional === false && !seen.has(need));
-    if (missing.length > 0) {
-      const names = missing.map((need) => `"${need}"`).join(', ');
-      throw new DecorationError(
-        'PAXAKOS_DECORATION_MISSING',
-        `decoration "${name}" needs ${names}: call .with() for ${names} first`,
-      );
-    }
+      refuse('PAXAKOS_DECORATION_TWICE', 'has the same name as a property of every node: rename the decoration');
+    if (seen.has(name)) refuse('PAXAKOS_DECORATION_TWICE', 'is added twice: remove one .with()');
+    const namesOf = (fits: (need: string) => boolean): string =>
+      Object.keys(needs)
+        .filter(fits)
+        .map((need) => `"${need}"`)
+        .join(', ');
+    const early = namesOf((need) => isLater(needs[need]) && seen.has(need));
+    if (early !== '') refuse('PAXAKOS_DECORATION_ORDER', `must come before ${early}: move its .with() up`);
+    const missing = namesOf((need) => needs[need]?.optional === false && !seen.has(need));
+    if (missing !== '') refuse('PAXAKOS_DECORATION_MISSING', `needs ${missing}: call .with() for ${missing} first`);
     seen.add(name);
   }
 }
@@ -136,9 +133,7 @@ function wrapped(append: AppendFunction, { appends, entryCodec }: NodeCore): App
       return await append(entry, options);
     } catch (error) {
       const isKnown =
-        isPaxakosError(error, 'PAXAKOS_INVALID') ||
-        (isPaxakosError(error) && 'effect' in error) ||
-        entryCodec.errors.has(error as object);
+        isAppendError(error) || isPaxakosError(error, 'PAXAKOS_INVALID') || entryCodec.errors.has(error as object);
       throw isKnown ? error : new DecorationAppendError('unknown', error);
     }
   };

@@ -20,7 +20,6 @@ import type {
 } from '../contracts/index.ts';
 import { DisorientedError, escapeText, ShutDownError, StorageError } from '../contracts/index.ts';
 import { EntryCodec } from '../formats/entry-codec.ts';
-import type { AnyState } from '../formats/frozen-state.ts';
 import { noopEntry } from '../formats/system-entries.ts';
 import { type AttemptFailure, type Effect, Replica, type ReplicaEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
@@ -53,7 +52,7 @@ const earlyReportsMax = 256;
 
 /** Creates and connects the parts of one running node. */
 export class NodeCore {
-  readonly options: CheckedOptions<AnyState>;
+  readonly options: CheckedOptions;
   readonly communicator: Communicator;
   readonly hub: EventHub<AnyLogEntry> = new EventHub();
   readonly replica: Replica;
@@ -86,7 +85,7 @@ export class NodeCore {
   #isHung = false;
   readonly #onStarted: (() => void)[] = [];
 
-  constructor(options: CheckedOptions<AnyState>, communicator: Communicator, identity: NodeIdentity) {
+  constructor(options: CheckedOptions, communicator: Communicator, identity: NodeIdentity) {
     this.options = options;
     this.communicator = communicator;
     const { clock, codec, storage, tuning } = options;

@@ -1,5 +1,4 @@
 import type { FoundingSnapshot, IncarnationId, LifeId, NodeInfo } from '../contracts/index.ts';
-import type { AnyState } from '../formats/frozen-state.ts';
 import { readEntry } from '../formats/proposals.ts';
 import { changeOf, noopEntry, rejoinEntry, replacedBy, replacementEntry } from '../formats/system-entries.ts';
 import type { Origin, ReplicaSettings } from '../protocol/index.ts';
@@ -20,7 +19,7 @@ export interface NodeIdentity {
 
 /** Builds a replica's settings from its node's options, identity and voter. */
 export function replicaSettings(
-  { cluster, clusterId, concurrency, members, random, tuning }: CheckedOptions<AnyState>,
+  { cluster, clusterId, concurrency, members, random, tuning }: CheckedOptions,
   identity: NodeIdentity,
   hooks: Pick<ReplicaSettings, 'voter' | 'votesWanted'>,
 ): ReplicaSettings {

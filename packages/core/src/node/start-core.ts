@@ -1,19 +1,12 @@
 import { crc32 } from '../bytes/crc32.ts';
 import { overTransport } from '../communicator/over-transport.ts';
-import type { Communicator, IncarnationId, Random, SnapshotSource, StoredLog } from '../contracts/index.ts';
-import { InvalidError, SnapshotError, StorageError } from '../contracts/index.ts';
-import type { AnyState } from '../formats/frozen-state.ts';
-import { thawState } from '../formats/frozen-state.ts';
+import type { IncarnationId, Random, SnapshotSource, StoredLog, Transport } from '../contracts/index.ts';
+import { SnapshotError, StorageError } from '../contracts/index.ts';
+import { type AnyState, thawState } from '../formats/frozen-state.ts';
 import { decodeRecord, encodeRecord } from '../formats/record.ts';
 import { type OpenedSnapshot, openSnapshot } from '../formats/snapshot.ts';
 import { randomId } from '../plugin-kit/index.ts';
-import {
-  clusterIdOf,
-  type DurableRecord,
-  type IdentityRecord,
-  type Origin,
-  type SnapshotImage,
-} from '../protocol/index.ts';
+import { clusterIdOf, type DurableRecord, type IdentityRecord, type SnapshotImage } from '../protocol/index.ts';
 import { isSameName, type KnownNames, literalNamesHint, withNames } from './base/node-names.ts';
 import type { CheckedOptions } from './base/node-options.ts';
 import { ignoredMethods, isEarlyState, namedBy } from './early/early-founders.ts';
@@ -29,7 +22,7 @@ const hintMs = 5_000;
 
 /** Starts a node from its log or, if there is no log, as `starting` says. `prepare` runs before the node takes part. */
 export async function startCore(
-  options: CheckedOptions<AnyState>,
+  options: CheckedOptions,
   prepare: (core: NodeCore) => Promise<void>,
 ): Promise<NodeCore> {
   const { storage } = options;
@@ -56,7 +49,7 @@ export async function startCore(
 }
 
 /** A node without data cannot know that its cluster was founded under literal names. If it is not admitted, it names that possibility. */
-function hintAtLiteralNames(core: NodeCore, typed: CheckedOptions<AnyState>): void {
+function hintAtLiteralNames(core: NodeCore, typed: CheckedOptions): void {
   const hint = literalNamesHint(typed, core.options);
   if (hint === undefined) return;
   const cancel = core.options.clock.after(hintMs, () => {
@@ -65,14 +58,7 @@ function hintAtLiteralNames(core: NodeCore, typed: CheckedOptions<AnyState>): vo
   core.stopHooks.listeners.add(cancel);
 }
 
-function communicatorOf(options: CheckedOptions<AnyState>): Communicator {
-  const { clock, transport, communicator, cluster } = options;
-  if (communicator !== undefined) return communicator;
-  if (transport === undefined) throw new InvalidError('transport', transport, 'pass a transport or a communicator');
-  return overTransport(transport, { cluster, clock });
-}
-
-async function loadCore(options: CheckedOptions<AnyState>, log: StoredLog): Promise<NodeCore> {
+async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCore> {
   const { starting, storage } = options;
   const records = log.records[Symbol.asyncIterator]();
   const head = await headOf(records);
@@ -118,7 +104,7 @@ function namesIn({ cluster, facts }: SnapshotImage, node: string | undefined): K
 }
 
 /** Creates the core of a node whose storage is empty. */
-async function newCore(options: CheckedOptions<AnyState>): Promise<NodeCore> {
+async function newCore(options: CheckedOptions): Promise<NodeCore> {
   const { random, starting, storage } = options;
   const given = await givenSnapshot(options);
   const snapshot = given && (await thawed(options, given));
@@ -158,7 +144,7 @@ interface RestoredState {
   readonly checksum: number;
 }
 
-async function thawed(options: CheckedOptions<AnyState>, { image, parts }: OpenedSnapshot): Promise<RestoredState> {
+async function thawed(options: CheckedOptions, { image, parts }: OpenedSnapshot): Promise<RestoredState> {
   let checksum = 0;
   const checked = async function* (): AsyncGenerator<Uint8Array> {
     for await (const part of parts) {
@@ -180,33 +166,34 @@ function identityIn({ incarnation, secret }: SnapshotImage): Identity {
   return { incarnation, secret, isNew: false };
 }
 
-function recordOf({ cluster, id }: CheckedOptions<AnyState>, { incarnation, secret }: Identity): IdentityRecord {
+function recordOf({ cluster, id }: CheckedOptions, { incarnation, secret }: Identity): IdentityRecord {
   return { type: 'identity', cluster, node: id, incarnation, secret };
 }
 
 /** Completes the options of a node whose state names the members. A backup names the founders of the cluster that is restored from it. */
-function earlyOptions(options: CheckedOptions<AnyState>, backup: unknown): CheckedOptions<AnyState> {
+function earlyOptions(options: CheckedOptions, backup: unknown): CheckedOptions {
   if (options.early === undefined) return options;
   const { members, concurrency } = isEarlyState(backup) ? namedBy(backup) : options.early;
   return { ...options, members, concurrency: options.concurrency ?? concurrency };
 }
 
 function createCore(
-  given: CheckedOptions<AnyState>,
+  given: CheckedOptions,
   { backup, incarnation, isNew, names, restored, secret }: Beginning,
 ): NodeCore {
   const { options, warnings } = withNames(earlyOptions(given, backup?.state), names);
-  const { id, members, random, starting, state } = options;
+  const { clock, cluster, id, members, random, starting, state, transport } = options;
+  const communicator = options.communicator ?? overTransport(transport as Transport, { cluster, clock });
   const address = options.address ?? members.find((member) => member.id === id)?.address;
   // A founding names a round of its backup, so a backup from before the first entry counts as round 1.
   const round = backup === undefined ? (restored?.image.round ?? 0) : Math.max(backup.image.round, 1);
-  const core = new NodeCore(options, communicatorOf(options), {
+  const core = new NodeCore(options, communicator, {
     self: address === undefined ? { id } : { id, address },
     incarnation,
     isNewIncarnation: isNew,
     secret,
     life: markedId('life', randomId(random), secret),
-    origin: originOf(starting.as),
+    origin: starting.as === 'founder' ? 'founder' : 'newcomer',
     snapshot: backup && { round, checksum: backup.checksum },
   });
   const snapshot = restored ?? backup;
@@ -219,7 +206,7 @@ function createCore(
   return core;
 }
 
-function checkCluster({ clusterId }: CheckedOptions<AnyState>, core: NodeCore): void {
+function checkCluster({ clusterId }: CheckedOptions, core: NodeCore): void {
   const stored = core.replica.view.clusterId;
   if (clusterId === undefined || stored === undefined || stored === clusterId) return;
   throw new StorageError(
@@ -240,14 +227,14 @@ async function replay(core: NodeCore, head: DurableRecord[], records: AsyncItera
   }
 }
 
-async function givenSnapshot(options: CheckedOptions<AnyState>): Promise<OpenedSnapshot | undefined> {
+async function givenSnapshot(options: CheckedOptions): Promise<OpenedSnapshot | undefined> {
   const { starting } = options;
   if (starting.as === 'join' || (starting.snapshot === undefined && starting.as !== 'resume')) return undefined;
   const source = checkedSource('starting.snapshot', starting.snapshot as SnapshotSource);
   return await openSnapshot(source, (image) => checkGiven(options, image));
 }
 
-function checkGiven({ cluster, clusterId, id, starting }: CheckedOptions<AnyState>, image: SnapshotImage): void {
+function checkGiven({ cluster, clusterId, id, starting }: CheckedOptions, image: SnapshotImage): void {
   if (!isSameName(cluster, image.cluster))
     throw new SnapshotError(`the snapshot belongs to the cluster "${image.cluster}", and this node to "${cluster}"`);
   const other = clusterIdOf(image.cluster, image.founding);
@@ -268,7 +255,7 @@ function checkGiven({ cluster, clusterId, id, starting }: CheckedOptions<AnyStat
  * Returns the identity to which the log belongs. `forceActive` may have written a later identity, which replaces this one during
  * the replay.
  */
-function identityOf(options: CheckedOptions<AnyState>, head: readonly DurableRecord[]): Beginning {
+function identityOf(options: CheckedOptions, head: readonly DurableRecord[]): Beginning {
   const owner = head.findLast(isIdentity);
   if (head[0]?.type !== 'identity' || owner === undefined) {
     throw new StorageError(
@@ -288,15 +275,7 @@ function identityOf(options: CheckedOptions<AnyState>, head: readonly DurableRec
   return { incarnation, secret, isNew: false, names };
 }
 
-/**
- * Returns the role of a node whose storage contains no founding. A founder helps to found a cluster. Any other node asks to join
- * one.
- */
-function originOf(starting: CheckedOptions<AnyState>['starting']['as']): Origin {
-  return starting === 'founder' ? 'founder' : 'newcomer';
-}
-
-function checkOwner(options: CheckedOptions<AnyState>, cluster: string, node: string): void {
+function checkOwner(options: CheckedOptions, cluster: string, node: string): void {
   if (isSameName(options.cluster, cluster) && isSameName(options.id, node)) return;
   throw new StorageError(
     'PAXAKOS_STORAGE_FOREIGN',

@@ -25,7 +25,7 @@ export { spelledFlags } from './spelled-flags.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
 export { TicketQueue } from './ticket-queue.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
-export { whenAborted } from './when-aborted.ts';
+export { unlessAborted, whenAborted } from './when-aborted.ts';
 export {
   errorCodes,
   errorOfWire,

@@ -25,6 +25,20 @@ export function whenAborted(signal: AbortSignal | undefined, call: () => void): 
   };
 }
 
+/** Settles as `work` does. If `signal` is aborted first, rejects with the result of `errorOf`, which gets the signal's reason. */
+export function unlessAborted<Value>(
+  work: Promise<Value>,
+  signal: AbortSignal | undefined,
+  errorOf: (reason: unknown) => Error,
+): Promise<Value> {
+  if (signal === undefined) return work;
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(errorOf(signal.reason));
+    void work.then(resolve, reject).finally(whenAborted(signal, abort));
+    if (signal.aborted) abort();
+  });
+}
+
 function listenTo(signal: AbortSignal): SharedListener {
   const calls = new Set<() => void>();
   const onAbort = (): void => {

@@ -1,5 +1,6 @@
 import { type ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import type { ByteWriter } from '../bytes/byte-writer.ts';
+import { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
 import {
   AbortedError,
   type AppendEffect,
@@ -49,104 +50,90 @@ export interface WireRefusal {
   readonly data: Uint8Array | undefined;
 }
 
+/** Restores the error for each code. **A code is encoded as its position here**, so new codes belong at the end. */
+const restorers: Readonly<Record<WireError['code'], (wire: WireError, codec: Codec) => AppendError | InvalidError>> = {
+  PAXAKOS_CONVERGED: ({ effect, isCaughtUp }) => new ConvergedError(effect, isCaughtUp === true),
+  PAXAKOS_LOST: ({ effect, leader }) => new LostError(effect, leader),
+  PAXAKOS_RAILROADED: ({ round = 0 }) => new RailroadedError(round),
+  PAXAKOS_NO_QUORUM: (wire, codec) => new NoQuorumError(wire.effect, reasonsOf(wire, codec)),
+  PAXAKOS_UNACCEPTABLE: (wire, codec) => new UnacceptableError(decoded(wire.data, codec)),
+  PAXAKOS_PASSIVE: ({ effect }) => new PassiveError(effect),
+  PAXAKOS_DISORIENTED: ({ effect }) => new DisorientedError(effect),
+  PAXAKOS_EXILED: ({ effect }) => new ExiledError(effect),
+  PAXAKOS_OVERLOADED: () => new OverloadedError(0),
+  PAXAKOS_ABORTED: ({ effect }) => new AbortedError(effect, undefined),
+  PAXAKOS_DECORATION: ({ effect }) => new DecorationAppendError(effect, undefined),
+  PAXAKOS_SHUT_DOWN: ({ effect }) => new ShutDownError(effect),
+  // The original error message already names the missing founders.
+  PAXAKOS_UNFOUNDED: () => new UnfoundedError([]),
+  PAXAKOS_INVALID: ({ message }) => new InvalidError('entry', undefined, message),
+  PAXAKOS_OUTDATED: ({ effect, entryType = '', round = 0 }) => new OutdatedError(effect, round, entryType),
+  PAXAKOS_UNKNOWN_ENTRY: ({ entryType = '' }) => new UnknownEntryError(entryType),
+  PAXAKOS_UPGRADE: (wire, codec) => new UpgradeError(wire.entryType ?? '', wire.round ?? 0, versionsOf(wire, codec)),
+  PAXAKOS_SESSION_EXPIRED: () => new SessionExpiredError(),
+};
+
 /** The codes that a `WireError` can have. Each is encoded as its index, so new codes belong at the end. */
-export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = [
-  'PAXAKOS_CONVERGED',
-  'PAXAKOS_LOST',
-  'PAXAKOS_RAILROADED',
-  'PAXAKOS_NO_QUORUM',
-  'PAXAKOS_UNACCEPTABLE',
-  'PAXAKOS_PASSIVE',
-  'PAXAKOS_DISORIENTED',
-  'PAXAKOS_EXILED',
-  'PAXAKOS_OVERLOADED',
-  'PAXAKOS_ABORTED',
-  'PAXAKOS_DECORATION',
-  'PAXAKOS_SHUT_DOWN',
-  'PAXAKOS_UNFOUNDED',
-  'PAXAKOS_INVALID',
-  'PAXAKOS_OUTDATED',
-  'PAXAKOS_UNKNOWN_ENTRY',
-  'PAXAKOS_UPGRADE',
-  'PAXAKOS_SESSION_EXPIRED',
-];
+export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = Object.keys(
+  restorers,
+) as WireError['code'][];
 
 /** The maximum length of an id or an error message, in code units. No node sends longer strings. */
 const textMax = 4_096;
 const refusalsReadMax = 256;
 
+const code: Layout<WireError['code']> = {
+  write: (writer, value) => writer.u8(errorCodes.indexOf(value)),
+  read(reader) {
+    const known = errorCodes[reader.u8()];
+    if (known === undefined) throw new MalformedError('an unknown error code');
+    return known;
+  },
+};
+const codeUnits: Layout<string> = { write: writeCodeUnits, read: readCodeUnits };
+const data = optional(block());
+const name = omitted(
+  storedAs<string | undefined, string>(
+    codeUnits,
+    (text) => text ?? '',
+    (text) => text || undefined,
+  ),
+);
+const orElse = <Value>({ write, read }: Layout<Value>, absent: Value): Layout<Value | undefined> => ({
+  write: (writer, value = absent) => write(writer, value),
+  read,
+});
+
+const layout = record<WireError>({
+  code,
+  effect: storedAs(
+    boolean,
+    (effect) => effect !== 'none',
+    (isUnknown): AppendEffect => (isUnknown ? 'unknown' : 'none'),
+  ),
+  message: codeUnits,
+  leader: name,
+  round: orElse(varint, 0),
+  entryType: name,
+  isCaughtUp: orElse(boolean, false),
+  data: omitted(data),
+  refusals: orElse(list(list(record<WireRefusal>({ node: codeUnits, data }), 2, refusalsReadMax), 1, 4), []),
+});
+
 /** Writes an error in the form that `readWireError` reads. */
 export function writeWireError(writer: ByteWriter, error: WireError): void {
-  writer.u8(errorCodes.indexOf(error.code));
-  writer.u8(error.effect === 'none' ? 0 : 1);
-  writeCodeUnits(writer, error.message);
-  writeCodeUnits(writer, error.leader ?? '');
-  writer.varint(error.round ?? 0);
-  writeCodeUnits(writer, error.entryType ?? '');
-  writer.u8(error.isCaughtUp === true ? 1 : 0);
-  writeData(writer, error.data);
-  const lists = error.refusals ?? [];
-  writer.varint(lists.length);
-  for (const list of lists) writeRefusals(writer, list);
+  layout.write(writer, error);
 }
 
-function writeRefusals(writer: ByteWriter, list: readonly WireRefusal[]): void {
-  writer.varint(list.length);
-  for (const { node, data } of list) {
-    writeCodeUnits(writer, node);
-    writeData(writer, data);
-  }
+/** Reads an error. Throws a `MalformedError` if the bytes are not a valid error. */
+export function readWireError(reader: ByteReader): WireError {
+  return layout.read(reader);
 }
 
 /** Writes the code units of a string, so that every string is preserved exactly. */
 export function writeCodeUnits(writer: ByteWriter, text: string): void {
   writer.varint(text.length);
   for (let at = 0; at < text.length; at += 1) writer.varint(text.charCodeAt(at));
-}
-
-function writeData(writer: ByteWriter, data: Uint8Array | undefined): void {
-  writer.u8(data === undefined ? 0 : 1);
-  if (data !== undefined) writer.block(data);
-}
-
-/** Reads an error. Throws a `MalformedError` if the bytes are not a valid error. */
-export function readWireError(reader: ByteReader): WireError {
-  const code = errorCodes[reader.u8()];
-  if (code === undefined) throw new MalformedError('an unknown error code');
-  const effect = reader.boolean() ? 'unknown' : 'none';
-  const message = readCodeUnits(reader);
-  const leader = readCodeUnits(reader);
-  const round = reader.varint();
-  const entryType = readCodeUnits(reader);
-  const isCaughtUp = reader.boolean();
-  const data = readData(reader);
-  const refusals: (readonly WireRefusal[])[] = [];
-  const lists = reader.varint();
-  if (lists > 4) throw new MalformedError('too many lists');
-  while (refusals.length < lists) refusals.push(readRefusals(reader));
-  return {
-    code,
-    effect,
-    message,
-    round,
-    isCaughtUp,
-    refusals,
-    ...(leader !== '' && { leader }),
-    ...(entryType !== '' && { entryType }),
-    ...(data !== undefined && { data }),
-  };
-}
-
-function readRefusals(reader: ByteReader): readonly WireRefusal[] {
-  const count = reader.varint();
-  if (count > refusalsReadMax) throw new MalformedError('too many refusals');
-  const list: WireRefusal[] = [];
-  while (list.length < count) list.push({ node: readCodeUnits(reader), data: readData(reader) });
-  return list;
-}
-
-function readData(reader: ByteReader): Uint8Array | undefined {
-  return reader.boolean() ? reader.block() : undefined;
 }
 
 /** Reads a string of up to 4,096 code units that `writeCodeUnits` wrote. */
@@ -212,52 +199,9 @@ export function isEntryRefusal(error: unknown): boolean {
 
 /** Restores the error that occurred on another node. The message names that node. */
 export function errorOfWire(wire: WireError, node: string, codec: Codec): AppendError | InvalidError {
-  const error = rebuilt(wire, codec);
+  const error = restorers[wire.code](wire, codec);
   error.message = `on node "${node}": ${wire.message}`;
   return error;
-}
-
-function rebuilt(wire: WireError, codec: Codec): AppendError | InvalidError {
-  const { code, effect } = wire;
-  switch (code) {
-    case 'PAXAKOS_CONVERGED':
-      return new ConvergedError(effect, wire.isCaughtUp === true);
-    case 'PAXAKOS_LOST':
-      return new LostError(effect, wire.leader);
-    case 'PAXAKOS_RAILROADED':
-      return new RailroadedError(wire.round ?? 0);
-    case 'PAXAKOS_NO_QUORUM':
-      return new NoQuorumError(effect, reasonsOf(wire, codec));
-    case 'PAXAKOS_UNACCEPTABLE':
-      return new UnacceptableError(decoded(wire.data, codec));
-    case 'PAXAKOS_PASSIVE':
-      return new PassiveError(effect);
-    case 'PAXAKOS_DISORIENTED':
-      return new DisorientedError(effect);
-    case 'PAXAKOS_EXILED':
-      return new ExiledError(effect);
-    case 'PAXAKOS_OVERLOADED':
-      return new OverloadedError(0);
-    case 'PAXAKOS_ABORTED':
-      return new AbortedError(effect, undefined);
-    case 'PAXAKOS_DECORATION':
-      return new DecorationAppendError(effect, undefined);
-    case 'PAXAKOS_SESSION_EXPIRED':
-      return new SessionExpiredError();
-    case 'PAXAKOS_SHUT_DOWN':
-      return new ShutDownError(effect);
-    case 'PAXAKOS_UNFOUNDED':
-      // The original error message already names the missing founders.
-      return new UnfoundedError([]);
-    case 'PAXAKOS_OUTDATED':
-      return new OutdatedError(effect, wire.round ?? 0, wire.entryType ?? '');
-    case 'PAXAKOS_UNKNOWN_ENTRY':
-      return new UnknownEntryError(wire.entryType ?? '');
-    case 'PAXAKOS_UPGRADE':
-      return new UpgradeError(wire.entryType ?? '', wire.round ?? 0, versionsOf(wire, codec));
-    case 'PAXAKOS_INVALID':
-      return new InvalidError('entry', undefined, wire.message);
-  }
 }
 
 function listsOf(reasons: NoQuorumReasons, codec: Codec): readonly (readonly WireRefusal[])[] {

@@ -17,27 +17,10 @@ function greatestOf(proposals: readonly Proposal[]): number {
  * leadership any more (H77).
  */
 function greatestCounterIn(message: Message): number {
-  switch (message.type) {
-    case 'supplanted':
-    case 'converged':
-      return message.greatest.counter;
-    case 'promise':
-      return Math.max(message.number.counter, greatestOf(message.accepted));
-    case 'entries':
-      return greatestOf(message.entries);
-    case 'prepare':
-    case 'propose':
-    case 'commit':
-    case 'abstention':
-    case 'acceptance':
-    case 'rejection':
-    case 'lead':
-    case 'support':
-    case 'inquire':
-      return message.number.counter;
-    default:
-      return 0;
-  }
+  if (message.type === 'supplanted' || message.type === 'converged') return message.greatest.counter;
+  if (message.type === 'promise') return Math.max(message.number.counter, greatestOf(message.accepted));
+  if (message.type === 'entries') return greatestOf(message.entries);
+  return 'number' in message ? message.number.counter : 0;
 }
 
 /** The most by which a counter in a message may exceed the greatest known counter. A bid raises the counter by only 1. */

@@ -52,13 +52,6 @@ export class BlockFetcher {
     this.#parts = parts;
   }
 
-  /** The memory that incoming blocks may need, in bytes. */
-  get incomingBytes(): number {
-    let bytes = 0;
-    for (const block of this.#blocks.values()) bytes += sizeOf(block);
-    return bytes;
-  }
-
   /** Requests a missing block. The message is delivered once the block has arrived. */
   await(sender: Sender, message: Uint8Array, { key, length }: MissingBlock): void {
     const now = this.#parts.clock.now();
@@ -185,9 +178,7 @@ export class BlockFetcher {
    * Abandons the block with the fewest bytes received. A peer that only announces blocks therefore cannot displace a nearly complete block.
    */
   #giveUpLeast(blocks: readonly IncomingBlock[]): void {
-    let least = blocks[0] as IncomingBlock;
-    for (const block of blocks) if (block.arrived < least.arrived) least = block;
-    this.#giveUp(least);
+    this.#giveUp(blocks.reduce((least, block) => (block.arrived < least.arrived ? block : least)));
   }
 
   #giveUp(block: IncomingBlock): void {

@@ -1,6 +1,6 @@
 import type { AppendOptions, Commit, SessionTicket } from '../../contracts/index.ts';
 import { AbortedError, isPaxakosError } from '../../contracts/index.ts';
-import { whenAborted } from '../../plugin-kit/index.ts';
+import { unlessAborted } from '../../plugin-kit/index.ts';
 import type { SessionFilter } from '../apply/session-filter.ts';
 
 /**
@@ -29,12 +29,7 @@ export async function appendOnce(
 
 /** Waits for the outcome of a commit, until the signal is aborted. */
 export function outcomeOf(commit: Commit<unknown>, signal: AppendOptions['signal']): Promise<unknown> {
-  if (signal === undefined) return commit.applied();
-  return new Promise((resolve, reject) => {
-    const abort = (): void =>
-      reject(new AbortedError('unknown', signal.reason, undefined, `this node to apply round ${commit.round}`));
-    const unwatch = whenAborted(signal, abort);
-    void commit.applied().then(resolve, reject).finally(unwatch);
-    if (signal.aborted) abort();
-  });
+  const errorOf = (reason: unknown): Error =>
+    new AbortedError('unknown', reason, undefined, `this node to apply round ${commit.round}`);
+  return unlessAborted(commit.applied(), signal, errorOf);
 }

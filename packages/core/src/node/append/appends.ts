@@ -1,4 +1,3 @@
-import { encodeUtf8 } from '../../bytes/utf8.ts';
 import type {
   AnyLogEntry,
   AppendEffect,
@@ -13,7 +12,6 @@ import type {
   Route,
   RoutedAppend,
   Session,
-  SessionTicket,
   TravellingAppend,
 } from '../../contracts/index.ts';
 import { InvalidError } from '../../contracts/index.ts';
@@ -119,18 +117,16 @@ export class Appends implements CallSurroundings {
 
   /** Checks an append from another node. An entry that cannot be decoded would make every node discard its state. */
   receive(append: TravellingAppend): RoutedAppend {
-    const { kind, id, payload, ticket } = append;
+    const { kind, id, payload, ticket, rounds, leadership } = append;
     if (this.refusal !== undefined) throw this.refusal('none');
-    checkedRounds(append.rounds);
-    if (kind === 'application') {
-      const value = this.#parts.codec.decodeForwarded(id, payload);
-      this.#parts.checkType(value.type);
-      return new ReceivedAppend(append, this.#parts.codec.frame(value, payload, ticket), value, this.nextOrder());
-    }
-    const entry = makeEntry(kind, encodeUtf8(id), payload);
-    if (ticket === undefined && changeOf(entry) !== undefined)
-      return new ReceivedAppend(append, entry, undefined, this.nextOrder());
-    throw new InvalidError('entry', undefined, 'run the same release on all nodes', 'is no change of the members');
+    checkedRounds(rounds);
+    const { codec } = this.#parts;
+    const value = kind === 'application' ? codec.decodeForwarded(id, payload) : undefined;
+    if (value !== undefined) this.#parts.checkType(value.type);
+    const entry = value === undefined ? makeEntry(kind, id, payload) : codec.frame(value, payload, ticket);
+    if (value === undefined && (ticket !== undefined || changeOf(entry) === undefined))
+      throw new InvalidError('entry', undefined, 'run the same release on all nodes', 'is no change of the members');
+    return { kind, id, payload, ticket, rounds, leadership, entry, value, order: this.nextOrder(), ...received };
   }
 
   /** Returns the call that is waiting for this applied entry. An earlier append may have had the same id. */
@@ -147,42 +143,15 @@ export class Appends implements CallSurroundings {
   }
 }
 
-/** An append whose call is on another node. It gets one attempt here, and never leaves again. */
-class ReceivedAppend implements RoutedAppend {
-  readonly kind: RoutedAppend['kind'];
-  readonly id: string;
-  readonly payload: Uint8Array;
-  readonly ticket: SessionTicket | undefined;
-  readonly rounds: RoutedAppend['rounds'];
-  readonly leadership: RoutedAppend['leadership'];
-  readonly entry: Entry;
-  readonly value: AnyLogEntry | undefined;
-  readonly order: number;
-  readonly options = undefined;
-  readonly attempts = 0;
-  readonly lastError = undefined;
-  readonly isInDoubt = false;
-
-  constructor(append: TravellingAppend, entry: Entry, value: AnyLogEntry | undefined, order: number) {
-    this.kind = append.kind;
-    this.id = append.id;
-    this.payload = append.payload;
-    this.ticket = append.ticket;
-    this.rounds = append.rounds;
-    this.leadership = append.leadership;
-    this.entry = entry;
-    this.value = value;
-    this.order = order;
-  }
-
+/** The rest of an append whose call is on another node. It gets one attempt here, and never leaves again. */
+const received = {
+  options: undefined,
+  attempts: 0,
+  lastError: undefined,
+  isInDoubt: false,
+  doubt(): void {},
   prepareToLeave(): never {
-    throw new InvalidError(
-      'route',
-      undefined,
-      'add only one decoration that forwards appends',
-      'forwards an append twice',
-    );
-  }
-
-  doubt(): void {}
-}
+    const remedy = 'add only one decoration that forwards appends';
+    throw new InvalidError('route', undefined, remedy, 'forwards an append twice');
+  },
+};

@@ -1,15 +1,16 @@
 import type { AppendError } from '../../contracts/index.ts';
 import { AbortedError } from '../../contracts/index.ts';
 import { realTime } from '../../platform/real-time.ts';
-import { whenAborted } from '../../plugin-kit/index.ts';
+import { unlessAborted } from '../../plugin-kit/index.ts';
 import type { AttemptFailure } from '../../protocol/index.ts';
 
 /** The linearizable reads that began in the same turn of the event loop. */
 interface ReadGroup {
-  readonly ready: Promise<void>;
   readonly resolve: () => void;
   readonly reject: (error: AppendError) => void;
 }
+
+const aborted = (reason: unknown): AppendError => new AbortedError('none', reason);
 
 /** Makes linearizable reads wait until the state is recent enough. Reads from the same turn of the event loop wait together. */
 export class ReadQueue {
@@ -18,7 +19,7 @@ export class ReadQueue {
   readonly #groups = new Map<number, ReadGroup>();
   #lastKey = 0;
   /** The group for the current event loop turn; `undefined` until a read begins in that turn. */
-  #current: ReadGroup | undefined;
+  #current: Promise<void> | undefined;
   #refusal: AppendError | undefined;
 
   /** `start` tells the protocol that a group of reads, identified by `key`, has begun. The protocol answers with `settled`. */
@@ -30,30 +31,19 @@ export class ReadQueue {
   /** Resolves once this node's state contains every entry that was committed before this call. */
   wait(signal: AbortSignal | undefined): Promise<void> {
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal);
-    if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
+    if (signal?.aborted) return Promise.reject(aborted(signal.reason));
     this.#current ??= this.#begin();
-    const { ready } = this.#current;
-    if (signal === undefined) return ready;
-    return new Promise((resolve, reject) => {
-      const unwatch = whenAborted(signal, () => reject(new AbortedError('none', signal.reason)));
-      void ready.then(resolve, reject).finally(unwatch);
-    });
+    return unlessAborted(this.#current, signal, aborted);
   }
 
-  #begin(): ReadGroup {
+  #begin(): Promise<void> {
     this.#lastKey += 1;
     const key = this.#lastKey;
-    let settle: Pick<ReadGroup, 'resolve' | 'reject'> | undefined;
-    const ready = new Promise<void>((resolve, reject) => {
-      settle = { resolve, reject };
-    });
-    const group = { ready, ...(settle as unknown as Pick<ReadGroup, 'resolve' | 'reject'>) };
-    this.#groups.set(key, group);
     realTime.queueMicrotask(() => {
       this.#current = undefined;
       if (this.#groups.has(key)) this.#start(key);
     });
-    return group;
+    return new Promise((resolve, reject) => this.#groups.set(key, { resolve, reject }));
   }
 
   /** Ends the reads with this key. */

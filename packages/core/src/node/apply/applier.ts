@@ -5,6 +5,7 @@ import type { EntryCodec } from '../../formats/entry-codec.ts';
 import type { AnyState } from '../../formats/frozen-state.ts';
 import { realTime } from '../../platform/real-time.ts';
 import { OutcomeSlot } from '../../plugin-kit/index.ts';
+import { Fifo } from '../../protocol/collections/fifo.ts';
 import { NumberMap, type StateReport } from '../../protocol/index.ts';
 import type { Appends } from '../append/appends.ts';
 import { isThenable } from '../base/call-hook.ts';
@@ -38,8 +39,7 @@ export interface ApplierParts {
 export class Applier {
   readonly #parts: ApplierParts;
   readonly #slots = new NumberMap<OutcomeSlot>();
-  #queue: Proposal[] = [];
-  #head = 0;
+  readonly #queue = new Fifo<Proposal>();
   #due = false;
   #cancelSlice = (): void => {};
   #change: unknown;
@@ -84,8 +84,7 @@ export class Applier {
     this.state = state;
     this.#unknownType = undefined;
     this.#round = round;
-    this.#queue = [];
-    this.#head = 0;
+    this.#queue.clear();
   }
 
   /** Throws an `UnknownEntryError` if the state does not handle entries of this type. */
@@ -103,8 +102,7 @@ export class Applier {
     this.state = undefined;
     this.sessions.table = new SessionTable();
     this.#unknownType = undefined;
-    this.#queue = [];
-    this.#head = 0;
+    this.#queue.clear();
     this.#cancelSlice();
     this.#due = false;
     for (const slot of this.#slots.values()) slot.fail(error);
@@ -133,7 +131,7 @@ export class Applier {
 
   /** Rejects the pending outcomes of the rounds whose entries have not arrived, because no further entry will. */
   failUnlearned(error: unknown): void {
-    const last = this.#queue.at(-1)?.round ?? this.#round;
+    const last = this.#queue.at(this.#queue.size - 1)?.round ?? this.#round;
     for (const slot of this.#slots.values()) if (slot.round > last) slot.fail(error);
   }
 
@@ -147,14 +145,14 @@ export class Applier {
 
   /** Applies all waiting entries synchronously. Called while the log is replayed, and before the final snapshot. */
   drain(): void {
-    while (this.state !== undefined && this.#head < this.#queue.length) this.#apply(sliceEntries);
+    while (this.state !== undefined && this.#queue.size > 0) this.#apply(sliceEntries);
   }
 
   #slice(): void {
     this.#due = false;
     if (this.state === undefined) return;
     this.#apply(sliceEntries);
-    if (this.#head >= this.#queue.length || this.#due) return;
+    if (this.#queue.size === 0 || this.#due) return;
     this.#due = true;
     this.#cancelSlice = this.#parts.clock.after(0, () => this.#slice());
   }
@@ -166,9 +164,9 @@ export class Applier {
     const before = this.#round;
     const wasOutdated = this.#unknownType !== undefined;
     this.#running = true;
-    for (let left = count; left > 0 && this.#head < this.#queue.length; left -= 1) {
-      const proposal = this.#queue[this.#head] as Proposal;
-      this.#head += 1;
+    for (let left = count; left > 0 && this.#queue.size > 0; left -= 1) {
+      const proposal = this.#queue.first as Proposal;
+      this.#queue.shift();
       if (proposal.round <= this.#round) continue;
       if (!this.#applyOne(proposal, reports)) break;
       // Reading the clock costs as much as a small entry, so it is read less often once the entries have proved to be quick.
@@ -176,13 +174,6 @@ export class Applier {
       if ((done < 64 || done % 8 === 0) && clock.now() >= until) break;
     }
     this.#running = false;
-    if (this.#head === this.#queue.length) {
-      this.#queue = [];
-      this.#head = 0;
-    } else if (this.#head > 8_192) {
-      this.#queue = this.#queue.slice(this.#head);
-      this.#head = 0;
-    }
     const unknownType = wasOutdated ? undefined : this.#unknownType;
     if (this.#round > before || unknownType !== undefined) this.#parts.onApplied(this.#round, reports, unknownType);
   }
@@ -259,8 +250,7 @@ export class Applier {
   /** Stops before an entry that the state does not handle. The storage keeps this entry and all later ones. */
   #stopAt(type: string): void {
     this.#unknownType = type;
-    this.#queue = [];
-    this.#head = 0;
+    this.#queue.clear();
     for (const slot of this.#slots.values()) slot.fail(this.outdatedError('unknown'));
     this.#slots.clear();
   }

@@ -1,16 +1,11 @@
 import { addressBytesMax, concurrencyMax, itemsMax, nodeIdBytesMax } from '../../bytes/byte-writer.ts';
-import { encodeUtf8, isWellFormed } from '../../bytes/utf8.ts';
+import { isText } from '../../bytes/utf8.ts';
 import type { Member } from '../../contracts/index.ts';
 import { InvalidError } from '../../contracts/index.ts';
 import { checkedInteger } from '../../plugin-kit/index.ts';
 
 /** The maximum number of members. The limit leaves room for a snapshot to list former members alongside the current ones. */
 const membersMax = itemsMax / 2;
-
-/** Returns true if `value` is a non-empty string of at most `bytesMax` bytes in UTF-8. */
-export function isText(value: unknown, bytesMax: number): value is string {
-  return typeof value === 'string' && value !== '' && isWellFormed(value) && encodeUtf8(value).length <= bytesMax;
-}
 
 /** Returns whether `value` is a node id: 1 to 85 characters. */
 export function isNodeId(value: unknown): value is string {

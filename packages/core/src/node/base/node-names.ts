@@ -1,12 +1,9 @@
 // Decides under which names a node runs. Earlier releases took them literally, so data may exist under a name such as `"c\n"`.
 import type { CommunicatorTrouble, Member, NodeId, Transport } from '../../contracts/index.ts';
 import { cleanSetting, InvalidError, isPaxakosError, showText } from '../../contracts/index.ts';
-import type { AnyState } from '../../formats/frozen-state.ts';
 import { cleanName, literalRemedy, lookAlikeOf, withoutListQuotes } from '../../plugin-kit/clean-names.ts';
 import { checkedMembers } from './checked-members.ts';
-import type { CheckedOptions } from './node-options.ts';
-
-type Options = CheckedOptions<AnyState>;
+import type { CheckedOptions as Options } from './node-options.ts';
 
 /** The names in the data that a node already has. */
 export interface KnownNames {

@@ -1,4 +1,5 @@
 import { addressBytesMax, clusterBytesMax } from '../../bytes/byte-writer.ts';
+import { isText } from '../../bytes/utf8.ts';
 import type {
   AnyLogEntry,
   Clock,
@@ -24,7 +25,7 @@ import { defaultTuning, type Tuning } from '../../protocol/index.ts';
 import { jsonCodec } from '../../values/json-codec.ts';
 import { refuseEarlyContracts } from '../early/early-api.ts';
 import { type EarlyState, initiallyNamed, type NamedCluster } from '../early/early-founders.ts';
-import { checkedConcurrency, checkedMembers, isNodeId, isText } from './checked-members.ts';
+import { checkedConcurrency, checkedMembers, isNodeId } from './checked-members.ts';
 import { noStorage } from './no-storage.ts';
 
 /** The type of the entries that a state applies. */
@@ -167,42 +168,31 @@ export type LenientOptions<S> = {
     ? unknown
     : { readonly members: unknown });
 
-/** The options with all defaults filled in. `withNames` cleans the names and addresses once the node's data is known. */
-export interface CheckedOptions<S extends AnyState> {
-  readonly id: NodeId;
-  readonly members: readonly Member[];
+type Given = NodeOptions<AnyState>;
+/** The options that have no default, or whose default only the log knows. */
+type Unset = 'address' | 'clusterId' | 'communicator' | 'concurrency' | 'transport';
+type Filled = Required<Omit<Given, Unset>> & { readonly [Name in Unset]: Given[Name] };
+
+/**
+ * The options with all defaults filled in. `withNames` cleans the names and addresses once the node's data is known. It also lets a
+ * founder by default join instead, if `members` turns out not to list it.
+ */
+export interface CheckedOptions extends Omit<Filled, 'entryVersions' | 'voter'> {
   /** What the initial state names, if the `members` option is absent. */
   readonly early: NamedCluster | undefined;
   /** Throws an `InvalidError` if a member in the option has a misspelt field. */
   readonly checkMemberFields: () => undefined;
-  readonly literalNames: boolean;
-  readonly concurrency: number | undefined;
-  readonly state: StateFactory<S, unknown>;
-  readonly version: number;
   readonly entryVersions: Readonly<Record<string, number | undefined>>;
-  readonly formatVersionMax: number;
-  readonly cluster: string;
-  readonly clusterId: ClusterId | undefined;
-  readonly transport: Transport | undefined;
-  readonly communicator: Communicator | undefined;
   readonly storage: Storage;
   /** True if the node has no storage, and nothing shows that this is intended. */
   readonly lacksStorage: boolean;
   readonly voter: Voter<AnyLogEntry>;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly codec: Codec;
-  /** By default, a founder. If `members` turns out not to list such a node, it joins instead. */
-  readonly starting: Starting;
   readonly isStartingGiven: boolean;
-  readonly address: string | undefined;
-  readonly flags: Readonly<Record<string, boolean>>;
-  readonly snapshotEveryBytes: number;
   readonly tuning: Tuning;
 }
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
-export function checkedOptions<S extends AnyState>(options: NodeOptions<S>): CheckedOptions<S> {
+export function checkedOptions(options: Given): CheckedOptions {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with id, state and transport to createNode()');
   // If a misspelt `storage` were ignored, the node would start without a storage, and forget its promises when it stops.
@@ -223,7 +213,7 @@ export function checkedOptions<S extends AnyState>(options: NodeOptions<S>): Che
   if ((transport === undefined) === (communicator === undefined))
     throw new InvalidError('transport', transport, 'pass either a transport or a communicator');
   const { version = 1 } = options;
-  const entryVersions: CheckedOptions<S>['entryVersions'] = { ...options.entryVersions };
+  const entryVersions: CheckedOptions['entryVersions'] = { ...options.entryVersions };
   for (const [type, needed = 1] of Object.entries(entryVersions))
     if (needed > version)
       throw new InvalidError(
@@ -238,7 +228,7 @@ export function checkedOptions<S extends AnyState>(options: NodeOptions<S>): Che
     checkMemberFields,
     literalNames: options.literalNames ?? false,
     concurrency: options.concurrency === undefined ? undefined : checkedConcurrency('concurrency', options.concurrency),
-    state: state as StateFactory<S, unknown>,
+    state,
     version,
     entryVersions,
     formatVersionMax: options.formatVersionMax ?? Number.MAX_SAFE_INTEGER,
@@ -291,7 +281,7 @@ const isObject = (value: unknown): boolean => typeof value === 'object' && value
 
 const isVersion = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 1;
 
-const rules: { readonly [Name in keyof NodeOptions<AnyState>]-?: Rule } = {
+const rules: { readonly [Name in keyof Given]-?: Rule } = {
   id: {
     remedy: 'pass a string of 1 to 85 characters',
     fits: isNodeId,
@@ -359,13 +349,8 @@ function checkOption(name: string, value: unknown): void {
 }
 
 function checkedTuning(tuning: Partial<Tuning> = {}): Tuning {
+  checkNames('tuning', tuning, Object.keys(defaultTuning));
   for (const [name, value] of Object.entries(tuning)) {
-    if (!Object.hasOwn(defaultTuning, name))
-      throw new InvalidError(
-        `tuning.${name}`,
-        value,
-        `this option does not exist; the options are ${Object.keys(defaultTuning).join(', ')}`,
-      );
     // All other settings are numbers of bytes or rounds.
     const isTime = /Ms(Max)?$/.test(name);
     if (!(isTime ? Number.isFinite(value) : Number.isSafeInteger(value)) || value <= 0) {

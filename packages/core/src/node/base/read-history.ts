@@ -1,6 +1,7 @@
 import type { Clock, Proposal, RoundRange, Storage } from '../../contracts/index.ts';
 import { decodeRecord } from '../../formats/record.ts';
 import { compareCoordNums } from '../../protocol/index.ts';
+import { proposalsOf } from '../../protocol/terms/run.ts';
 
 /** The number of records to read before other work runs. */
 const recordsPerTurn = 64;
@@ -38,10 +39,7 @@ export async function readHistory(
   for await (const bytesOfRecord of storage.read(rounds)) {
     const record = decodeRecord(bytesOfRecord);
     if (record.type === 'accept') {
-      record.entries.forEach((entry, index) => {
-        const round = record.from + index;
-        if (wanted(round)) accepted.set(round, { round, number: record.number, entry });
-      });
+      for (const proposal of proposalsOf(record)) if (wanted(proposal.round)) accepted.set(proposal.round, proposal);
     } else if (record.type === 'commit') {
       for (let round = Math.max(record.from, rounds.from); round <= Math.min(record.to, last); round += 1) {
         const held = accepted.get(round);

@@ -24,8 +24,7 @@ import {
 } from '../../contracts/index.ts';
 import { memberChangeEntry } from '../../formats/system-entries.ts';
 import { checkFields, cleanName, literalRemedy, lookAlikeOf, memberOf } from '../../plugin-kit/clean-names.ts';
-import { checkNames, whenAborted } from '../../plugin-kit/index.ts';
-import { randomId } from '../../plugin-kit/random-id.ts';
+import { checkNames, randomId, unlessAborted } from '../../plugin-kit/index.ts';
 import { hasAnswers } from '../../protocol/index.ts';
 import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
@@ -34,18 +33,13 @@ import type { NodeParts } from './node-parts.ts';
 
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
 
-interface Waiter {
-  isMet(): boolean;
-  settle(error?: unknown): void;
-}
-
 /** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
   /** The results of `members` entries that were applied while a call was in progress. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
-  readonly #waiters = new Set<Waiter>();
+  readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
   #calls = 0;
   #refusal: AppendError | undefined;
 
@@ -226,25 +220,17 @@ export class ClusterMembers implements Members {
     }
   }
 
-  #waitUntil(isMet: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    if (isMet()) return Promise.resolve();
-    if (this.#refusal !== undefined) return Promise.reject(this.#refusal);
-    return new Promise((resolve, reject) => {
-      const onAbort = (): void => waiter.settle(new AbortedError('unknown', signal?.reason));
-      const waiter: Waiter = {
-        isMet,
-        settle: (error) => {
-          this.#waiters.delete(waiter);
-          unwatch();
-          if (error === undefined) resolve();
-          else reject(error as Error);
-        },
-      };
-      this.#waiters.add(waiter);
-      const unwatch = whenAborted(signal, onAbort);
-      if (signal?.aborted) onAbort();
-      else this.refresh();
-    });
+  async #waitUntil(isMet: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+    if (isMet()) return;
+    if (this.#refusal !== undefined) throw this.#refusal;
+    const condition = { isMet };
+    const met = new Promise<void>((resolve, reject) => this.#waiters.set(condition, { resolve, reject }));
+    this.refresh();
+    try {
+      await unlessAborted(met, signal, (reason) => new AbortedError('unknown', reason));
+    } finally {
+      this.#waiters.delete(condition);
+    }
   }
 
   /** Called when a `members` entry has been applied. */
@@ -254,7 +240,7 @@ export class ClusterMembers implements Members {
 
   /** Called when the node has processed inputs, because the condition of a waiting call may now be met. */
   refresh(): void {
-    for (const waiter of this.#waiters) if (waiter.isMet()) waiter.settle();
+    for (const [condition, waiter] of this.#waiters) if (condition.isMet()) waiter.resolve();
     const { outdated } = this.#parts.view;
     // An outdated node applies no further change.
     if (outdated !== undefined && this.#waiters.size > 0)
@@ -269,7 +255,7 @@ export class ClusterMembers implements Members {
 
   /** Rejects every waiting call, because the node applies no further entries. */
   fail(error: unknown = new DisorientedError('unknown')): void {
-    for (const waiter of this.#waiters) waiter.settle(error);
+    for (const waiter of this.#waiters.values()) waiter.reject(error);
   }
 }
 

@@ -10,7 +10,6 @@ import type {
   Status,
 } from '../../contracts/index.ts';
 import { escapeText, NoQuorumError } from '../../contracts/index.ts';
-import type { AnyState } from '../../formats/frozen-state.ts';
 import { checkedMs, checkNames } from '../../plugin-kit/index.ts';
 import { type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
@@ -24,7 +23,7 @@ import type { Contacts } from './contacts.ts';
 
 /** The parts of a node that a health check reads. */
 export interface HealthCheckParts {
-  readonly options: CheckedOptions<AnyState>;
+  readonly options: CheckedOptions;
   readonly status: Status;
   readonly failure: unknown;
   readonly appends: Appends;

@@ -1,9 +1,9 @@
+import { isText } from '../../bytes/utf8.ts';
 import { TroubleCounter } from '../../communicator/trouble-counter.ts';
 import type { Format, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { InvalidError, UpgradeError } from '../../contracts/index.ts';
 import { formatNameBytesMax, formatsMax } from '../../plugin-kit/format-exchange.ts';
 import { checkedInteger, FormatExchange, formatsChannel, unknownVersionText } from '../../plugin-kit/index.ts';
-import { isText } from '../base/checked-members.ts';
 import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
 

@@ -1,8 +1,7 @@
 import { itemsMax } from '../../bytes/byte-writer.ts';
 import type { PaxakosEvent, RoundNum, Snapshot, SnapshotSource, StoredSnapshot } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError, isPaxakosError, SnapshotError, StoppedError } from '../../contracts/index.ts';
-import type { AnyState } from '../../formats/frozen-state.ts';
-import { FrozenState, thawState } from '../../formats/frozen-state.ts';
+import { type AnyState, FrozenState, thawState } from '../../formats/frozen-state.ts';
 import { openSnapshot } from '../../formats/snapshot.ts';
 import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
 import { clusterIdOf, type Replica, type SnapshotImage } from '../../protocol/index.ts';
@@ -15,7 +14,7 @@ import { SnapshotSchedule } from './snapshot-schedule.ts';
 
 /** The parts of a node that `Snapshots` uses. */
 export interface SnapshotsParts {
-  readonly options: CheckedOptions<AnyState>;
+  readonly options: CheckedOptions;
   readonly replica: Replica;
   readonly applier: Applier;
   readonly driver: Driver;

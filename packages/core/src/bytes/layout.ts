@@ -1,6 +1,6 @@
-import { type ByteReader, MalformedError } from '../bytes/byte-reader.ts';
-import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { CoordNum } from '../contracts/index.ts';
+import { type ByteReader, MalformedError } from './byte-reader.ts';
+import { ByteWriter, itemsMax } from './byte-writer.ts';
 
 /** The bytes of a value. One description serves both directions, so that a writer and its reader cannot drift apart. */
 export interface Layout<Value> {
@@ -45,8 +45,12 @@ export function omitted<Value>(layout: Layout<Value | undefined>): Layout<Value 
   return { ...layout, isOmitted: true };
 }
 
-/** The number of items, and the items. `itemBytesMin` keeps a false number from taking memory. */
-export function list<Item>({ write, read }: Layout<Item>, itemBytesMin: number): Layout<readonly Item[]> {
+/** The number of items, and the items. `itemBytesMin` and `countMax` keep a false number from taking memory. */
+export function list<Item>(
+  { write, read }: Layout<Item>,
+  itemBytesMin: number,
+  countMax: number = itemsMax,
+): Layout<readonly Item[]> {
   return {
     write(writer, items) {
       writer.count(items.length);
@@ -54,7 +58,9 @@ export function list<Item>({ write, read }: Layout<Item>, itemBytesMin: number):
     },
     read(reader) {
       const items: Item[] = [];
-      for (let left = reader.count(itemBytesMin); left > 0; left -= 1) items.push(read(reader));
+      const count = reader.count(itemBytesMin);
+      if (count > countMax) throw new MalformedError('a list is too long');
+      while (items.length < count) items.push(read(reader));
       return items;
     },
   };
