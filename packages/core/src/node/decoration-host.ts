@@ -239,7 +239,7 @@ export class CoreDecorationHost implements DecorationHost {
   async awaitCommitOf(entryId: string, signal?: AbortSignal): Promise<RoundNum> {
     const { idListeners } = this.#core;
     const wanted = encodeUtf8(entryId);
-    let settle = (_: RoundNum): void => {};
+    let settle: (round: RoundNum) => void = () => {};
     const found = new Promise<RoundNum>((resolve) => {
       settle = resolve;
     });
