@@ -76,14 +76,16 @@ export function storedAs<Value, Stored>(
 }
 
 export function record<Value>(fields: Fields<NoInfer<Value>>): Layout<Value> {
-  const all = Object.entries(fields) as [keyof Value, Layout<Value[keyof Value]>][];
+  const layouts = Object.entries(fields) as [keyof Value, Layout<Value[keyof Value]>][];
+  // Objects of one shape, because every message passes through the loops below.
+  const all = layouts.map(([name, { write, read, isOmitted }]) => ({ name, write, read, isOmitted }));
   return {
     write(writer, value) {
-      for (const [name, { write }] of all) write(writer, value[name]);
+      for (const { name, write } of all) write(writer, value[name]);
     },
     read(reader) {
       const value = {} as Value;
-      for (const [name, { read, isOmitted }] of all) {
+      for (const { name, read, isOmitted } of all) {
         const item = read(reader);
         if (item !== undefined || isOmitted !== true) value[name] = item;
       }
@@ -115,14 +117,17 @@ export function union<Value extends { readonly type: string }>(
   const byCode = new Map(Object.entries(byType).map(([type, [code, layout]]) => [code, { type, layout }]));
   return {
     write(writer, value) {
-      const [code, layout] = byType[value.type] as readonly [number, Layout<object>];
-      writer.u8(code);
-      layout.write(writer, value);
+      const known = byType[value.type] as readonly [number, Layout<object>];
+      writer.u8(known[0]);
+      known[1].write(writer, value);
     },
     read(reader) {
       const known = byCode.get(reader.u8());
       if (known === undefined) throw new MalformedError(unknownType);
-      return { type: known.type, ...known.layout.read(reader) } as Value;
+      // A spread would cost more than all the reading.
+      const value = known.layout.read(reader) as { type: string };
+      value.type = known.type;
+      return value as Value;
     },
   };
 }

@@ -72,11 +72,10 @@ const progress: Layout<Omit<ProgressMessage, 'type'>> = {
     if (seen !== undefined) seenVote.write(writer, seen);
   },
   read(reader) {
-    const rounds = { committed: reader.varint(), retained: reader.round() };
-    const flags = reader.u8();
+    const [committed, retained, flags] = [reader.varint(), reader.round(), reader.u8()];
     if (flags > 7) throw new MalformedError('a progress message has an unknown flag');
     const seen = flags % 4 >= 2 && { seen: seenVote.read(reader) };
-    return { ...rounds, reply: flags % 2 === 1, ...(flags > 3 && { partial: true }), ...seen };
+    return { committed, retained, reply: flags % 2 === 1, ...(flags > 3 && { partial: true }), ...seen };
   },
 };
 

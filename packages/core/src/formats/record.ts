@@ -32,8 +32,8 @@ function headOf(whole: ReadonlyRun): Head {
   return { number: whole.number, from: whole.from, lengths: whole.entries.map(({ bytes }) => bytes.length) };
 }
 
-function withEntries({ lengths, ...rest }: Head, from: ByteReader): ReadonlyRun {
-  return { ...rest, entries: lengths.map((length) => readEntry(from.raw(length))) };
+function withEntries(read: Head, reader: ByteReader): ReadonlyRun {
+  return { number: read.number, from: read.from, entries: read.lengths.map((length) => readEntry(reader.raw(length))) };
 }
 
 // These two write no entries, because `encodeRecord` adds them without a copy.

@@ -28,6 +28,11 @@ const unable: ReadonlySet<string> = new Set([
   'PAXAKOS_OUTDATED',
 ]);
 
+/** Receives the result of an append that was sent to another node. */
+export interface ResultListener {
+  onResult(destination: Destination, result: RequestResult): void;
+}
+
 /** The things that all attempts of a node share. */
 export interface AttemptSurroundings {
   readonly self: NodeId;
@@ -40,7 +45,7 @@ export interface AttemptSurroundings {
   /** Returns false if a node has recently failed to answer, or if the append cannot be sent to it. */
   reaches(peer: NodeId, append: RoutedAppend): boolean;
   /** Sends an append to another node. Throws an `OverloadedError` if that would exceed `queuedBytesMax`. */
-  send(destination: Destination, append: RoutedAppend, onResult: (result: RequestResult) => void): Attempt;
+  send(destination: Destination, append: RoutedAppend, listener: ResultListener): Attempt;
   commitOf(round: number): Commit<unknown>;
 }
 
@@ -51,7 +56,7 @@ type Sequel = { readonly destination: Destination | undefined } | { readonly err
  * One attempt of an append. Its first leg goes to the node that seems to lead. If that is the wrong node, a few more legs follow before the
  * attempt fails, and the append asks its retry policy.
  */
-export class DelegatedAttempt implements Attempt, AttemptListener {
+export class DelegatedAttempt implements Attempt, AttemptListener, ResultListener {
   readonly #around: AttemptSurroundings;
   readonly #append: RoutedAppend;
   readonly #listener: AttemptListener;
@@ -141,7 +146,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener {
   #beginLeg(destination: Destination | undefined): void {
     const { local, router } = this.#around;
     if (destination !== undefined) {
-      this.#leg = this.#around.send(destination, this.#append, (result) => this.#answered(destination, result));
+      this.#leg = this.#around.send(destination, this.#append, this);
       return;
     }
     this.#isLocal = true;
@@ -195,7 +200,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener {
     return destination !== undefined && this.#around.reaches(destination.peer, append) ? destination : undefined;
   }
 
-  #answered(destination: Destination, result: RequestResult): void {
+  onResult(destination: Destination, result: RequestResult): void {
     if (result.type === 'committed' && this.#cancelError === undefined)
       this.onCommit(this.#around.commitOf(result.round));
     else this.#soon(() => this.#follow(this.#sequelOf(destination, result)));

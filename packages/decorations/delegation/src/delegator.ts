@@ -1,6 +1,8 @@
 import {
+  type AppendError,
   type Attempt,
   type AttemptListener,
+  type CancelError,
   type Channel,
   type Commit,
   type DecorationHost,
@@ -15,7 +17,7 @@ import {
 } from '@paxakos/core/contracts';
 import type { AppendRouter, Destination } from './append-router.ts';
 import { AttemptWindow } from './attempt-window.ts';
-import { type AttemptSurroundings, DelegatedAttempt } from './delegated-attempt.ts';
+import { type AttemptSurroundings, DelegatedAttempt, type ResultListener } from './delegated-attempt.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
 import { changesVersion } from './encode-delegation-message.ts';
@@ -84,7 +86,8 @@ export class Delegator implements Route, AttemptSurroundings {
     return append.entry.bytes.length <= payloadBytesMax;
   }
 
-  send({ peer, mustLead }: Destination, append: RoutedAppend, onResult: (result: RequestResult) => void): Attempt {
+  send(destination: Destination, append: RoutedAppend, listener: ResultListener): Attempt {
+    const { peer, mustLead } = destination;
     const { payload } = append;
     if (this.#isOver) throw new ShutDownError('none');
     if (this.inFlight > 0 && this.inFlightBytes + payload.length > this.queuedBytesMax)
@@ -92,40 +95,20 @@ export class Delegator implements Route, AttemptSurroundings {
     append.prepareToLeave();
     const { kind, id, ticket, rounds, leadership } = append;
     const session = this.#sessionWith(peer);
-    const request: Request = {
-      item: {
-        type: 'append',
-        id: 0,
-        leadership,
-        mustLead,
-        from: rounds?.from,
-        to: rounds?.to,
-        ticket,
-        entryId: id,
-        payload,
-        isChange: kind === 'members',
-      },
-      finish: (result) => {
-        this.#count(request, -1);
-        onResult(result);
-      },
+    const request = new CountedRequest(this, session, destination, listener, {
+      type: 'append',
       id: 0,
-      phase: 'waiting',
-      sentAt: 0,
-      resends: 0,
-      floor: 0,
-      error: undefined,
-      endsAt: Number.POSITIVE_INFINITY,
-    };
-    this.#count(request, 1);
+      leadership,
+      mustLead,
+      from: rounds?.from,
+      to: rounds?.to,
+      ticket,
+      entryId: id,
+      payload,
+      isChange: kind === 'members',
+    });
     session.submit(request);
-    return {
-      cancel: (errorOf) => session.cancel(request, errorOf),
-      drop: () => {
-        session.forget(request);
-        this.#count(request, -1);
-      },
-    };
+    return request;
   }
 
   commitOf(round: RoundNum): Commit<unknown> {
@@ -137,11 +120,6 @@ export class Delegator implements Route, AttemptSurroundings {
     if (message.type === 'welcome') session?.welcome(message);
     else if (message.type === 'answers') session?.answers(message);
     else if (message.type === 'unknownSession') session?.unknownSession(message.session);
-  }
-
-  #count({ item }: Request, change: 1 | -1): void {
-    this.inFlight += change;
-    this.inFlightBytes += change * item.payload.length;
   }
 
   #sessionWith(peer: NodeId): DelegateeSession {
@@ -162,5 +140,55 @@ export class Delegator implements Route, AttemptSurroundings {
     });
     this.#sessions.set(peer, session);
     return session;
+  }
+}
+
+/** A request that counts as in flight until it finishes or is dropped. It is one object, because a burst holds many thousands. */
+class CountedRequest implements Request, Attempt {
+  readonly item: Request['item'];
+  id = 0;
+  phase: Request['phase'] = 'waiting';
+  sentAt = 0;
+  resends = 0;
+  floor = 0;
+  error: AppendError | undefined;
+  endsAt = Number.POSITIVE_INFINITY;
+  readonly #delegator: Delegator;
+  readonly #session: DelegateeSession;
+  readonly #destination: Destination;
+  readonly #listener: ResultListener;
+
+  constructor(
+    delegator: Delegator,
+    session: DelegateeSession,
+    destination: Destination,
+    listener: ResultListener,
+    item: Request['item'],
+  ) {
+    this.#delegator = delegator;
+    this.#session = session;
+    this.#destination = destination;
+    this.#listener = listener;
+    this.item = item;
+    this.#count(1);
+  }
+
+  finish(result: RequestResult): void {
+    this.#count(-1);
+    this.#listener.onResult(this.#destination, result);
+  }
+
+  cancel(errorOf: CancelError): void {
+    this.#session.cancel(this, errorOf);
+  }
+
+  drop(): void {
+    this.#session.forget(this);
+    this.#count(-1);
+  }
+
+  #count(change: 1 | -1): void {
+    this.#delegator.inFlight += change;
+    this.#delegator.inFlightBytes += change * this.item.payload.length;
   }
 }

@@ -126,7 +126,24 @@ export class Appends implements CallSurroundings {
     const entry = value === undefined ? makeEntry(kind, id, payload) : codec.frame(value, payload, ticket);
     if (value === undefined && (ticket !== undefined || changeOf(entry) === undefined))
       throw new InvalidError('entry', undefined, 'run the same release on all nodes', 'is no change of the members');
-    return { kind, id, payload, ticket, rounds, leadership, entry, value, order: this.nextOrder(), ...received };
+    // The call is on another node. So the append gets one attempt here, and never leaves again.
+    return {
+      kind,
+      id,
+      payload,
+      ticket,
+      rounds,
+      leadership,
+      entry,
+      value,
+      order: this.nextOrder(),
+      options: undefined,
+      attempts: 0,
+      lastError: undefined,
+      isInDoubt: false,
+      doubt,
+      prepareToLeave,
+    };
   }
 
   /** Returns the call that is waiting for this applied entry. An earlier append may have had the same id. */
@@ -143,15 +160,13 @@ export class Appends implements CallSurroundings {
   }
 }
 
-/** The rest of an append whose call is on another node. It gets one attempt here, and never leaves again. */
-const received = {
-  options: undefined,
-  attempts: 0,
-  lastError: undefined,
-  isInDoubt: false,
-  doubt(): void {},
-  prepareToLeave(): never {
-    const remedy = 'add only one decoration that forwards appends';
-    throw new InvalidError('route', undefined, remedy, 'forwards an append twice');
-  },
-};
+function doubt(): void {}
+
+function prepareToLeave(): never {
+  throw new InvalidError(
+    'route',
+    undefined,
+    'add only one decoration that forwards appends',
+    'forwards an append twice',
+  );
+}
