@@ -1,3 +1,4 @@
+import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { LogRecord, RoundNum, RoundRange, Snapshot, Storage, StoredLog } from '../contracts/index.ts';
 import { InvalidError, StorageError } from '../contracts/index.ts';
 
@@ -95,7 +96,11 @@ class VolatileStorage implements Storage {
       }
     }
     const records = [...found.values()].sort((a, b) => a.ordinal - b.ordinal);
-    for (const { parts } of records) yield joined(parts);
+    for (const { parts } of records) {
+      const writer = new ByteWriter();
+      for (const part of parts) writer.raw(part);
+      yield writer.copy();
+    }
   }
 
   async close(): Promise<void> {
@@ -132,13 +137,3 @@ function bucketOf(round: RoundNum): number {
 }
 
 async function* noRecords(): AsyncIterable<Uint8Array> {}
-
-function joined(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
-}

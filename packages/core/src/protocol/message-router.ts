@@ -63,11 +63,19 @@ export class MessageRouter {
         this.#seen(from, sender, message);
         return this.#roles.proposer.heartbeat.supported(sender, message);
       case 'promise':
+        this.#roles.lives.heardVote(from, message.incarnation);
+        this.#seen(from, sender, message);
+        this.#vote(sender, message, message.from, undefined);
+        return this.#roles.election.promised(sender, message);
       case 'abstention':
+        this.#roles.lives.heardVote(from, message.incarnation);
+        this.#vote(sender, message, 0, message.data);
+        return this.#roles.election.abstained(sender, message);
       case 'acceptance':
       case 'rejection':
         this.#roles.lives.heardVote(from, message.incarnation);
-        return this.#voted(from, sender, message);
+        if (message.type === 'acceptance') this.#seen(from, sender, message);
+        return this.#answerToProposal(sender, message);
       case 'supplanted':
         return this.#supplanted(message.refused, message.greatest);
       case 'converged':
@@ -86,7 +94,7 @@ export class MessageRouter {
         // Two lives of an incarnation could both be confirmed before the log contains the incarnation. This node therefore tracks
         // these lives from the first request on.
         if (this.#shared.knows(from.id)) this.#roles.lives.heardVote(from, message.incarnation);
-        return this.#news(sender, message);
+        return this.#roles.rejoining.asked(sender, message);
       case 'readQuery':
         return this.#roles.reads.asked(sender, message);
       case 'readAnswer':
@@ -103,30 +111,6 @@ export class MessageRouter {
         return this.#roles.lives.responded(from, message);
       case 'overlap':
         return this.#roles.lives.overlapped(from, message);
-      default:
-        return this.#news(sender, message);
-    }
-  }
-
-  #voted(from: Sender, sender: NodeInfo, message: VoteMessage): void {
-    switch (message.type) {
-      case 'promise':
-        this.#seen(from, sender, message);
-        this.#vote(sender, message, message.from, undefined);
-        return this.#roles.election.promised(sender, message);
-      case 'abstention':
-        this.#vote(sender, message, 0, message.data);
-        return this.#roles.election.abstained(sender, message);
-      case 'acceptance':
-        this.#seen(from, sender, message);
-        return this.#answerToProposal(sender, message);
-      case 'rejection':
-        return this.#answerToProposal(sender, message);
-    }
-  }
-
-  #news(sender: NodeInfo, message: Message): void {
-    switch (message.type) {
       case 'entries':
         this.#roles.acceptorHandler.entries(sender, message.entries);
         return this.#roles.fetcher.answered(sender, message);
@@ -143,8 +127,6 @@ export class MessageRouter {
         return this.#roles.fetcher.sendProgress([sender], false);
       case 'meet':
         return this.#roles.founder.met(sender, message);
-      case 'rejoin':
-        return this.#roles.rejoining.asked(sender, message);
       case 'occupied':
         return this.#roles.rejoining.occupied(sender, message);
     }
@@ -183,8 +165,8 @@ export class MessageRouter {
       }
     } else {
       this.#vote(sender, message, message.round, message.data);
+      this.#roles.proposer.rejections.rejected(sender.id, message);
     }
-    if (message.type === 'rejection') this.#roles.proposer.rejections.rejected(sender.id, message);
     if (mandate === undefined || !sameCoordNum(message.number, mandate.number)) return;
     mandate.heardAt = this.#shared.now;
     if (message.type === 'acceptance')
