@@ -29,7 +29,7 @@ import type {
 } from '../contracts/index.ts';
 import { AbortedError, InvalidError, StoppedError } from '../contracts/index.ts';
 import { FrozenState } from '../formats/frozen-state.ts';
-import { checkedMs, unlessAborted } from '../plugin-kit/index.ts';
+import { checkedMs, whenAborted } from '../plugin-kit/index.ts';
 import { sameBytes, supportedAt } from '../protocol/index.ts';
 import { callHook } from './base/call-hook.ts';
 import { HostDueTimer } from './due-timer.ts';
@@ -236,23 +236,25 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.snapshots.open(atLeast);
   }
 
-  async awaitCommitOf(entryId: string, signal?: AbortSignal): Promise<RoundNum> {
-    const { idListeners } = this.#core;
+  awaitCommitOf(entryId: string, signal?: AbortSignal): Promise<RoundNum> {
+    const { idListeners, stopHooks } = this.#core;
     const wanted = encodeUtf8(entryId);
-    let settle: (round: RoundNum) => void = () => {};
-    const found = new Promise<RoundNum>((resolve) => {
-      settle = resolve;
+    return new Promise((resolve, reject) => {
+      const end = <Value>(settle: (value: Value) => void, value: Value): void => {
+        idListeners.delete(listener);
+        stopHooks.listeners.delete(onStop);
+        unwatch();
+        settle(value);
+      };
+      const listener = ({ id }: Entry, round: RoundNum): void => void (sameBytes(id, wanted) && end(resolve, round));
+      const onAbort = (): void => end(reject, new AbortedError('unknown', signal?.reason));
+      const onStop = (): void => end(reject, new StoppedError('awaitCommitOf'));
+      const unwatch = whenAborted(signal, onAbort);
+      if (this.signal.aborted) return onStop();
+      if (signal?.aborted) return onAbort();
+      idListeners.add(listener);
+      stopHooks.listeners.add(onStop);
     });
-    const listener = (entry: Entry, round: RoundNum): void => void (sameBytes(entry.id, wanted) && settle(round));
-    idListeners.add(listener);
-    try {
-      const awaited = unlessAborted(found, signal, (reason) => new AbortedError('unknown', reason));
-      return await unlessAborted(awaited, this.signal, () => new StoppedError('awaitCommitOf'));
-    } finally {
-      idListeners.delete(listener);
-      // After a stop, this removes the listener from the caller's signal.
-      settle(0);
-    }
   }
 
   appendNoop(options?: AppendOptions): Promise<Commit<void>> {
