@@ -41,8 +41,8 @@ export const formatMutants = [
     [
       [
         'P11 a new ticket overwrites the encoded payload',
-        'ticketAt + 1 + ticketBytes.length',
-        'ticketAt + ticketBytes.length',
+        'at = put(ticket, bytes, at + 1);',
+        'at = put(ticket, bytes, at + 1) - 1;',
       ],
     ],
     ['core', 'communicator/entry-bytes'],

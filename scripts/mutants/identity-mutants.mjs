@@ -108,8 +108,8 @@ export const identityMutants = [
   ...mutantsOf('packages/core/src/node/base/read-history.ts', [
     [
       'P8 a node serves accepted proposals as committed entries',
-      'if (wanted(round)) accepted.set(round, { round, number: record.number, entry });',
-      'if (wanted(round)) keep({ round, number: record.number, entry });',
+      'accepted.set(proposal.round, proposal);',
+      'keep(proposal);',
     ],
   ]),
   ...mutantsOf('packages/core/src/protocol/message-router.ts', [
