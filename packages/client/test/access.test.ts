@@ -2,6 +2,7 @@
 import { ForbiddenError } from '@paxakos/errors';
 import test from 'ava';
 import type { ClientRequest } from '../src/index.ts';
+import { ClientPolicy } from '../src/member/client-policy.ts';
 import { asScheduleAccess } from '../src/member/schedule-access.ts';
 import { add, ClientCluster, collect, startedCluster, type TestClient } from './client-cluster.ts';
 
@@ -157,6 +158,13 @@ test('authorize: the appends of a client keep their order, however long each dec
   );
   const commits = await cluster.clock.run(Promise.all([1, 10, 100].map((amount) => client.append(add(amount)))));
   t.deepEqual(await Promise.all(commits.map((commit) => commit.applied())), [1, 11, 111]);
+});
+
+test('authorize: a request that was withdrawn before its turn does not wait for a decision', async (t) => {
+  const policy = new ClientPolicy(undefined as never, () => new Promise(() => {}));
+  const caller = policy.callerOf({ id: 'x' } as never, AbortSignal.abort());
+  const error = await t.throwsAsync(caller.demand([{ operation: 'append', name: 'add', entry: add(1) }]));
+  t.like(error, { code: 'PAXAKOS_ABORTED', effect: 'none' });
 });
 
 test('authorize: a deletion by prefix in the map of schedules needs the right to all schedules', (t) => {
