@@ -324,6 +324,15 @@ test("awaitCommitOf: resolves to the entry's round, and rejects if the signal is
   await cluster.stopAll();
 });
 
+test('awaitCommitOf: an abort wins over a stop in the same turn', async (t) => {
+  const { cluster, hosts } = await withHosts();
+  const c = hostOf(hosts, 2);
+  const failure = c.awaitCommitOf('never', c.signal).catch((error: unknown) => error);
+  await cluster.stop('c');
+  t.like(await failure, { code: 'PAXAKOS_ABORTED' });
+  await cluster.stopAll();
+});
+
 test('awaitCommitOf: rejects if it is called while the node is stopping', async (t) => {
   const cluster = new TestCluster({ ids: ['a'] });
   const first = opened('first');
