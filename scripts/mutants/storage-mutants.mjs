@@ -110,6 +110,7 @@ export const storageMutants = [
       'segment.isSealed && segment.endSequence <= position',
       'segment.isSealed',
     ],
+    ['H37 a snapshot drops the last segment as soon as it is sealed', 'segments.slice(0, -1)', 'segments'],
   ]),
   ...mutantsOf(`${src}/directory-lock.ts`, [
     [

@@ -18,7 +18,7 @@ export interface RetainedSegment {
 
 /**
  * Returns how many of the oldest segments can be dropped after a snapshot at `round` has covered all records before `position`. A
- * segment is dropped if keeping it would exceed either limit. The segment that is being written is always kept, and so are all
+ * segment is dropped if keeping it would exceed either limit. The last segment is always kept, and so are all
  * segments after a kept one.
  */
 export function countDropped(
@@ -28,7 +28,8 @@ export function countDropped(
   limits: RetentionLimits,
 ): number {
   const keptFrom = round - limits.entries + 1;
-  const candidates = segments.filter((segment) => segment.isSealed && segment.endSequence <= position);
+  // The last segment is already sealed while the writer moves to the next one.
+  const candidates = segments.slice(0, -1).filter((segment) => segment.isSealed && segment.endSequence <= position);
   let bytes = candidates.reduce((sum, segment) => sum + segment.endOffset, 0);
   let dropped = 0;
   for (const segment of candidates) {

@@ -1,5 +1,7 @@
 import test from 'ava';
 import { countDropped } from '../src/retention.ts';
+import { bytesOf, openedLog, storageOver } from './model.ts';
+import { SimulatedDisk } from './simulated-disk.ts';
 
 const segment = (highestRound: number, endSequence: number, isSealed = true) => ({
   highestRound,
@@ -36,4 +38,42 @@ test('countDropped: never drops a segment that follows a kept one, whatever roun
   const goneBack = [segment(50, 11), segment(5, 21), segment(60, 31, false)];
   t.is(countDropped(goneBack, 60, 31, { ...all, entries: 20 }), 0);
   t.is(countDropped(goneBack, 60, 31, { ...all, entries: 10 }), 2);
+});
+
+test('H37 a snapshot that ends while the log moves to its next segment keeps the sealed one', async (t) => {
+  const disk = new SimulatedDisk();
+  const open = disk.open.bind(disk);
+  let onClose = async (): Promise<void> => {};
+  disk.open = async (path, how) => {
+    const file = await open(path, how);
+    return path.includes('1.seg') ? { ...file, close: () => onClose().then(() => file.close()) } : file;
+  };
+  const storage = storageOver(disk, { entries: 0, bytes: 0 });
+  await storage.open();
+  await storage.append([{ parts: [bytesOf(1, 1_000)] }]);
+  let appended: Promise<void> | undefined;
+  const saved: Promise<void> = storage.saveSnapshot({
+    round: 1,
+    async *[Symbol.asyncIterator]() {
+      await new Promise<void>((isSealed) => {
+        onClose = () => {
+          isSealed();
+          return saved.catch(() => {});
+        };
+        appended = storage.append([{ parts: [bytesOf(2, 3_500)] }]);
+      });
+      yield bytesOf(3, 10);
+    },
+  });
+  await saved;
+  await appended;
+  await storage.close();
+
+  const reopened = storageOver(disk);
+  const { snapshot, records } = await openedLog(reopened);
+  const read: Uint8Array[] = [];
+  for await (const record of records) read.push(Buffer.from(record));
+  t.is(snapshot?.round, 1);
+  t.deepEqual(read, [bytesOf(2, 3_500)]);
+  await reopened.close();
 });
