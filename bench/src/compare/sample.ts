@@ -17,7 +17,7 @@ export interface Sample extends LoadResult {
 }
 
 /** A process needs about this many operations until the compiler has optimised their code. */
-const warmOperations = 2_500;
+const warmOperations = 10_000;
 
 /** Runs a case until its code is warm. Code that runs once for each batch needs as many batches, if the time allows it. */
 export async function warmUp(system: System, { operation, inFlight, place }: Case, seconds: number): Promise<void> {
