@@ -1,6 +1,6 @@
-import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { LogRecord, RoundNum, RoundRange, Snapshot, Storage, StoredLog } from '../contracts/index.ts';
 import { InvalidError, StorageError } from '../contracts/index.ts';
+import { ByteWriter } from '../plugin-kit/index.ts';
 
 /** The options of `volatileStorage`. */
 export interface VolatileStorageOptions {

@@ -90,11 +90,6 @@ export class MessageRouter {
         this.#roles.rejoining.noteRemoval(sender, message);
         if (message.receiver === undefined) this.#roles.fetcher.refused(sender);
         return this.#heard(sender, message.committed);
-      case 'rejoin':
-        // Two lives of an incarnation could both be confirmed before the log contains the incarnation. This node therefore tracks
-        // these lives from the first request on.
-        if (this.#shared.knows(from.id)) this.#roles.lives.heardVote(from, message.incarnation);
-        return this.#roles.rejoining.asked(sender, message);
       case 'readQuery':
         return this.#roles.reads.asked(sender, message);
       case 'readAnswer':
@@ -111,6 +106,13 @@ export class MessageRouter {
         return this.#roles.lives.responded(from, message);
       case 'overlap':
         return this.#roles.lives.overlapped(from, message);
+      default:
+        return this.#news(from, sender, message);
+    }
+  }
+
+  #news(from: Sender, sender: NodeInfo, message: Message): void {
+    switch (message.type) {
       case 'entries':
         this.#roles.acceptorHandler.entries(sender, message.entries);
         return this.#roles.fetcher.answered(sender, message);
@@ -127,6 +129,11 @@ export class MessageRouter {
         return this.#roles.fetcher.sendProgress([sender], false);
       case 'meet':
         return this.#roles.founder.met(sender, message);
+      case 'rejoin':
+        // Two lives of an incarnation could both be confirmed before the log contains the incarnation. This node therefore tracks
+        // these lives from the first request on.
+        if (this.#shared.knows(from.id)) this.#roles.lives.heardVote(from, message.incarnation);
+        return this.#roles.rejoining.asked(sender, message);
       case 'occupied':
         return this.#roles.rejoining.occupied(sender, message);
     }

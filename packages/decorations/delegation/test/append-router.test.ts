@@ -83,9 +83,9 @@ function attemptWith(router: AppendRouter, answer: (peer: string) => RequestResu
     },
     reaches: () => true,
     commitOf: (round) => ({ round }) as Commit<unknown>,
-    send({ peer }, _append, onResult) {
-      const result = answer(peer);
-      queueMicrotask(() => onResult(result));
+    send(destination, _append, listener) {
+      const result = answer(destination.peer);
+      queueMicrotask(() => listener.onResult(destination, result));
       return { cancel: () => {}, drop: () => {} };
     },
   };
