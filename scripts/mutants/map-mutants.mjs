@@ -193,6 +193,15 @@ const ofWatches = [
   ...mutantsOf(
     `${maps}/key-selection.ts`,
     [
+      ['H60 each short watch deletes its key from a large table', '> 2 * index.used', '> index.used'],
+      ['H60 the keys of ended watches stay in memory', '> 2 * index.used', '< 0'],
+      ['H60 a sweep removes the keys of open watches', 'if (size === 0) all.delete(each);', 'all.delete(each);'],
+    ],
+    ['coordination', 'key-selection'],
+  ),
+  ...mutantsOf(
+    `${maps}/key-selection.ts`,
+    [
       [
         'H60 a change looks at the watches of all keys',
         'index.byKey.get(key)?.forEach(call);',

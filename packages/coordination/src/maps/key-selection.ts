@@ -31,6 +31,8 @@ interface MapIndex<Item> {
   readonly byPrefix: Map<string, Set<Item>>;
   /** The number of prefixes of each length. */
   readonly lengths: Map<number, number>;
+  /** The number of sets that are not empty. */
+  used: number;
 }
 
 /** Finds the items that select a key, without looking at any other item. */
@@ -39,22 +41,27 @@ export class SelectionIndex<Item> {
 
   /** Adds an item. Returns a function that removes it. */
   add({ map, key, isPrefix }: KeySelection, item: Item): () => void {
-    const index = this.#maps.get(map) ?? { byKey: new Map(), byPrefix: new Map(), lengths: new Map() };
+    const index = this.#maps.get(map) ?? { byKey: new Map(), byPrefix: new Map(), lengths: new Map(), used: 0 };
     this.#maps.set(map, index);
     const sets: Map<string, Set<Item>> = isPrefix ? index.byPrefix : index.byKey;
     const items = sets.get(key) ?? new Set();
     const count = (step: number): void => {
+      index.used += step;
+      if (!isPrefix) return;
       const prefixes = (index.lengths.get(key.length) ?? 0) + step;
       if (prefixes > 0) index.lengths.set(key.length, prefixes);
       else index.lengths.delete(key.length);
     };
-    if (isPrefix && items.size === 0) count(1);
+    if (items.size === 0) count(1);
     sets.set(key, items.add(item));
     return () => {
       if (!items.delete(item) || items.size > 0) return;
-      sets.delete(key);
-      if (isPrefix) count(-1);
-      if (index.byKey.size + index.byPrefix.size === 0) this.#maps.delete(map);
+      count(-1);
+      if (index.used === 0) this.#maps.delete(map);
+      // Empty sets stay for a while. Deleting and adding the same key of a `Map` takes longer the larger the `Map` is.
+      else if (index.byKey.size + index.byPrefix.size > 2 * index.used)
+        for (const all of [index.byKey, index.byPrefix])
+          for (const [each, { size }] of all) if (size === 0) all.delete(each);
     };
   }
 
