@@ -1,10 +1,9 @@
 // A cluster whose members and clients run different releases, in real processes and under constant load.
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MixedNode } from './mixed-node.mjs';
 
 const livenessMs = 60_000;
 const ids = ['a', 'b', 'c'];
@@ -12,63 +11,6 @@ const ids = ['a', 'b', 'c'];
 /** While a node leads, each process must append at least this many entries, and raise the counter this often. */
 const appendsMin = 20;
 const countsMin = 1;
-
-/** One member or client in a separate process. `release` is `{ name, folder, env? }`, and the node runs the packages in `folder`. */
-class MixedNode {
-  #child;
-  #exited;
-  appends = 0;
-  counts = 0;
-  hasInstalled = false;
-  look = { committed: 0, round: 0, status: 'starting', votes: false };
-  state;
-
-  constructor(id, release, args, { onAppended, onCounted, onTicked, onProblem }) {
-    this.id = id;
-    this.release = release;
-    const program = join(release.folder, 'upgrade-node.mjs');
-    this.#child = fork(program, [ids.includes(id) ? 'member' : 'client', id, ...args], {
-      cwd: release.folder,
-      env: { ...process.env, ...release.env },
-      execArgv: [],
-    });
-    this.#exited = once(this.#child, 'exit');
-    this.started = new Promise((resolve) => {
-      this.#child.on('message', (message) => {
-        if (message.type === 'started') resolve();
-        if (message.type === 'installed') this.hasInstalled = true;
-        if (message.type === 'ticked') onTicked(message.at);
-        if (message.type === 'look') this.look = message;
-        if (message.type === 'state') this.state = message.state;
-        if (message.type === 'counted') {
-          this.counts += 1;
-          onCounted(message.count);
-        }
-        if (message.type === 'problem')
-          onProblem([this.name, message.problem, message.code, message.reason].filter(Boolean).join(': '));
-        if (message.type !== 'appended') return;
-        this.appends += 1;
-        onAppended(message.id);
-      });
-    });
-  }
-
-  get name() {
-    return `node ${this.id}, which runs ${this.release.name}`;
-  }
-
-  tell(message) {
-    if (this.#child.connected) this.#child.send(message);
-  }
-
-  /** Stops the node cleanly, or kills its process if `isCrash` is true. */
-  async end(isCrash) {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
-    if (isCrash) this.#child.kill('SIGKILL');
-    else this.tell({ type: 'stop' });
-    await this.#exited;
-  }
-}
 
 export class MixedCluster {
   #folder = mkdtempSync(join(tmpdir(), 'paxakos-up-'));
@@ -102,19 +44,16 @@ export class MixedCluster {
   }
 
   async #start(id, release) {
-    const node = new MixedNode(id, release, [join(this.#folder, id), ...this.#busArgs], {
+    const role = ids.includes(id) ? 'member' : 'client';
+    const node = new MixedNode(id, release, [role, id, join(this.#folder, id), ...this.#busArgs], {
+      onStarted: () => node.tell({ type: 'lead', leader: this.#leader }),
       onCounted: (count) => this.#counted.push(count),
       onTicked: (at) => (this.#ticks.has(at) ? this.#problems.add(`the tick ${at} ran twice`) : this.#ticks.add(at)),
       onAppended: (entry) => this.#appended.add(entry),
       onProblem: (problem) => this.#problems.add(problem),
     });
     this.#nodes.set(id, node);
-    let hasStarted = false;
-    void node.started.then(() => {
-      hasStarted = true;
-    });
-    await this.#until(`${node.name} starts`, () => hasStarted);
-    node.tell({ type: 'lead', leader: this.#leader });
+    await this.#until(`${node.name} starts`, () => node.hasStarted);
     return node;
   }
 
@@ -181,6 +120,7 @@ export class MixedCluster {
   /** Ends the load. Resolves to the state that each process sees, the ids of the successful appends, and the values of the counter. */
   async finish() {
     const nodes = [...this.#nodes.values()];
+    this.#leader = undefined;
     for (const node of nodes) {
       node.look = {};
       node.tell({ type: 'lead' });

@@ -17,10 +17,16 @@ const scratch = mkdtempSync(join(tmpdir(), 'paxakos-upgrade-'));
 const commit = process.env.PAXAKOS_UPGRADE_FROM;
 const archives =
   commit === undefined ? releasesWith('packages.tar.br') : [{ name: commit, path: join(scratch, 'packages.tar.br') }];
+/** Bugs that stop a node of a release, and that only later releases fix. */
+const knownFailures = {
+  // A snapshot ends just after the last segment is sealed.
+  e08190f3: /Cannot destructure property 'number' of 'writer\.segments\[dropped\.length\]'/,
+};
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,
   path,
   folder: join(scratch, `${at}`),
+  knownFailure: knownFailures[name],
 }));
 const present = { name: 'the working tree', folder: join(scratch, 'present'), env: { SCHEDULES: 'true' } };
 /** Writes no newer format even if all members read it, so that the way back stays open. */
