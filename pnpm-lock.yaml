@@ -490,6 +490,9 @@ importers:
       '@paxakos/errors':
         specifier: workspace:^
         version: link:../errors
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../requests
       '@paxakos/schedules':
         specifier: workspace:^
         version: link:../schedules
@@ -660,6 +663,9 @@ importers:
       '@paxakos/errors':
         specifier: workspace:^
         version: link:../../errors
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../../requests
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -1180,6 +1186,9 @@ importers:
       '@paxakos/releaser':
         specifier: workspace:^
         version: link:../decorations/releaser
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../requests
       '@paxakos/schedules':
         specifier: workspace:^
         version: link:../schedules
@@ -1238,6 +1247,30 @@ importers:
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  packages/requests:
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../core
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../testing
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       typescript:
         specifier: 7.0.2
         version: 7.0.2

@@ -10,6 +10,7 @@ import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
+import { requestMutants } from './request-mutants.mjs';
 import { restartMutants } from './restart-mutants.mjs';
 import { revocationMutants } from './revocation-mutants.mjs';
 import { scheduleMutants } from './schedule-mutants.mjs';
@@ -25,6 +26,7 @@ export const allMutants = [
   ...restartMutants,
   ...sessionMutants,
   ...formatMutants,
+  ...requestMutants,
   ...delegationMutants,
   ...lockMutants,
   ...revocationMutants,

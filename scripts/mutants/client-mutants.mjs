@@ -44,7 +44,7 @@ const ofCalls = [
       ['P14 an older member gets a tally', '&& this.#readsTallies()', '&& (this.#readsTallies() || true)'],
       ['P14 a client trusts digests for ever', 'this.#tallies + 1', 'this.#tallies'],
       ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
-      ['P14 a tally names no withdrawn request', 'last: this.#last, withdrawn }', 'last: this.#last, withdrawn: [] }'],
+      ['P14 a tally names no withdrawn request', 'last, withdrawn }', 'last, withdrawn: [] }'],
     ],
     ['client', 'tallies'],
   ),
@@ -111,7 +111,7 @@ const ofCalls = [
   ),
   ...mutantsOf(
     `${connection}/request-sender.ts`,
-    [['P14 an idle client keeps its timer', 'this.#cancelTick = isIdle ? undefined : ', 'this.#cancelTick = ']],
+    [['P14 an idle client keeps its timer', 'if (!isIdle) this.#outbox.pollLater();', 'this.#outbox.pollLater();']],
     ['client', 'connect'],
   ),
   ...mutantsOf(

@@ -51,16 +51,6 @@ const ofEffects = [
     ['P14 a removed node changes the members through the leader', "throw new ExiledError('none');", ';'],
   ),
   ...of(
-    'request-table',
-    ['request-table'],
-    ['H54 a delegatee carries out each copy of a request', "if (state.type !== 'missing') return state;", ''],
-    [
-      'H52 a delegatee carries out a request that it has forgotten',
-      'if (id >= this.#forgottenBelow) this.#forgottenBelow = id + 1;',
-      '',
-    ],
-  ),
-  ...of(
     'delegatee',
     ['delegatee'],
     [
@@ -165,7 +155,7 @@ const ofLimits = [
   ...of(
     'delegatee-session',
     ['delegatee-session'],
-    ['H58 any number of requests are in flight', 'if (this.#open.size >= openMax) break;', ''],
+    ['H58 any number of requests are in flight', 'if (this.#outbox.open.size >= openMax) break;', ''],
   ),
   ...of(
     'delegatee',
@@ -188,11 +178,6 @@ const ofLimits = [
     ['P14 a peer uses the session of another one', ' || session.peer.id !== peer.id)', ')'],
   ),
   ...of(
-    'request-table',
-    ['request-table'],
-    ['H58 a delegatee keeps answers for ever', 'at + this.#rememberMs <= now', 'false'],
-  ),
-  ...of(
     'decode-delegation-message',
     ['messages'],
     ['H67 a malformed message of delegation throws', 'if (error instanceof MalformedError) return undefined;', ''],
@@ -203,8 +188,8 @@ const ofLimits = [
     ['delegation'],
     [
       'H58 an idle session with a delegatee keeps its timer',
-      'else this.#cancelTick = this.#tickLater();',
-      'this.#cancelTick = this.#tickLater();',
+      'else this.#outbox.pollLater();',
+      'this.#outbox.pollLater();',
     ],
   ),
   ...of(

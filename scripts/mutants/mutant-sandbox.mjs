@@ -12,7 +12,7 @@ const decorations = [
   ...'catch-up leadership logging metrics'.split(' '),
 ];
 const packages = [
-  ...'core settings errors storage-fs conformance simulator explorer coordination client'.split(' '),
+  ...'core settings errors requests storage-fs conformance simulator explorer coordination client'.split(' '),
   'schedules',
   'transport-tcp',
   'admin',
@@ -23,6 +23,7 @@ const tested = [
   'core',
   'storage-fs',
   'simulator',
+  'requests',
   'decorations/delegation',
   'decorations/leaser',
   'coordination',

@@ -80,13 +80,14 @@ const pluginEntryPoints = [
   '@paxakos/core/plugin-kit',
   '@paxakos/settings',
   '@paxakos/errors',
+  '@paxakos/requests',
 ];
 
 /** The sources that must keep working under the fake timers of a user's test. `platform` gives them the real functions. */
 const isUnderFakeTimers = (path) =>
   isSource(path) &&
   !isIn('platform')(path) &&
-  /^packages\/(core|client|coordination|decorations|schedules|storage-fs|transport-tcp)\//.test(path);
+  /^packages\/(core|client|coordination|decorations|requests|schedules|storage-fs|transport-tcp)\//.test(path);
 
 /** The only file of `paxakos` that may import an optional package. It handles the case that the package is missing. */
 const packageLoader = 'packages/paxakos/src/bus/load-package.ts';

@@ -1,4 +1,5 @@
 import type { Clock, NodeId, NodeInfo, Random } from '@paxakos/core/contracts';
+import { Outbox } from '@paxakos/requests';
 import { type AppendRequest, type ClientMessage, openMax, type QueryRequest, toggled } from '../wire/client-message.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
 import { isTransient } from './is-transient.ts';
@@ -50,16 +51,12 @@ export class RequestSender {
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
   readonly #readsTallies: () => boolean;
-  readonly #open = new Map<number, Transmission>();
-  /** The ids of the open appends, in ascending order. */
-  readonly #appends = new Set<number>();
+  readonly #outbox: Outbox<Transmission>;
   /** The number of open requests that do not wait for a change. */
   #calls = 0;
-  #last: number;
   #ticks = 0;
   /** The number of ticks in a row on which this client has waited for its member, without any call being completed. */
   #stalledTicks = 0;
-  #cancelTick: (() => void) | undefined;
   /** The requests that were withdrawn since the member was last told. */
   #withdrawn: number[] = [];
   /** The digest of the open requests. */
@@ -81,15 +78,21 @@ export class RequestSender {
     this.#choice = choice;
     this.#send = send;
     this.#readsTallies = readsTallies;
-    this.#last = Math.floor(random() * 2 ** 32) * 2 ** 16;
+    this.#outbox = new Outbox({
+      clock,
+      last: Math.floor(random() * 2 ** 32) * 2 ** 16,
+      pollMs: () => tickMs,
+      poll: () => this.#tick(),
+      isRemembered: ({ request }) => request.body.type === 'append',
+    });
   }
 
   get size(): number {
-    return this.#open.size;
+    return this.#outbox.open.size;
   }
 
   get isFull(): boolean {
-    return this.#open.size >= openMax;
+    return this.#outbox.open.size >= openMax;
   }
 
   /** Sends a request. Returns a function that withdraws it. */
@@ -102,7 +105,7 @@ export class RequestSender {
       this.#welcomedAt = this.#clock.now();
       this.#send(current, { type: 'hello' });
     }
-    this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());
+    this.#outbox.pollLater();
     return () => {
       // A full list leads to a probe.
       if (this.#leave(transmission) && this.#withdrawn.length < openMax) this.#withdrawn.push(transmission.id);
@@ -111,7 +114,7 @@ export class RequestSender {
 
   /** Ends the timer, and tells the member about withdrawn requests. Withdraw all requests first. */
   close(): void {
-    this.#cancelTick?.();
+    this.#outbox.cancelPoll();
     if (this.#withdrawn.length > 0) this.#check();
   }
 
@@ -130,14 +133,15 @@ export class RequestSender {
     const choice = this.#choice;
     const wasSearching = choice.isSearching;
     if (message.type === 'welcome') this.#welcomedAt = this.#clock.now();
-    if (choice.hear(sender, message)) for (const transmission of this.#open.values()) this.#transmit(transmission);
+    if (choice.hear(sender, message))
+      for (const transmission of this.#outbox.open.values()) this.#transmit(transmission);
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
     else if (sender === choice.current?.id) this.#onCheckAnswer(message);
     if (!wasSearching && choice.isSearching) this.search();
   }
 
   #onAnswer(sender: NodeId, id: number, answer: Answer): void {
-    const transmission = this.#open.get(id);
+    const transmission = this.#outbox.open.get(id);
     // A former member may still complete a request. Its failures do not count, because the current member may succeed.
     if (transmission === undefined || (answer.type === 'failure' && sender !== this.#choice.current?.id)) return;
     this.#leave(transmission);
@@ -167,36 +171,27 @@ export class RequestSender {
   }
 
   #enter(transmission: Transmission): void {
-    this.#last += 1;
-    transmission.id = this.#last;
-    this.#open.set(this.#last, transmission);
-    this.#digest = toggled(this.#digest, this.#last);
-    if (transmission.request.body.type === 'append') this.#appends.add(this.#last);
+    transmission.id = this.#outbox.add(transmission);
+    this.#digest = toggled(this.#digest, transmission.id);
     if (!transmission.request.isWaiting) this.#calls += 1;
   }
 
   #leave({ id, request }: Transmission): boolean {
-    if (!this.#open.delete(id)) return false;
+    if (!this.#outbox.delete(id)) return false;
     this.#digest = toggled(this.#digest, id);
-    this.#appends.delete(id);
     if (!request.isWaiting) this.#calls -= 1;
     return true;
-  }
-
-  get #floor(): number {
-    const [first = this.#last + 1] = this.#appends;
-    return first;
   }
 
   #transmit(transmission: Transmission): void {
     const { current, stamp } = this.#choice;
     if (current === undefined) return;
     transmission.copies += 1;
-    this.#send(current, { ...transmission.request.body, id: transmission.id, floor: this.#floor, stamp });
+    this.#send(current, { ...transmission.request.body, id: transmission.id, floor: this.#outbox.floor, stamp });
   }
 
   #resend(id: number): void {
-    const transmission = this.#open.get(id);
+    const transmission = this.#outbox.open.get(id);
     if (transmission === undefined || transmission.resendAt > this.#ticks) return;
     transmission.resendAt = this.#ticks + transmission.resendTicks;
     transmission.resendTicks = Math.min(transmission.resendTicks * 2, resendTicksMax);
@@ -205,8 +200,8 @@ export class RequestSender {
 
   #tick(): void {
     const choice = this.#choice;
-    const isIdle = this.#open.size === 0;
-    this.#cancelTick = isIdle ? undefined : this.#clock.after(tickMs, () => this.#tick());
+    const isIdle = this.#outbox.open.size === 0;
+    if (!isIdle) this.#outbox.pollLater();
     this.#ticks += 1;
     choice.onTick(this.#calls > 0);
     const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
@@ -229,19 +224,20 @@ export class RequestSender {
   /** Finds out whether a request or an answer was lost. A probe follows a tally that has failed. */
   #check(): void {
     const { current } = this.#choice;
+    const { floor, last } = this.#outbox;
     const withdrawn = this.#withdrawn;
     // Different sets can have the same digest, so n open requests are listed after n tallies.
-    const isShorter = this.#open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
+    const isShorter = this.#outbox.open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
     const isTally = isShorter && this.#expected === undefined && this.#readsTallies();
     this.#withdrawn = [];
     this.#tallies = isTally ? this.#tallies + 1 : 0;
-    this.#expected = isTally ? { last: this.#last, digest: this.#digest } : undefined;
+    this.#expected = isTally ? { last, digest: this.#digest } : undefined;
     if (current === undefined) return;
     this.#choice.onProbe();
-    if (isTally) return this.#send(current, { type: 'tally', floor: this.#floor, last: this.#last, withdrawn });
+    if (isTally) return this.#send(current, { type: 'tally', floor, last, withdrawn });
     // A test may exceed the limit of a probe.
-    const open = [...this.#open.keys()];
-    const last = open.length > openMax ? (open[openMax - 1] as number) : this.#last;
-    this.#send(current, { type: 'probe', floor: this.#floor, last, open: open.slice(0, openMax) });
+    const open = [...this.#outbox.open.keys()];
+    const listedTo = open.length > openMax ? (open[openMax - 1] as number) : last;
+    this.#send(current, { type: 'probe', floor, last: listedTo, open: open.slice(0, openMax) });
   }
 }

@@ -125,27 +125,23 @@ export class ClientServer {
 
   /** Answers a probe or a tally. */
   #check(client: KnownClient, message: ProbeMessage | TallyMessage): MemberStatement {
-    const { queries, appends } = client;
+    const { running } = client;
     const { last } = message;
     if (message.type === 'tally') {
       for (const id of message.withdrawn) this.#table.withdraw(client, id);
       return { type: 'digest', last, digest: client.digest };
     }
     const wanted = new Set(message.open);
-    for (const requests of [queries, appends])
-      for (const id of requests.keys()) if (id <= last && !wanted.has(id)) this.#table.withdraw(client, id);
-    const missing = message.open.filter(
-      (id) => !queries.has(id) && (!appends.has(id) || appends.get(id)?.answer !== undefined),
-    );
-    return { type: 'status', missing };
+    for (const id of running.keys()) if (id <= last && !wanted.has(id)) this.#table.withdraw(client, id);
+    return { type: 'status', missing: message.open.filter((id) => !running.has(id)) };
   }
 
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
     const { id } = message;
     const isAppend = message.type === 'append';
-    const known = (isAppend ? client.appends : client.queries).get(id);
-    if (known?.answer !== undefined) this.#send(sender.id, { type: 'answer', id, answer: known.answer });
-    if (known !== undefined || (isAppend && id < client.floor)) return;
+    const state = isAppend ? client.appends.look(id) : undefined;
+    if (state?.type === 'answered') this.#send(sender.id, { type: 'answer', id, answer: state.answer });
+    if (client.running.has(id) || (state !== undefined && state.type !== 'missing')) return;
     const age = this.#stamp - message.stamp;
     if (!this.#table.hasRoomFor(sender)) this.#send(sender.id, { type: 'status', missing: [] }, false);
     else if (isAppend && (age < 0 || age > stampMsMax)) this.#send(sender.id, { type: 'status', missing: [id] });
@@ -154,18 +150,16 @@ export class ClientServer {
   }
 
   async #run(sender: Sender, client: KnownClient, message: RequestMessage): Promise<void> {
-    const { id, payload } = message;
-    const requests = message.type === 'append' ? client.appends : client.queries;
-    const request = this.#table.add(client, requests, id, payload.length);
+    const { id } = message;
+    const request = this.#table.begin(client, message);
     const caller = this.#policy.callerOf(sender, request.cancel.signal);
     const running =
       message.type === 'append' ? this.#append(client, message, caller) : this.#queries.run(message, caller);
     const answer = await running.catch(
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
-    if (requests.get(id) !== request) return;
-    this.#table.remember(client, id, request, answer);
-    if (message.type === 'query') this.#table.remove(client, requests, id);
+    if (client.running.get(id) !== request) return;
+    this.#table.end(client, id, answer);
     this.#send(client.id, { type: 'answer', id, answer });
   }
 

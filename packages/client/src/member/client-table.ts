@@ -1,5 +1,6 @@
 import type { Clock, DecorationHost, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
-import { openMax, toggled } from '../wire/client-message.ts';
+import { RequestTable } from '@paxakos/requests';
+import { openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 
 /** The limits of one member: its clients, and the number and the total size of their requests. */
@@ -11,20 +12,22 @@ export const clientIdleMs = 30_000;
 /** The maximum number of clients that have said goodbye within that time. Further ones keep their slots. */
 const goneMax = 131_072;
 
-/** A request that is running, or an append whose answer is remembered. */
-export interface KnownRequest {
+/** The answer to an append that the client has given up. It is never sent. */
+const abandoned: Answer = { type: 'failure', error: { code: 'PAXAKOS_ABORTED', effect: 'unknown', message: '' } };
+
+/** A request that has no answer yet. */
+export interface RunningRequest {
   readonly cancel: AbortController;
-  bytes: number;
-  answer: Answer | undefined;
+  readonly bytes: number;
+  readonly isAppend: boolean;
 }
 
 /** One run of a client's process. */
 export interface KnownClient {
   readonly id: NodeId;
-  readonly queries: Map<number, KnownRequest>;
-  readonly appends: Map<number, KnownRequest>;
-  /** The client no longer waits for any append with a lower id. */
-  floor: number;
+  readonly running: Map<number, RunningRequest>;
+  /** Lets each append run once. A query may run again, so its answer is not kept. */
+  readonly appends: RequestTable<Answer>;
   heardAt: number;
   /** The digest of the requests that have no answer yet. */
   digest: number;
@@ -79,7 +82,7 @@ export class ClientTable {
   /** Returns true if the table has room for another request from this sender. */
   hasRoomFor(sender: Sender): boolean {
     const client = this.#clients.get(keyOf(sender));
-    const fits = client === undefined ? this.size < clientsMax : client.queries.size + client.appends.size < openMax;
+    const fits = client === undefined ? this.size < clientsMax : sizeOf(client) < openMax;
     return fits && this.#requests < requestsMax && this.#bytes < bytesMax;
   }
 
@@ -90,9 +93,9 @@ export class ClientTable {
     if (known === undefined && this.size >= clientsMax) return undefined;
     const client = known ?? {
       id: sender.id,
-      queries: new Map(),
-      appends: new Map(),
-      floor,
+      running: new Map(),
+      // The table drops no answer of its own accord. A full member refuses new requests instead.
+      appends: new RequestTable(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, this.#onForget),
       heardAt: 0,
       digest: 0,
       admission: Promise.resolve(),
@@ -101,50 +104,51 @@ export class ClientTable {
     this.#clients.delete(key);
     this.#clients.set(key, client);
     if (known === undefined) this.#timer.arm();
-    client.floor = Math.max(client.floor, floor);
-    // An append that arrived out of order is removed a little later, with its predecessor.
-    for (const id of client.appends.keys()) {
-      if (id >= client.floor) break;
-      this.remove(client, client.appends, id);
-    }
+    this.#release(client, floor);
     return client;
   }
 
-  add(client: KnownClient, requests: Map<number, KnownRequest>, id: number, bytes: number): KnownRequest {
+  /** Adds a request that is new to the client's table. */
+  begin(client: KnownClient, { id, payload, type }: RequestMessage): RunningRequest {
+    const request = { cancel: new AbortController(), bytes: payload.length, isAppend: type === 'append' };
+    if (request.isAppend) client.appends.take(id, this.#clock.now());
+    client.running.set(id, request);
     client.digest = toggled(client.digest, id);
-    const request = { cancel: new AbortController(), bytes, answer: undefined };
-    requests.set(id, request);
-    this.#requests += 1;
-    this.#bytes += bytes;
+    this.#count(1, request.bytes);
     return request;
   }
 
-  /** Remembers the answer to an append. From now on, the size of the answer counts instead of the size of the entry. */
-  remember(client: KnownClient, id: number, request: KnownRequest, answer: Answer): void {
+  /** Ends a running request. For an append, the size of the answer counts from now on, instead of the size of the entry. */
+  end(client: KnownClient, id: number, answer: Answer): void {
+    const { bytes, isAppend } = client.running.get(id) as RunningRequest;
+    client.running.delete(id);
     client.digest = toggled(client.digest, id);
-    const bytes = answer.type === 'value' ? (answer.value?.length ?? 0) : errorBytes(answer);
-    this.#bytes += bytes - request.bytes;
-    request.bytes = bytes;
-    request.answer = answer;
-  }
-
-  /** Forgets a request. Cancels it unless it has an answer. */
-  remove(client: KnownClient, requests: Map<number, KnownRequest>, id: number): void {
-    const request = requests.get(id);
-    if (request === undefined) return;
-    requests.delete(id);
-    this.#requests -= 1;
-    this.#bytes -= request.bytes;
-    if (request.answer !== undefined) return;
-    client.digest = toggled(client.digest, id);
-    request.cancel.abort();
+    this.#count(-1, bytes);
+    if (!isAppend) return;
+    this.#count(1, bytesOf(answer));
+    client.appends.answer(id, answer, this.#clock.now());
   }
 
   /** Cancels a request for which the client no longer waits. An append stays known, so that a late copy does not run. */
   withdraw(client: KnownClient, id: number): void {
-    this.remove(client, client.queries, id);
-    const append = client.appends.get(id);
-    if (append?.answer === undefined) append?.cancel.abort();
+    const request = client.running.get(id);
+    if (request?.isAppend === false) this.end(client, id, abandoned);
+    request?.cancel.abort();
+  }
+
+  #release(client: KnownClient, floor: number): void {
+    client.appends.release(floor, this.#clock.now(), (id) => {
+      const request = client.running.get(id);
+      this.end(client, id, abandoned);
+      request?.cancel.abort();
+    });
+  }
+
+  readonly #onForget = (answer: Answer): void => this.#count(-1, bytesOf(answer));
+
+  #count(change: 1 | -1, bytes: number): void {
+    this.#requests += change;
+    this.#bytes += change * bytes;
   }
 
   #expire(now: number): void {
@@ -158,14 +162,18 @@ export class ClientTable {
     const client = this.#clients.get(key);
     if (client === undefined) return;
     this.#clients.delete(key);
-    for (const requests of [client.queries, client.appends])
-      for (const id of requests.keys()) this.remove(client, requests, id);
+    this.#release(client, Number.POSITIVE_INFINITY);
+    for (const id of client.running.keys()) this.withdraw(client, id);
   }
 }
 
 const keyOf = ({ id, life }: Sender): string => `${life}/${id}`;
 
-function errorBytes({ error }: Exclude<Answer, { type: 'value' }>): number {
+const sizeOf = ({ appends, running }: KnownClient): number => running.size + appends.size - appends.working;
+
+function bytesOf(answer: Answer): number {
+  if (answer.type === 'value') return answer.value?.length ?? 0;
+  const { error } = answer;
   const parts = [error, ...(error.refusals?.flat() ?? [])];
   return parts.reduce((sum, { data }) => sum + (data?.length ?? 0), error.message.length);
 }

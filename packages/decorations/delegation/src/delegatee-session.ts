@@ -10,6 +10,7 @@ import {
 } from '@paxakos/core/contracts';
 import { errorOfWire, randomId, realTime, type WireError } from '@paxakos/core/plugin-kit';
 import { NoAnswerError } from '@paxakos/errors';
+import { Outbox } from '@paxakos/requests';
 import type { AnswerItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
 import type { Request, RequestResult } from './request.ts';
@@ -65,14 +66,10 @@ export class DelegateeSession {
   /** The id of the session, which the delegatee creates; `undefined` until the session is open. */
   #token: string | undefined;
   #nonce: string;
-  #id = 0;
   readonly #waiting = new Set<Request>();
-  /** The requests in flight, in the order of their ids. */
-  readonly #open = new Map<number, Request>();
+  /** The requests in flight. */
+  readonly #outbox: Outbox<Request>;
   #isFlushing = false;
-  #cancelTick: (() => void) | undefined;
-  /** The time at which the next tick is due. */
-  #tickAt = 0;
   #heardAt: number;
   /** The time at which the current wait for an answer from the peer began; `undefined` if no answer is due. */
   #owesSince: number | undefined;
@@ -84,8 +81,10 @@ export class DelegateeSession {
 
   constructor(parts: DelegateeSessionParts) {
     this.#parts = parts;
+    const { clock, times } = parts;
+    this.#outbox = new Outbox({ clock, last: 0, pollMs: () => times.resendMs(), poll: (lateMs) => this.#tick(lateMs) });
     this.#nonce = randomId(parts.random);
-    this.#heardAt = parts.clock.now();
+    this.#heardAt = clock.now();
   }
 
   /** True if the peer has recently failed to answer. */
@@ -94,7 +93,7 @@ export class DelegateeSession {
   }
 
   get isIdle(): boolean {
-    return this.#waiting.size === 0 && this.#open.size === 0;
+    return this.#waiting.size === 0 && this.#outbox.open.size === 0;
   }
 
   /** Adds a request. All requests of one turn of the event loop are sent together at the end of the turn. */
@@ -102,14 +101,12 @@ export class DelegateeSession {
     this.#waiting.add(request);
     this.#mustHear ||= request.item.isChange;
     this.#flushSoon();
-    this.#cancelTick ??= this.#tickLater();
+    this.#outbox.pollLater();
   }
 
   /** Immediately checks whether another node leads now, so that waiting requests can move to it. */
   reconsider(): void {
-    if (this.#cancelTick === undefined || this.#parts.isStillWanted()) return;
-    this.#cancelTick();
-    this.#tick();
+    if (!this.#parts.isStillWanted()) this.#outbox.pollNow();
   }
 
   /** Cancels a request. `errorOf` returns the error with which the request then fails. */
@@ -123,15 +120,14 @@ export class DelegateeSession {
   /** Drops a request whose appender already has the result. */
   forget(request: Request): void {
     request.phase = 'finished';
-    this.#open.delete(request.id);
+    this.#outbox.delete(request.id);
     this.#waiting.delete(request);
   }
 
   /** Ends every request with an error. */
   close(errorOf: (effect: 'none' | 'unknown') => AppendError): void {
-    this.#cancelTick?.();
-    this.#cancelTick = undefined;
-    for (const request of [...this.#waiting, ...this.#open.values()])
+    this.#outbox.cancelPoll();
+    for (const request of [...this.#waiting, ...this.#outbox.open.values()])
       this.#finish(request, { type: 'failed', error: errorOf(request.id === 0 ? 'none' : 'unknown') });
   }
 
@@ -150,7 +146,7 @@ export class DelegateeSession {
     this.#token = undefined;
     this.#nonce = randomId(this.#parts.random);
     const error = this.#noAnswer('it has restarted or has forgotten this node');
-    for (const request of this.#open.values()) if (!this.#leave(request, error)) this.#doubt(request, error);
+    for (const request of this.#outbox.open.values()) if (!this.#leave(request, error)) this.#doubt(request, error);
     this.#heard();
   }
 
@@ -170,7 +166,7 @@ export class DelegateeSession {
   }
 
   #answer(item: AnswerItem): void {
-    const request = this.#open.get(item.id);
+    const request = this.#outbox.open.get(item.id);
     if (request === undefined) return;
     switch (item.type) {
       case 'committed':
@@ -263,7 +259,7 @@ export class DelegateeSession {
     if (this.#mustHear) return true;
     const now = this.#parts.clock.now();
     if (this.#owesSince === undefined)
-      return this.#wasSilent || (this.#open.size === 0 && now - this.#heardAt > idleMs);
+      return this.#wasSilent || (this.#outbox.open.size === 0 && now - this.#heardAt > idleMs);
     return now - this.#owesSince > this.#parts.times.resendMs() * 2;
   }
 
@@ -271,15 +267,13 @@ export class DelegateeSession {
     const now = this.#parts.clock.now();
     let bytes = 0;
     let items: RequestItem[] = [];
-    const floor = this.#floor;
+    const { floor } = this.#outbox;
     for (const request of this.#waiting) {
-      if (this.#open.size >= openMax) break;
+      if (this.#outbox.open.size >= openMax) break;
       this.#waiting.delete(request);
-      this.#id += 1;
-      request.id = this.#id;
+      request.id = this.#outbox.add(request);
       request.phase = 'sent';
       request.sentAt = now;
-      this.#open.set(request.id, request);
       request.floor = floor;
       const { item } = request;
       item.id = request.id;
@@ -301,13 +295,7 @@ export class DelegateeSession {
     this.#tell({ type: 'hello', nonce: this.#nonce });
   }
 
-  /** The id of the first request without a result. */
-  get #floor(): number {
-    const [floor = this.#id + 1] = this.#open.keys();
-    return floor;
-  }
-
-  #send(items: readonly RequestItem[], floor: number = this.#floor): void {
+  #send(items: readonly RequestItem[], floor: number = this.#outbox.floor): void {
     if (this.#token === undefined) return;
     this.#tell({ type: 'requests', session: this.#token, floor, items });
   }
@@ -317,17 +305,9 @@ export class DelegateeSession {
     this.#parts.channel.send([this.#parts.info()], encodeDelegationMessage(message));
   }
 
-  #tickLater(): () => void {
-    const { clock, times } = this.#parts;
-    const delayMs = times.resendMs();
-    this.#tickAt = clock.now() + delayMs;
-    return clock.after(delayMs, () => this.#tick());
-  }
-
-  #tick(): void {
-    this.#cancelTick = undefined;
+  #tick(lateMs: number): void {
     const now = this.#parts.clock.now();
-    this.#pardon(now - this.#tickAt);
+    this.#pardon(lateMs);
     const owedMs = now - (this.#owesSince ?? now);
     const isSilent = owedMs >= this.#parts.times.answerMs();
     const isUnwanted = !this.#parts.isStillWanted();
@@ -339,7 +319,7 @@ export class DelegateeSession {
     // waiting for the peer.
     const isLeft = isUnwanted && owedMs > this.#parts.times.resendMs() * 2;
     const replaced = isUnwanted ? this.#noAnswer('it no longer leads') : undefined;
-    for (const request of this.#open.values()) {
+    for (const request of this.#outbox.open.values()) {
       const { item, phase } = request;
       if (replaced !== undefined && item.mustLead && this.#leave(request, replaced)) continue;
       if (phase !== 'sent') {
@@ -352,7 +332,7 @@ export class DelegateeSession {
     }
     this.#ask(now);
     if (this.isIdle) this.#owesSince = undefined;
-    else this.#cancelTick = this.#tickLater();
+    else this.#outbox.pollLater();
   }
 
   /**
@@ -362,7 +342,7 @@ export class DelegateeSession {
   #pardon(lateMs: number): void {
     if (lateMs <= 0) return;
     if (this.#owesSince !== undefined) this.#owesSince += lateMs;
-    for (const request of this.#open.values()) request.endsAt += lateMs;
+    for (const request of this.#outbox.open.values()) request.endsAt += lateMs;
   }
 
   #end(request: Request): void {
@@ -379,7 +359,7 @@ export class DelegateeSession {
     this.#cancels = [];
     const items: RequestItem[] = [];
     const resendMs = this.#parts.times.resendMs();
-    for (const { id, item, phase, resends, sentAt } of this.#open.values()) {
+    for (const { id, item, phase, resends, sentAt } of this.#outbox.open.values()) {
       const doublings = item.payload.length < loneBytesMin ? 0 : Math.min(resends, doublingsMax);
       if (phase === 'cancelling') items.push({ type: 'cancel', id });
       else if (phase === 'sent' && now - sentAt >= resendMs * 2 ** doublings) items.push({ type: 'again', id });

@@ -14,10 +14,10 @@ import {
   type Route,
 } from '@paxakos/core/contracts';
 import { isAppendError, randomId, realTime, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { RequestTable } from '@paxakos/requests';
 import type { AppendRouter } from './append-router.ts';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
-import { RequestTable } from './request-table.ts';
 
 /** Limits on how much this node remembers for its peers. */
 const requestsMax = 16_384;

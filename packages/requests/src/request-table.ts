@@ -19,22 +19,27 @@ interface RequestRecord<Answer> {
 }
 
 /**
- * Remembers the requests of one session, so that each one is handled at most once. Copies may arrive at any time and in any order. The
- * table holds at most `requestsMax` requests, and keeps each answer for `rememberMs`. Once it has forgotten a request, it refuses that
- * request, along with any earlier ones that it does not remember.
+ * The receiving end of a link. Remembers the requests of one sender, so that each one is handled at most once. Copies may arrive at any
+ * time and in any order. The table holds at most `requestsMax` requests, and keeps each answer for `rememberMs`. Once it has forgotten a
+ * request, it refuses that request, along with any earlier ones that it does not remember.
  */
 export class RequestTable<Answer> {
   readonly #requestsMax: number;
   readonly #rememberMs: number;
+  readonly #onForget: ((answer: Answer) => void) | undefined;
   readonly #records = new Map<number, RequestRecord<Answer>>();
   /** The id below which requests without a record count as forgotten. */
   #forgottenBelow = 0;
+  /** The id below which the sender needs no answer. */
+  #floor = 0;
   #working = 0;
   #sweptAt = 0;
 
-  constructor(requestsMax: number, rememberMs: number) {
+  /** `onForget` is called once for each answer, when the table no longer holds it. */
+  constructor(requestsMax: number, rememberMs: number, onForget?: (answer: Answer) => void) {
     this.#requestsMax = requestsMax;
     this.#rememberMs = rememberMs;
+    this.#onForget = onForget;
   }
 
   get size(): number {
@@ -80,37 +85,49 @@ export class RequestTable<Answer> {
     this.#working -= 1;
     // The record moves to the end, so that answered records stay sorted by when they were answered.
     this.#records.delete(id);
-    this.#records.set(id, { answer, at: now });
+    if (id < this.#floor) this.#onForget?.(answer);
+    else this.#records.set(id, { answer, at: now });
   }
 
   /**
-   * Forgets the answers below `floor`, because the appender has them. From time to time, also forgets the answers that are older
-   * than `rememberMs`.
+   * Forgets the answers below `floor`, because the sender no longer needs them. Calls `onPassed` for each request in progress that the
+   * floor passes. From time to time, also forgets the answers that are older than `rememberMs`.
    */
-  release(floor: number, now: number): void {
-    const isNews = floor > this.#forgottenBelow;
-    if (isNews) this.#forgottenBelow = floor;
-    else if (now < this.#sweptAt + this.#rememberMs / 4) return;
+  release(floor: number, now: number, onPassed?: (id: number) => void): void {
+    if (floor > this.#floor) this.#raiseFloor(floor, onPassed);
+    if (now < this.#sweptAt + this.#rememberMs / 4) return;
     this.#sweptAt = now;
-    for (const [id, { answer, at }] of this.#records) {
-      if (answer === undefined) continue;
-      if (id < floor) this.#records.delete(id);
-      else if (at + this.#rememberMs <= now) this.#forget(id);
-    }
+    for (const [id, { answer, at }] of this.#records)
+      if (answer !== undefined && at + this.#rememberMs <= now) this.#forget(id, answer);
+  }
+
+  #raiseFloor(floor: number, onPassed: ((id: number) => void) | undefined): void {
+    const from = this.#floor;
+    this.#floor = floor;
+    this.#forgottenBelow = Math.max(this.#forgottenBelow, floor);
+    const pass = (id: number): void => {
+      const record = this.#records.get(id);
+      if (record?.answer !== undefined) this.#forget(id, record.answer);
+      else if (record !== undefined) onPassed?.(id);
+    };
+    // A small step must not cost as much as the table holds, and a large one not as much as it skips.
+    if (floor - from <= this.#records.size) for (let id = from; id < floor; id += 1) pass(id);
+    else for (const id of this.#records.keys()) if (id >= from && id < floor) pass(id);
   }
 
   #makeRoom(): boolean {
     if (this.#records.size < this.#requestsMax) return true;
     for (const [id, { answer }] of this.#records) {
       if (answer === undefined) continue;
-      this.#forget(id);
+      this.#forget(id, answer);
       return true;
     }
     return false;
   }
 
-  #forget(id: number): void {
+  #forget(id: number, answer: Answer): void {
     this.#records.delete(id);
     if (id >= this.#forgottenBelow) this.#forgottenBelow = id + 1;
+    this.#onForget?.(answer);
   }
 }

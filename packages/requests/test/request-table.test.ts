@@ -1,9 +1,14 @@
 // Goal: the table never accepts a request twice, in whatever order copies, cancellations and answers arrive. The size of the table
 // is limited.
 // Method: random calls, whose results are compared with a simple model.
+import { setFlagsFromString } from 'node:v8';
+import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import fc from 'fast-check';
 import { RequestTable } from '../src/request-table.ts';
+
+// The calls of an optimised function are not counted.
+setFlagsFromString('--no-opt');
 
 type Step =
   | { readonly type: 'take' | 'look' | 'refuse' | 'answer' | 'release'; readonly id: number }
@@ -80,7 +85,7 @@ test('RequestTable: never forgets a request in progress, and accepts no new requ
   t.deepEqual(table.take(5, 1_000), { type: 'forgotten' });
 });
 
-test('RequestTable: keeps an answer until the appender has it or rememberMs has elapsed', (t) => {
+test('RequestTable: keeps an answer until the sender has it or rememberMs has elapsed', (t) => {
   const table = new RequestTable<string>(10, 50);
   for (const id of [1, 2, 3]) table.take(id, 0);
   for (const id of [1, 2, 3]) table.answer(id, `done ${id}`, 10);
@@ -91,4 +96,33 @@ test('RequestTable: keeps an answer until the appender has it or rememberMs has 
   t.deepEqual(table.look(2), { type: 'forgotten' });
   t.deepEqual(table.look(4), { type: 'missing' });
   t.is(table.size, 0);
+});
+
+for (const floor of [4, 1_000, Number.POSITIVE_INFINITY])
+  test(`RequestTable: a floor of ${floor} reports each answer and each request in progress that it passes, once`, (t) => {
+    const [forgotten, passed]: [string[], number[]] = [[], []];
+    const table = new RequestTable<string>(10, 50, (answer) => forgotten.push(answer));
+    for (const id of [3, 2, 1, 2_000]) table.take(id, 0);
+    table.answer(1, 'first', 0);
+    for (const each of [2, 3, floor, floor, 3]) table.release(each, 0, (id) => passed.push(id));
+    t.deepEqual([forgotten, passed], [['first'], floor < 2_000 ? [2, 3] : [2, 3, 2_000]]);
+    t.deepEqual(table.look(3), { type: 'working' });
+    table.answer(3, 'late', 0);
+    t.deepEqual([forgotten, table.take(3, 0), table.size], [['first', 'late'], { type: 'forgotten' }, 2]);
+  });
+
+test.serial('RequestTable: a step of the floor costs no more beside 10,000 requests than beside 100', async (t) => {
+  const stepsOf = stepCounter(['/packages/requests/build/src/']);
+  const costs: number[] = [];
+  for (const count of [100, 10_000]) {
+    const table = new RequestTable<string>(count, 50);
+    for (let id = 0; id < count; id += 1) table.refuse(id, 'refused', 0);
+    costs.push(
+      await stepsOf(async () => {
+        for (let floor = 1; floor <= 50; floor += 1) table.release(floor, 0);
+      }),
+    );
+    t.is(table.size, count - 50);
+  }
+  t.true((costs[0] as number) > 0 && (costs[1] as number) <= (costs[0] as number) * 1.5, String(costs));
 });

@@ -1,0 +1,86 @@
+import type { Clock } from '@paxakos/core/contracts';
+
+/** The things that differ between the outboxes of two links. */
+export interface OutboxParts<Request> {
+  readonly clock: Clock;
+  /** The id after which the ids begin. */
+  readonly last: number;
+  /** Returns the time until the next poll, in milliseconds. */
+  pollMs(): number;
+  /** Asks the receiver what has become of the open requests. This process was suspended or busy for `lateMs`. */
+  poll(lateMs: number): void;
+  /**
+   * Returns false if the receiver keeps no answer for this request, so that the floor may pass it.
+   * @defaultValue true for every request
+   */
+  isRemembered?(request: Request): boolean;
+}
+
+/** The sending end of a link. Numbers the requests, holds them until they have a result, and times the polls that find lost ones. */
+export class Outbox<Request> {
+  readonly #parts: OutboxParts<Request>;
+  readonly #open = new Map<number, Request>();
+  #last: number;
+  #floor: number;
+  #cancelPoll: (() => void) | undefined;
+  #pollAt = 0;
+
+  constructor(parts: OutboxParts<Request>) {
+    this.#parts = parts;
+    this.#last = parts.last;
+    this.#floor = parts.last + 1;
+  }
+
+  /** The open requests, in the order of their ids. */
+  get open(): ReadonlyMap<number, Request> {
+    return this.#open;
+  }
+
+  /** The greatest id so far. */
+  get last(): number {
+    return this.#last;
+  }
+
+  /** The sender needs no answer below this id any more. Pass it to `RequestTable.release` at the receiver. */
+  get floor(): number {
+    // The floor passes each id once, so its cost does not depend on the number of open requests.
+    for (; this.#floor <= this.#last; this.#floor += 1) {
+      const request = this.#open.get(this.#floor);
+      if (request !== undefined && this.#parts.isRemembered?.(request) !== false) break;
+    }
+    return this.#floor;
+  }
+
+  /** Opens a request, and returns its id. No id is used twice. */
+  add(request: Request): number {
+    this.#last += 1;
+    this.#open.set(this.#last, request);
+    return this.#last;
+  }
+
+  /** Closes a request. Returns false if it was not open. */
+  delete(id: number): boolean {
+    return this.#open.delete(id);
+  }
+
+  /** Schedules one poll, unless one is scheduled already. */
+  pollLater(): void {
+    if (this.#cancelPoll !== undefined) return;
+    const { clock } = this.#parts;
+    const delayMs = this.#parts.pollMs();
+    this.#pollAt = clock.now() + delayMs;
+    this.#cancelPoll = clock.after(delayMs, () => this.pollNow());
+  }
+
+  /** Makes the scheduled poll at once. Does nothing if there is none. */
+  pollNow(): void {
+    if (this.#cancelPoll === undefined) return;
+    this.cancelPoll();
+    this.#parts.poll(Math.max(0, this.#parts.clock.now() - this.#pollAt));
+  }
+
+  cancelPoll(): void {
+    this.#cancelPoll?.();
+    this.#cancelPoll = undefined;
+  }
+}
