@@ -11,14 +11,8 @@ const strangers = ['client', 'campaigns/strangers'];
 
 const ofCalls = [
   ...mutantsOf(
-    `${member}/client-server.ts`,
-    [
-      [
-        'H54 the append of a client has no ticket',
-        '{ session: ticket, signal: caller.signal }',
-        '{ signal: caller.signal }',
-      ],
-    ],
+    `${member}/client-attempt.ts`,
+    [['H54 the append of a client has no ticket', '{ session: ticket, signal', '{ signal']],
     failover,
   ),
   ...mutantsOf(
@@ -280,4 +274,59 @@ const ofAccess = [
   ),
 ];
 
-export const clientMutants = [...ofCalls, ...ofOutages, ...ofAccess];
+const attempts = ['client', 'attempts'];
+
+const ofAttempts = [
+  ...mutantsOf(
+    `${member}/client-attempt.ts`,
+    [
+      ['H55 a member retries the append of a client', '    return undefined;', '    return 0;'],
+      ['H60 a member encodes the entry of a client again', 'content.isIn(entry)', 'false'],
+      ['P14 the log holds an entry that was not allowed', 'content.isIn(entry)', 'true'],
+      ['H55 a client gives up while a version is not known yet', ' && isTransient(wire)', ''],
+      ['H55 a client leaves its member if the leader is silent', 'error.isRetryable && isTransient', 'isTransient'],
+      ['H55 a client retries a final failure', '!isRetryable || ', ''],
+      ['H51 a member hides the effect of an attempt', '{ ...wire, code }', "{ ...wire, code, effect: 'none' }"],
+    ],
+    attempts,
+  ),
+  ...mutantsOf(
+    `${member}/entry-content.ts`,
+    [
+      ['P13 an infinite number counts as plain', 'Number.isFinite(value)', "typeof value === 'number'"],
+      ['P13 any depth counts as plain', 'depth > depthMax || ', ''],
+      ['P14 bytes that were changed in place count as unchanged', '? new Uint8Array(part) :', '? part :'],
+      ['P14 a moved item counts as unchanged', 'parts.push(endMark);', ''],
+    ],
+    ['client', 'entry-content'],
+  ),
+  ...mutantsOf(
+    `${connection}/request-sender.ts`,
+    [
+      ['H55 a client leaves its member after each change of leader', 'delayMs === undefined', 'true'],
+      ['H58 a withdrawn append is sent again', 'return false;\n    endPause(transmission);', 'return false;'],
+      ['P14 a probe cuts the pause of an append short', 'transmission.cancelPause !== undefined || ', ''],
+    ],
+    attempts,
+  ),
+  ...mutantsOf(
+    `${member}/client-table.ts`,
+    [
+      ['H58 an append below the floor keeps running', '      request?.cancel.abort();\n    });', '    });'],
+      ['H58 a member counts the answers that it has forgotten', ', this.#onForget)', ')'],
+    ],
+    attempts,
+  ),
+  ...mutantsOf(
+    `${member}/arrival-order.ts`,
+    [['H52 the append of a client overtakes an earlier one', '=== undefined) return;', '=== undefined) continue;']],
+    access,
+  ),
+  ...mutantsOf(
+    'packages/decorations/delegation/src/delegated-attempt.ts',
+    [['H55 each attempt of a client counts as its first', '(earlier ?? append).attempts', 'append.attempts']],
+    attempts,
+  ),
+];
+
+export const clientMutants = [...ofCalls, ...ofAttempts, ...ofOutages, ...ofAccess];

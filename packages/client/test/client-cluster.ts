@@ -11,9 +11,16 @@ import {
   type Presence,
   presence,
 } from '@paxakos/coordination';
-import { createNode, type LogEntry, type NodeOptions, type PaxakosEvent } from '@paxakos/core';
+import {
+  createNode,
+  type DecorationHost,
+  defineDecoration,
+  type LogEntry,
+  type NodeOptions,
+  type PaxakosEvent,
+} from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
-import { delegation } from '@paxakos/delegation';
+import { type DelegationOptions, delegation } from '@paxakos/delegation';
 import { ensureLeadership } from '@paxakos/ensure-leadership';
 import { heartbeats } from '@paxakos/heartbeats';
 import { type NodeClock, RunningCluster } from '@paxakos/testing';
@@ -68,6 +75,10 @@ export class ClientCluster extends RunningCluster<State, Apis> {
   readonly #clients = new Map<TestClient, NodeClock>();
   /** Applies to the members that start from now on. */
   clientsOptions: ClientsOptions = {};
+  delegationOptions: DelegationOptions = {};
+  /** Install a layer below `delegation`, and one between `delegation` and `clients`. */
+  installFirst: (host: DecorationHost) => void = () => {};
+  installBelow: (host: DecorationHost) => void = () => {};
 
   constructor(seed = 7, ids = ['a', 'b', 'c']) {
     super({ ids, seed, scribbles: true });
@@ -79,11 +90,13 @@ export class ClientCluster extends RunningCluster<State, Apis> {
     const state = coordinated({ create: () => new Sum(), thaw: (sum: number) => new Sum(sum) });
     const { founders: members, random } = this;
     const builder = createNode({ id, members, state, transport, storage: volatileStorage(), clock, random, ...options })
+      .with(defineDecoration()({ name: 'first', install: (host) => this.installFirst(host) ?? {} }))
       .with(trackLeadership())
       .with(heartbeats())
       .with(autofill())
       .with(ensureLeadership())
-      .with(delegation())
+      .with(delegation(this.delegationOptions))
+      .with(defineDecoration()({ name: 'below', install: (host) => this.installBelow(host) ?? {} }))
       .with(clients(this.clientsOptions))
       .with(locks({ durationMs }))
       .with(elections())

@@ -5,7 +5,7 @@ import type { LogEntry, State, Storage, Transport } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { startNode } from '../src/index.ts';
+import { connect, startNode } from '../src/index.ts';
 
 // Optimised code allocates less, and the moment at which it arrives depends on the machine.
 setFlagsFromString('--no-opt');
@@ -75,7 +75,23 @@ async function startCluster() {
   await clock.pass(5_000);
   const [leader, follower] = [true, false].map((leads) => nodes.find(({ status }) => (status === 'leading') === leads));
   if (leader === undefined || follower === undefined) throw new Error('no node leads');
-  return { clock, leader, follower, stop: () => clock.run(Promise.all(nodes.map((node) => node.stop()))) };
+  const connectClient = () =>
+    connect({
+      id: 'w',
+      members: [{ id: follower.id }],
+      maps: { config: true },
+      transport: countedTransport(network.transport('w')),
+      clock: clock.view(),
+      random: seeded(9),
+      logger: false,
+    });
+  return {
+    clock,
+    leader,
+    follower,
+    connectClient,
+    stop: () => clock.run(Promise.all(nodes.map((node) => node.stop()))),
+  };
 }
 
 type Node = Awaited<ReturnType<typeof startCluster>>['leader'];
@@ -86,14 +102,16 @@ const operations = {
   'locks.using': (node: Node, number: number) => node.locks.using(`lock-${number}`, () => {}),
 };
 
-/** Returns the costs of one operation, summed over the three nodes. */
-async function costsOf(name: keyof typeof operations, at: 'leader' | 'follower', inFlight: number) {
+/** Returns the costs of one operation, summed over all processes. */
+async function costsOf(name: keyof typeof operations, at: 'leader' | 'follower' | 'client', inFlight: number) {
   const cluster = await startCluster();
+  const client = at === 'client' ? await cluster.clock.run(cluster.connectClient()) : undefined;
+  const caller = at === 'client' ? (client as never) : cluster[at];
   let last = 0;
   const run = async (count: number): Promise<void> => {
     const end = last + count;
     const work = async (): Promise<void> => {
-      while (last < end) await operations[name](cluster[at], ++last);
+      while (last < end) await operations[name](caller, ++last);
     };
     await cluster.clock.run(Promise.all(Array.from({ length: inFlight }, work)));
   };
@@ -108,6 +126,7 @@ async function costsOf(name: keyof typeof operations, at: 'leader' | 'follower',
   for (const { beforeGC, afterGC } of profiler.stop().statistics)
     bytes += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize;
   const costs = Object.entries({ ...counts, bytes }).map(([kind, total]) => [kind, total / count] as const);
+  if (client !== undefined) await cluster.clock.run(client.stop());
   await cluster.stop();
   return costs;
 }
@@ -117,6 +136,8 @@ for (const [name, at, inFlight, limits] of [
   ['append', 'leader', 1, { frames: 6, syncs: 3, encodings: 1, bytes: 230_000 }],
   ['append', 'leader', 1_024, { frames: 6 / 1_024, syncs: 3 / 1_024, encodings: 1, bytes: 15_000 }],
   ['append', 'follower', 1_024, { frames: 8 / 1_024, syncs: 3 / 1_024, encodings: 1, bytes: 30_000 }],
+  // One encoding is that of the entry. Each node encodes the outcome that it keeps, and the member the one that it sends.
+  ['append', 'client', 64, { frames: 10 / 64, syncs: 3 / 64, encodings: 5, bytes: 75_000 }],
   ['maps.set', 'follower', 64, { frames: 8 / 64, syncs: 3 / 64, encodings: 9, bytes: 70_000 }],
   ['locks.using', 'follower', 64, { frames: 16 / 64, syncs: 6 / 64, encodings: 1.1, bytes: 36_000 }],
 ] as const)

@@ -21,6 +21,7 @@ import {
 } from '@paxakos/core/contracts';
 import {
   errorOfWire,
+  indefinitely,
   isAppendError,
   OutcomeSlot,
   TicketIssuer,
@@ -39,6 +40,8 @@ import type { MemberBus } from './member-bus.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
 const callMsMax = 30_000;
+/** The pauses between the attempts of an append, until `callMsMax` ends it. */
+const retry = indefinitely();
 /** The maximum length of an entry's id that fits into a request. The members enforce the exact limit. */
 const entryIdLengthMax = 1_024;
 
@@ -190,6 +193,7 @@ export class ClusterConnection implements ClusterLink {
     this.#monitor.onCall();
     const effect = body.type === 'append' ? 'unknown' : 'none';
     let setback: AppendError | undefined;
+    let attempts = 0;
     const ends: (() => void)[] = [];
     return new Promise<Completion>((resolve, reject) => {
       const withdraw = sender.add({
@@ -202,6 +206,10 @@ export class ClusterConnection implements ClusterLink {
         },
         onSetback: ({ error }, member) => {
           setback = errorOfWire(error, member, this.codec) as AppendError;
+          attempts += 1;
+          // A member makes one attempt for an append, but has already retried a query.
+          if (body.type === 'query') return undefined;
+          return retry({ attempts, error: setback, elapsedMs: 0, random: this.random });
         },
       });
       const fail = (error: Error): void => {

@@ -1,8 +1,8 @@
 import type { Clock, NodeId, NodeInfo, Random } from '@paxakos/core/contracts';
 import { Outbox } from '@paxakos/requests';
 import { type AppendRequest, type ClientMessage, openMax, type QueryRequest, toggled } from '../wire/client-message.ts';
+import { isTransient } from '../wire/is-transient.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
-import { isTransient } from './is-transient.ts';
 import type { MemberChoice } from './member-choice.ts';
 
 /** The interval at which a client with open requests checks on its member, in milliseconds. */
@@ -30,8 +30,11 @@ export interface OpenRequest {
   readonly isTest?: boolean;
   /** Called once, with the final answer. `isInDoubt` is true if another copy of the request may have taken effect. */
   onAnswer(answer: Answer, member: NodeId, isInDoubt: boolean): void;
-  /** Called for each failure after which the request is sent again. */
-  onSetback(answer: Extract<Answer, { type: 'failure' }>, member: NodeId): void;
+  /**
+   * Called for each failure after which the request is sent again. Returns the milliseconds after which the same member gets it, or
+   * `undefined` if the client should look for another member.
+   */
+  onSetback(answer: Extract<Answer, { type: 'failure' }>, member: NodeId): number | undefined;
 }
 
 interface Transmission {
@@ -41,6 +44,8 @@ interface Transmission {
   copies: number;
   resendAt: number;
   resendTicks: number;
+  /** Set while the request waits for its next attempt. */
+  cancelPause: (() => void) | undefined;
 }
 
 /** Sends requests to the current member until they are answered. Without open requests, it has no timer and sends nothing. */
@@ -97,7 +102,7 @@ export class RequestSender {
 
   /** Sends a request. Returns a function that withdraws it. */
   add(request: OpenRequest): () => void {
-    const transmission = { request, id: 0, copies: 0, resendAt: 0, resendTicks: 1 };
+    const transmission = { request, id: 0, copies: 0, resendAt: 0, resendTicks: 1, cancelPause: undefined };
     this.#enter(transmission);
     this.#transmit(transmission);
     const { current } = this.#choice;
@@ -150,10 +155,12 @@ export class RequestSender {
       this.#expected.digest = toggled(this.#expected.digest, id);
     if (answer.type === 'failure' && answer.error.effect === 'none') transmission.copies -= 1;
     if (answer.type === 'failure' && isTransient(answer.error)) {
-      // The member remembers this answer, so the next attempt needs a new id. A move or a probe leads to that attempt.
+      // The member remembers this answer, so the next attempt needs a new id.
       this.#enter(transmission);
-      this.#choice.onUnable();
-      transmission.request.onSetback(answer, sender);
+      const delayMs = transmission.request.onSetback(answer, sender);
+      // Without a delay, a move or a probe leads to that attempt.
+      if (delayMs === undefined) this.#choice.onUnable();
+      else transmission.cancelPause = this.#clock.after(delayMs, () => this.#transmit(transmission));
       return;
     }
     if (!transmission.request.isWaiting && transmission.request.isTest !== true) {
@@ -176,8 +183,10 @@ export class RequestSender {
     if (!transmission.request.isWaiting) this.#calls += 1;
   }
 
-  #leave({ id, request }: Transmission): boolean {
+  #leave(transmission: Transmission): boolean {
+    const { id, request } = transmission;
     if (!this.#outbox.delete(id)) return false;
+    endPause(transmission);
     this.#digest = toggled(this.#digest, id);
     if (!request.isWaiting) this.#calls -= 1;
     return true;
@@ -185,6 +194,7 @@ export class RequestSender {
 
   #transmit(transmission: Transmission): void {
     const { current, stamp } = this.#choice;
+    endPause(transmission);
     if (current === undefined) return;
     transmission.copies += 1;
     this.#send(current, { ...transmission.request.body, id: transmission.id, floor: this.#outbox.floor, stamp });
@@ -192,7 +202,8 @@ export class RequestSender {
 
   #resend(id: number): void {
     const transmission = this.#outbox.open.get(id);
-    if (transmission === undefined || transmission.resendAt > this.#ticks) return;
+    if (transmission === undefined || transmission.cancelPause !== undefined || transmission.resendAt > this.#ticks)
+      return;
     transmission.resendAt = this.#ticks + transmission.resendTicks;
     transmission.resendTicks = Math.min(transmission.resendTicks * 2, resendTicksMax);
     this.#transmit(transmission);
@@ -240,4 +251,9 @@ export class RequestSender {
     const listedTo = open.length > openMax ? (open[openMax - 1] as number) : last;
     this.#send(current, { type: 'probe', floor, last: listedTo, open: open.slice(0, openMax) });
   }
+}
+
+function endPause(transmission: Transmission): void {
+  transmission.cancelPause?.();
+  transmission.cancelPause = undefined;
 }

@@ -1,4 +1,3 @@
-import type { ClientCaller } from '@paxakos/coordination';
 import {
   type ClientChannel,
   type DecorationHost,
@@ -10,9 +9,8 @@ import {
   ShutDownError,
   type Status,
 } from '@paxakos/core/contracts';
-import { forwardedEntry, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
 import {
-  type AppendRequest,
   channelName,
   decodeClientMessage,
   type ProbeMessage,
@@ -21,6 +19,7 @@ import {
   wireVersion,
 } from '../wire/client-message.ts';
 import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement } from '../wire/member-message.ts';
+import { attemptFor } from './client-attempt.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { ClientRoll } from './client-roll.ts';
 import { type ClientTable, clientIdleMs, type KnownClient } from './client-table.ts';
@@ -154,7 +153,9 @@ export class ClientServer {
     const request = this.#table.begin(client, message);
     const caller = this.#policy.callerOf(sender, request.cancel.signal);
     const running =
-      message.type === 'append' ? this.#append(client, message, caller) : this.#queries.run(message, caller);
+      message.type === 'append'
+        ? attemptFor(this.#host, this.#policy, client.order, message, caller)
+        : this.#queries.run(message, caller);
     const answer = await running.catch(
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
@@ -170,27 +171,6 @@ export class ClientServer {
       isPaxakosError(error, 'PAXAKOS_STOPPED') ? new ShutDownError('unknown') : error,
       this.#host.codec,
     );
-  }
-
-  async #append(
-    client: KnownClient,
-    { entryId, payload, ticket }: AppendRequest,
-    caller: ClientCaller,
-  ): Promise<Answer> {
-    const { node, codec } = this.#host;
-    const checking = this.#policy.admit(forwardedEntry(entryId, payload, codec), caller);
-    const admission = Promise.allSettled([client.admission, checking]).then(() => {});
-    client.admission = admission;
-    await admission;
-    const commit = await node.append(await checking, { session: ticket, signal: caller.signal });
-    const { round } = commit;
-    try {
-      const outcome = await commit.applied();
-      // Keeps a copy, because some codecs reuse their output buffer.
-      return { type: 'value', round, value: outcome === undefined ? undefined : new Uint8Array(codec.encode(outcome)) };
-    } catch (error) {
-      return { type: 'noOutcome', round, error: wireErrorOf(error, codec) };
-    }
   }
 
   #send(client: NodeId, statement: MemberStatement, hasRoom = true): void {

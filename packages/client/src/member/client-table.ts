@@ -2,6 +2,7 @@ import type { Clock, DecorationHost, DueTimer, NodeId, Sender } from '@paxakos/c
 import { RequestTable } from '@paxakos/requests';
 import { openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
+import { ArrivalOrder } from './arrival-order.ts';
 
 /** The limits of one member: its clients, and the number and the total size of their requests. */
 const clientsMax = 4_096;
@@ -31,8 +32,7 @@ export interface KnownClient {
   heardAt: number;
   /** The digest of the requests that have no answer yet. */
   digest: number;
-  /** Settles once the latest append has been checked. Appends reach the log in the order of their arrival. */
-  admission: Promise<unknown>;
+  readonly order: ArrivalOrder;
 }
 
 /** The clients of a member and their requests. The table limits the memory that clients can take (rule P14). */
@@ -98,7 +98,7 @@ export class ClientTable {
       appends: new RequestTable(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, this.#onForget),
       heardAt: 0,
       digest: 0,
-      admission: Promise.resolve(),
+      order: new ArrivalOrder(),
     };
     client.heardAt = this.#clock.now();
     this.#clients.delete(key);

@@ -95,15 +95,19 @@ test('P11: a copy of an append does not take effect after its client has said go
   t.deepEqual([await cluster.sumAt('a'), cluster.node('a').clients.count], [0, 0]);
 });
 
-test('P13: a member refuses an entry that its codec decodes, but could not store in a snapshot', async (t) => {
-  const cluster = await startedCluster();
-  const { send } = await stranger(cluster, 'w');
-  const append = appendOf(cluster, (await send({ type: 'hello' }))[0]?.stamp);
-  const payload = new TextEncoder().encode('{"type":"add","amount":1e999}');
-  const answers = await send({ ...append, payload } as ClientMessage);
-  t.like(answers, [{ answer: { error: { code: 'PAXAKOS_INVALID', effect: 'none' } } }]);
-  t.is(await cluster.sumAt('a'), 0);
-});
+for (const [what, amount] of Object.entries({
+  'an infinite number': '1e999',
+  'too many levels': `${'['.repeat(600)}${']'.repeat(600)}`,
+}))
+  test(`P13: a member refuses an entry that its codec decodes, but could not store in a snapshot: ${what}`, async (t) => {
+    const cluster = await startedCluster();
+    const { send } = await stranger(cluster, 'w');
+    const append = appendOf(cluster, (await send({ type: 'hello' }))[0]?.stamp);
+    const payload = new TextEncoder().encode(`{"type":"add","amount":${amount}}`);
+    const answers = await send({ ...append, payload } as ClientMessage);
+    t.like(answers, [{ answer: { error: { code: 'PAXAKOS_INVALID', effect: 'none' } } }]);
+    t.is(await cluster.sumAt('a'), 0);
+  });
 
 test('P13: a member refuses an entry of locks if the locks are switched off', async (t) => {
   const cluster = await startedCluster(7, { flags: { locks: false, elections: false } });

@@ -234,7 +234,9 @@ async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: Cli
   const refusals = await refusalsOf(calls as readonly MapCall[], (call) => demandCall(caller, call));
   const allowed = calls.map((call, at): BatchCall => (refusals[at] === undefined ? call : 'refused'));
   if (!refusals.includes(undefined)) throw refusals[0];
-  return { ...entry, bytes: encodeBatch(withOneWish(allowed)) } as BatchEntry;
+  const checked = withOneWish(allowed);
+  if (checked.every((call, at) => call === calls[at])) return entry;
+  return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;
 }
 
 /** A place in the queue delays other writers. A process needs only one, and only for a transaction that changes something. */

@@ -234,6 +234,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * @throws `InvalidError` (`PAXAKOS_INVALID`) or `AppendError` if `node.append` would refuse the entry at once.
    */
   receiveAppend(this: void, append: TravellingAppend): RoutedAppend;
+  /** `node.append` for an entry that another process has encoded. `payload` must decode to it. Only `aroundAppend` encodes it again. */
+  appendEncoded(this: void, entry: E, payload: Uint8Array, options: AppendOptions): Promise<Commit<unknown>>;
   /** Returns the commit of a round in which another node has placed an entry of this node. */
   commitOf(this: void, round: RoundNum): Commit<unknown>;
   /**

@@ -1,7 +1,6 @@
 import { decodeUtf8, isText } from '../bytes/utf8.ts';
 import type { AnyLogEntry, Codec, Entry, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
-import { forwardedEntry } from '../plugin-kit/index.ts';
 import { jsonTextOf } from '../values/encode-json.ts';
 import { jsonCodec } from '../values/json-codec.ts';
 import { applicationEntry, entryIdBytesMax, entryTypeBytesMax, payloadOf, ticketBytesOf, typeOf } from './entry.ts';
@@ -12,32 +11,29 @@ import { applicationEntry, entryIdBytesMax, entryTypeBytesMax, payloadOf, ticket
  * to decode the other fields.
  */
 export class EntryCodec {
-  readonly #codec: Codec;
+  readonly application: Codec;
   readonly #entryBytesMax: number;
   /** The errors that `encode` has passed on from the codec. An append that fails with one of them has proposed nothing. */
   readonly errors: WeakSet<object> = new WeakSet();
 
   constructor(codec: Codec, entryBytesMax: number) {
-    this.#codec = codec;
+    this.application = codec;
     this.#entryBytesMax = entryBytesMax;
   }
 
-  /** Throws an `InvalidError` if the entry is invalid or too large. Codec errors propagate. */
-  encode(value: AnyLogEntry, ticket?: SessionTicket): Entry {
+  #payloadOf(value: AnyLogEntry): Uint8Array | string {
     const { id: _, ...rest } = checked(value);
-    let payload: Uint8Array | string;
     try {
       // The text of the default codec goes straight into the entry, without bytes of its own.
-      payload = this.#codec === jsonCodec ? jsonTextOf(rest) : checkedBytes(this.#codec.encode(rest));
+      return this.application === jsonCodec ? jsonTextOf(rest) : checkedBytes(this.application.encode(rest));
     } catch (error) {
       if (typeof error === 'object' && error !== null) this.errors.add(error);
       throw error;
     }
-    return this.frame(value, payload, ticket);
   }
 
-  /** Returns the entry for a value whose payload is already encoded. Throws an `InvalidError` if the entry is invalid or too large. */
-  frame(value: AnyLogEntry, payload: Uint8Array | string, ticket: SessionTicket | undefined): Entry {
+  /** Throws an `InvalidError` if the entry is invalid or too large. Codec errors propagate. Pass `payload` if it is known already. */
+  encode(value: AnyLogEntry, ticket?: SessionTicket, payload: Uint8Array | string = this.#payloadOf(value)): Entry {
     const { id, type } = checked(value);
     if (!isText(id, entryIdBytesMax)) {
       const remedy = `pass a string of 1 to ${entryIdBytesMax} bytes that no other entry has, such as crypto.randomUUID()`;
@@ -58,18 +54,13 @@ export class EntryCodec {
   decode(entry: Entry, type: string = typeOf(entry)): AnyLogEntry {
     if (entry.kind !== 'application')
       throw new InvalidError('entry.kind', entry.kind, 'only application entries can be decoded');
-    const rest: unknown = this.#codec.decode(payloadOf(entry));
+    const rest: unknown = this.application.decode(payloadOf(entry));
     if (typeof rest !== 'object' || rest === null) throw new InvalidError('codec.decode()', rest, 'return an object');
     // If new keys followed the spread, V8 would create a hidden class for each entry, and `apply` would never be optimised.
     const decoded = { id: '', type: '', ...rest };
     decoded.id = decodeUtf8(entry.id);
     decoded.type = type;
     return checked(decoded);
-  }
-
-  /** Decodes the payload that another process has sent. Throws an `InvalidError` if it is malformed. */
-  decodeForwarded(id: string, payload: Uint8Array): AnyLogEntry {
-    return forwardedEntry(id, payload, this.#codec);
   }
 }
 

@@ -1,7 +1,6 @@
 import { encodeUtf8 } from '../bytes/utf8.ts';
 import type {
   AnyLogEntry,
-  AppendFunction,
   AppendOptions,
   Channel,
   ClientChannel,
@@ -31,6 +30,8 @@ import { AbortedError, InvalidError, StoppedError } from '../contracts/index.ts'
 import { FrozenState } from '../formats/frozen-state.ts';
 import { checkedMs, whenAborted } from '../plugin-kit/index.ts';
 import { sameBytes, supportedAt } from '../protocol/index.ts';
+import { appendOnce } from './append/append-once.ts';
+import type { LayerAppend } from './append/appends.ts';
 import { callHook } from './base/call-hook.ts';
 import { HostDueTimer } from './due-timer.ts';
 import { withMemories } from './early/early-api.ts';
@@ -42,7 +43,7 @@ export interface DecorationLayer extends Pick<DecorationHost, 'aroundAppend' | '
   readonly name: string;
   readonly uses: Readonly<Record<string, unknown>>;
   /** The append function of the layers below. */
-  readonly below: AppendFunction;
+  readonly below: LayerAppend;
   /** The read function of the layers below. */
   readonly read: ReadFunction;
 }
@@ -103,6 +104,10 @@ export class CoreDecorationHost implements DecorationHost {
 
   receiveAppend(append: TravellingAppend): RoutedAppend {
     return this.#core.appends.receive(append);
+  }
+
+  appendEncoded(entry: AnyLogEntry, payload: Uint8Array, options: AppendOptions): Promise<Commit<unknown>> {
+    return appendOnce(this.#layer.below(entry, options, payload), this.#core.applier.sessions, options);
   }
 
   commitOf(round: RoundNum): Commit<unknown> {

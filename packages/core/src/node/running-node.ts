@@ -111,12 +111,7 @@ export class RunningNode implements PaxakosNode {
   }
 
   append(entry: AnyLogEntry, options: AppendOptions = noOptions): Promise<Commit<never>> {
-    const commit = this.#append(entry, options);
-    const session = (options as AppendOptions | null)?.session;
-    const once = session?.keepsOutcome
-      ? appendOnce(commit, this.#core.applier.sessions, session, options.signal)
-      : commit;
-    return once as Promise<Commit<never>>;
+    return appendOnce(this.#append(entry, options), this.#core.applier.sessions, options) as Promise<Commit<never>>;
   }
 
   async read<Result>(fn: StateReader<never, Result>, options: ReadOptions): Promise<Result> {

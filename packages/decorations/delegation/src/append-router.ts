@@ -52,6 +52,11 @@ export class AppendRouter {
     this.#localAttempts += change;
   }
 
+  /** True if the application chooses the destinations. */
+  get hasChooser(): boolean {
+    return this.#choose !== undefined;
+  }
+
   /** True if this node appends every entry itself, without delegation. */
   get isLocal(): boolean {
     const { status } = this.#host.node;

@@ -15,6 +15,7 @@ import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
 import type { AppendRouter, Destination } from './append-router.ts';
 import type { AttemptEnd, AttemptWindow } from './attempt-window.ts';
 import type { RequestResult } from './request.ts';
+import type { TicketFailures } from './ticket-failures.ts';
 
 /** The number of redirections after which an attempt counts as failed. */
 const redirectsMax = 4;
@@ -38,6 +39,8 @@ export interface AttemptSurroundings {
   readonly self: NodeId;
   readonly router: AppendRouter;
   readonly window: AttemptWindow;
+  /** Only a `delegatee` function needs them. */
+  readonly failures: TicketFailures | undefined;
   /** The route to this node's own replica. */
   readonly local: Route;
   /** The limit for the memory of the appends that wait for the window, in bytes. */
@@ -79,7 +82,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     try {
       this.#proceed(this.#choose(append.lastError), false);
     } catch (error) {
-      this.#endLeg('refused');
+      this.#end('refused', error);
       throw error;
     }
   }
@@ -92,12 +95,11 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   drop(): void {
     this.#hasEnded = true;
     this.#leg?.drop();
-    this.#endLeg('committed');
+    this.#end('committed');
   }
 
   onCommit(commit: Commit<unknown>): void {
-    this.#hasEnded = true;
-    this.#endLeg('committed');
+    this.#end('committed');
     this.#listener.onCommit(commit);
   }
 
@@ -129,8 +131,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     const { error } = sequel;
     const mayRepeat = this.#append.ticket !== undefined && this.#cancelError === undefined;
     const isInterrupted = isAppendError(error) && (error.isRetryable || (error.effect === 'unknown' && mayRepeat));
-    this.#hasEnded = true;
-    this.#endLeg(isInterrupted ? 'interrupted' : 'refused');
+    this.#end(isInterrupted ? 'interrupted' : 'refused', error);
     this.#listener.onFailure(error);
   }
 
@@ -152,6 +153,12 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     this.#isLocal = true;
     router.countLocalAttempt(1);
     this.#leg = local.begin(this.#append, this);
+  }
+
+  #end(end: AttemptEnd, error?: unknown): void {
+    this.#hasEnded = true;
+    this.#around.failures?.note(this.#append, isAppendError(error) ? error : undefined);
+    this.#endLeg(end);
   }
 
   #endLeg(end: AttemptEnd): void {
@@ -196,7 +203,12 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
 
   #choose(error: AppendError | undefined): Destination | undefined {
     const append = this.#append;
-    const destination = this.#around.router.next(append.value, append.attempts, error);
+    const earlier = this.#around.failures?.of(append);
+    const destination = this.#around.router.next(
+      append.value,
+      (earlier ?? append).attempts,
+      earlier?.lastError ?? error,
+    );
     return destination !== undefined && this.#around.reaches(destination.peer, append) ? destination : undefined;
   }
 

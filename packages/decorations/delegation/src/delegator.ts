@@ -22,6 +22,7 @@ import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-sessio
 import type { DelegationMessage } from './delegation-message.ts';
 import { changesVersion } from './encode-delegation-message.ts';
 import type { Request, RequestResult } from './request.ts';
+import { TicketFailures } from './ticket-failures.ts';
 
 /** The dependencies of a delegator. */
 export interface DelegatorParts {
@@ -47,6 +48,7 @@ export class Delegator implements Route, AttemptSurroundings {
   readonly router: AppendRouter;
   readonly local: Route;
   readonly window: AttemptWindow;
+  readonly failures: TicketFailures | undefined;
   readonly queuedBytesMax: number;
   /** The number of appends that delegatees are handling, or that are waiting for a delegatee, and the size of their entries. */
   inFlight = 0;
@@ -62,6 +64,7 @@ export class Delegator implements Route, AttemptSurroundings {
     this.router = router;
     this.local = parts.local;
     this.window = new AttemptWindow(host.clock, () => times.answerMs());
+    this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
     const close = (cause?: unknown): void => {
       this.#isOver = true;

@@ -1,30 +1,28 @@
-import type { AppendOptions, Commit, SessionTicket } from '../../contracts/index.ts';
+import type { AppendOptions, Commit } from '../../contracts/index.ts';
 import { AbortedError, isPaxakosError } from '../../contracts/index.ts';
 import { unlessAborted } from '../../plugin-kit/index.ts';
 import type { SessionFilter } from '../apply/session-filter.ts';
 
 /**
- * Resolves to the commit of an append once this node has its outcome. If the node gets the entry in a snapshot, the outcome comes
- * from the snapshot's sessions.
+ * If the ticket keeps the outcome, resolves to the commit of an append only once this node has that outcome. If the node gets the entry in
+ * a snapshot, the outcome comes from the snapshot's sessions.
  */
-export async function appendOnce(
+export function appendOnce(
   append: Promise<Commit<unknown>>,
   sessions: SessionFilter,
-  ticket: SessionTicket,
-  signal: AppendOptions['signal'],
+  options: AppendOptions | null,
 ): Promise<Commit<unknown>> {
-  let isCommitted = false;
-  try {
-    const commit = await append;
-    isCommitted = true;
-    await outcomeOf(commit, signal);
-    return commit;
-  } catch (error) {
-    if (isPaxakosError(error, 'PAXAKOS_INVALID') && !isCommitted) throw error;
-    const first = sessions.commitOf(ticket);
+  if (!options?.session?.keepsOutcome) return append;
+  const { session, signal } = options;
+  const firstOr = (error: unknown): Commit<unknown> => {
+    const first = sessions.commitOf(session);
     if (first === undefined) throw error;
     return first;
-  }
+  };
+  return append.then(
+    (commit) => outcomeOf(commit, signal).then(() => commit, firstOr),
+    (error: unknown) => (isPaxakosError(error, 'PAXAKOS_INVALID') ? append : firstOr(error)),
+  );
 }
 
 /** Waits for the outcome of a commit, until the signal is aborted. */

@@ -18,11 +18,14 @@ import { InvalidError } from '../../contracts/index.ts';
 import { makeEntry, payloadOf } from '../../formats/entry.ts';
 import type { EntryCodec } from '../../formats/entry-codec.ts';
 import { changeOf } from '../../formats/system-entries.ts';
-import { TicketIssuer } from '../../plugin-kit/index.ts';
+import { forwardedEntry, TicketIssuer } from '../../plugin-kit/index.ts';
 import { type ReplicaView, sameBytes } from '../../protocol/index.ts';
 import { AppendCall, type CallSurroundings } from './append-call.ts';
 import { checkedAppendOptions, checkedRounds, noOptions } from './append-options.ts';
 import type { LocalRoute } from './local-route.ts';
+
+/** The append function of a layer. `payload` is the entry's encoding, if the caller has it. A wrapper never passes it on. */
+export type LayerAppend = (...given: [...Parameters<AppendFunction>, payload?: Uint8Array]) => Promise<Commit<unknown>>;
 
 /** The dependencies of a node's appends. */
 export interface AppendsParts {
@@ -92,14 +95,14 @@ export class Appends implements CallSurroundings {
    * Returns the function that appends the application's entries over a route. An entry that cannot be encoded goes straight to `wrappers`,
    * the layers below the route, which may still change it.
    */
-  over(route: Route, wrappers?: AppendFunction): AppendFunction {
+  over(route: Route, wrappers?: AppendFunction): LayerAppend {
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- users may leave the options out
-    return (value, given = noOptions) =>
+    return (value, given = noOptions, payload) =>
       new Promise((resolve) => {
         const options = this.check(value, given);
         let entry: Entry;
         try {
-          entry = this.#parts.codec.encode(value, options.session);
+          entry = this.#parts.codec.encode(value, options.session, payload);
         } catch (error) {
           if (wrappers === undefined) throw error;
           return resolve(wrappers(value, options));
@@ -121,9 +124,9 @@ export class Appends implements CallSurroundings {
     if (this.refusal !== undefined) throw this.refusal('none');
     checkedRounds(rounds);
     const { codec } = this.#parts;
-    const value = kind === 'application' ? codec.decodeForwarded(id, payload) : undefined;
+    const value = kind === 'application' ? forwardedEntry(id, payload, codec.application) : undefined;
     if (value !== undefined) this.#parts.checkType(value.type);
-    const entry = value === undefined ? makeEntry(kind, id, payload) : codec.frame(value, payload, ticket);
+    const entry = value === undefined ? makeEntry(kind, id, payload) : codec.encode(value, ticket, payload);
     if (value === undefined && (ticket !== undefined || changeOf(entry) === undefined))
       throw new InvalidError('entry', undefined, 'run the same release on all nodes', 'is no change of the members');
     // The call is on another node. So the append gets one attempt here, and never leaves again.

@@ -1,0 +1,54 @@
+import type { ClientCaller } from '@paxakos/coordination';
+import type { Commit, DecorationHost, RetryPolicy } from '@paxakos/core/contracts';
+import { forwardedEntry, isAppendError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import type { AppendRequest } from '../wire/client-message.ts';
+import { isTransient } from '../wire/is-transient.ts';
+import type { Answer } from '../wire/member-message.ts';
+import type { ArrivalOrder } from './arrival-order.ts';
+import type { ClientPolicy } from './client-policy.ts';
+import { EntryContent } from './entry-content.ts';
+
+/** Checks the append of a client, and makes one attempt with the client's bytes. The client decides whether to try again. */
+export async function attemptFor(
+  host: DecorationHost,
+  policy: ClientPolicy,
+  order: ArrivalOrder,
+  { entryId, payload, ticket }: AppendRequest,
+  caller: ClientCaller,
+): Promise<Answer> {
+  const { codec } = host;
+  // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
+  const sent = forwardedEntry(entryId, payload.slice(), codec);
+  const content = new EntryContent(sent, payload);
+  const entry = await order.keep(policy.admit(sent, caller));
+  let isRetryable = false;
+  const retry: RetryPolicy = ({ error }) => {
+    isRetryable = error.isRetryable;
+    return undefined;
+  };
+  const options = { session: ticket, signal: caller.signal, retry };
+  const appending = content.isIn(entry)
+    ? host.appendEncoded(entry, payload, options)
+    : host.node.append(entry, options);
+  return appending.then(
+    (commit) => answerOf(commit, host),
+    (error: unknown) => {
+      if (!isRetryable || !isAppendError(error)) throw error;
+      const wire = wireErrorOf(error, codec);
+      // A client goes by the code. With that of an unknown version it would give up, and with that of a silent leader it would move.
+      const code = error.isRetryable && isTransient(wire) ? wire.code : 'PAXAKOS_LOST';
+      return { type: 'failure', error: { ...wire, code } };
+    },
+  );
+}
+
+async function answerOf(commit: Commit<unknown>, { codec }: DecorationHost): Promise<Answer> {
+  const { round } = commit;
+  try {
+    const outcome = await commit.applied();
+    // Keeps a copy, because some codecs reuse their output buffer.
+    return { type: 'value', round, value: outcome === undefined ? undefined : new Uint8Array(codec.encode(outcome)) };
+  } catch (error) {
+    return { type: 'noOutcome', round, error: wireErrorOf(error, codec) };
+  }
+}
