@@ -1186,9 +1186,6 @@ importers:
       '@paxakos/releaser':
         specifier: workspace:^
         version: link:../decorations/releaser
-      '@paxakos/requests':
-        specifier: workspace:^
-        version: link:../requests
       '@paxakos/schedules':
         specifier: workspace:^
         version: link:../schedules

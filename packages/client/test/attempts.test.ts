@@ -52,7 +52,9 @@ for (const [what, authorize] of Object.entries({ 'allows everything': undefined,
       if (type !== undefined) encoded.push(type);
       return jsonCodec.encode(value);
     };
-    const prepare = (cluster: ClientCluster): void => void (cluster.clientsOptions = authorize ? { authorize } : {});
+    const prepare = (cluster: ClientCluster): void => {
+      cluster.clientsOptions = authorize ? { authorize } : {};
+    };
     const { cluster, clock, client, failures } = await failing(prepare, { codec: { ...jsonCodec, encode } });
     await clock.run(client.maps.stock.set('k', 0));
     encoded.length = 0;

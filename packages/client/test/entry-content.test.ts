@@ -4,7 +4,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { EntryContent } from '../src/member/entry-content.ts';
 
-const entryOf = (value: unknown) => ({ id: 'x', type: 'put', value }) as AnyLogEntry & { value: any };
+const entryOf = (value: unknown) => ({ id: 'x', type: 'put', value }) as AnyLogEntry;
 const contentOf = (entry: AnyLogEntry, bytes = 1_000): EntryContent => new EntryContent(entry, new Uint8Array(bytes));
 const nested = (depth: number, wrap: (inner: unknown) => unknown): unknown =>
   depth === 0 ? 0 : wrap(nested(depth - 1, wrap));
@@ -43,18 +43,21 @@ for (const [what, value] of Object.entries({
     t.false(contentOf(entry).isIn(entry));
   });
 
-for (const [what, change] of Object.entries<(value: any) => unknown>({
-  'a nested value': (value) => (value.list[1].a = 2),
-  'a new key': (value) => (value.more = 1),
-  'a removed key': (value) => delete value.list[1].a,
-  'a moved item': (value) => value.list[0].push(value.list.pop()),
-  'a byte': (value) => (value.bytes[1] = 0),
-  'longer bytes': (value) => (value.bytes = Uint8Array.of(1, 2, 3)),
+const sample = () => ({ list: [[] as unknown[], { a: 1 }] as [unknown[], object], bytes: Uint8Array.of(1, 2) });
+
+for (const [what, change] of Object.entries<(value: ReturnType<typeof sample>) => unknown>({
+  'a nested value': ({ list }) => Object.assign(list[1], { a: 2 }),
+  'a new key': (value) => Object.assign(value, { more: 1 }),
+  'a removed key': ({ list }) => Reflect.deleteProperty(list[1], 'a'),
+  'a moved item': ({ list }) => list[0].push(list.pop()),
+  'a byte': ({ bytes }) => bytes.fill(0, 1),
+  'longer bytes': (value) => Object.assign(value, { bytes: Uint8Array.of(1, 2, 3) }),
 }))
   test(`EntryContent: notices ${what}`, (t) => {
-    const entry = entryOf({ list: [[], { a: 1 }], bytes: Uint8Array.of(1, 2) });
+    const value = sample();
+    const entry = entryOf(value);
     const content = contentOf(entry);
     t.true(content.isIn(entry));
-    change(entry.value);
+    change(value);
     t.false(content.isIn(entry));
   });

@@ -72,6 +72,7 @@ function attemptWith(router: AppendRouter, answer: (peer: string) => RequestResu
     },
   };
   const around: AttemptSurroundings = {
+    failures: undefined,
     self: 'c',
     router,
     window: new AttemptWindow(new TestClock().view(), () => 2_000),
