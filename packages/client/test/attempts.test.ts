@@ -141,21 +141,22 @@ for (const effect of ['none', 'unknown'] as const)
   });
 
 test('attempts: the pauses grow, and an abort ends them and names the last failure', async (t) => {
-  const { cluster, clock, client, failures, attempts } = await failing();
-  for (const id of ['a', 'b']) cluster.network.cut('w', id);
+  const { cluster, clock, failures, attempts } = await failing();
+  // Each pause is as long as the policy allows: 10, 20, … 640 ms, and then 1 s.
+  const client = await cluster.connect('v', 'c', { random: () => 0.999_999 });
+  for (const id of ['a', 'b']) cluster.network.cut('v', id);
   failures.push(...Array.from({ length: 10_000 }, () => new PassiveError('none')));
   const abort = new AbortController();
   const appending = client.append(add(1), { signal: abort.signal });
   await clock.pass(10_000);
-  t.true(attempts.length >= 10 && attempts.length <= 35, `${attempts.length} attempts`);
-  const count = attempts.length;
+  t.is(attempts.length, 16);
   abort.abort();
   const error = await clock.failure(appending);
   t.like(error, { code: 'PAXAKOS_ABORTED' });
   t.regex(String(error), /its last attempt failed: on node "c": this node cannot vote/);
   t.is(cluster.clockOf(client).pending, 1, 'only the last check on the member');
   await clock.pass(5_000);
-  t.deepEqual([attempts.length, cluster.clockOf(client).pending], [count, 0]);
+  t.deepEqual([attempts.length, cluster.clockOf(client).pending], [16, 0]);
 });
 
 test('attempts: the delegatee function counts the attempts of a client', async (t) => {
