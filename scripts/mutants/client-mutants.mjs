@@ -35,7 +35,7 @@ const ofCalls = [
     `${connection}/request-sender.ts`,
     [
       ['P14 a client ignores a digest that differs', 'this.#expected.digest === message.digest', 'message.digest >= 0'],
-      ['P14 an older member gets a tally', '&& this.#readsTallies()', '&& (this.#readsTallies() || true)'],
+      ['P14 an older member gets a tally', ' && this.#versionRead() >= tallyVersion', ''],
       ['P14 a client trusts digests for ever', 'this.#tallies + 1', 'this.#tallies'],
       ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
       ['P14 a tally names no withdrawn request', 'last, withdrawn }', 'last, withdrawn: [] }'],
@@ -280,14 +280,19 @@ const ofAttempts = [
   ...mutantsOf(
     `${member}/client-attempt.ts`,
     [
-      ['H55 a member retries the append of a client', '    return undefined;', '    return 0;'],
+      ['H55 a member retries the append of a client', 'context.isStalled ?', 'true ?'],
+      ['H55 a stalled append gets a second copy', 'context.isStalled ?', 'false ?'],
+      ['H55 a member makes one attempt for an older client', '(isAttempt && {', '({'],
       ['H60 a member encodes the entry of a client again', 'content.isIn(entry)', 'false'],
       ['P14 the log holds an entry that was not allowed', 'content.isIn(entry)', 'true'],
-      ['H55 a client gives up while a version is not known yet', ' && isTransient(wire)', ''],
-      ['H55 a client leaves its member if the leader is silent', 'error.isRetryable && isTransient', 'isTransient'],
-      ['H55 a client retries a final failure', '!isRetryable || ', ''],
-      ['H51 a member hides the effect of an attempt', '{ ...wire, code }', "{ ...wire, code, effect: 'none' }"],
+      ['H55 a client retries a final failure', 'if (!isRetryable) throw error;', 'isRetryable = true;'],
+      ['H55 a client retries a final failure after a stall', 'delayMs === undefined && ', ''],
     ],
+    attempts,
+  ),
+  ...mutantsOf(
+    `${connection}/cluster-connection.ts`,
+    [['H55 a client leaves its member if the leader is silent', 'error: asked', 'error: setback']],
     attempts,
   ),
   ...mutantsOf(
@@ -303,7 +308,13 @@ const ofAttempts = [
   ...mutantsOf(
     `${connection}/request-sender.ts`,
     [
-      ['H55 a client leaves its member after each change of leader', 'delayMs === undefined', 'true'],
+      [
+        'H55 a client leaves its member after each change of leader',
+        'if (delayMs === undefined) this',
+        'if (true) this',
+      ],
+      ['H55 a client gives up while a version is not known yet', 'delayMs === undefined && !is', '!is'],
+      ['P16 an older member is asked for one attempt', 'this.#versionRead() >= attemptVersion', 'true'],
       ['H58 a withdrawn append is sent again', 'return false;\n    endPause(transmission);', 'return false;'],
       ['P14 a probe cuts the pause of an append short', 'transmission.cancelPause !== undefined || ', ''],
     ],

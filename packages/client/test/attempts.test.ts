@@ -4,21 +4,26 @@ import { mock } from 'node:test';
 import {
   type AnyLogEntry,
   type AppendError,
-  type Codec,
   DecorationAppendError,
   jsonCodec,
   LostError,
+  type NodeOptions,
   OverloadedError,
   PassiveError,
+  SessionExpiredError,
   UnacceptableError,
   UpgradeError,
 } from '@paxakos/core';
 import test from 'ava';
 import { MemberBus } from '../src/connection/member-bus.ts';
-import { add, ClientCluster, collect } from './client-cluster.ts';
+import { encodeClientMessage } from '../src/wire/client-message.ts';
+import { type AddEntry, add, ClientCluster, collect, startedCluster } from './client-cluster.ts';
 
 /** Starts a cluster that a leads, and a client of c. At c, the attempts of the client fail with the errors in `failures`. */
-async function failing(prepare: (cluster: ClientCluster) => void = () => {}, options: { codec?: Codec } = {}) {
+async function failing(
+  prepare: (cluster: ClientCluster) => void = () => {},
+  options: Pick<NodeOptions<never>, 'codec' | 'formatVersionMax'> = {},
+) {
   const cluster = new ClientCluster();
   const failures: AppendError[] = [];
   const attempts: string[] = [];
@@ -35,7 +40,7 @@ async function failing(prepare: (cluster: ClientCluster) => void = () => {}, opt
   await cluster.startAll(options);
   const { clock } = cluster;
   await clock.run(cluster.node('a').append(add(0)));
-  const client = await cluster.connect('w', 'c', options);
+  const client = await cluster.connect('w', 'c', options.codec ? { codec: options.codec } : {});
   cluster.network.setAll({ delayMs: 1 });
   await clock.run(client.append(add(0)));
   attempts.length = 0;
@@ -116,6 +121,62 @@ for (const [what, errorOf] of Object.entries(setbacks))
     t.deepEqual([await commit.applied(), await cluster.sumAt('b')], [1, 1]);
   });
 
+test.serial('attempts: a member retries the append itself if the client cannot ask it for one attempt', async (t) => {
+  const { cluster, clock, client, failures, attempts } = await failing(undefined, { formatVersionMax: 3 });
+  const send = mock.method(MemberBus.prototype, 'send');
+  t.teardown(() => send.mock.restore());
+  failures.push(lost(), lost());
+  await clock.run(client.append(add(1)));
+  const requests = send.mock.calls.map((call) => call.arguments[1]).filter((message) => 'payload' in message);
+  t.deepEqual(
+    requests.map((request) => encodeClientMessage(request)[0]),
+    [1],
+    'one request, of version 1',
+  );
+  t.deepEqual([attempts, await cluster.sumAt('b')], [['c', 'c', 'c'], 1]);
+});
+
+test('attempts: an entry that waits for a majority keeps its round, and gets no second copy', async (t) => {
+  const cluster = await startedCluster(7, { flags: { heartbeats: false, ensureLeadership: false } });
+  const { clock, network } = cluster;
+  const client = await cluster.connect('w', 'a');
+  const { round } = await clock.run(client.append(add(0)));
+  for (const id of ['b', 'c']) network.cut('w', id);
+  for (const id of ['b', 'c']) network.link(id, 'a').set({ delayMs: 7_000 });
+  const commit = await clock.run(client.append(add(1)));
+  await clock.pass(20_000);
+  t.deepEqual([commit.round, cluster.node('a').round], [round + 1, round + 1]);
+});
+
+test('attempts: an append ends with the last refusal if the version of a member stays unknown', async (t) => {
+  const { cluster, clock, client, failures } = await failing();
+  for (const id of ['a', 'b']) cluster.network.cut('w', id);
+  failures.push(...Array.from({ length: 1_000 }, () => new UpgradeError('add', 2, new Map([['b', undefined]]))));
+  const startedAt = clock.now;
+  t.like(await clock.failure(client.append(add(1))), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
+  t.true(clock.now - startedAt > 29_000);
+});
+
+test('attempts: a final failure after a stall ends the append', async (t) => {
+  let attempts = 0;
+  const { clock, client } = await failing((cluster) => {
+    cluster.installBelow = ({ aroundRoute }) =>
+      aroundRoute((next) => ({
+        begin(append, listener) {
+          if ((append.value as AddEntry | undefined)?.amount !== 1) return next.begin(append, listener);
+          attempts += 1;
+          queueMicrotask(() => {
+            listener.onStall(lost('unknown'));
+            listener.onFailure(new SessionExpiredError());
+          });
+          return { cancel: () => {}, drop: () => {} };
+        },
+      }));
+  });
+  t.like(await clock.failure(client.append(add(1))), { code: 'PAXAKOS_SESSION_EXPIRED' });
+  t.is(attempts, 1);
+});
+
 test('attempts: the client moves at once if its member is overloaded', async (t) => {
   const { clock, client, failures, attempts } = await failing();
   failures.push(new OverloadedError(0));
@@ -142,21 +203,27 @@ for (const effect of ['none', 'unknown'] as const)
 
 test('attempts: the pauses grow, and an abort ends them and names the last failure', async (t) => {
   const { cluster, clock, failures, attempts } = await failing();
-  // Each pause is as long as the policy allows: 10, 20, … 640 ms, and then 1 s.
+  // Each pause is as long as the policy allows.
   const client = await cluster.connect('v', 'c', { random: () => 0.999_999 });
   for (const id of ['a', 'b']) cluster.network.cut('v', id);
   failures.push(...Array.from({ length: 10_000 }, () => new PassiveError('none')));
   const abort = new AbortController();
   const appending = client.append(add(1), { signal: abort.signal });
-  await clock.pass(10_000);
-  t.is(attempts.length, 16);
+  // A request and its answer take 1 ms each.
+  for (const [at, pauseMs] of [10, 20, 40, 80, 160, 320, 640, 1_000, 1_000].entries()) {
+    await clock.until(() => attempts.length === at + 1);
+    const failedAt = clock.now;
+    await clock.until(() => attempts.length === at + 2);
+    t.is(Math.round(clock.now - failedAt), pauseMs + 2);
+  }
+  await clock.pass(10);
   abort.abort();
   const error = await clock.failure(appending);
   t.like(error, { code: 'PAXAKOS_ABORTED' });
   t.regex(String(error), /its last attempt failed: on node "c": this node cannot vote/);
   t.is(cluster.clockOf(client).pending, 1, 'only the last check on the member');
   await clock.pass(5_000);
-  t.deepEqual([attempts.length, cluster.clockOf(client).pending], [16, 0]);
+  t.deepEqual([attempts.length, cluster.clockOf(client).pending], [10, 0]);
 });
 
 test('attempts: the delegatee function counts the attempts of a client', async (t) => {

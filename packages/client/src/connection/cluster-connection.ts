@@ -12,6 +12,7 @@ import {
   DecorationAppendError,
   IdentityError,
   InvalidError,
+  LostError,
   type NodeId,
   NoQuorumError,
   OverloadedError,
@@ -20,8 +21,8 @@ import {
   ShutDownError,
 } from '@paxakos/core/contracts';
 import {
+  backoff,
   errorOfWire,
-  indefinitely,
   isAppendError,
   OutcomeSlot,
   TicketIssuer,
@@ -40,8 +41,8 @@ import type { MemberBus } from './member-bus.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
 const callMsMax = 30_000;
-/** The pauses between the attempts of an append, until `callMsMax` ends it. */
-const retry = indefinitely();
+/** The pauses between the attempts of an append. */
+const retry = backoff({ elapsedMsMax: callMsMax });
 /** The maximum length of an entry's id that fits into a request. The members enforce the exact limit. */
 const entryIdLengthMax = 1_024;
 
@@ -194,6 +195,7 @@ export class ClusterConnection implements ClusterLink {
     const effect = body.type === 'append' ? 'unknown' : 'none';
     let setback: AppendError | undefined;
     let attempts = 0;
+    const startedAt = this.clock.now();
     const ends: (() => void)[] = [];
     return new Promise<Completion>((resolve, reject) => {
       const withdraw = sender.add({
@@ -204,12 +206,13 @@ export class ClusterConnection implements ClusterLink {
           const error = this.#errorOf(answer.error, member);
           reject(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
         },
-        onSetback: ({ error }, member) => {
+        onFailure: ({ error, isRetryable }, member) => {
           setback = errorOfWire(error, member, this.codec) as AppendError;
+          if (isRetryable !== true) return undefined;
           attempts += 1;
-          // A member makes one attempt for an append, but has already retried a query.
-          if (body.type === 'query') return undefined;
-          return retry({ attempts, error: setback, elapsedMs: 0, random: this.random });
+          // As on a member, a route that fails counts as a lost leader.
+          const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
+          return retry({ attempts, error: asked, elapsedMs: this.clock.now() - startedAt, random: this.random });
         },
       });
       const fail = (error: Error): void => {

@@ -178,7 +178,7 @@ export class ClusterMonitor {
       isWaiting: false,
       isTest: true,
       onAnswer,
-      onSetback: () => undefined,
+      onFailure: () => undefined,
     });
   }
 

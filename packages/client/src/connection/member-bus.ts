@@ -13,13 +13,7 @@ import {
 } from '@paxakos/core/contracts';
 import { FormatExchange, formatsChannel, randomId, unknownVersionText } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
-import {
-  type ClientMessage,
-  channelName,
-  encodeClientMessage,
-  tallyVersion,
-  wireVersion,
-} from '../wire/client-message.ts';
+import { type ClientMessage, channelName, encodeClientMessage, wireVersion } from '../wire/client-message.ts';
 import { decodeMemberMessage, type MemberMessage, type TwinStatement } from '../wire/member-message.ts';
 import type { ClientEvents } from './client-events.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
@@ -66,7 +60,7 @@ export class MemberBus {
       random,
       this.choice,
       (member, message) => this.send(member, message),
-      () => (this.formatOf('clients') ?? 1) >= tallyVersion,
+      () => this.formatOf('clients') ?? 1,
     );
     this.#formats = new FormatExchange(clock, (id, bytes) =>
       this.#communicator.send([this.choice.memberOf(id) ?? { id }], {

@@ -1,8 +1,16 @@
 import type { Clock, NodeId, NodeInfo, Random } from '@paxakos/core/contracts';
 import { Outbox } from '@paxakos/requests';
-import { type AppendRequest, type ClientMessage, openMax, type QueryRequest, toggled } from '../wire/client-message.ts';
-import { isTransient } from '../wire/is-transient.ts';
+import {
+  type AppendRequest,
+  attemptVersion,
+  type ClientMessage,
+  openMax,
+  type QueryRequest,
+  tallyVersion,
+  toggled,
+} from '../wire/client-message.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
+import { isTransient } from './is-transient.ts';
 import type { MemberChoice } from './member-choice.ts';
 
 /** The interval at which a client with open requests checks on its member, in milliseconds. */
@@ -21,6 +29,8 @@ const welcomeMs = 5_000;
 /** A client with more open requests than this sends a tally instead of a probe. */
 const listedMax = 32;
 
+type Failure = Extract<Answer, { type: 'failure' }>;
+
 /** A request, and the functions that receive its answers. */
 export interface OpenRequest {
   readonly body: AppendRequest | QueryRequest;
@@ -31,10 +41,10 @@ export interface OpenRequest {
   /** Called once, with the final answer. `isInDoubt` is true if another copy of the request may have taken effect. */
   onAnswer(answer: Answer, member: NodeId, isInDoubt: boolean): void;
   /**
-   * Called for each failure after which the request is sent again. Returns the milliseconds after which the same member gets it, or
-   * `undefined` if the client should look for another member.
+   * Called for each failure. Returns the milliseconds after which the same member gets the request again. Without them, the client looks
+   * for another member, unless the failure is final.
    */
-  onSetback(answer: Extract<Answer, { type: 'failure' }>, member: NodeId): number | undefined;
+  onFailure(failure: Failure, member: NodeId): number | undefined;
 }
 
 interface Transmission {
@@ -55,7 +65,8 @@ export class RequestSender {
   readonly #clock: Clock;
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
-  readonly #readsTallies: () => boolean;
+  /** Returns the highest version of the messages that the current member reads. */
+  readonly #versionRead: () => number;
   readonly #outbox: Outbox<Transmission>;
   /** The number of open requests that do not wait for a change. */
   #calls = 0;
@@ -77,12 +88,12 @@ export class RequestSender {
     random: Random,
     choice: MemberChoice,
     send: (member: NodeInfo, message: ClientMessage) => void,
-    readsTallies: () => boolean,
+    versionRead: () => number,
   ) {
     this.#clock = clock;
     this.#choice = choice;
     this.#send = send;
-    this.#readsTallies = readsTallies;
+    this.#versionRead = versionRead;
     this.#outbox = new Outbox({
       clock,
       last: Math.floor(random() * 2 ** 32) * 2 ** 16,
@@ -154,20 +165,24 @@ export class RequestSender {
     if (this.#expected !== undefined && id <= this.#expected.last)
       this.#expected.digest = toggled(this.#expected.digest, id);
     if (answer.type === 'failure' && answer.error.effect === 'none') transmission.copies -= 1;
-    if (answer.type === 'failure' && isTransient(answer.error)) {
-      // The member remembers this answer, so the next attempt needs a new id.
-      this.#enter(transmission);
-      const delayMs = transmission.request.onSetback(answer, sender);
-      // Without a delay, a move or a probe leads to that attempt.
-      if (delayMs === undefined) this.#choice.onUnable();
-      else transmission.cancelPause = this.#clock.after(delayMs, () => this.#transmit(transmission));
-      return;
-    }
+    if (answer.type === 'failure' && this.#retries(transmission, answer, sender)) return;
     if (!transmission.request.isWaiting && transmission.request.isTest !== true) {
       this.#choice.onCompleted();
       this.#stalledTicks = 0;
     }
     transmission.request.onAnswer(answer, sender, transmission.copies > 0);
+  }
+
+  /** Returns true if another attempt follows this failure. */
+  #retries(transmission: Transmission, failure: Failure, sender: NodeId): boolean {
+    const delayMs = transmission.request.onFailure(failure, sender);
+    if (delayMs === undefined && !isTransient(failure.error)) return false;
+    // The member remembers this answer, so the next attempt needs a new id.
+    this.#enter(transmission);
+    // Without a delay, a move or a probe leads to that attempt.
+    if (delayMs === undefined) this.#choice.onUnable();
+    else transmission.cancelPause = this.#clock.after(delayMs, () => this.#transmit(transmission));
+    return true;
   }
 
   #onCheckAnswer(message: MemberMessage): void {
@@ -197,7 +212,10 @@ export class RequestSender {
     endPause(transmission);
     if (current === undefined) return;
     transmission.copies += 1;
-    this.#send(current, { ...transmission.request.body, id: transmission.id, floor: this.#outbox.floor, stamp });
+    const { id, request } = transmission;
+    const { body } = request;
+    const asked = body.type === 'append' ? { ...body, isAttempt: this.#versionRead() >= attemptVersion } : body;
+    this.#send(current, { ...asked, id, floor: this.#outbox.floor, stamp });
   }
 
   #resend(id: number): void {
@@ -239,7 +257,7 @@ export class RequestSender {
     const withdrawn = this.#withdrawn;
     // Different sets can have the same digest, so n open requests are listed after n tallies.
     const isShorter = this.#outbox.open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
-    const isTally = isShorter && this.#expected === undefined && this.#readsTallies();
+    const isTally = isShorter && this.#expected === undefined && this.#versionRead() >= tallyVersion;
     this.#withdrawn = [];
     this.#tallies = isTally ? this.#tallies + 1 : 0;
     this.#expected = isTally ? { last, digest: this.#digest } : undefined;

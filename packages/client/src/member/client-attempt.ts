@@ -1,19 +1,20 @@
 import type { ClientCaller } from '@paxakos/coordination';
 import type { Commit, DecorationHost, RetryPolicy } from '@paxakos/core/contracts';
-import { forwardedEntry, isAppendError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { backoff, forwardedEntry, wireErrorOf } from '@paxakos/core/plugin-kit';
 import type { AppendRequest } from '../wire/client-message.ts';
-import { isTransient } from '../wire/is-transient.ts';
 import type { Answer } from '../wire/member-message.ts';
 import type { ArrivalOrder } from './arrival-order.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { EntryContent } from './entry-content.ts';
+
+const retryDefault = backoff();
 
 /** Checks the append of a client, and makes one attempt with the client's bytes. The client decides whether to try again. */
 export async function attemptFor(
   host: DecorationHost,
   policy: ClientPolicy,
   order: ArrivalOrder,
-  { entryId, payload, ticket }: AppendRequest,
+  { entryId, payload, ticket, isAttempt }: AppendRequest,
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
@@ -22,22 +23,21 @@ export async function attemptFor(
   const content = new EntryContent(sent, payload);
   const entry = await order.keep(policy.admit(sent, caller));
   let isRetryable = false;
-  const retry: RetryPolicy = ({ error }) => {
-    isRetryable = error.isRetryable;
-    return undefined;
+  const once: RetryPolicy = (context) => {
+    // If a stalled attempt ended, the next one would add a second copy to a cluster that is slow already.
+    const delayMs = context.isStalled ? retryDefault(context) : undefined;
+    isRetryable = delayMs === undefined && context.error.isRetryable;
+    return delayMs;
   };
-  const options = { session: ticket, signal: caller.signal, retry };
+  const options = { session: ticket, signal: caller.signal, ...(isAttempt && { retry: once }) };
   const appending = content.isIn(entry)
     ? host.appendEncoded(entry, payload, options)
     : host.node.append(entry, options);
   return appending.then(
     (commit) => answerOf(commit, host),
     (error: unknown) => {
-      if (!isRetryable || !isAppendError(error)) throw error;
-      const wire = wireErrorOf(error, codec);
-      // A client goes by the code. With that of an unknown version it would give up, and with that of a silent leader it would move.
-      const code = error.isRetryable && isTransient(wire) ? wire.code : 'PAXAKOS_LOST';
-      return { type: 'failure', error: { ...wire, code } };
+      if (!isRetryable) throw error;
+      return { type: 'failure', error: wireErrorOf(error, codec), isRetryable };
     },
   );
 }

@@ -10,9 +10,11 @@ import {
 } from '@paxakos/core/plugin-kit';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 3;
+export const wireVersion = 4;
 /** The version that introduced tallies. */
 export const tallyVersion = 3;
+/** The version that introduced single attempts. */
+export const attemptVersion = 4;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -28,6 +30,8 @@ export interface AppendRequest {
   readonly entryId: string;
   /** The entry without its id, encoded by the application's codec. */
   readonly payload: Uint8Array;
+  /** True if the member should make one attempt. Without it, the member retries, because older clients make no pauses. */
+  readonly isAttempt?: boolean;
 }
 
 export interface QueryRequest {
@@ -91,13 +95,19 @@ export type ClientMessage =
   | RequestMessage;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally'] as const;
-const laterVersions: Partial<Record<ClientMessage['type'], number>> = { goodbye: 2, present: 2, tally: tallyVersion };
+const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally', 'attempt'] as const;
+const laterVersions: Partial<Record<(typeof types)[number], number>> = {
+  goodbye: 2,
+  present: 2,
+  tally: tallyVersion,
+  attempt: attemptVersion,
+};
 
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
-  writer.u8(laterVersions[message.type] ?? 1);
-  writer.u8(types.indexOf(message.type));
+  const type = message.type === 'append' && message.isAttempt === true ? 'attempt' : message.type;
+  writer.u8(laterVersions[type] ?? 1);
+  writer.u8(types.indexOf(type));
   if (message.type === 'hello' || message.type === 'goodbye') return writer.view();
   if (message.type === 'present') {
     writer.longId(message.rival);
@@ -167,9 +177,10 @@ function readMessage(reader: ByteReader): ClientMessage {
     return type === 'probe' ? { type, floor, last, open: ids } : { type, floor, last, withdrawn: ids };
   }
   const head = { floor, id: reader.varint(), stamp: reader.varint() };
-  if (type === 'append')
+  if (type === 'append' || type === 'attempt')
     return {
-      type,
+      type: 'append',
+      isAttempt: type === 'attempt',
       ...head,
       ticket: readTicket(reader),
       entryId: readCodeUnits(reader),

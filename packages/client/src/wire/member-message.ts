@@ -23,7 +23,8 @@ export interface MemberCondition {
 export type Answer =
   | { readonly type: 'value'; readonly round: RoundNum; readonly value: Uint8Array | undefined }
   | { readonly type: 'noOutcome'; readonly round: RoundNum; readonly error: WireError }
-  | { readonly type: 'failure'; readonly error: WireError };
+  /** `isRetryable` is true if a single attempt has failed, and the member itself would make another one. */
+  | { readonly type: 'failure'; readonly error: WireError; readonly isRetryable?: boolean };
 
 /** A failure with the code `PAXAKOS_INVALID` and this `entryType` is a `ForbiddenError`. So it is final for clients of every release. */
 export const forbiddenMark = 'forbidden';
@@ -48,16 +49,17 @@ export type MemberStatement =
 export type MemberMessage = MemberCondition & MemberStatement;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['welcome', 'status', 'value', 'noOutcome', 'failure', 'rollCall', 'twin', 'digest'] as const;
-const laterVersions: Partial<Record<MemberMessage['type'], number>> = { rollCall: 2, twin: 2, digest: 3 };
+const types = ['welcome', 'status', 'value', 'noOutcome', 'failure', 'rollCall', 'twin', 'digest', 'setback'] as const;
+const laterVersions: Partial<Record<(typeof types)[number], number>> = { rollCall: 2, twin: 2, digest: 3, setback: 4 };
 
 export function encodeMemberMessage(message: MemberMessage): Uint8Array {
   const writer = new ByteWriter();
-  writer.u8(laterVersions[message.type] ?? 1);
+  const type = message.type === 'answer' ? typeOf(message.answer) : message.type;
+  writer.u8(laterVersions[type] ?? 1);
   writer.varint(message.applied);
   writer.varint(message.stamp);
   writer.u8(message.isServing ? 1 : 0);
-  writer.u8(types.indexOf(message.type === 'answer' ? message.answer.type : message.type));
+  writer.u8(types.indexOf(type));
   if (message.type === 'welcome') for (const member of message.members) writer.nodeInfo(member);
   else if (message.type === 'status') for (const id of message.missing) writer.varint(id);
   else if (message.type === 'answer') writeAnswer(writer, message.id, message.answer);
@@ -68,6 +70,10 @@ export function encodeMemberMessage(message: MemberMessage): Uint8Array {
     writer.varint(message.since);
   }
   return writer.view();
+}
+
+function typeOf(answer: Answer): Answer['type'] | 'setback' {
+  return answer.type === 'failure' && answer.isRetryable === true ? 'setback' : answer.type;
 }
 
 function writeAnswer(writer: ByteWriter, id: number, answer: Answer): void {
@@ -98,7 +104,8 @@ function readStatement(reader: ByteReader): MemberStatement {
   return { type: 'answer', id: reader.varint(), answer: readAnswer(reader, type) };
 }
 
-function readAnswer(reader: ByteReader, type: Answer['type']): Answer {
+function readAnswer(reader: ByteReader, type: Answer['type'] | 'setback'): Answer {
+  if (type === 'setback') return { type: 'failure', error: readWireError(reader), isRetryable: true };
   if (type === 'failure') return { type, error: readWireError(reader) };
   const round = reader.varint();
   if (type === 'noOutcome') return { type, round, error: readWireError(reader) };

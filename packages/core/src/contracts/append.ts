@@ -24,6 +24,8 @@ export interface RetryContext {
   /** The time since `append` was called, in milliseconds. */
   readonly elapsedMs: number;
   readonly random: () => number;
+  /** Set if the attempt only takes long. A delay then resumes it, without a second copy of the entry. */
+  readonly isStalled?: true;
 }
 
 /**

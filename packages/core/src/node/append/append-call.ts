@@ -165,7 +165,7 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   }
 
   onStall(error: AppendError): number | undefined {
-    return this.#ask(error);
+    return this.#ask(error, { isStalled: true });
   }
 
   onFailure(error: unknown): void {
@@ -228,13 +228,14 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   }
 
   /** Counts a failed attempt, and asks the retry policy for a delay. */
-  #ask(error: AppendError): number | undefined {
+  #ask(error: AppendError, stall?: { readonly isStalled: true }): number | undefined {
     const { clock, random } = this.#around;
     const retry = this.#retry;
+    const elapsedMs = clock.now() - this.#startedAt;
     this.attempts += 1;
     this.lastError = error;
     try {
-      const delayMs = retry({ attempts: this.attempts, error, elapsedMs: clock.now() - this.#startedAt, random });
+      const delayMs = retry({ attempts: this.attempts, error, elapsedMs, random, ...stall });
       if (typeof delayMs === 'number' && delayMs >= 0) return delayMs;
       if (isThenable(delayMs)) delayMs.then(undefined, () => {});
       if (delayMs !== undefined)
