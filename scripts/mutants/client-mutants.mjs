@@ -292,7 +292,10 @@ const ofAttempts = [
   ),
   ...mutantsOf(
     `${connection}/cluster-connection.ts`,
-    [['H55 a client leaves its member if the leader is silent', 'error: asked', 'error: setback']],
+    [
+      ['H55 a client leaves its member if the leader is silent', 'error: asked', 'error: setback'],
+      ['P14 a client moves without a pause at the end of a call', 'isTransient(error) ?', 'false ?'],
+    ],
     attempts,
   ),
   ...mutantsOf(

@@ -157,6 +157,28 @@ test('attempts: an append ends with the last refusal if the version of a member 
   t.true(clock.now - startedAt > 29_000);
 });
 
+test('attempts: if all members fail, the client keeps its pace until the call ends', async (t) => {
+  const { cluster, clock, client } = await failing((each) => {
+    each.installBelow = ({ aroundRoute }) =>
+      aroundRoute((next) => ({
+        begin(append, listener) {
+          if ((append.value as AddEntry | undefined)?.amount === 1) throw lost();
+          return next.begin(append, listener);
+        },
+      }));
+  });
+  const failures = Promise.allSettled(Array.from({ length: 20 }, () => client.append(add(1))));
+  await clock.pass(28_000);
+  let moves = 0;
+  client.on('memberChange', () => {
+    moves += 1;
+  });
+  for (const failure of await clock.run(failures)) t.like(failure, { reason: { code: 'PAXAKOS_NO_QUORUM' } });
+  t.true(moves <= 1, `${moves} moves`);
+  await clock.pass(1_000);
+  t.is(cluster.clockOf(client).pending, 0);
+});
+
 test('attempts: a final failure after a stall ends the append', async (t) => {
   let attempts = 0;
   const { clock, client } = await failing((cluster) => {

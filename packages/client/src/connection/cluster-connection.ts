@@ -37,6 +37,7 @@ import { type Answer, forbiddenMark } from '../wire/member-message.ts';
 import type { ClientEvents } from './client-events.ts';
 import type { ClusterMonitor } from './cluster-monitor.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
+import { isTransient } from './is-transient.ts';
 import type { MemberBus } from './member-bus.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
@@ -212,7 +213,14 @@ export class ClusterConnection implements ClusterLink {
           attempts += 1;
           // As on a member, a route that fails counts as a lost leader.
           const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
-          return retry({ attempts, error: asked, elapsedMs: this.clock.now() - startedAt, random: this.random });
+          const delayMs = retry({
+            attempts,
+            error: asked,
+            elapsedMs: this.clock.now() - startedAt,
+            random: this.random,
+          });
+          // If the time is nearly up, the call waits for its end. Otherwise, it would go from member to member without a pause.
+          return delayMs ?? (isTransient(error) ? callMsMax : undefined);
         },
       });
       const fail = (error: Error): void => {
