@@ -169,8 +169,9 @@ test('guard: streams are limited, leave room for other requests, and free their 
   t.true(watches.every(({ status }) => status === 200));
   t.is((await watch()).status, 429);
   t.is((await ask(node, '/api/status')).status, 200);
+  t.is((await ask(node, '/api/backup')).status, 200);
   for (const { close } of watches) close();
-  t.falsy(await answerWith(node, '/api/backup', (json) => json?.code !== 'PAXAKOS_ADMIN_BUSY'));
+  await answerWith(node, '/api/map/watch?map=none', ({ code }) => code === 'PAXAKOS_ADMIN_NOT_FOUND');
 });
 
 test('guard: the page allows only its own script and style, and no frame', async (t) => {

@@ -51,7 +51,7 @@ export class Endpoint {
       this.#guard.checkSite(request, this.node?.host.node.members.all ?? []);
       const route = this.#routeOf(request, response, path);
       hasToken = this.#guard.admit(request, route.access);
-      this.#count(route.isStream ? 'streams' : hasToken ? 'requests with the token' : `${route.path} requests`, limit);
+      this.#count(route, hasToken, limit);
       limit.allow(bodyMsMax, 'none');
       const body = route.method === 'POST' ? await readBody(request, limit.signal) : {};
       const values = { ...Object.fromEntries(new URLSearchParams(query)), ...body };
@@ -85,10 +85,11 @@ export class Endpoint {
     throw new Refusal('PAXAKOS_ADMIN_METHOD', `${route.path} does not take ${method}`, `use ${route.method}`);
   }
 
-  #count(kind: string, limit: CallLimit): void {
+  #count({ isStream, path, runningMax }: Route, hasToken: boolean, limit: CallLimit): void {
+    const kind = hasToken && !isStream && runningMax === undefined ? 'requests with the token' : `${path} requests`;
     const running = this.#running.get(kind) ?? 0;
-    if (running >= requestsMax) {
-      const problem = `${requestsMax} ${kind} are in progress`;
+    if (running >= (runningMax ?? requestsMax)) {
+      const problem = `${running} ${kind} are in progress`;
       throw new Refusal('PAXAKOS_ADMIN_BUSY', problem, 'try again later, or ask another member', 'none');
     }
     this.#running.set(kind, running + 1);

@@ -7,7 +7,7 @@ import { hostText } from '@paxakos/settings';
 import type { CheckedOptions } from '../admin-options.ts';
 
 /** Further connections are closed at once. */
-const connectionsMax = 512;
+const connectionsMax = 2_048;
 /** The limits for the arrival of a request, in milliseconds. */
 const arrival = { headersTimeout: 10_000, requestTimeout: 30_000, connectionsCheckingInterval: 2_000 };
 /** A connection on which nothing moves for this many milliseconds is closed, unless a route is still working on its answer. */

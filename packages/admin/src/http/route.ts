@@ -26,6 +26,8 @@ export interface Route {
   readonly timeoutMs?: number;
   /** A stream has no time limit by default, and counts towards a limit of its own. */
   readonly isStream?: boolean;
+  /** Gives the route a limit of its own for the requests in progress. */
+  readonly runningMax?: number;
   /** Resolves to the JSON answer, or to nothing if it has used `reply`. */
   answer(call: Call): unknown;
 }
