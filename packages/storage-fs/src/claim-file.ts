@@ -1,9 +1,20 @@
-import { close, fstat, ftruncate, open, write } from 'node:fs';
-import { link, lstat, readdir, readFile, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { type Claimant, decodeClaimant, encodeClaimant } from './claimant.ts';
 import { encodeRelease } from './ended-holder.ts';
+import {
+  close,
+  fstat,
+  ftruncate,
+  isFile,
+  link,
+  lstat,
+  open,
+  readdir,
+  readText,
+  unlink,
+  write,
+  writeFile,
+} from './file-calls.ts';
 import { codeOf, isUnsupported } from './storage-errors.ts';
 
 /** A claim in a directory. */
@@ -25,10 +36,7 @@ export class ClaimFile {
   readonly #path: string;
   readonly #number: bigint;
   readonly #claimant: Claimant;
-  /**
-   * Keeps the inode in use, so that no other file can get its number. This is a plain descriptor, because Node.js closes a `FileHandle`
-   * that is garbage collected.
-   */
+  /** Keeps the inode in use, so that no other file can get its number. */
   readonly #descriptor: number;
 
   private constructor(directory: string, number: bigint, claimant: Claimant, descriptor: number) {
@@ -51,7 +59,7 @@ export class ClaimFile {
         if (!isUnsupported(error)) throw error;
         await writeFile(path, text, { flag: 'wx' });
       });
-      return new ClaimFile(directory, number, self, await promisify(open)(path, 'r+'));
+      return new ClaimFile(directory, number, self, await open(path, 'r+'));
     } catch (error) {
       // Another process has made this claim first, or has won and deleted this process's files.
       if (codeOf(error) === 'EEXIST' || codeOf(error) === 'ENOENT') return undefined;
@@ -73,7 +81,7 @@ export class ClaimFile {
   async isInPlace(): Promise<boolean> {
     try {
       const named = await lstat(this.#path);
-      const own = await promisify(fstat)(this.#descriptor);
+      const own = await fstat(this.#descriptor);
       return named.ino === own.ino && named.dev === own.dev && own.size > 0;
     } catch (error) {
       if (isAbsence(error)) return false;
@@ -87,7 +95,7 @@ export class ClaimFile {
     try {
       isOwn = await this.isInPlace();
     } finally {
-      await promisify(close)(this.#descriptor);
+      await close(this.#descriptor);
     }
     if (isOwn) await unlink(this.#path).catch(ignoreAbsence);
   }
@@ -95,18 +103,18 @@ export class ClaimFile {
   /** Empties the file, which also works if the disk is full. Then tries to note who has released it. */
   async release(): Promise<void> {
     try {
-      await promisify(ftruncate)(this.#descriptor, 0);
+      await ftruncate(this.#descriptor);
       await this.#noteRelease().catch(() => {});
     } catch (error) {
       ignoreAbsence(error);
     } finally {
-      await promisify(close)(this.#descriptor);
+      await close(this.#descriptor);
     }
   }
 
   async #noteRelease(): Promise<void> {
-    const stats = await promisify(fstat)(this.#descriptor, { bigint: true });
-    await promisify(write)(this.#descriptor, encodeRelease(this.#claimant, stats), 0);
+    const stats = await fstat(this.#descriptor);
+    await write(this.#descriptor, [Buffer.from(encodeRelease(this.#claimant, stats))], 0);
   }
 }
 
@@ -130,7 +138,7 @@ async function readClaim(directory: string, number: bigint): Promise<Claim> {
   const path = claimPath(directory, number);
   // A stranger's file can have the name of a claim. Reading a named pipe, for example, would never end.
   const stats = await lstat(path);
-  const text = stats.isFile() && stats.size <= claimBytesMax ? await readFile(path, 'utf8') : '';
+  const text = isFile(stats) && stats.size <= claimBytesMax ? await readText(path) : '';
   return { number, path, text, holder: decodeClaimant(text) };
 }
 

@@ -1,5 +1,5 @@
-import { readFile, readlink, stat, statfs } from 'node:fs/promises';
 import { hostname } from 'node:os';
+import { readlink, readText, stat, statfs } from './file-calls.ts';
 
 /** A process that claims a directory, and its view of this directory. */
 export interface Claimant {
@@ -42,8 +42,8 @@ const localTypes: ReadonlySet<number> = new Set(
 
 /** Describes this process as a claimant of a directory. */
 export async function thisClaimant(directory: string, id: string, hasSocket: boolean): Promise<Claimant> {
-  const { dev, ino } = await stat(directory, { bigint: true });
-  const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '');
+  const { dev, ino } = await stat(directory);
+  const boot = await readText('/proc/sys/kernel/random/boot_id').catch(() => '');
   const type = (await statfs(directory).catch(() => undefined))?.type ?? 0;
   return {
     id,

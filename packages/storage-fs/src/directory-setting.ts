@@ -1,10 +1,10 @@
-import { readdir, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, parse, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core/contracts';
 import { hasInvisible, showText } from '@paxakos/settings';
 import { isAbsence } from './claim-file.ts';
+import { readdir, stat } from './file-calls.ts';
 import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
 import { segmentNumber } from './segment.ts';
 import { snapshotNumber } from './snapshot-file.ts';

@@ -1,6 +1,5 @@
-import type { BigIntStats } from 'node:fs';
-import { lstat } from 'node:fs/promises';
 import type { Claimant } from './claimant.ts';
+import { type FileStats, lstat } from './file-calls.ts';
 
 /** The text of a claim that its holder has released. It has no `id`, so no release of this package takes it for a valid claim. */
 interface Release extends Pick<Claimant, 'boot' | 'inode'> {
@@ -13,11 +12,11 @@ interface Release extends Pick<Claimant, 'boot' | 'inode'> {
  * Identifies a file. A copy can get the inode number of a deleted original, but Linux lets no program set the time of birth. Returns an
  * empty string if the file system does not record that time.
  */
-export function fileIdOf({ dev, ino, birthtimeNs }: BigIntStats): string {
+export function fileIdOf({ dev, ino, birthtimeNs }: FileStats): string {
   return birthtimeNs === 0n ? '' : `${dev}:${ino}:${birthtimeNs}`;
 }
 
-export function encodeRelease({ id, boot, inode }: Claimant, claim: BigIntStats): string {
+export function encodeRelease({ id, boot, inode }: Claimant, claim: FileStats): string {
   return `${JSON.stringify({ released: id, boot, inode, file: fileIdOf(claim) } satisfies Release)}\n`;
 }
 
@@ -25,7 +24,7 @@ export function encodeRelease({ id, boot, inode }: Claimant, claim: BigIntStats)
 export async function releasedHolder(path: string, text: string, self: Claimant): Promise<string | undefined> {
   try {
     const release = JSON.parse(text) as Release;
-    const stats = await lstat(path, { bigint: true });
+    const stats = await lstat(path);
     // A restore that overwrites the file in place sets the time of modification back.
     const isOriginal = isSameFile(release.file, stats) && stats.ctimeNs === stats.mtimeNs;
     return isOriginal && isHere(release, self) && typeof release.released === 'string' ? release.released : undefined;
@@ -36,11 +35,11 @@ export async function releasedHolder(path: string, text: string, self: Claimant)
 
 /** Returns the id of a holder whose socket at `path` refuses connections, if the holder has created this very socket. */
 export async function deadHolder(path: string, holder: Claimant, self: Claimant): Promise<string | undefined> {
-  const stats = await lstat(path, { bigint: true }).catch(() => undefined);
+  const stats = await lstat(path).catch(() => undefined);
   return stats !== undefined && isSameFile(holder.socketFile, stats) && isHere(holder, self) ? holder.id : undefined;
 }
 
-function isSameFile(id: string | undefined, stats: BigIntStats): boolean {
+function isSameFile(id: string | undefined, stats: FileStats): boolean {
   return id !== '' && id === fileIdOf(stats);
 }
 

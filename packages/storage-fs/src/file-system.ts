@@ -8,6 +8,8 @@ export interface OpenFile {
   write(buffers: readonly Uint8Array[], position: number): Promise<number>;
   /** Resolves when the written bytes and the file's length would survive a power cut. */
   sync(): Promise<void>;
+  /** Writes like `write`. If all bytes were written, also syncs, without a turn of the event loop in between. */
+  writeAndSync?(buffers: readonly Uint8Array[], position: number): Promise<number>;
   length(): Promise<number>;
   /** Resolves to false if `path` leads to another file, such as a copy. Without this method, a lock checks only that `path` exists. */
   isAt?(path: string): Promise<boolean>;

@@ -1,7 +1,7 @@
-import { readdir, stat } from 'node:fs/promises';
 import type { StorageError, StorageHolders } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { type ClaimFile, isAbsence } from './claim-file.ts';
+import { readdir, stat } from './file-calls.ts';
 import type { DirectoryLock, OpenFile } from './file-system.ts';
 import type { HolderSocket } from './holder-socket.ts';
 import { storageErrors } from './storage-errors.ts';

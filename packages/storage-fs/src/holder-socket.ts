@@ -1,7 +1,7 @@
-import { lstat, rename, unlink } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { fileIdOf } from './ended-holder.ts';
+import { lstat, rename, unlink } from './file-calls.ts';
 import { codeOf, isUnsupported } from './storage-errors.ts';
 import { withShortPath } from './with-short-path.ts';
 
@@ -53,7 +53,7 @@ export class HolderSocket {
 
   /** Resolves to the `fileIdOf` the socket, or to an empty string. */
   fileId(): Promise<string> {
-    return lstat(join(this.#directory, this.#name), { bigint: true }).then(fileIdOf, () => '');
+    return lstat(join(this.#directory, this.#name)).then(fileIdOf, () => '');
   }
 
   /** Makes this socket the holder's. Deletes the sockets among `names` that dead candidates have left. */

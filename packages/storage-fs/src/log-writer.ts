@@ -8,7 +8,7 @@ import { SegmentPreallocator } from './segment-preallocator.ts';
 import type { Setbacks } from './setbacks.ts';
 import { storageErrors } from './storage-errors.ts';
 import { SyncMark } from './sync-mark.ts';
-import { writeAll } from './write-all.ts';
+import { writeDurably } from './write-all.ts';
 
 /** Records that are written together. All calls to `append` that added records to a group return the same `Promise`. */
 interface Group {
@@ -218,8 +218,7 @@ export class LogWriter {
     const { frame: number, sequence, highestRound } = active.end;
     const identity = { kind, number, sequence, highestRound };
     const { buffers, bytesLength, from, to } = this.#encoder.encode(records, identity, active.seed);
-    await writeAll(this.#file, buffers, active.endOffset);
-    await this.#file.sync();
+    await writeDurably(this.#file, buffers, active.endOffset);
     active.note(bytesLength, records.length, from, to);
     if (kind === frameKinds.seal) active.isSealed = true;
   }

@@ -1,6 +1,6 @@
-import { mkdtemp, open, rm, stat, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { close, fstat, mkdtemp, open, removeTree, stat, symlink } from './file-calls.ts';
 
 /** The path of a socket has at most 103 bytes on macOS, and 107 on Linux. Node.js silently truncates a longer path. */
 const pathBytesMax = 103;
@@ -8,14 +8,14 @@ const pathBytesMax = 103;
 /** Calls `use` with a path to the file `name` in `directory` that is short enough for a socket. The path is valid until `use` settles. */
 export async function withShortPath<T>(directory: string, name: string, use: (path: string) => Promise<T>): Promise<T> {
   if (isShort(join(directory, name))) return await use(join(directory, name));
-  const handle = await open(directory, 'r');
+  const descriptor = await open(directory, 'r');
   try {
     // This way needs no writable temporary directory, which many containers lack.
-    const alias = `/proc/self/fd/${handle.fd}`;
-    const [aliased, real] = await Promise.all([stat(`${alias}/.`).catch(() => undefined), handle.stat()]);
+    const alias = `/proc/self/fd/${descriptor}`;
+    const [aliased, real] = await Promise.all([stat(`${alias}/.`).catch(() => undefined), fstat(descriptor)]);
     if (aliased?.ino === real.ino && aliased.dev === real.dev) return await use(join(alias, name));
   } finally {
-    await handle.close();
+    await close(descriptor);
   }
   const folder = await mkdtemp(join(tmpdir(), 'paxakos-'));
   try {
@@ -25,7 +25,7 @@ export async function withShortPath<T>(directory: string, name: string, use: (pa
     await symlink(directory, join(folder, 'd'));
     return await use(path);
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await removeTree(folder);
   }
 }
 

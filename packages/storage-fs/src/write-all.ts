@@ -1,7 +1,11 @@
 import type { OpenFile } from './file-system.ts';
 
 /** Writes all bytes of the buffers, even if the system accepts only some of them at a time. */
-export async function writeAll(file: OpenFile, buffers: readonly Uint8Array[], position: number): Promise<void> {
+export async function writeAll(
+  file: Pick<OpenFile, 'write'>,
+  buffers: readonly Uint8Array[],
+  position: number,
+): Promise<void> {
   let rest = buffers;
   let at = position;
   for (;;) {
@@ -14,6 +18,14 @@ export async function writeAll(file: OpenFile, buffers: readonly Uint8Array[], p
     at += written;
     rest = without(rest, written);
   }
+}
+
+/** Writes all bytes of the buffers, which must not be empty, and syncs the file. */
+export async function writeDurably(file: OpenFile, buffers: readonly Uint8Array[], position: number): Promise<void> {
+  if (file.writeAndSync !== undefined)
+    return await writeAll({ write: file.writeAndSync.bind(file) }, buffers, position);
+  await writeAll(file, buffers, position);
+  await file.sync();
 }
 
 /** Returns the buffers without their first `count` bytes. */

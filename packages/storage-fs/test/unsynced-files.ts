@@ -8,7 +8,8 @@ import { nodeFileSystem } from '../src/node-file-system.ts';
 export const unsyncedFiles: FileSystem = {
   ...nodeFileSystem,
   lock: async () => ({ check: async () => {}, checkIfDue: () => undefined, release: async () => {} }),
-  open: async (path, how) => Object.assign(await nodeFileSystem.open(path, how), { sync: async () => {} }),
+  open: async (path, how) =>
+    Object.assign(await nodeFileSystem.open(path, how), { sync: async () => {}, writeAndSync: undefined }),
   syncDirectory: async () => {},
   after: () => () => {},
 };

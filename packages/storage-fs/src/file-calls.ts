@@ -1,0 +1,74 @@
+// The functions of `node:fs` that the storage needs, without the wait for libuv's pool. No other module may call `node:fs`.
+import fs, { type BigIntStats } from 'node:fs';
+import { fileThreads } from './file-threads.ts';
+
+/** The facts about a file that a thread passes on. */
+export type FileStats = Pick<BigIntStats, 'dev' | 'ino' | 'mode' | 'size' | 'birthtimeNs' | 'ctimeNs' | 'mtimeNs'>;
+
+/** The maximum number of bytes to read or write in one call. Node.js accepts at most 2^31 - 1. */
+const onceBytesMax = 1_073_741_824;
+/** Inode numbers can exceed 2^53. */
+const exact = { bigint: true };
+
+function pooled<T>(name: keyof typeof fs, ...args: unknown[]): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const end = (error: Error | null, value: T): void => (error ? reject(error) : resolve(value));
+    (fs[name] as (...all: unknown[]) => void)(...args, end);
+  });
+}
+
+function withDescriptor<T>(name: keyof typeof fs, ...args: unknown[]): Promise<T> {
+  return fileThreads.run({ name, args }, () => pooled(name, ...args));
+}
+
+function withPath<T>(name: keyof typeof fs.promises, ...args: unknown[]): Promise<T> {
+  return fileThreads.run({ name, args }, () => (fs.promises[name] as (...all: unknown[]) => Promise<T>)(...args));
+}
+
+export const link = (from: string, to: string): Promise<void> => withPath('link', from, to);
+export const lstat = (path: string): Promise<FileStats> => withPath('lstat', path, exact);
+export const mkdir = (path: string): Promise<void> => withPath('mkdir', path);
+export const mkdtemp = (prefix: string): Promise<string> => withPath('mkdtemp', prefix);
+export const readdir = (path: string): Promise<string[]> => withPath('readdir', path);
+export const readText = (path: string): Promise<string> => withPath('readFile', path, 'utf8');
+export const readlink = (path: string): Promise<string> => withPath('readlink', path);
+export const removeTree = (path: string): Promise<void> => withPath('rm', path, { recursive: true, force: true });
+export const rename = (from: string, to: string): Promise<void> => withPath('rename', from, to);
+export const stat = (path: string): Promise<FileStats> => withPath('stat', path, exact);
+export const statfs = (path: string): Promise<{ readonly type: number }> => withPath('statfs', path);
+export const symlink = (target: string, path: string): Promise<void> => withPath('symlink', target, path);
+export const unlink = (path: string): Promise<void> => withPath('unlink', path);
+export const writeFile = (path: string, text: string, options?: { readonly flag: string }): Promise<void> =>
+  withPath('writeFile', path, text, options);
+
+export const open = (path: string, flags: string): Promise<number> => withDescriptor('open', path, flags, 0o600);
+export const close = (descriptor: number): Promise<void> => withDescriptor('close', descriptor);
+export const fdatasync = (descriptor: number): Promise<void> => withDescriptor('fdatasync', descriptor);
+export const fstat = (descriptor: number): Promise<FileStats> => withDescriptor('fstat', descriptor, exact);
+export const fsync = (descriptor: number): Promise<void> => withDescriptor('fsync', descriptor);
+export const ftruncate = (descriptor: number): Promise<void> => withDescriptor('ftruncate', descriptor, 0);
+
+export const isFile = ({ mode }: FileStats): boolean => (Number(mode) & fs.constants.S_IFMT) === fs.constants.S_IFREG;
+
+export function read(descriptor: number, target: Uint8Array, position: number): Promise<number> {
+  return fileThreads.run({ name: 'read', args: [descriptor, position], target }, () =>
+    pooled('read', descriptor, target, 0, Math.min(target.length, onceBytesMax), position),
+  );
+}
+
+/** Resolves to the number of written bytes. With `syncs`, also syncs the file if these are all bytes. */
+export function write(
+  descriptor: number,
+  source: readonly Uint8Array[],
+  position: number,
+  syncs = false,
+): Promise<number> {
+  return fileThreads.run({ name: 'write', args: [descriptor, position], source, syncs }, async () => {
+    const length = source.reduce((sum, buffer) => sum + buffer.length, 0);
+    const written = await (source.length === 1
+      ? pooled<number>('write', descriptor, source[0], 0, Math.min(length, onceBytesMax), position)
+      : pooled<number>('writev', descriptor, source, position));
+    if (syncs && written === length) await fdatasync(descriptor);
+    return written;
+  });
+}

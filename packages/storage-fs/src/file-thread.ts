@@ -1,0 +1,122 @@
+import { Worker } from 'node:worker_threads';
+
+/** A call of the synchronous variant of a function of `node:fs`. */
+export interface FileCall {
+  readonly name: string;
+  /** With `source` or `target`: the descriptor and the position. */
+  readonly args: readonly unknown[];
+  /** The bytes to write. */
+  readonly source?: readonly Uint8Array[];
+  /** Syncs the file if all of `source` was written. */
+  readonly syncs?: boolean;
+  /** The place for the bytes to read. */
+  readonly target?: Uint8Array;
+}
+
+interface Reply {
+  readonly value?: unknown;
+  readonly error?: { readonly message: string };
+}
+
+/** The size of the memory that a thread shares with its owner. A longer read or write is cut short, as the system may also do. */
+const sharedBytes = 2_097_152;
+
+/** This is text, because bundlers lose a second file, and because minifiers and coverage tools rewrite a function. */
+const program = `
+const fs = require('node:fs');
+const { parentPort, workerData } = require('node:worker_threads');
+const shared = new Uint8Array(workerData);
+const run = ({ name, args, length, syncs }) => {
+  const call = fs[name + 'Sync'];
+  const value = length === undefined ? call(...args) : call(args[0], shared, 0, length, args[1]);
+  if (syncs && value === length) fs.fdatasyncSync(args[0]);
+  if (!name.includes('stat')) return value;
+  const { dev, ino, mode, size, birthtimeNs, ctimeNs, mtimeNs, type } = value;
+  return { dev, ino, mode, size, birthtimeNs, ctimeNs, mtimeNs, type };
+};
+parentPort.on('message', (call) => {
+  try {
+    parentPort.postMessage({ value: run(call) });
+  } catch (error) {
+    parentPort.postMessage({ error: { ...error, message: error.message } });
+  }
+});
+parentPort.postMessage({});
+`;
+
+/** A thread that makes one call to the file system at a time. It keeps the process alive only during its start and during a call. */
+export class FileThread {
+  readonly #shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
+  readonly #worker: Worker;
+  #settle: ((reply: Reply) => void) | undefined;
+  #hasEnded = false;
+
+  private constructor() {
+    this.#worker = new Worker(program, {
+      eval: true,
+      workerData: this.#shared.buffer,
+      // The loaders and agents of the application must not run here.
+      execArgv: [],
+      env: {},
+      stdout: true,
+      stderr: true,
+      // A file must stay open when the thread that opened it ends.
+      trackUnmanagedFds: false,
+    });
+    let message = 'the thread for files has ended';
+    this.#worker.on('message', (reply: Reply) => this.#settle?.(reply));
+    this.#worker.on('error', (error) => {
+      message = String(error);
+    });
+    this.#worker.on('exit', () => {
+      this.#hasEnded = true;
+      this.#settle?.({ error: { message } });
+    });
+  }
+
+  static async start(): Promise<FileThread> {
+    const thread = new FileThread();
+    await thread.#reply();
+    return thread;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  async run({ name, args, source, syncs, target }: FileCall): Promise<unknown> {
+    const wanted = source === undefined ? target?.length : this.#share(source);
+    const length = wanted === undefined ? undefined : Math.min(wanted, sharedBytes);
+    this.#worker.postMessage({ name, args, length, syncs: syncs === true && length === wanted });
+    const value = await this.#reply();
+    target?.set(this.#shared.subarray(0, value as number));
+    return value;
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    void this.#worker.terminate();
+  }
+
+  /** Copies as many bytes as fit into the shared memory. Returns the length of all buffers. */
+  #share(buffers: readonly Uint8Array[]): number {
+    let at = 0;
+    for (const buffer of buffers) {
+      if (at < sharedBytes) this.#shared.set(buffer.subarray(0, sharedBytes - at), at);
+      at += buffer.length;
+    }
+    return at;
+  }
+
+  #reply(): Promise<unknown> {
+    this.#worker.ref();
+    return new Promise((resolve, reject) => {
+      this.#settle = ({ value, error }) => {
+        this.#settle = undefined;
+        this.#worker.unref();
+        if (error === undefined) resolve(value);
+        else reject(Object.assign(new Error(error.message), error));
+      };
+    });
+  }
+}

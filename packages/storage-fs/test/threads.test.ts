@@ -1,0 +1,133 @@
+// Goal: the storage never waits for libuv's pool, and still works if it has no thread. Method: block the pool or a thread with reads from
+// a named pipe, and replace `Worker`. The tests are serial, because both affect the whole process.
+import { once } from 'node:events';
+import { closeSync, fstatSync, readdirSync, writeSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import threads, { type Worker } from 'node:worker_threads';
+import { realTime } from '@paxakos/core/plugin-kit';
+import test, { type ExecutionContext } from 'ava';
+import { read } from '../src/file-calls.ts';
+import { FileThreads } from '../src/file-threads.ts';
+import { fsStorage } from '../src/index.ts';
+import { nodeFileSystem } from '../src/node-file-system.ts';
+import { writeDurably } from '../src/write-all.ts';
+import { fillPool, openPipe } from './full-pool.ts';
+import { bytesOf, numberOf, openedLog, snapshotOf } from './model.ts';
+import { temporaryDirectory } from './temporary-directory.ts';
+import { withFaults } from './with-faults.ts';
+
+/** Opens a log, fills several segments, saves a snapshot, and opens the log again. Returns the numbers of the records after the snapshot. */
+async function wholeLife(directory: string): Promise<number[]> {
+  const first = fsStorage({ directory, segmentBytes: 65_536 });
+  await first.open();
+  for (const number of [1, 2, 3, 4, 5]) {
+    const parts = [bytesOf(number, number === 4 ? 5_000_000 : 40_000)];
+    await first.append([{ parts, rounds: { from: number, to: number } }]);
+    if (number === 2) await first.saveSnapshot(snapshotOf(2, bytesOf(2, 100_000)));
+  }
+  await first.close();
+  const second = fsStorage({ directory, segmentBytes: 65_536 });
+  const numbers: number[] = [];
+  for await (const record of (await openedLog(second)).records) numbers.push(numberOf(record));
+  await second.close();
+  return numbers;
+}
+
+/** Changes the program of each new thread. Returns a list that collects these threads. */
+function changeThreads(t: ExecutionContext, change: (program: string) => string): Worker[] {
+  const original = threads.Worker;
+  const started: Worker[] = [];
+  threads.Worker = class extends original {
+    constructor(program: string | URL, options?: threads.WorkerOptions) {
+      super(change(String(program)), options);
+      started.push(this);
+    }
+  };
+  syncBuiltinESMExports();
+  t.teardown(() => {
+    threads.Worker = original;
+    syncBuiltinESMExports();
+  });
+  return started;
+}
+
+const list = { name: 'readdir', args: ['/'] };
+const inPool = async (): Promise<unknown> => 'pool';
+
+test.serial('fsStorage: opens, appends, saves, reads and closes while the pool is full', async (t) => {
+  t.timeout(60_000);
+  const directory = await temporaryDirectory(t);
+  t.teardown(fillPool(directory));
+  t.deepEqual(await wholeLife(join(directory, 'long'.repeat(30))), [3, 4, 5]);
+});
+
+test.serial('fsStorage: works while another call to the file system hangs', async (t) => {
+  t.timeout(60_000);
+  const directory = await temporaryDirectory(t);
+  const pipe = openPipe(directory);
+  const hanging = Array.from({ length: 4 }, () => read(pipe, new Uint8Array(1), -1));
+  t.teardown(async () => {
+    writeSync(pipe, 'four');
+    await Promise.all(hanging);
+    closeSync(pipe);
+  });
+  t.deepEqual(await wholeLife(join(directory, 'log')), [3, 4, 5]);
+});
+
+test.serial('fsStorage: works in the pool', async (t) => {
+  const directory = await temporaryDirectory(t);
+  await withFaults({}, {}, async () => t.deepEqual(await wholeLife(directory), [3, 4, 5]));
+});
+
+test.serial('H3 a durable write of any length syncs, on a thread and in the pool', async (t) => {
+  // This device accepts every write, and refuses every sync.
+  const file = await nodeFileSystem.open('/dev/null', 'write');
+  t.teardown(() => file.close());
+  for (const length of [1, 2_097_151, 2_097_152, 5_000_000]) {
+    const write = (): Promise<void> => writeDurably(file, [new Uint8Array(1), new Uint8Array(length)], 0);
+    t.like(await t.throwsAsync(write), { syscall: 'fdatasync' });
+    t.like(await t.throwsAsync(withFaults({}, {}, write)), { syscall: 'fdatasync' });
+  }
+});
+
+const obstacles: Record<string, () => string> = {
+  'is refused': () => {
+    throw new Error('EAGAIN');
+  },
+  'fails at its start': () => 'throw new Error("broken")',
+};
+
+for (const [what, change] of Object.entries(obstacles)) {
+  test.serial(`FileThreads: uses the pool if a thread ${what}`, async (t) => {
+    changeThreads(t, change);
+    const own = new FileThreads();
+    t.deepEqual(await Promise.all([own.run(list, inPool), own.run(list, inPool)]), ['pool', 'pool']);
+  });
+}
+
+test.serial('FileThreads: rejects the call during which a thread dies, and replaces dead threads', async (t) => {
+  const started = changeThreads(t, (program) => `${program}; fs.dieSync = () => process.exit();`);
+  const own = new FileThreads();
+  await t.throwsAsync(own.run({ name: 'die', args: [] }, inPool), { message: /has ended/ });
+  t.deepEqual(await own.run(list, inPool), readdirSync('/'));
+  await started.at(-1)?.terminate();
+  t.deepEqual(await own.run(list, inPool), readdirSync('/'));
+});
+
+test.serial('FileThreads: ends an unused thread, and keeps its files open', async (t) => {
+  const started = changeThreads(t, (program) => program);
+  const original = { ...realTime };
+  t.teardown(() => void Object.assign(realTime, original));
+  let sweep = (): void => {};
+  realTime.setInterval = (callback, intervalMs) => {
+    sweep = callback;
+    return original.setInterval(() => {}, intervalMs);
+  };
+  const descriptor = (await new FileThreads().run({ name: 'open', args: ['/', 'r'] }, inPool)) as number;
+  sweep();
+  sweep();
+  await once(started.at(-1) as Worker, 'exit');
+  t.true(fstatSync(descriptor).isDirectory());
+  closeSync(descriptor);
+});
