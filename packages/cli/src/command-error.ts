@@ -10,6 +10,17 @@ export const exitCodes = {
   damaged: 8,
 } as const;
 
+/** The `code` of an error that has no more specific one. */
+const codesByExitCode: Readonly<Record<number, string>> = {
+  [exitCodes.usage]: 'USAGE',
+  [exitCodes.unavailable]: 'UNAVAILABLE',
+  [exitCodes.denied]: 'DENIED',
+  [exitCodes.notFound]: 'NOT_FOUND',
+  [exitCodes.refused]: 'REFUSED',
+  [exitCodes.unknownOutcome]: 'UNKNOWN_OUTCOME',
+  [exitCodes.damaged]: 'DAMAGED',
+};
+
 /** The options of a `CommandError`. */
 export interface CommandErrorOptions {
   readonly cause?: unknown;
@@ -24,7 +35,7 @@ export interface CommandErrorOptions {
 /** A command cannot continue. The message says why, and what to do. */
 export class CommandError extends Error {
   readonly exitCode: number;
-  readonly code: string | undefined;
+  readonly code: string;
   readonly isPrinted: boolean;
 
   constructor(
@@ -34,7 +45,7 @@ export class CommandError extends Error {
     super(message, rest);
     this.name = 'CommandError';
     this.exitCode = exitCode;
-    this.code = code;
+    this.code = code ?? codesByExitCode[exitCode] ?? 'FAILED';
     this.isPrinted = isPrinted;
   }
 }
@@ -46,6 +57,13 @@ export class UsageError extends CommandError {
   }
 }
 
+/** Returns the error for a failed write. The error of the system names no file. */
+export function writeError(target: string, cause: unknown): CommandError {
+  const { code, message } = cause as NodeJS.ErrnoException;
+  const remedy = ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code ?? '') ? 'more free space' : 'write access';
+  return new CommandError(`writing ${target} has failed (${message}): choose a place with ${remedy}`, { cause, code });
+}
+
 const exitCodesByCode: ReadonlyMap<string, number> = new Map([
   ['PAXAKOS_INVALID', exitCodes.usage],
   ['PAXAKOS_SNAPSHOT', exitCodes.damaged],
@@ -53,11 +71,11 @@ const exitCodesByCode: ReadonlyMap<string, number> = new Map([
   ['ENOENT', exitCodes.notFound],
 ]);
 
-/** Converts an error of the library or of a system call. Throws any other error, which is a bug. */
+/** Converts an error of the library or of a system call. Any other error is a bug, so its message keeps the stack. */
 export function commandErrorOf(cause: unknown): CommandError {
   if (cause instanceof CommandError) return cause;
-  if (!(cause instanceof Error && 'code' in cause && typeof cause.code === 'string')) throw cause;
-  const { code, message } = cause;
-  if (!code.startsWith('PAXAKOS_') && !('syscall' in cause)) throw cause;
+  const { code, message = '', stack, syscall } = Object(cause) as Partial<NodeJS.ErrnoException>;
+  if (typeof code !== 'string' || (!code.startsWith('PAXAKOS_') && syscall === undefined))
+    return new CommandError(stack ?? String(cause), { cause, code: 'INTERNAL' });
   return new CommandError(message, { cause, code, exitCode: exitCodesByCode.get(code) ?? exitCodes.failed });
 }

@@ -1,11 +1,26 @@
-const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+const units: readonly (readonly [name: RegExp, ms: number])[] = [
+  [/^ms$/, 1],
+  [/^(s|secs?|seconds?)$/, 1_000],
+  [/^(m|mins?|minutes?)$/, 60_000],
+  [/^(h|hrs?|hours?)$/, 3_600_000],
+  [/^(d|days?)$/, 86_400_000],
+  [/^(w|weeks?)$/, 604_800_000],
+];
 
-/**
- * Parses a duration, such as `90s`, `10m` or `1.5h`. Returns milliseconds, or `undefined` if the text is not a positive duration.
- */
+/** Parses a duration, such as `0s`, `1.5h`, `1h30m` or `7d`. Returns milliseconds, or `NaN` if the text is no duration. */
+export function durationMsOf(text: string): number {
+  if (text === '0') return 0;
+  let ms = 0;
+  for (const part of text.toLowerCase().split(/(?<=[a-z]) ?(?=\d)/)) {
+    const [, count, unit = ''] = /^(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(part) ?? [];
+    ms += Number(count) * (units.find(([name]) => name.test(unit))?.[1] ?? Number.NaN);
+  }
+  return ms;
+}
+
+/** Returns a positive duration in milliseconds, and `undefined` for any other text. */
 export function parseDuration(text: string): number | undefined {
-  const [, count, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|[smh])$/.exec(text.toLowerCase()) ?? [];
-  const ms = Number(count) * (unitMs[unit] ?? Number.NaN);
+  const ms = durationMsOf(text);
   return ms > 0 ? ms : undefined;
 }
 

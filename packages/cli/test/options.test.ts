@@ -87,3 +87,15 @@ test('an error shows neither a control character nor a password', (t) => {
   const { stderr } = run(dataFolder(t), 'demo', '--buss=nats://me:secret@host\u001b[2J');
   t.is(stderr, 'paxakos: unknown option --buss=nats://***@host\\u001b[2J: see paxakos --help\n');
 });
+
+test('a mistyped command gets a suggestion, and with --json each error has a code', (t) => {
+  const folder = dataFolder(t);
+  const errorOf = (...args: string[]): unknown => JSON.parse(run(folder, ...args).stdout).error;
+  t.deepEqual(errorOf('member', 'list', '--json'), {
+    code: 'USAGE',
+    message: 'unknown command member: did you mean members?',
+    exitCode: 2,
+  });
+  t.like(errorOf('inspect', '--json=yes', 'a', 'b'), { code: 'USAGE' });
+  t.like(errorOf('inspect', '--json', '.'), { code: 'NOT_FOUND', exitCode: 5 });
+});

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
 import { millisecondsOf } from '../src/cli/settings.ts';
-import { valueIn } from '../src/cluster/map-commands.ts';
+import { clientsOf } from '../src/cluster/connection.ts';
+import { doubtAbout, valueIn } from '../src/cluster/map-values.ts';
 import { UsageError } from '../src/command-error.ts';
 import { settingsOf } from '../src/serve/serve-settings.ts';
 import { jsonOf, tableOf } from '../src/terminal/output.ts';
@@ -84,4 +85,41 @@ test('tables and JSON contain no character that a terminal obeys', (t) => {
     ]),
     ['a\\n  b', '<i>  c'],
   );
+});
+
+test('a time may be zero, have days, or have several parts', (t) => {
+  const msOf = (text: string) => millisecondsOf('--ttl', text, 0, Number.MAX_SAFE_INTEGER);
+  t.deepEqual(
+    ['0s', '0ms', '7d', '1w', '1h30m', '2 min 5 s'].map(msOf),
+    [0, 0, 604_800_000, 604_800_000, 5_400_000, 125_000],
+  );
+  for (const text of ['', '1h30', '1month', '1e3s', '0x', '-1d'])
+    t.throws(() => msOf(text), { instanceOf: UsageError });
+  t.throws(() => millisecondsOf('--timeout', '0s'), { message: /from 1ms/ });
+});
+
+test('a value gets a warning only if it may become something else than was meant', (t) => {
+  const doubtOf = (text: string) => doubtAbout(text, valueIn(text)) ?? '';
+  for (const [texts, pattern] of [
+    [['1.10', '1.0', '12e3', '-0', '1e-999', '{"a":[0.12345678901234567890]}'], /becomes the number/],
+    [['', ' \n'], /is empty/],
+    [['"open', `'{"a":1}'`, '"a":1}', '// note\n[1]', 'True', '1,5', '.5'], /not valid JSON/],
+    [['{"a":1,"a":2}'], /repeats a field/],
+    [['1.1', '1.10.0', '"1.10"', '{ "a\\"1.0": [true, -2] }', "it's on", '.', JSON.stringify('\n'.repeat(1e6))], /^$/],
+  ] as const)
+    for (const text of texts) t.regex(doubtOf(text), pattern, text.slice(0, 40));
+});
+
+test('without a URL, a command asks the member that serve starts with the same variables', (t) => {
+  for (const [variables, url] of [
+    [{ PAXAKOS_ADMIN_PORT: '81', PAXAKOS_ADMIN_HOST: '0.0.0.0' }, 'http://127.0.0.1:81'],
+    [{ PAXAKOS_ADMIN_HOST: '::1' }, 'http://[::1]:7401'],
+    [{ PAXAKOS_ADMIN_PORT: 'tcp://10.0.0.1:80', PAXAKOS_ADMIN_HOST: '::' }, 'http://127.0.0.1:7401'],
+    [{ PAXAKOS_ADMIN_PORT: '81', PAXAKOS_URL: 'http://b:82' }, 'http://b:82'],
+  ] as const) {
+    Object.assign(process.env, variables);
+    const [client] = clientsOf({});
+    for (const name of Object.keys(variables)) delete process.env[name];
+    t.is(client.url, url);
+  }
 });

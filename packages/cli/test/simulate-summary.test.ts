@@ -194,7 +194,7 @@ test('CampaignProgress: estimates the remaining time from the limit that will be
 });
 
 test('parseDuration and formatDuration: convert between text and milliseconds', (t) => {
-  const texts = ['90s', '1.5h', '10m', '10', '0s', 's', '-1s', '1d'];
+  const texts = ['90s', '1.5h', '10m', '10', '0s', 's', '-1s', '1y'];
   t.deepEqual(texts.map(parseDuration), [90_000, 5_400_000, 600_000, ...Array.from({ length: 5 }, () => undefined)]);
   t.deepEqual([59_900, 59_990, 3_599_400, 3_600_000, 40_000_000].map(formatDuration), [
     '59.9 s',

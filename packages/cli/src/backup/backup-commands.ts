@@ -21,7 +21,7 @@ export function addBackupCommands(program: Command): void {
 
   const restore = program
     .command('restore <FILE>')
-    .description('Writes the directories of a new cluster from a backup');
+    .description('Writes the directories of a new cluster from a backup; - is standard input');
   addPath(restore, '--to <DIR>', 'Folder that gets a directory for each member, named after its id');
   addText(restore, '--members <LIST>', 'Members, such as a=tcp://host:7000,b=… (Default: those of the backup)');
   addConfirmation(restore);
@@ -33,7 +33,7 @@ export function addBackupCommands(program: Command): void {
 
   const inspect = program
     .command('inspect <PATH>')
-    .description('Checks the directory of a stopped node or a backup, and changes nothing');
+    .description('Checks the directory of a stopped node or a backup, and changes nothing; - is standard input');
   addSwitch(inspect, '--json', 'Print JSON');
   inspect.action(async (path: string, given: OutputArguments) =>
     (await import('./inspect.ts')).inspect(pathOf('PATH', path), given),

@@ -1,42 +1,36 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { closeSync, openSync, readSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { isPaxakosError } from '@paxakos/core';
 import { SectionReader } from '@paxakos/core/formats';
-import { CommandError, exitCodes, UsageError } from '../command-error.ts';
-import { sizeOf } from '../terminal/output.ts';
-import { withProgress } from '../terminal/progress.ts';
-import { type CheckedSnapshot, checkSnapshot } from './check-snapshot.ts';
-
-const chunkBytes = 1_048_576;
+import { CommandError, UsageError, writeError } from '../command-error.ts';
+import { checkBackup, chunkBytes, sourceNameOf, streamOf } from './backup-source.ts';
+import type { CheckedSnapshot } from './check-snapshot.ts';
 
 /** A backup that can be read several times, in constant memory. It stays the same file even if its path is replaced. */
 export class BackupFile {
   readonly #path: string;
   readonly #descriptor: number;
-  readonly bytes: number;
+  /** A pipe can be read only once, so `check` copies it into a temporary file. */
+  readonly #isPipe: boolean;
   /** The sum of all reads. */
   bytesRead = 0;
 
   constructor(path: string) {
+    const stats = path === '-' ? undefined : statSync(path);
+    if (stats?.isDirectory())
+      throw new UsageError(`${path} is a directory: name a file that paxakos backup has written`);
     this.#path = path;
-    this.#descriptor = openSync(path, 'r');
-    const stats = fstatSync(this.#descriptor);
-    this.bytes = stats.size;
-    if (stats.isFile()) return;
-    this.close();
-    throw new UsageError(`${path} is not a regular file: name a file that paxakos backup has written`);
+    this.#isPipe = stats?.isFile() !== true;
+    this.#descriptor = this.#isPipe ? copying(openNameless) : openSync(path, 'r');
   }
 
-  /** Reads the whole file. Rejects with a `CommandError` if it is truncated, damaged, or no backup. */
-  async check(): Promise<CheckedSnapshot> {
-    try {
-      const describe = (): string => `checking ${sizeOf(this.bytesRead)} of ${sizeOf(this.bytes)}`;
-      return await withProgress(describe, checkSnapshot(this.chunks()));
-    } catch (cause) {
-      if (!isPaxakosError(cause, 'PAXAKOS_SNAPSHOT')) throw cause;
-      const message = `${this.#path} is no usable backup, because ${cause.message}; use another copy`;
-      throw new CommandError(message, { cause, code: cause.code, exitCode: exitCodes.damaged });
-    }
+  /** Must be called once, before any other read. Rejects with a `CommandError` if the file is truncated, damaged, or no backup. */
+  check(): Promise<CheckedSnapshot> {
+    if (!this.#isPipe) return checkBackup(this.#path, this.chunks());
+    const copy = (chunk: Uint8Array): void => copying(() => writeFileSync(this.#descriptor, chunk));
+    return checkBackup(sourceNameOf(this.#path), streamOf(this.#path), copy);
   }
 
   async *chunks(): AsyncGenerator<Uint8Array> {
@@ -67,5 +61,21 @@ export class BackupFile {
 
   close(): void {
     closeSync(this.#descriptor);
+  }
+}
+
+/** A backup contains all values, so not even SIGKILL must leave its copy behind. */
+function openNameless(): number {
+  const path = join(tmpdir(), `paxakos-${randomUUID()}`);
+  const descriptor = openSync(path, 'wx+', 0o600);
+  unlinkSync(path);
+  return descriptor;
+}
+
+function copying<Result>(step: () => Result): Result {
+  try {
+    return step();
+  } catch (cause) {
+    throw writeError(`a copy of the input into TMPDIR, ${tmpdir()},`, cause);
   }
 }

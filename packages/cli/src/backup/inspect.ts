@@ -7,7 +7,7 @@ import { inspectDirectory } from '@paxakos/storage-fs/inspect';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { type OutputArguments, print, sizeOf, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
-import { BackupFile } from './backup-file.ts';
+import { checkBackup, sourceNameOf, streamOf } from './backup-source.ts';
 import { checkSnapshot, rowsOf, summaryOf } from './check-snapshot.ts';
 
 interface LogSummary {
@@ -19,11 +19,11 @@ interface LogSummary {
 
 /** Checks the directory of a stopped node or a backup, and prints what it contains. Opens nothing for writing. */
 export async function inspect(path: string, given: OutputArguments): Promise<void> {
-  if ((await stat(path)).isDirectory()) return await inspectNode(path, given);
-  const file = new BackupFile(path);
-  const summary = summaryOf(await file.check().finally(() => file.close()));
-  const lines = [`${path} is an intact backup`, ...tableOf(rowsOf(summary))];
-  print(given, { type: 'backup', ...summary, bytes: file.bytes }, lines);
+  if (path !== '-' && (await stat(path)).isDirectory()) return await inspectNode(path, given);
+  const checked = await checkBackup(sourceNameOf(path), streamOf(path));
+  const summary = summaryOf(checked);
+  const lines = [`${sourceNameOf(path)} is an intact backup`, ...tableOf(rowsOf(summary))];
+  print(given, { type: 'backup', ...summary, bytes: checked.bytes }, lines);
 }
 
 /** Resolves to true if a directory contains files of a storage. */

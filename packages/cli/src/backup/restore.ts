@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename } from 'node:fs/promises';
+import { existsSync, readdirSync, renameSync } from 'node:fs';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Member } from '@paxakos/core';
 import type { SnapshotImage } from '@paxakos/core/protocol';
@@ -9,7 +9,7 @@ import { type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { type OutputArguments, print, say, sizeOf, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { BackupFile } from './backup-file.ts';
-import { withDraft } from './drafts.ts';
+import { withDrafts } from './drafts.ts';
 import { type Founder, foundCluster } from './found-cluster.ts';
 import { hasLog } from './inspect.ts';
 
@@ -19,6 +19,9 @@ export interface RestoreArguments extends ConfirmArguments, OutputArguments {
   readonly members?: string;
 }
 
+/** File systems put these into an empty volume. */
+const volumeEntries: readonly string[] = ['lost+found', '.snapshot', '.zfs', '.DS_Store'];
+
 /** Writes a directory for each member of a new cluster that continues from a backup. Writes all of them or none, and overwrites nothing. */
 export async function restore(path: string, given: RestoreArguments): Promise<void> {
   const named = given.members === undefined ? undefined : membersOf({ name: '--members', text: given.members });
@@ -26,8 +29,7 @@ export async function restore(path: string, given: RestoreArguments): Promise<vo
   try {
     const { image } = await file.check();
     const members = named ?? startedMembersOf(image);
-    if (new Set(members.map(({ id }) => id)).size < members.length)
-      throw new UsageError('--members lists an id twice: list each member once');
+    if (named !== undefined) checkNamed(named, image);
     const founders = members.map((member) => ({ member, directory: join(given.to, folderNameOf(member.id)) }));
     await checkTargets(given.to, founders);
     await confirm(given, [
@@ -48,6 +50,18 @@ export async function restore(path: string, given: RestoreArguments): Promise<vo
   }
 }
 
+function checkNamed(members: readonly Member[], { facts }: SnapshotImage): void {
+  if (new Set(members.map(({ id }) => id)).size < members.length)
+    throw new UsageError('--members lists an id twice: list each member once');
+  for (const { id, address } of members) {
+    const first = members.find((member) => member.address === address);
+    if (address !== undefined && first?.id !== id)
+      say(`warning: --members gives ${first?.id} and ${id} the same address: over TCP or ZeroMQ, each needs its own`);
+    if (address === undefined && facts.members.every((member) => member.address !== undefined))
+      say(`warning: the members of the backup have addresses, but ${id} gets none: write ${id}=ADDRESS in --members`);
+  }
+}
+
 /** A founder counts towards the majority, so a member that has never started must not become one. */
 function startedMembersOf({ facts }: SnapshotImage): readonly Member[] {
   const started = new Set(facts.nodes.flatMap(([id, { incarnation }]) => (incarnation === undefined ? [] : id)));
@@ -61,12 +75,19 @@ function folderNameOf(id: string): string {
   return id.replace(/^\.\.?$|[/\0]/g, (text) => encodeURIComponent(text).replaceAll('.', '%2E'));
 }
 
-async function checkTargets(folder: string, founders: readonly Founder[]): Promise<void> {
+async function checkTargets(
+  folder: string,
+  founders: readonly Founder[],
+  drafts: readonly string[] = [],
+): Promise<void> {
   const refusal = (problem: string): CommandError =>
     new CommandError(`${problem}: move it aside, or choose another folder with --to`, { exitCode: exitCodes.refused });
   if (existsSync(folder) && (await hasLog(folder))) throw refusal(`${folder} is the directory of a node`);
-  for (const { directory } of founders)
-    if (existsSync(directory) && (await readdir(directory)).length > 0) throw refusal(`${directory} is not empty`);
+  for (const { directory } of founders) {
+    const names = existsSync(directory) ? await readdir(directory) : [];
+    const found = names.find((name) => !volumeEntries.includes(name) && !drafts.includes(join(directory, name)));
+    if (found !== undefined) throw refusal(`${directory} is not empty, but contains ${found}`);
+  }
 }
 
 async function write(
@@ -76,24 +97,39 @@ async function write(
   founders: readonly Founder[],
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
-  await withDraft(folder, async (draft) => {
+  // A directory that exists may be a mounted volume, which a rename can neither replace nor enter.
+  const homes = founders.map(({ directory }) => (existsSync(directory) ? directory : folder));
+  await withDrafts(homes, async (paths) => {
     const drafts = founders.map(({ member, directory }, at) => ({
       member,
-      directory: join(draft, `${at}`),
+      directory: paths[at] as string,
       to: directory,
     }));
     const describe = (): string => `writing ${founders.length} directories: ${sizeOf(file.bytesRead)} processed`;
     await withProgress(describe, foundCluster(file, image, drafts));
-    const moved: typeof drafts = [];
+    // A node may have started there meanwhile.
+    await checkTargets(folder, founders, paths);
+    moveAll(
+      drafts.flatMap(({ directory, to }, at) => (homes[at] === to ? movesInto(directory, to) : [[directory, to]])),
+    );
+  });
+}
+
+type Move = readonly [from: string, to: string];
+
+/** The log comes last. After a crash in between, a node then refuses the directory as damaged. */
+function movesInto(draft: string, directory: string): readonly Move[] {
+  const names = readdirSync(draft).sort().reverse();
+  return names.map((name) => [join(draft, name), join(directory, name)]);
+}
+
+/** Makes all moves or none. It is synchronous, so that no handler of a signal runs in between. */
+function moveAll(moves: readonly Move[]): void {
+  for (const [at, move] of moves.entries())
     try {
-      for (const each of drafts) {
-        // A rename replaces only an empty directory.
-        await rename(each.directory, each.to);
-        moved.push(each);
-      }
+      renameSync(...move);
     } catch (error) {
-      for (const { directory, to } of moved) await rename(to, directory);
+      for (const [from, to] of moves.slice(0, at)) renameSync(to, from);
       throw error;
     }
-  });
 }

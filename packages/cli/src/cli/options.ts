@@ -8,6 +8,8 @@ import { UsageError } from '../command-error.ts';
 
 /** Commander takes the next argument for the value of an option, even if that argument is an option too. */
 const optionLike = /^-\D/;
+const on = /^(true|yes|y|on|1)$/i;
+const off = /^(false|no|n|off|0)$/i;
 
 /** Adds an option with a value, such as `--seeds <N>`. */
 export function addText(command: Command, flags: string, description: string): void {
@@ -30,6 +32,14 @@ export function addSwitch(command: Command, name: string, description: string): 
   add(command, new Option(name.replace('--', '--no-')).hideHelp(), () => false);
 }
 
+/** Returns true if a command line that cannot be parsed turns a switch on. */
+export function hasSwitch(args: readonly string[], name: string): boolean {
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  return own.some(
+    (arg) => arg === name || (arg.startsWith(`${name}=`) && on.test(cleanSetting(arg.slice(name.length + 1)))),
+  );
+}
+
 function add(command: Command, option: Option, read: (name: string, typed: string) => string | boolean): void {
   const name = `--${option.name().replace(/^no-/, '')}`;
   const parse = (typed: string, earlier: unknown): string | boolean => {
@@ -41,8 +51,8 @@ function add(command: Command, option: Option, read: (name: string, typed: strin
 
 function isOn(name: string, typed: string): boolean {
   const word = cleanSetting(typed);
-  if (/^(true|yes|y|on|1)$/i.test(word)) return true;
-  if (/^(false|no|n|off|0)$/i.test(word)) return false;
+  if (on.test(word)) return true;
+  if (off.test(word)) return false;
   throw new UsageError(`${name} is ${showText(typed)}: use yes or no, or give no value`);
 }
 

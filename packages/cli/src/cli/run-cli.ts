@@ -12,11 +12,11 @@ import { addDemoCommands } from '../demo/demo-command.ts';
 import { runGuard } from '../locked/guard.ts';
 import { addServeCommands } from '../serve/serve-commands.ts';
 import { jsonOf } from '../terminal/output.ts';
+import { guardStandardStreams } from '../terminal/standard-streams.ts';
+import { hasSwitch } from './options.ts';
 import { addSimulateCommand } from './simulate-command.ts';
 
 const seeHelp = 'see paxakos --help';
-/** A shell reports this code for a program whose reader has gone. */
-const brokenPipeCode = 141;
 
 /** A command in which a switch does not take the next argument for its value, if that may be an argument of the command. */
 class Program extends Command {
@@ -34,29 +34,27 @@ class Program extends Command {
 
 /** Runs the command line, and sets the exit code. */
 export async function runCli(rawArgs: readonly string[]): Promise<void> {
-  let isJson = false;
+  let running: Command | undefined;
   const program = createProgram().hook('preAction', (_program, command) => {
-    isJson = command.opts().json === true;
-    // A member and the demonstration must outlast the reader of their output.
-    const isServer = ['serve', 'dev', 'demo', 'node', 'run', 'guard'].includes(command.name());
-    process.stderr.on('error', () => {});
-    process.stdout.on(
-      'error',
-      ({ code }: NodeJS.ErrnoException) => isServer || process.exit(code === 'EPIPE' ? brokenPipeCode : 1),
-    );
+    running = command;
   });
+  guardStandardStreams(() => running?.name() ?? '');
+  const isJson = (): boolean => (running === undefined ? hasSwitch(rawArgs, '--json') : running.opts().json === true);
   try {
     await program.parseAsync(rawArgs, { from: 'user' });
   } catch (error) {
-    if (!(error instanceof CommanderError)) return refuse(commandErrorOf(error), isJson);
+    if (!(error instanceof CommanderError)) return refuse(commandErrorOf(error), isJson());
     // Commander also throws after it has printed the help or the version.
     if (error.exitCode === 0 || error.code === 'commander.help')
       process.exitCode = error.exitCode === 0 ? 0 : exitCodes.usage;
-    else {
-      const problem = error.message.replace(/^error: /, '').replace(/'(.*?)'/s, '$1');
-      refuse(new UsageError(`${problem}: ${seeHelp}`), false);
-    }
+    else refuse(usageErrorOf(error), isJson());
   }
+}
+
+function usageErrorOf({ code, message }: CommanderError): UsageError {
+  const [, problem = '', meant] = /^(?:error: )?(.*?)(?:\n\(Did you mean (.*)\?\))?$/s.exec(message) ?? [];
+  const remedy = meant !== undefined && code === 'commander.unknownCommand' ? `did you mean ${meant}?` : seeHelp;
+  return new UsageError(`${problem.replace(/'(.*?)'/s, '$1')}: ${remedy}`);
 }
 
 function createProgram(): Command {
@@ -65,7 +63,6 @@ function createProgram(): Command {
     .version(versionOfPackage(), '-v, --version')
     .enablePositionalOptions()
     .exitOverride()
-    .showSuggestionAfterError(false)
     .configureOutput({ outputError: () => {}, writeErr: (text) => process.stdout.write(text) })
     .configureHelp({
       subcommandTerm: (command) =>

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Member } from '@paxakos/core';
 import { cleanSetting, showText } from '@paxakos/settings';
 import { UsageError } from '../command-error.ts';
-import { parseDuration } from '../duration.ts';
+import { durationMsOf } from '../duration.ts';
 import { reasonOf } from '../reason-of.ts';
 
 /** A value, and the option or variable from which it came. */
@@ -58,7 +58,7 @@ export function integerOf({ name, text }: Setting, min: number, max: number = Nu
 /** Returns a duration such as `500ms`, `30s`, `10m` or `2h` in milliseconds. By default, it may be up to a day. */
 export function millisecondsOf(name: string, text: string | undefined, min = 1, max = 86_400_000): number | undefined {
   if (text === undefined) return undefined;
-  const ms = text === '0' ? 0 : Math.round(parseDuration(text) ?? Number.NaN);
+  const ms = Math.round(durationMsOf(text));
   if (ms >= min && ms <= max) return ms;
   const range = max === Number.MAX_SAFE_INTEGER ? '' : `, from ${min}ms to ${max / 1_000}s`;
   throw new UsageError(`${name} is ${showText(text)}: use a time with its unit, such as 30s or 10m${range}`);

@@ -1,6 +1,6 @@
 // The options with which a command finds a member.
 import type { ProbeAnswer } from '@paxakos/admin';
-import { cleanSetting } from '@paxakos/settings';
+import { cleanSetting, hostText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { addPath, addSwitch, addText } from '../cli/options.ts';
 import { millisecondsOf, secretOf, settingOf } from '../cli/settings.ts';
@@ -52,12 +52,21 @@ export function addClusterCommand(parent: Command, usage: string, description: s
   return command;
 }
 
+/** Returns the URL at which `serve` listens with the variables of this process, as in its container. */
+function localUrl(): string {
+  const host = settingOf('--admin-host', undefined)?.text.replace(/^\[(.*)\]$/, '$1') ?? '';
+  const port = settingOf('--admin-port', undefined)?.text ?? '';
+  const isAnyHost = /^[0.:]*$/.test(host);
+  // Kubernetes sets the same variable to a URL if a Service is called paxakos-admin.
+  return `http://${hostText(isAnyHost ? '127.0.0.1' : host, Number(port) > 0 ? port : adminPortDefault)}`;
+}
+
 /** Returns a client for each URL. */
 export function clientsOf(
   given: ConnectionArguments,
   timeoutMsDefault = 10_000,
 ): readonly [AdminClient, ...AdminClient[]] {
-  const { name, text } = settingOf('--url', given.url) ?? { name: '--url', text: urlDefault };
+  const { name, text } = settingOf('--url', given.url) ?? { name: '--url', text: localUrl() };
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? timeoutMsDefault;
   const token = tokenOf(given);
   const clientOf = (url: string): AdminClient => {

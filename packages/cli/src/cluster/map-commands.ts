@@ -8,18 +8,16 @@ import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
 import { errorOf } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { printValue, readValue, type ValueArguments } from './map-values.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
 
-interface MapArguments extends ConnectionArguments {
+interface MapArguments extends ConnectionArguments, ValueArguments {
   readonly stale?: boolean;
   readonly prefix?: string;
   readonly if?: string;
   readonly ttl?: string;
-  readonly text?: boolean;
   readonly after?: string;
 }
-
-const inputBytesMax = 2 * 1_048_576;
 
 /** Adds `paxakos map`. */
 export function addMapCommands(program: Command): void {
@@ -42,6 +40,8 @@ export function addMapCommands(program: Command): void {
   addText(remove, '--if <VERSION>', 'Only if the key has this version');
   addText(set, '--ttl <10m>', 'Delete the key after this time');
   addSwitch(set, '--text', 'Store the value as text, even if it looks like JSON');
+  addSwitch(set, '--raw', 'Store the value as text, and keep the last line end of standard input');
+  addSwitch(get, '--raw', 'Write the exact text into a pipe or file: no escapes, and no added line end');
   addText(watch, '--after <VERSION>', 'Begin with the changes after this version');
 }
 
@@ -49,12 +49,15 @@ const versionOf = (name: string, text: string | undefined): number | undefined =
   text === undefined ? undefined : integerOf({ name, text }, 0);
 
 async function getKey(map: string, key: string, given: MapArguments): Promise<void> {
+  if (given.raw === true && given.json === true)
+    throw new UsageError('--raw and --json cannot be combined: use one of them');
   const answer = await (await connect(given)).get<MapGetAnswer>('/api/map/get', { map, key, stale: given.stale });
   const { item } = answer;
   warnIfStale(answer);
   if (item === null)
     throw new CommandError(`the map ${showText(map)} has no key ${showText(key)}`, { exitCode: exitCodes.notFound });
-  print(given, item, [typeof item.value === 'string' ? item.value : jsonOf(item.value)]);
+  if (given.json === true) print(given, item, []);
+  else printValue(item.value, given);
 }
 
 async function setKey(map: string, key: string, typed: string, given: MapArguments): Promise<void> {
@@ -62,42 +65,9 @@ async function setKey(map: string, key: string, typed: string, given: MapArgumen
     if: given.if === 'absent' ? given.if : versionOf('--if', given.if),
     ttlMs: millisecondsOf('--ttl', given.ttl, 1, Number.MAX_SAFE_INTEGER),
   };
-  const text = typed === '-' ? await standardInput() : typed;
-  const value = given.text === true ? text : valueIn(text);
+  const value = await readValue(typed, given);
   const answer = await (await connect(given)).post<MapSetAnswer>('/api/map/set', { map, key, value, ...options });
   print(given, answer, [`version ${answer.version}`]);
-}
-
-async function standardInput(): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > inputBytesMax) throw new UsageError('standard input exceeds 2 MiB: store a smaller value');
-    chunks.push(chunk);
-  }
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(Buffer.concat(chunks)).replace(/\r?\n$/, '');
-  } catch (cause) {
-    throw new UsageError('standard input is not UTF-8: encode it as text, for example with base64', { cause });
-  }
-}
-
-/** Reads JSON, or else text. Refuses what would be stored as something other than the user means. */
-export function valueIn(text: string): unknown {
-  const exact = (_key: string, value: unknown): unknown => {
-    if (typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
-    throw new UsageError(
-      `the value ${showText(text)} has a number that would lose digits: pass --text, or quote the number`,
-    );
-  };
-  try {
-    return JSON.parse(text, exact);
-  } catch (cause) {
-    if (cause instanceof UsageError) throw cause;
-    if (!/^\s*[[{]/.test(text)) return text;
-    throw new UsageError(`the value ${showText(text)} is not valid JSON: correct it, or pass --text`, { cause });
-  }
 }
 
 async function deleteKey(map: string, key: string, given: MapArguments): Promise<void> {

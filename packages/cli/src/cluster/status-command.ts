@@ -59,11 +59,15 @@ async function printStatus(given: StatusArguments): Promise<void> {
     if (error.code === clientCodes.noEndpoint) await printDemoStatus([{ name: client.url, url: client.url }], json);
     else if (error.code !== clientCodes.unreachable) throw error;
     else {
-      print(given, { id: client.url, status: 'unreachable' }, [`${client.url}  unreachable`]);
+      print(given, unreachable(client, error, exitCodes.failed), [`${client.url}  unreachable`]);
       process.exitCode = exitCodes.failed;
     }
     if (process.exitCode !== 0) throw new CommandError(error.message, { cause: error, isPrinted: true });
   }
+}
+
+function unreachable({ url }: AdminClient, { code, message }: CommandError, exitCode?: number): object {
+  return { id: url, status: 'unreachable', error: { code, message, exitCode } };
 }
 
 async function printCanStop(id: string, given: ConnectionArguments): Promise<void> {
@@ -81,7 +85,7 @@ async function watchStatus(given: ConnectionArguments): Promise<never> {
       (cluster) => [cluster, statusLines(cluster)] as const,
       (error: unknown) => {
         if (!(error instanceof CommandError) || error.exitCode !== exitCodes.unavailable) throw error;
-        return [{ id: client.url, status: 'unreachable' }, [error.message]] as const;
+        return [unreachable(client, error), [error.message]] as const;
       },
     );
     if (lines.join('\n') === shown) continue;

@@ -1,7 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { escapeText } from '@paxakos/settings';
+import { clientCodes } from '../cluster/admin-client.ts';
 import { CommandError } from '../command-error.ts';
+import { jsonOf } from '../terminal/output.ts';
 import { DataDirectory, dataDefault, nodeIds } from './data-directory.ts';
 import { formatCount, formatNumber } from './demo-view.ts';
 import type { NodeStatus } from './node/node-status.ts';
@@ -18,7 +20,8 @@ export async function printDemoStatus(asked: readonly Asked[], json: boolean): P
   const statuses = await Promise.all(asked.map(ask));
   for (const [index, status] of statuses.entries()) {
     const { name = '' } = asked[index] ?? {};
-    if (json) console.log(JSON.stringify(status ?? { id: name, status: 'unreachable' }));
+    const error = { code: clientCodes.unreachable, message: `${name} does not answer`, exitCode: 1 };
+    if (json) console.log(jsonOf(status ?? { id: name, status: 'unreachable', error }));
     else console.log(escapeText(status === undefined ? `${name}  unreachable` : lineOf(status)));
   }
   process.exitCode = statuses.includes(undefined) ? 1 : 0;

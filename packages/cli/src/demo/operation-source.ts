@@ -5,7 +5,7 @@ import { escapeText } from '@paxakos/settings';
 import { CommandError } from '../command-error.ts';
 import type { CalculatorOperation, OperationType } from './calculator/calculator-operation.ts';
 import { parseOperation } from './calculator/parse-operation.ts';
-import { lineBytesMax, linesOf } from './node/lines-of.ts';
+import { type Line, lineBytesMax, linesOf } from './node/lines-of.ts';
 
 /** A line of the input that is not an operation. */
 export interface InvalidLine {
@@ -92,6 +92,7 @@ export async function readOperations(
       const operations: NumberedOperation[] = [];
       for (const text of lines) {
         number += 1;
+        if (isBlank(text)) continue;
         const line = number;
         const parsed =
           text === undefined
@@ -105,6 +106,8 @@ export async function readOperations(
   }
   return { total, inOrder: true, batches: batches() };
 }
+
+const isBlank = (line: Line): boolean => line?.trim() === '';
 
 async function isRegular(path: string): Promise<boolean> {
   const found = await stat(path).catch((cause: unknown) => {
@@ -134,6 +137,6 @@ function unreadable(path: string, cause: unknown): CommandError {
 
 async function countLines(path: string): Promise<number> {
   let count = 0;
-  for await (const lines of linesOf(chunksOf(path))) count += lines.length;
+  for await (const lines of linesOf(chunksOf(path))) count += lines.filter((line) => !isBlank(line)).length;
   return count;
 }

@@ -36,8 +36,6 @@ export interface DemoOptions extends DemoWork {
  */
 export async function runDemo(options: DemoOptions): Promise<number> {
   const view = viewFor(process.stderr);
-  // If standard output is a pipe, its reader may close it early. That must not end the demonstration.
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   try {
     const directory = new DataDirectory(options.data);
     await options.bus.check(directory);

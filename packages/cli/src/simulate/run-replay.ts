@@ -1,7 +1,7 @@
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core';
 import { type SimulationOptions, type SimulationResult, shrink, simulate } from '@paxakos/simulator';
-import { UsageError } from '../command-error.ts';
+import { UsageError, writeError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
 import { failureText, passedText } from './failure-text.ts';
 import type { ReplayTask } from './simulate-task.ts';
@@ -49,14 +49,9 @@ interface Trace {
 }
 
 function openTrace(path: string): Trace {
-  if (path === '-') {
-    // If standard output is a pipe, its reader may close it early.
-    process.stdout.once('error', () => process.exit(1));
-    return { write: (text) => process.stdout.write(text), close: () => {} };
-  }
+  if (path === '-') return { write: (text) => process.stdout.write(text), close: () => {} };
   try {
-    const file = openSync(path, 'w');
-    return { write: (text) => writeSync(file, text), close: () => closeSync(file) };
+    return fileTrace(path, openSync(path, 'w'));
   } catch (error) {
     throw new UsageError(
       `--trace is ${path}, which cannot be written (${reasonOf(error)}): use a file that you can write to, or -`,
@@ -65,4 +60,22 @@ function openTrace(path: string): Trace {
       },
     );
   }
+}
+
+/** Only `close` throws, because the simulation would take an error for a fault of its cluster. */
+function fileTrace(path: string, file: number): Trace {
+  let failure: unknown;
+  return {
+    write(text) {
+      try {
+        if (failure === undefined) writeFileSync(file, text);
+      } catch (error) {
+        failure = error;
+      }
+    },
+    close() {
+      closeSync(file);
+      if (failure !== undefined) throw writeError(path, failure);
+    },
+  };
 }

@@ -11,7 +11,8 @@ export interface OutputArguments {
   readonly json?: boolean;
 }
 
-const visible = (text: string): string => escapeText(text, Number.POSITIVE_INFINITY);
+/** Returns a text with escapes in place of its control characters and invisible characters. */
+export const visible = (text: string): string => escapeText(text, Number.POSITIVE_INFINITY);
 
 /** Returns a value as one line of JSON. */
 export function jsonOf(value: unknown): string {

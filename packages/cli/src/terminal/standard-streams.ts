@@ -1,0 +1,45 @@
+import { writeFileSync } from 'node:fs';
+import { Socket } from 'node:net';
+import type { Writable } from 'node:stream';
+import { exitCodes, writeError } from '../command-error.ts';
+import { say } from './output.ts';
+
+/** A shell reports this code for a program whose reader has gone. */
+const brokenPipeCode = 141;
+/** These commands must outlast their output. */
+const servers: readonly string[] = ['serve', 'dev', 'demo', 'node', 'run', 'guard'];
+
+/** Makes each write to standard output complete, or else fail the command. `commandName` returns the command that runs. */
+export function guardStandardStreams(commandName: () => string): void {
+  completeWrites(process.stdout);
+  process.stderr.on('error', () => {});
+  let hasFailed = false;
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    const isReaderGone = error.code === 'EPIPE';
+    if (!isReaderGone && !hasFailed) say(`paxakos: ${writeError('standard output', error).message}`);
+    hasFailed ||= !isReaderGone;
+    if (!servers.includes(commandName())) process.exit(isReaderGone ? brokenPipeCode : exitCodes.failed);
+  });
+  process.on('exit', (code) => {
+    // The output of the demonstration is its result.
+    if (code === 0 && hasFailed && commandName() === 'demo') process.exitCode = exitCodes.failed;
+  });
+}
+
+/** For a file, Node.js makes one system call, and ignores how many bytes the file has taken. */
+function completeWrites(stream: Writable & { readonly fd: number }): void {
+  if (stream instanceof Socket) return;
+  stream._write = (chunk: Buffer, _encoding, done): void => {
+    try {
+      writeFileSync(stream.fd, chunk);
+    } catch (error) {
+      return done(error as Error);
+    }
+    done();
+  };
+}
+
+/** Resolves once standard output has taken the bytes. After a failure, it stays pending, and `guardStandardStreams` ends the process. */
+export function writeOutput(bytes: Uint8Array): Promise<void> {
+  return new Promise((resolve) => process.stdout.write(bytes, (error) => error ?? resolve()));
+}

@@ -1,0 +1,128 @@
+// Goal: bytes pass through pipes and files exactly, or else the command fails and says why. Method: run shell lines against a real member.
+// With `ulimit -f`, the kernel cuts a write short and refuses the next one, as on a full disk.
+import { execFile, spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { admin } from '@paxakos/admin';
+import { freePort } from '@paxakos/servers';
+import { dataFolder } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { startNode } from 'paxakos';
+import { program } from '../demo-run.ts';
+import type { Ran } from '../run-command.ts';
+
+async function startMember(t: ExecutionContext, storage: string) {
+  const node = await startNode({
+    id: 'a',
+    members: ['a'],
+    transport: `memory:${storage}`,
+    storage,
+    maps: { m: true },
+    admin: admin({ port: 0, token: 'the-token' }),
+    tuning: { foundingDelayMs: 1 },
+    logger: false,
+  });
+  t.teardown(() => node.stop());
+  return node;
+}
+
+async function startShell(t: ExecutionContext) {
+  const cwd = dataFolder(t);
+  const node = await startMember(t, join(cwd, 'old'));
+  await node.maps.m.set('long', 'x'.repeat(200_000));
+  symlinkSync(program, join(cwd, 'paxakos'));
+  const PATH = [cwd, dirname(process.execPath), process.env.PATH].join(':');
+  const env = { PATH, PAXAKOS_URL: node.admin.url, PAXAKOS_TOKEN: 'the-token' };
+  const sh = (line: string): Promise<Ran> =>
+    new Promise((resolve) => {
+      execFile('sh', ['-ec', line], { cwd, env }, (error, out, err) =>
+        resolve({ code: error === null ? 0 : error.code, out, err }),
+      );
+    });
+  return { cwd, node, sh };
+}
+
+test.serial('a command fails with a message if its output does not fit, even by one byte', async (t) => {
+  const { cwd, sh } = await startShell(t);
+  t.like(await sh('paxakos backup - > whole'), { code: 0 });
+  writeFileSync(join(cwd, 'tight'), Buffer.alloc(2_000 * 512 - readFileSync(join(cwd, 'whole')).length + 1));
+  for (const [line, target] of [
+    ['ulimit -f 2000; paxakos backup - >> tight', 'standard output'],
+    ['ulimit -f 1; paxakos backup - > out', 'standard output'],
+    ['ulimit -f 1; paxakos map get m long > out', 'standard output'],
+    ['ulimit -f 1; paxakos --help > out', 'standard output'],
+    ['ulimit -f 1; paxakos backup cut', 'cut'],
+    ['ulimit -f 1; paxakos restore - --to cut --yes < whole', 'a copy .*TMPDIR.*'],
+    ['ulimit -f 1; paxakos simulate --seed 1 --nodes 1 --horizon-ms 100 --trace out', 'out'],
+  ] as const) {
+    const { code, err } = await sh(line);
+    t.is(code, 1, line);
+    t.regex(err, new RegExp(`^paxakos: writing ${target} has failed \\(EFBIG.*more free space\n$`, 'm'));
+    t.notRegex(err, /wrote/);
+  }
+  t.deepEqual(readdirSync(cwd), ['old', 'out', 'paxakos', 'tight', 'whole']);
+});
+
+test.serial('demo: skips blank lines, and fails if it cannot print its result', async (t) => {
+  const { sh } = await startShell(t);
+  const demo = String.raw`printf 'add 1\n\n \r\nwrong\nadd 2\n\n' > in; paxakos demo --once --fast --input in`;
+  const { out, err } = await sh(demo);
+  t.like(JSON.parse(out), { acknowledged: 2, invalid: 1, value: 3 });
+  t.regex(err, /line 4/);
+  const unwritable = await sh(`${demo} 1< in`);
+  t.is(unwritable.code, 1);
+  t.regex(unwritable.err, /writing standard output has failed/);
+});
+
+test.serial('map: --raw carries any text there and back, and without it each change gets a warning', async (t) => {
+  const { cwd, node, sh } = await startShell(t);
+  for (const text of ['', '1.10', '\ufeff{a\r\n\\n\0\u001b👩\u200d💻\n\n']) {
+    writeFileSync(join(cwd, 'in'), text);
+    t.deepEqual(await sh('paxakos map set m k --raw - < in > out; paxakos map get m k --raw'), {
+      code: 0,
+      out: text,
+      err: '',
+    });
+  }
+  t.regex((await sh('paxakos map get m k')).err, /^warning: .*--raw/);
+  t.regex((await sh('paxakos map set m k --text - < in')).err, /^warning: the last line end.*--raw/);
+  t.regex((await sh('paxakos map set m k 1.10 --ttl 7d')).err, /^warning: "1.10" becomes the number 1.1: .*--text/);
+  t.is((await node.maps.m.get('k'))?.value, 1.1);
+  await node.maps.m.set('k', '\ud800');
+  t.like(await sh('paxakos map get m k --raw'), { code: 1, out: '' });
+});
+
+test.serial('restore and inspect: read pipes, and a restore goes beside lost+found', async (t) => {
+  const { cwd, sh } = await startShell(t);
+  for (const folder of ['tmp', 'new/lost+found', 'new/a/lost+found']) mkdirSync(join(cwd, folder), { recursive: true });
+  t.regex((await sh('paxakos backup - | tee whole | paxakos inspect -')).out, /^standard input is an intact backup/);
+  t.like(await sh('head -c 100000 whole | TMPDIR=tmp paxakos restore /dev/stdin --to new --yes'), { code: 8 });
+  t.like(await sh('cat whole | TMPDIR=tmp paxakos restore - --to new --yes'), { code: 0 });
+  t.deepEqual(readdirSync(join(cwd, 'tmp')), []);
+  t.deepEqual(
+    readdirSync(join(cwd, 'new/a')).filter((name) => /^lost|tmp$/.test(name)),
+    ['lost+found'],
+  );
+  const restored = await startMember(t, join(cwd, 'new/a'));
+  t.is((await restored.maps.m.get('long'))?.value, 'x'.repeat(200_000));
+  t.regex(
+    (await sh('paxakos restore whole --to other --members a=tcp://h:1,b=tcp://h:1')).err,
+    /a and b the same address/,
+  );
+});
+
+if (spawnSync('unshare', ['-Urm', 'mount', '-t', 'tmpfs', 'volume', '.']).status === 0)
+  test.serial('restore: fills mounted volumes, or none of them if one is too small', async (t) => {
+    const { sh } = await startShell(t);
+    const restore = 'paxakos restore whole --to new --members a,b --yes >&2';
+    const script = `mount -t tmpfs a new/a; mount -t tmpfs -o size=64k b new/b; ${restore} || find new -mindepth 2 | wc -l
+      mount -t tmpfs b new/b; ${restore}; paxakos inspect new/b`;
+    const { out, err } = await sh(`paxakos backup - > whole; mkdir -p new/a new/b; unshare -Urm sh -ec '${script}'`);
+    t.regex(out, /^0\nnew\/b is an intact directory/, err);
+  });
+
+test.serial('status --json: has a code if the member does not answer', async (t) => {
+  const { sh } = await startShell(t);
+  const { out } = await sh(`paxakos status --json --url http://127.0.0.1:${await freePort()}`);
+  t.like(JSON.parse(out), { status: 'unreachable', error: { code: 'UNREACHABLE', exitCode: 1 } });
+});
