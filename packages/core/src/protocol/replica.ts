@@ -354,6 +354,7 @@ export class Replica {
     const { learner, effects } = this.#shared;
     if (learner.committed !== this.#committedBefore) {
       this.#committedBefore = learner.committed;
+      if (!this.#stopped) this.#acceptorHandler.resume();
       if (this.#shared.participation.type === 'partiallyActive') this.#shared.refreshParticipation();
       if (this.#election.mandate?.established !== true) this.#election.requestPromises();
     }

@@ -1,3 +1,4 @@
+import { EarlyProposals } from './early-proposals.ts';
 import type {
   CommitMessage,
   CoordNum,
@@ -25,6 +26,7 @@ export class AcceptorHandler {
   readonly #shared: SharedState;
   /** Fetches entries if a message shows that this node lacks them. */
   readonly #fetcher: Fetcher;
+  readonly #early: EarlyProposals;
   /**
    * The last number for which the voter hook approved a promise. Accepting a proposal does not change this field, because an acceptance
    * does not ask the hook about the candidate.
@@ -43,6 +45,7 @@ export class AcceptorHandler {
   ) {
     this.#shared = shared;
     this.#fetcher = fetcher;
+    this.#early = new EarlyProposals(shared);
     this.#onPromised = onPromised;
     this.#onLearned = onLearned;
   }
@@ -103,12 +106,24 @@ export class AcceptorHandler {
     if (entries.length > 0) effects.send([sender], { type: 'entries', entries, committed });
   }
 
-  propose(sender: NodeInfo, { number, from, entries, repeated }: ProposeMessage): void {
-    const { acceptor, isConfirmed, participation, writes } = this.#shared;
-    acceptor.observe(number);
+  propose(sender: NodeInfo, message: ProposeMessage): void {
+    const { number, from, entries } = message;
+    this.#shared.acceptor.observe(number);
     this.#directive('accept', number, from, from + entries.length - 1);
+    this.#vote(sender, message);
+  }
+
+  /** Votes on the proposals that were too far ahead, and no longer are. To the protocol, they are messages that arrive late (rule P11). */
+  resume(): void {
+    for (const message of this.#early.takeDue()) this.#vote(this.#shared.nodeOf(message.number.node), message);
+  }
+
+  #vote(sender: NodeInfo, message: ProposeMessage): void {
+    const { number, from, entries, repeated } = message;
+    const { acceptor, isConfirmed, participation, writes } = this.#shared;
     if (participation.type === 'passive' || !isConfirmed) return;
     if (acceptor.refuses(number)) return this.#supplant(sender, number);
+    this.#early.keep(message);
     const fresh: Run[] = [];
     const known: Run[] = [];
     const held: Run[] = [];
@@ -271,6 +286,6 @@ export class AcceptorHandler {
   }
 
   privateFields(): object {
-    return { '#granted': this.#granted, '#data': this.#data };
+    return { '#granted': this.#granted, '#data': this.#data, '#early': this.#early };
   }
 }

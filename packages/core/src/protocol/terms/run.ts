@@ -11,7 +11,7 @@ export interface Run {
 export type ReadonlyRun = Omit<Run, 'entries'> & { readonly entries: readonly Entry[] };
 
 /** Returns the last round of a run. */
-export function endOf({ from, entries }: Pick<Run, 'from' | 'entries'>): RoundNum {
+export function endOf({ from, entries }: { readonly from: RoundNum; readonly entries: readonly Entry[] }): RoundNum {
   return from + entries.length - 1;
 }
 

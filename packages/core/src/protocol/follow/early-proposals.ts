@@ -1,0 +1,51 @@
+import type { ProposeMessage, RoundNum } from '../../contracts/index.ts';
+import type { SharedState } from '../state/shared-state.ts';
+import { endOf } from '../terms/run.ts';
+
+/** The maximum number of kept messages. Their entries are limited to `openBytesMax`. Beyond either limit, the oldest are dropped. */
+const messagesMax = 256;
+const none: readonly ProposeMessage[] = [];
+
+/**
+ * Keeps the proposals that are more than `acceptAheadMax` rounds ahead, until this voter has learned the commits before them. If the leader
+ * needs this vote, each of them would otherwise wait for a resend.
+ */
+export class EarlyProposals {
+  readonly #shared: SharedState;
+  #kept: { readonly message: ProposeMessage; readonly bytes: number }[] = [];
+
+  constructor(shared: SharedState) {
+    this.#shared = shared;
+  }
+
+  /** The last round that this voter may accept now. */
+  get #limit(): RoundNum {
+    return this.#shared.learner.committed + this.#shared.settings.tuning.acceptAheadMax;
+  }
+
+  /** Keeps the part of a proposal that is too far ahead, if there is one. */
+  keep(proposal: ProposeMessage): void {
+    if (endOf(proposal) <= this.#limit) return;
+    const from = Math.max(proposal.from, this.#limit + 1);
+    const message = { ...proposal, from, entries: proposal.entries.slice(from - proposal.from) };
+    // The entries share the memory of the whole message.
+    const bytes = proposal.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
+    this.#kept = this.#kept.filter((other) => other.message.from !== from).slice(1 - messagesMax);
+    let total = this.#kept.reduce((sum, other) => sum + other.bytes, bytes);
+    while (total > this.#shared.settings.tuning.openBytesMax && this.#kept.length > 0)
+      total -= this.#kept.shift()?.bytes ?? 0;
+    this.#kept.push({ message, bytes });
+  }
+
+  /** Removes the proposals that have come into reach, and returns those that still need a vote. */
+  takeDue(): readonly ProposeMessage[] {
+    if (this.#kept.length === 0) return none;
+    const due = this.#kept.map(({ message }) => message).filter(({ from }) => from <= this.#limit);
+    this.#kept = this.#kept.filter(({ message }) => message.from > this.#limit);
+    return due.filter((message) => endOf(message) > this.#shared.learner.committed);
+  }
+
+  privateFields(): object {
+    return [this.#kept];
+  }
+}
