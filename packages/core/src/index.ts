@@ -64,6 +64,7 @@ export type {
   OfState,
   OpenRounds,
   OutcomeOf,
+  Pace,
   Participation,
   PaxakosErrorCode,
   PaxakosEvent,

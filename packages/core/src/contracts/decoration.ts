@@ -8,6 +8,7 @@ import type { Format } from './format.ts';
 import type { AnyLogEntry } from './log-entry.ts';
 import type { NodeInfo, Sender } from './node-info.ts';
 import type { CoordNum, IncarnationId, NodeId, RoundNum } from './numbers.ts';
+import type { Pace } from './pace.ts';
 import type { PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
 import type { Route, RoutedAppend, TravellingAppend } from './route.ts';
 import type { StorageHolders, StoredSnapshot } from './storage.ts';
@@ -203,6 +204,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** The greatest coordination number that this node has promised; `undefined` if its present incarnation has never voted. */
   readonly promised: CoordNum | undefined;
   readonly likelyLeader: LikelyLeader;
+  /** The measured speed of the cluster. A default time limit should be a multiple of one of its figures, if that is longer. */
+  readonly pace: Pace;
   /** The round of the backup from which the cluster was founded; `undefined` if it began empty, or if this node has not joined it yet. */
   readonly restoredRound: RoundNum | undefined;
   /** Identifies this run's hold on the storage, and the one before it; `undefined` if the storage cannot do that. */

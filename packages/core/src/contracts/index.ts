@@ -74,6 +74,7 @@ export type * from './message.ts';
 export type { Member, NodeInfo, Sender } from './node-info.ts';
 export type { ClusterId, CoordNum, IncarnationId, LifeId, NodeId, RoundNum, RoundRange } from './numbers.ts';
 export { OutdatedError, UnknownEntryError } from './outdated-error.ts';
+export type { Pace } from './pace.ts';
 export type { Consistency, EventsOptions, PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
 export type { Attempt, AttemptListener, CancelError, Route, RoutedAppend, TravellingAppend } from './route.ts';
 export { type Session, SessionExpiredError, type SessionTicket } from './session.ts';

@@ -61,6 +61,7 @@ export class CoreDecorationHost implements DecorationHost {
   readonly random: DecorationHost['random'];
   readonly codec: DecorationHost['codec'];
   readonly likelyLeader: DecorationHost['likelyLeader'];
+  readonly pace: DecorationHost['pace'];
   readonly aroundAppend: DecorationHost['aroundAppend'];
   readonly aroundRoute: DecorationHost['aroundRoute'];
   readonly aroundRead: DecorationHost['aroundRead'];
@@ -71,6 +72,7 @@ export class CoreDecorationHost implements DecorationHost {
     this.node = new RunningNode(core, layer.below, layer.read);
     this.uses = layer.uses as never;
     this.likelyLeader = core.likelyLeader;
+    this.pace = core.pace;
     ({ clock: this.clock, random: this.random, codec: this.codec } = core.options);
     ({ aroundAppend: this.aroundAppend, aroundRoute: this.aroundRoute, aroundRead: this.aroundRead } = layer);
     core.stopHooks.listeners.add(() => this.#ending.abort(new StoppedError(layer.name)));

@@ -32,6 +32,7 @@ import { ChannelListeners } from './base/channel-listeners.ts';
 import { Driver } from './base/driver.ts';
 import { EventHub } from './base/event-hub.ts';
 import type { CheckedOptions } from './base/node-options.ts';
+import { PaceMeter } from './base/pace-meter.ts';
 import { SafeVoter } from './base/safe-voter.ts';
 import { isInTime, StopHooks } from './base/stop-hooks.ts';
 import { closeAll } from './close-all.ts';
@@ -67,6 +68,7 @@ export class NodeCore {
   readonly moved: MovedNodes;
   readonly voter: SafeVoter<AnyLogEntry>;
   readonly contacts: Contacts;
+  readonly pace: PaceMeter;
   readonly likelyLeader: LeaderWatch;
   readonly health: HealthCheck = new HealthCheck(this);
   readonly channels: ChannelListeners<NodeInfo>;
@@ -96,7 +98,8 @@ export class NodeCore {
     const decode = (entry: Entry): AnyLogEntry => this.entryCodec.decode(entry);
     this.voter = new SafeVoter(options.voter, { codec, decode, onError: onHookError });
     const votesWanted = (): boolean => this.voteListeners.length > 0;
-    const settings = replicaSettings(options, identity, { voter: this.voter, votesWanted });
+    this.pace = new PaceMeter(options, () => this.replica);
+    const settings = replicaSettings(options, identity, { voter: this.voter, votesWanted, tuning: this.pace.tuning });
     const retained = (): RoundNum => Math.max(storage.retainedFrom, this.driver.readableFrom);
     this.replica = new Replica(settings, retained, () => this.snapshots.isStorageWhole);
     this.contacts = new Contacts(clock, this.replica);
@@ -177,6 +180,7 @@ export class NodeCore {
       storage,
       communicator: this.communicator,
       clock,
+      pace: this.pace,
       messageEntryBytesMax: tuning.messageEntryBytesMax,
       onApply: (proposals) => this.#apply(proposals),
       onSettle: (key, settlement) => this.appends.local.settled(key, settlement),
@@ -220,6 +224,7 @@ export class NodeCore {
       this.driver.deliver(sender, message);
       this.versions.note(sender);
       this.contacts.note(sender, message);
+      this.pace.noteReceived(sender, message);
     };
     await this.communicator.open(self, this.replica.view.settings.life, deliver, this.options.version);
   }

@@ -19,9 +19,9 @@ export interface NodeIdentity {
 
 /** Builds a replica's settings from its node's options, identity and voter. */
 export function replicaSettings(
-  { cluster, clusterId, concurrency, members, random, tuning }: CheckedOptions,
+  { cluster, clusterId, concurrency, members, random }: CheckedOptions,
   identity: NodeIdentity,
-  hooks: Pick<ReplicaSettings, 'voter' | 'votesWanted'>,
+  hooks: Pick<ReplicaSettings, 'tuning' | 'voter' | 'votesWanted'>,
 ): ReplicaSettings {
   const { secret, snapshot } = identity;
   return {
@@ -41,6 +41,5 @@ export function replicaSettings(
       changeOf,
       replacedBy,
     },
-    tuning,
   };
 }

@@ -9,6 +9,7 @@ export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting } from './checked-ms.ts';
 export { cleanNames, type TypedNames } from './clean-names.ts';
 export { DueQueue } from './due-queue.ts';
+export { Estimate } from './estimate.ts';
 export { FormatExchange, formatsChannel, markedVersionOf, unknownVersionText } from './format-exchange.ts';
 export { forwardedEntry } from './forwarded-entry.ts';
 export { OutcomeSlot } from './outcome-slot.ts';

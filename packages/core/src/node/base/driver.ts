@@ -21,6 +21,7 @@ import type {
   Settlement,
 } from '../../protocol/index.ts';
 import type { ChannelListeners } from './channel-listeners.ts';
+import type { PaceMeter } from './pace-meter.ts';
 import { readHistory } from './read-history.ts';
 
 /** The dependencies of a driver. */
@@ -29,6 +30,7 @@ export interface DriverParts {
   readonly storage: Storage;
   readonly communicator: Communicator;
   readonly clock: Clock;
+  readonly pace: PaceMeter;
   readonly messageEntryBytesMax: number;
   readonly channels: ChannelListeners<NodeInfo>;
   readonly clientChannels: ChannelListeners<Sender>;
@@ -122,11 +124,13 @@ export class Driver {
   }
 
   #run(): void {
-    const { replica, clock } = this.#parts;
+    const { replica, clock, pace } = this.#parts;
     this.#running = true;
     this.#guard(() => {
       for (let index = 0; index < this.#inputs.length; index += 1) {
-        const effects = replica.step(this.#inputs[index] as Input, clock.now());
+        const now = clock.now();
+        if (index === 0) pace.retune(now);
+        const effects = replica.step(this.#inputs[index] as Input, now);
         for (const effect of effects) this.#perform(effect);
       }
     });
@@ -151,6 +155,7 @@ export class Driver {
       case 'persist':
         return this.#persist(effect.ticket, effect.records, effect.then);
       case 'send':
+        this.#parts.pace.noteSent(effect.message);
         return this.#parts.communicator.send(effect.to, effect.message);
       case 'apply':
         return this.#parts.onApply(effect.proposals);
@@ -194,6 +199,7 @@ export class Driver {
     this.#records = [];
     this.#afterWrite = [];
     this.#ticket = 0;
+    if (records.length > 0) this.#parts.pace.noteWrite(ticket);
     // The function is async, so that an error that the storage throws synchronously also becomes a rejection.
     const append = async (): Promise<void> => this.#parts.storage.append(records);
     this.written = append().then(
@@ -204,6 +210,7 @@ export class Driver {
 
   #durable(ticket: number, afterWrite: readonly Effect[]): void {
     if (this.#halted) return;
+    this.#parts.pace.noteDurable(ticket);
     this.#guard(() => {
       for (const effect of afterWrite) this.#perform(effect);
     });

@@ -151,7 +151,7 @@ export interface NodeOptions<S extends AnyState> {
    * @defaultValue 64 MiB
    */
   readonly snapshotEveryBytes?: number;
-  /** Overrides the protocol's delays and limits. The defaults suit a local network. */
+  /** Overrides the protocol's delays and limits. By default, `attemptMs` and `retransmitMs` grow if the cluster is slow. */
   readonly tuning?: Partial<Tuning>;
 }
 
@@ -189,6 +189,8 @@ export interface CheckedOptions extends Omit<Filled, 'entryVersions' | 'voter'> 
   readonly voter: Voter<AnyLogEntry>;
   readonly isStartingGiven: boolean;
   readonly tuning: Tuning;
+  /** The limits that the user has set. They do not follow the pace of the cluster. */
+  readonly givenTuning: Partial<Tuning>;
 }
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
@@ -248,6 +250,7 @@ export function checkedOptions(options: Given): CheckedOptions {
     flags: { ...options.flags },
     snapshotEveryBytes: options.snapshotEveryBytes ?? 64 * 1024 * 1024,
     tuning: checkedTuning(options.tuning),
+    givenTuning: { ...options.tuning },
   };
 }
 

@@ -1,4 +1,3 @@
-import { EarlyProposals } from './early-proposals.ts';
 import type {
   CommitMessage,
   CoordNum,
@@ -17,6 +16,7 @@ import { compareCoordNums, sameCoordNum } from '../terms/coord-num.ts';
 import { voteOn } from '../terms/may-reject.ts';
 import { addToRuns, endOf, type Run } from '../terms/run.ts';
 import { sameBytes } from '../terms/same-bytes.ts';
+import { EarlyProposals } from './early-proposals.ts';
 import type { Fetcher } from './fetcher.ts';
 
 const noData: readonly Uint8Array[] = [];

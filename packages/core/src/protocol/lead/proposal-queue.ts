@@ -19,7 +19,7 @@ const overheadBytes = 1_024;
 /** An attempt to append an entry, from its start to its result. */
 interface Attempt {
   readonly key: number;
-  readonly deadline: number;
+  readonly startedAt: number;
 }
 
 /** An append in progress. */
@@ -78,7 +78,7 @@ export class ProposalQueue {
   /** The time at which the next attempt must fail; infinite if no attempt is in progress. */
   get deadline(): number {
     if (this.#ended.size > 0) return this.#shared.now;
-    return this.#oldest?.attempt?.deadline ?? Number.POSITIVE_INFINITY;
+    return (this.#oldest?.attempt?.startedAt ?? Number.POSITIVE_INFINITY) + this.#shared.settings.tuning.attemptMs;
   }
 
   /** The append whose attempt began first. */
@@ -92,7 +92,7 @@ export class ProposalQueue {
   }
 
   #begin(key: number): Attempt {
-    const attempt = { key, deadline: this.#shared.now + this.#shared.settings.tuning.attemptMs };
+    const attempt = { key, startedAt: this.#shared.now };
     this.#attempts.push(attempt);
     return attempt;
   }

@@ -48,7 +48,7 @@ export interface SystemEntries {
 export interface Tuning {
   /**
    * The delay before an unanswered message is sent again, in milliseconds. It doubles up to `retransmitMsMax`.
-   * @defaultValue 150
+   * @defaultValue 150, or 1.25 measured round trips if that is longer
    */
   readonly retransmitMs: number;
   /**
@@ -59,7 +59,7 @@ export interface Tuning {
   /**
    * The timeout for one append attempt, in milliseconds. For an entry of 256 KiB or more, the timeout restarts whenever part of a long
    * message arrives.
-   * @defaultValue 2,000
+   * @defaultValue 2,000, or four measured rounds if that is longer
    */
   readonly attemptMs: number;
   /**
@@ -175,6 +175,7 @@ export interface ReplicaSettings {
   readonly random: () => number;
   readonly voter: VoterHooks;
   readonly entries: SystemEntries;
+  /** The driver may change the delays between two steps. */
   readonly tuning: Tuning;
   /** Returns true if the replica must emit `vote` events. */
   readonly votesWanted: () => boolean;

@@ -1,0 +1,133 @@
+import type { Clock, CoordNum, Message, NodeId, Pace, RoundNum, Sender } from '../../contracts/index.ts';
+import { Estimate } from '../../plugin-kit/index.ts';
+import { majorityOf, type Replica, sameCoordNum, type Tuning } from '../../protocol/index.ts';
+import type { CheckedOptions } from './node-options.ts';
+
+/** An attempt may need an election and a commit, which wait for three writes in turn. */
+const roundsPerAttempt = 4;
+/** Longer measurements count as this many milliseconds, so that no limit grows without bound. */
+const measuredMsMax = 15_000;
+/** The number of bids whose late answers are recognised. */
+const bidsMax = 8;
+
+/** Measures the pace of the cluster from the writes and messages of this node, and stretches the default limits of the protocol. */
+export class PaceMeter implements Pace {
+  readonly #clock: Clock;
+  readonly #options: CheckedOptions;
+  readonly #replica: () => Replica;
+  readonly #tuning: { -readonly [Name in keyof Tuning]: number };
+  readonly #sync = new Estimate();
+  readonly #round = new Estimate();
+  readonly #trips = new Map<NodeId, Estimate>();
+  /** The estimate in `#trips` that stands for the cluster. */
+  #trip: Estimate | undefined;
+  /** One write and one round are timed at a time, so that the cost does not grow with the load. */
+  #timedWrite: { readonly ticket: number; readonly at: number } | undefined;
+  #timedRound: { readonly number: CoordNum; readonly round: RoundNum; readonly at: number } | undefined;
+  /** This node's bids since a node last led. */
+  #bids: readonly { readonly number: CoordNum; readonly at: number }[] = [];
+
+  constructor(options: CheckedOptions, replica: () => Replica) {
+    this.#clock = options.clock;
+    this.#options = options;
+    this.#replica = replica;
+    this.#tuning = { ...options.tuning };
+  }
+
+  /** The limits of the protocol. They change only in `retune`, which runs between its steps. */
+  get tuning(): Tuning {
+    return this.#tuning;
+  }
+
+  get syncMs(): number {
+    return this.#syncMs(this.#clock.now());
+  }
+
+  get roundTripMs(): number {
+    return this.#trip?.typicalMs(this.#clock.now()) ?? 0;
+  }
+
+  get roundMs(): number {
+    return this.#roundMs(this.#clock.now());
+  }
+
+  #syncMs(now: number): number {
+    const waitingMs = now - (this.#timedWrite?.at ?? now);
+    return Math.min(Math.max(this.#sync.longestMs(now), waitingMs), this.#tuning.persistMsMax * 2);
+  }
+
+  #roundMs(now: number): number {
+    return Math.max(this.#round.typicalMs(now), this.#syncMs(now) + (this.#trip?.typicalMs(now) ?? 0));
+  }
+
+  /** Updates the limits that the user has not set. Resends follow only the network: a loss lengthens a round, and must not delay the next resend. */
+  retune(now: number): void {
+    const { givenTuning, tuning } = this.#options;
+    const resendMs = Math.min((this.#trip?.typicalMs(now) ?? 0) * 1.25, tuning.retransmitMsMax);
+    this.#tuning.attemptMs = givenTuning.attemptMs ?? Math.max(tuning.attemptMs, this.#roundMs(now) * roundsPerAttempt);
+    this.#tuning.retransmitMs = givenTuning.retransmitMs ?? Math.max(tuning.retransmitMs, resendMs);
+  }
+
+  noteWrite(ticket: number): void {
+    this.#timedWrite ??= { ticket, at: this.#clock.now() };
+  }
+
+  noteDurable(ticket: number): void {
+    if (this.#timedWrite?.ticket !== ticket) return;
+    const now = this.#clock.now();
+    this.#sync.note(now - this.#timedWrite.at, now);
+    this.#timedWrite = undefined;
+  }
+
+  noteRoundTrip(member: NodeId, ms: number): void {
+    const { audience, leader, window } = this.#replica().view;
+    const now = this.#clock.now();
+    if (!(ms >= 0) || !audience.some(({ id }) => id === member)) return;
+    const estimate = this.#trips.get(member) ?? new Estimate();
+    estimate.note(Math.min(ms, measuredMsMax), now);
+    this.#trips.set(member, estimate);
+    for (const [id, each] of this.#trips) if (!each.isKnown(now)) this.#trips.delete(id);
+    const voters = window.latest?.members ?? [];
+    const fastest = voters
+      .flatMap(({ id }) => this.#trips.get(id) ?? [])
+      .sort((a, b) => a.typicalMs(now) - b.typicalMs(now))
+      .slice(0, majorityOf(voters.length) - 1);
+    this.#trip = this.#trips.get(leader ?? '') ?? fastest.at(-1);
+  }
+
+  noteSent(message: Message): void {
+    if (message.type !== 'prepare') this.#timeRound(message);
+    else if (this.#replica().mandate === undefined && !sameCoordNum(this.#bids[0]?.number, message.number))
+      this.#bids = [{ number: message.number, at: this.#clock.now() }, ...this.#bids].slice(0, bidsMax);
+  }
+
+  noteReceived({ cluster, id }: Sender, message: Message): void {
+    const replica = this.#replica();
+    if (cluster !== replica.view.clusterId) return;
+    if (message.type === 'support') {
+      const { mandate } = replica;
+      const at = sameCoordNum(mandate?.number, message.number) ? mandate?.support.sentAt.get(message.beat) : undefined;
+      if (at !== undefined) this.noteRoundTrip(id, this.#clock.now() - at);
+    } else if (message.type === 'promise' && !sameCoordNum(replica.bid, message.number)) {
+      // The bid has failed, although its voter was only slow. Silence is no such evidence, so errors in an outage stay prompt.
+      const bid = this.#bids.find(({ number }) => sameCoordNum(number, message.number));
+      const now = this.#clock.now();
+      if (bid !== undefined) this.#round.backOff(Math.min(now - bid.at, measuredMsMax), now);
+    } else if (id === replica.view.leader) this.#timeRound(message);
+  }
+
+  /** A proposal and its commit are as far apart at a follower as at the leader. */
+  #timeRound(message: Message): void {
+    if (message.type !== 'propose' && message.type !== 'commit') return;
+    const { from, number } = message;
+    const timed = sameCoordNum(this.#timedRound?.number, number) ? this.#timedRound : undefined;
+    if (message.type === 'propose') {
+      if (this.#bids.length > 0) this.#bids = [];
+      this.#timedRound = timed ?? { number, round: from, at: this.#clock.now() };
+    } else if (timed !== undefined && from + message.ids.length > timed.round) {
+      const now = this.#clock.now();
+      if (from <= timed.round) this.#round.note(Math.min(now - timed.at, measuredMsMax), now);
+      this.#timedRound = undefined;
+    }
+  }
+}

@@ -1,0 +1,43 @@
+/** A measurement says nothing about the present after this many milliseconds. */
+const keptMs = 60_000;
+
+/**
+ * Estimates a duration from its last three measurements. All times are in milliseconds. Members read `host.pace`, which consists of such
+ * estimates. A process without a replica, such as a client, keeps its own.
+ */
+export class Estimate {
+  #last = 0;
+  #second = 0;
+  #third = 0;
+  #until = Number.NEGATIVE_INFINITY;
+
+  /** Adds a measurement. The first one counts twice, so that it takes effect. */
+  note(ms: number, now: number): void {
+    const isKnown = this.isKnown(now);
+    this.#third = isKnown ? this.#second : 0;
+    this.#second = isKnown ? this.#last : ms;
+    this.#last = ms;
+    this.#until = now + keptMs;
+  }
+
+  /** Adds a measurement that takes effect at once, because a time limit has proven too short. */
+  backOff(ms: number, now: number): void {
+    this.note(ms, now);
+    this.note(ms, now);
+  }
+
+  isKnown(now: number): boolean {
+    return now < this.#until;
+  }
+
+  /** The median, which one pause or lost message does not move; 0 without a recent measurement. */
+  typicalMs(now: number): number {
+    if (!this.isKnown(now)) return 0;
+    return Math.max(Math.min(this.#last, this.#second), Math.min(Math.max(this.#last, this.#second), this.#third));
+  }
+
+  /** The maximum; 0 without a recent measurement. */
+  longestMs(now: number): number {
+    return this.isKnown(now) ? Math.max(this.#last, this.#second, this.#third) : 0;
+  }
+}
