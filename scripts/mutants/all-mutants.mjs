@@ -16,6 +16,7 @@ import { revocationMutants } from './revocation-mutants.mjs';
 import { scheduleMutants } from './schedule-mutants.mjs';
 import { sessionMutants } from './session-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
+import { verifyMutants } from './verify-mutants.mjs';
 
 /** All mutants, in the order in which `npm run mutants` lists them. */
 export const allMutants = [
@@ -28,6 +29,7 @@ export const allMutants = [
   ...formatMutants,
   ...requestMutants,
   ...delegationMutants,
+  ...verifyMutants,
   ...lockMutants,
   ...revocationMutants,
   ...mapMutants,

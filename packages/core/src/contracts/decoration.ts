@@ -210,6 +210,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly restoredRound: RoundNum | undefined;
   /** Identifies this run's hold on the storage, and the one before it; `undefined` if the storage cannot do that. */
   readonly storageHolders: StorageHolders | undefined;
+  /**
+   * `isCopy` becomes true when the node installs the snapshot of another node. A decoration that has confirmed the state sets it to false.
+   * Each snapshot stores the value, so it survives a restart.
+   */
+  readonly stateOrigin?: { isCopy: boolean };
   /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the early release. */
   readonly isEarly: boolean;
   /** The application's codec. It encodes frozen states, vote data, and entries (without their ids). */

@@ -35,7 +35,9 @@ const epoch = record<Epoch>({
 });
 
 /** The first section: the image without its proposals and sessions. */
-type Head = Omit<SnapshotImage, 'accepted' | 'committed' | 'sessions' | 'version'> & { readonly version: number };
+type Head = Omit<SnapshotImage, 'accepted' | 'committed' | 'sessions' | 'version' | 'isCopy'> & {
+  readonly version: number;
+};
 
 const head = record<Head>({
   cluster: text(clusterBytesMax),
@@ -75,6 +77,8 @@ export function encodeSnapshot(image: SnapshotImage, parts: Iterable<Uint8Array>
 function* sectionsOf(image: SnapshotImage, parts: Iterable<Uint8Array>): Generator<Section> {
   const { accepted, committed } = image;
   yield { type: 'image', bytes: bytesOf(head, { ...image, version: image.version ?? 1 }) };
+  // An empty group marks a copy. Earlier releases never write one, and ignore it, so they can still install and open the snapshot.
+  if (image.isCopy === true) yield { type: 'accepted', bytes: bytesOf(proposals, []) };
   for (const group of groupsOf(accepted)) yield { type: 'accepted', bytes: bytesOf(proposals, group) };
   const numbers = new Map(accepted.map((proposal) => [proposal.round, proposal.number]));
   for (const group of groupsOf(committed))
@@ -156,6 +160,7 @@ async function* partsIn(first: Section, sections: AsyncGenerator<Section>): Asyn
 /** Collects the image of a snapshot from its sections. */
 class ImageDecoder {
   #image: Head | undefined;
+  #isCopy = false;
   readonly #accepted = new Map<RoundNum, Proposal>();
   readonly #committed: Proposal[] = [];
   readonly #sessions: Uint8Array[] = [];
@@ -171,8 +176,7 @@ class ImageDecoder {
     const reader = new ByteReader(bytes.slice());
     try {
       if (type === 'image') this.#image = readWhole(head, reader);
-      else if (type === 'accepted')
-        for (const proposal of readWhole(proposals, reader)) this.#accepted.set(proposal.round, proposal);
+      else if (type === 'accepted') this.#accept(readWhole(proposals, reader));
       else this.#committed.push(...committedIn(readWhole(commits, reader), this.#accepted));
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
@@ -181,10 +185,22 @@ class ImageDecoder {
     return true;
   }
 
+  #accept(group: readonly Proposal[]): void {
+    if (group.length === 0) this.#isCopy = true;
+    for (const proposal of group) this.#accepted.set(proposal.round, proposal);
+  }
+
   whole(): SnapshotImage {
     if (this.#image === undefined) throw new SnapshotError('the snapshot is malformed: its beginning is missing');
     const sessions = this.#sessions.length > 0 && { sessions: this.#sessions };
-    return { ...this.#image, ...sessions, accepted: [...this.#accepted.values()], committed: this.#committed };
+    const origin = this.#isCopy && { isCopy: true };
+    return {
+      ...this.#image,
+      ...sessions,
+      ...origin,
+      accepted: [...this.#accepted.values()],
+      committed: this.#committed,
+    };
   }
 }
 

@@ -93,6 +93,10 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.storageHolders;
   }
 
+  get stateOrigin(): { isCopy: boolean } {
+    return this.#core.snapshots.stateOrigin;
+  }
+
   get isEarly(): boolean {
     return this.#core.options.early !== undefined;
   }

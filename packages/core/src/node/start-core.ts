@@ -199,7 +199,10 @@ function createCore(
   const snapshot = restored ?? backup;
   core.applier.install(snapshot?.state ?? state.create(), round, snapshot?.image.sessions);
   core.applier.versions.restored(snapshot?.image.version);
-  if (restored !== undefined) core.replica.restore(restored.image);
+  if (restored !== undefined) {
+    core.replica.restore(restored.image);
+    core.snapshots.noteOrigin(restored.image);
+  }
   const warning = options.early === undefined ? ignoredMethods(core.applier.state) : undefined;
   for (const each of [...warnings, warning]) if (each !== undefined) core.reportTrouble(each);
   if (options.early !== undefined) EarlyMembers.install(core);

@@ -45,6 +45,8 @@ export interface CatchUp {
 interface Confirming {
   /** Resolves to true if a majority has confirmed this node's state in this round or a later one. This may take a while. */
   confirms(round: RoundNum): Promise<boolean>;
+  /** Resolves to true if a peer may get the snapshot of this round. Earlier releases lack this method. */
+  readonly mayServe?: ((round: RoundNum) => Promise<boolean>) | undefined;
 }
 
 /**
@@ -78,7 +80,7 @@ function install(host: Host, options: CheckedCatchUpOptions): CatchUp {
   const { verify } = uses;
   // The state must be confirmed in a round after the snapshot's, because it could have been damaged between its last comparison and the
   // snapshot.
-  if (verify !== undefined) exchange.vet(({ round }) => verify.confirms(round + 1));
+  if (verify !== undefined) exchange.vet(({ round }) => verify.mayServe?.(round) ?? verify.confirms(round + 1));
   return {
     get isCatchingUp() {
       return exchange.isRunning;

@@ -48,6 +48,7 @@ export class SnapshotExchange {
       chunkBytes,
       snapshotBytesMax,
       ...times,
+      isStalled: () => this.#snapshotNeed.isStalled,
       send: (peer, message) => channel.send([peer], encodeCatchUpMessage(message)),
     });
     this.#fetcher = new SnapshotFetcher({

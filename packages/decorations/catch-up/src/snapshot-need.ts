@@ -38,7 +38,13 @@ export class SnapshotNeed {
     if (status !== 'lagging') return undefined;
     if (this.#stranded !== undefined && round < this.#stranded.round)
       return Math.max(round + 1, this.#stranded.retained - 1);
-    return this.#stalledIn === round ? round + 1 : undefined;
+    return this.isStalled ? round + 1 : undefined;
+  }
+
+  /** True if the node lags, and has made no progress for `stalledMs`. */
+  get isStalled(): boolean {
+    const { round, status } = this.#host.node;
+    return status === 'lagging' && this.#stalledIn === round;
   }
 
   /** Checks whether the node lags and has made no progress for `stalledMs`. */

@@ -27,6 +27,7 @@ export interface SnapshotProviderParts {
   readonly snapshotBytesMax?: number;
   readonly snapshotEveryMs: () => number;
   readonly holdMs: () => number;
+  readonly isStalled?: () => boolean;
   readonly send: (to: NodeInfo, message: CatchUpMessage) => void;
 }
 
@@ -117,11 +118,11 @@ export class SnapshotProvider {
     void this.#send();
   }
 
-  /** Returns true if this node is up to date, so that it can serve snapshots. */
+  /** Returns true if this node is as up to date as it can get, so that it can serve snapshots. */
   #canServe(atLeast: number): boolean {
     const { node, signal } = this.#parts.host;
-    // A node that is cut off may have the only state from which a majority can recover.
-    const isUpToDate = ['following', 'leading', 'cutOff'].includes(node.status);
+    // A node that is cut off may have the only state from which a majority can recover. So may one whose gap only that majority can fill.
+    const isUpToDate = ['following', 'leading', 'cutOff'].includes(node.status) || this.#parts.isStalled?.() === true;
     return isUpToDate && node.round >= atLeast && !signal.aborted;
   }
 

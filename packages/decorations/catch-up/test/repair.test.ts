@@ -130,3 +130,22 @@ test('catchUp: a node neither serves nor fetches a snapshot above the deprecated
   t.deepEqual(other.events('c', 'install'), []);
   await other.stopAll();
 });
+
+test('catchUp: a node that lags without progress serves the only state that is left', async (t) => {
+  const cluster = new TestCluster({ retain: 65_536 });
+  // `c` learns that entries are committed, but they come in a frame that is too large for it.
+  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { frameBytesMax: 1_000 })]);
+  await cluster.append('a', add());
+  await cluster.level();
+  cluster.network.cut('c');
+  await cluster.appendMany('a', 40);
+  cluster.network.heal();
+  await cluster.append('a', add());
+  await cluster.clock.pass(1_000);
+  cluster.kill('a');
+  await cluster.clock.run(cluster.node('b').eject('wrong'));
+  t.is(cluster.node('c').status, 'lagging');
+  await cluster.clock.until(() => cluster.events('b', 'install').length > 0);
+  t.is(cluster.progress('b').at(-1)?.peer, 'c');
+  await cluster.stopAll();
+});

@@ -10,13 +10,18 @@ const nodesMax = 256;
 const blank: Digest = '';
 
 /**
- * The result of a checkpoint. `'equal'`: a majority has this node's state. `'diverged'`: a majority has a different state.
- * `'undecided'`: no state can get a majority. `'open'`: answers are missing.
+ * The result of a checkpoint. `'equal'`: a majority has this node's state. `'diverged'`: a majority has a different state, even
+ * without unconfirmed copies. `'undecided'`: no state has such a majority. `'open'`: answers are missing.
  */
 export type Verdict = 'equal' | 'diverged' | 'undecided' | 'open';
 
-interface Own {
+interface Vote {
   readonly digest: Digest;
+  /** True if the state is an unconfirmed copy. It only repeats the opinion of its source. */
+  readonly isCopy: boolean;
+}
+
+interface Own extends Vote {
   /** The voters that govern the round. */
   readonly voters: readonly NodeId[];
   isSettled: boolean;
@@ -26,15 +31,15 @@ interface Own {
 export class DigestVotes {
   readonly #self: NodeId;
   readonly #own = new Map<RoundNum, Own>();
-  readonly #others = new Map<NodeId, Map<RoundNum, Digest>>();
+  readonly #others = new Map<NodeId, Map<RoundNum, Vote>>();
 
   constructor(self: NodeId) {
     this.#self = self;
   }
 
   /** Stores this node's digest, and the voters that decide by majority whether the digest is correct. */
-  own(round: RoundNum, digest: Digest, voters: readonly NodeId[]): void {
-    this.#own.set(round, { digest, voters, isSettled: false });
+  own(round: RoundNum, digest: Digest, voters: readonly NodeId[], isCopy = false): void {
+    this.#own.set(round, { digest, isCopy, voters, isSettled: false });
     dropOldest(this.#own);
   }
 
@@ -50,14 +55,14 @@ export class DigestVotes {
   }
 
   /** Stores the digest of another node, or replaces it. If `digest` is omitted, the other node has no state to report. */
-  other(node: NodeId, round: RoundNum, digest: Digest = blank): void {
+  other(node: NodeId, round: RoundNum, digest: Digest = blank, isCopy = false): void {
     let digests = this.#others.get(node);
     if (digests === undefined) {
       if (this.#others.size >= nodesMax && !this.#dropStranger()) return;
       digests = new Map();
       this.#others.set(node, digests);
     }
-    digests.set(round, digest);
+    digests.set(round, { digest, isCopy });
     dropOldest(digests);
   }
 
@@ -90,7 +95,8 @@ export class DigestVotes {
     let voted = 0;
     let most = 0;
     for (const [digest, count] of this.#counts(own, round)) {
-      if (count >= majority) return digest === own.digest ? 'equal' : 'diverged';
+      if (count >= majority && digest === own.digest) return 'equal';
+      if (count >= majority) return this.#hasOriginals(own, round, digest) ? 'diverged' : 'undecided';
       voted += count;
       most = Math.max(most, count);
     }
@@ -105,6 +111,33 @@ export class DigestVotes {
       const said = this.#said(own, round, id);
       return said === own.digest || said === blank;
     });
+  }
+
+  /** Returns true if no voter that is still silent could put this node's state in doubt. */
+  isProven(round: RoundNum): boolean {
+    const own = this.#own.get(round);
+    return own !== undefined && (this.#hasOriginals(own, round, own.digest) || this.isUnopposed(round));
+  }
+
+  /** Returns true if a majority of the voters has answered, with or without a state. */
+  isAnswered(round: RoundNum): boolean {
+    return this.silent(round).length * 2 < (this.#own.get(round)?.voters.length ?? 0);
+  }
+
+  /** Returns the voters whose state differs from this node's state in the round `from`, or in a later one. */
+  opponents(from: RoundNum): readonly NodeId[] {
+    const differing = [...this.#own].flatMap(([round, own]) =>
+      round < from
+        ? []
+        : own.voters.filter((id) => ![undefined, blank, own.digest].includes(this.#said(own, round, id))),
+    );
+    return [...new Set(differing)];
+  }
+
+  /** Returns true if a majority of the voters has this digest, without unconfirmed copies. */
+  #hasOriginals(own: Own, round: RoundNum, digest: Digest): boolean {
+    const votes = own.voters.map((id) => this.#voteOf(own, round, id));
+    return votes.filter((vote) => vote?.digest === digest && !vote.isCopy).length * 2 > votes.length;
   }
 
   /** Forgets the oldest tracked non-voter. Returns false if every tracked node is a voter. */
@@ -133,8 +166,12 @@ export class DigestVotes {
     return counts;
   }
 
-  #said({ digest }: Own, round: RoundNum, id: NodeId): Digest | undefined {
-    return id === this.#self ? digest : this.#others.get(id)?.get(round);
+  #said(own: Own, round: RoundNum, id: NodeId): Digest | undefined {
+    return this.#voteOf(own, round, id)?.digest;
+  }
+
+  #voteOf(own: Own, round: RoundNum, id: NodeId): Vote | undefined {
+    return id === this.#self ? own : this.#others.get(id)?.get(round);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { DecorationHost, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { DecorationHost, Format, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
 import { DivergedError } from '@paxakos/errors';
 import { CheckpointInitiator } from './checkpoint-initiator.ts';
 import { CheckpointSchedule } from './checkpoint-schedule.ts';
@@ -12,7 +12,7 @@ import type { CheckedVerifyOptions } from './verify-options.ts';
 const asksMax = 5;
 /** The maximum number of checkpoints without a verdict that this node keeps asking about. */
 const openMax = 4;
-/** The maximum number of attempts that `confirms` makes. */
+/** The maximum number of attempts that `confirms` and `mayServe` make. */
 const triesMax = 5;
 /** The maximum fraction of its time that this node spends on digests. */
 const workShareMax = 0.02;
@@ -39,12 +39,20 @@ export interface VerifierSettings {
   readonly answerMs: () => number;
 }
 
+/** The round of a digest, and the time at which this node has sent it. */
+interface Comparison {
+  readonly round: RoundNum;
+  readonly at: number;
+}
+
 /** Compares this node's state with the other nodes' states at checkpoints. */
 export class Verifier {
   readonly #host: DecorationHost;
   readonly #options: CheckedVerifyOptions;
   readonly #settings: VerifierSettings;
   readonly #channel: ReturnType<DecorationHost['channel']>;
+  readonly #format: Format;
+  readonly #origin: { isCopy: boolean };
   readonly #digestVotes: DigestVotes;
   readonly #digester: Digester;
   readonly #schedule: CheckpointSchedule;
@@ -64,8 +72,14 @@ export class Verifier {
   /** Increases when the state of this node is replaced or ejected. */
   #era = 0;
   lastConfirmed: RoundNum | undefined;
-  /** The last round in which too few voters had a state to form a majority, but none disagreed with this node. */
-  #lastUnopposed: RoundNum | undefined;
+  /** The last round in which a majority without unconfirmed copies agreed with this node, or all voters answered and none disagreed. */
+  #lastProven: RoundNum | undefined;
+  #comparison: Comparison | undefined;
+  #hasRefusedAlone = false;
+  /** The time at which a peer without a state last said that it reaches a majority. */
+  #peerConnectedAt = Number.NEGATIVE_INFINITY;
+  /** The peers to which this node is about to say the same. */
+  readonly #awaitingHealth = new Set<NodeId>();
   /** A round whose entry no peer retains. */
   #stranded: RoundNum = 0;
   /** The time of the last checkpoint. */
@@ -101,9 +115,10 @@ export class Verifier {
     host.onEvent('stranded', ({ round }) => {
       this.#stranded = round;
     });
-    const format = host.format('verify', messageVersion);
+    this.#origin = host.stateOrigin ?? { isCopy: false };
+    this.#format = host.format('verify', messageVersion);
     this.#channel.onMessage((sender, bytes) => {
-      if (format.accepts(sender.id, bytes[0])) this.#receive(sender, bytes);
+      if (this.#format.accepts(sender.id, bytes[0])) this.#receive(sender, bytes);
       else this.refused += 1;
     });
     host.signal.addEventListener('abort', () => this.#stop(), { once: true });
@@ -128,15 +143,49 @@ export class Verifier {
    * Resolves to true if a majority has the same state as this node as of `round` or a later round. If most voters have no state at all,
    * every voter must have answered, and those with a state must agree.
    */
-  async confirms(round: RoundNum): Promise<boolean> {
+  confirms(round: RoundNum): Promise<boolean> {
+    const votes = this.#digestVotes;
+    return this.#compareUntil(
+      round,
+      (seen) =>
+        Math.max(this.lastConfirmed ?? -1, this.#lastProven ?? -1) >= round ||
+        (seen !== undefined && (votes.judge(seen) === 'equal' || votes.isProven(seen))),
+    );
+  }
+
+  /**
+   * Resolves to true if a peer may get the snapshot of `round`. The state must be compared after the snapshot was taken, because it could
+   * have been damaged just before. Silent voters delay the result, but do not prevent it: the majority may need this snapshot to commit.
+   */
+  async mayServe(round: RoundNum): Promise<boolean> {
+    const votes = this.#digestVotes;
+    const earlier = this.#comparison;
+    let first: Comparison | undefined;
+    let isAlone = false;
+    const mayServe = await this.#compareUntil(round + 1, (seen) => {
+      if ((this.#lastProven ?? -1) > round || (seen !== undefined && votes.isProven(seen))) return true;
+      if (this.#comparison !== earlier && (this.#comparison?.round ?? -1) >= round) first ??= this.#comparison;
+      if (first === undefined || votes.opponents(first.round).length > 0) return false;
+      if (this.#host.clock.now() < first.at + this.#answerMs() + this.#settings.answerMs()) return false;
+      isAlone = !votes.isAnswered(first.round);
+      // A node that hears no majority serves only if a peer hears one. It refuses once, so that the peer first tries the other nodes.
+      return !isAlone || (this.#hasRefusedAlone && this.#peerConnectedAt >= first.at);
+    });
+    this.#hasRefusedAlone = isAlone && !mayServe;
+    return mayServe;
+  }
+
+  /**
+   * Compares the states as of `round` or a later round, until `isEnough` returns true. Its argument is the round of the current state, if
+   * that state was compared instead.
+   */
+  async #compareUntil(round: RoundNum, isEnough: (seen: RoundNum | undefined) => boolean): Promise<boolean> {
     const { clock, node, signal } = this.#host;
     const era = this.#era;
     let seen: RoundNum | undefined;
     let before: RoundNum | undefined;
-    const isConfirmed = (): boolean =>
-      Math.max(this.lastConfirmed ?? -1, this.#lastUnopposed ?? -1) >= round || this.#isBacked(seen);
     const isOver = (): boolean => era !== this.#era || signal.aborted || node.status === 'disoriented';
-    for (let tries = 0; tries < triesMax && !isConfirmed() && !isOver(); tries += 1) {
+    for (let tries = 0; tries < triesMax && !isEnough(seen) && !isOver(); tries += 1) {
       this.request(tries >= 2);
       // If no node can append, there will be no later round. In that case, the nodes compare their current states.
       if (node.round === before && node.round >= round - 1)
@@ -145,13 +194,13 @@ export class Verifier {
         });
       before = node.round;
       const until = clock.now() + this.#answerMs();
-      while (!isConfirmed() && !isOver() && clock.now() < until) await this.#pause(until - clock.now());
+      while (!isEnough(seen) && !isOver() && clock.now() < until) {
+        await this.#pause(Math.min(until - clock.now(), this.#settings.answerMs()));
+        // Without a checkpoint, nobody needs the extra time for a large digest.
+        if (tries === 0 && node.round === before && !this.#digester.isBusy) break;
+      }
     }
-    return isConfirmed() && !isOver();
-  }
-
-  #isBacked(round: RoundNum | undefined): boolean {
-    return round !== undefined && (this.#digestVotes.judge(round) === 'equal' || this.#digestVotes.isUnopposed(round));
+    return isEnough(seen) && !isOver();
   }
 
   /**
@@ -162,11 +211,18 @@ export class Verifier {
     const { round } = this.#host.node;
     this.#digester.begin(round, (digest) => {
       if (digest === undefined || !this.#note(round, digest)) return done(undefined);
-      this.#send({ type: 'digest', round, digest, asks: true });
       done(round);
-      this.#judge(round);
-      this.#wakeAll();
+      this.#compare(round, digest, true);
     });
+  }
+
+  #compare(round: RoundNum, digest: Digest, asks: boolean): void {
+    this.#comparison = { round, at: this.#host.clock.now() };
+    // A copy that the digests so far prove is then sent as an original.
+    this.#noteProof(round);
+    this.#sendDigest(this.#others(), round, digest, asks);
+    this.#judge(round);
+    this.#wakeAll();
   }
 
   /**
@@ -181,7 +237,7 @@ export class Verifier {
   #note(round: RoundNum, digest: string): boolean {
     const before = this.#digestVotes.ownDigest(round);
     if (before !== undefined) return before === digest;
-    this.#digestVotes.own(round, digest, this.#votersIn(round));
+    this.#digestVotes.own(round, digest, this.#votersIn(round), this.#origin.isCopy);
     return true;
   }
 
@@ -201,8 +257,7 @@ export class Verifier {
       this.#note(round, digest);
       this.#open.set(round, 0);
       if (this.#open.size > openMax) this.#open.delete(Math.min(...this.#open.keys()));
-      this.#send({ type: 'digest', round, digest, asks: this.#waiters.size > 0 });
-      this.#judge(round);
+      this.#compare(round, digest, this.#waiters.size > 0);
       this.#askLater();
       this.#adaptPace(round, sinceMs);
     };
@@ -229,12 +284,16 @@ export class Verifier {
     return this.#digester.workMs / workShareMax;
   }
 
+  #noteProof(round: RoundNum): void {
+    if (!this.#digestVotes.isProven(round)) return;
+    this.#lastProven = Math.max(this.#lastProven ?? 0, round);
+    this.#origin.isCopy = false;
+    this.#wakeAll();
+  }
+
   #judge(round: RoundNum): void {
+    this.#noteProof(round);
     const verdict = this.#digestVotes.judge(round);
-    if (verdict === 'open' && this.#digestVotes.isUnopposed(round)) {
-      this.#lastUnopposed = Math.max(this.#lastUnopposed ?? 0, round);
-      this.#wakeAll();
-    }
     if (verdict !== 'equal' && verdict !== 'diverged') return;
     if (!this.#digestVotes.settle(round)) return;
     this.#open.delete(round);
@@ -262,7 +321,7 @@ export class Verifier {
     this.#digestVotes.forgetOwn();
     this.#open.clear();
     this.lastConfirmed = undefined;
-    this.#lastUnopposed = undefined;
+    this.#lastProven = undefined;
     this.#schedule.skip(round);
     this.#wakeAll();
   }
@@ -283,11 +342,14 @@ export class Verifier {
     }
     if (message.type === 'wanted') {
       if (this.#host.node.status === 'leading') this.request(false);
+    } else if (message.type === 'connected') {
+      this.#peerConnectedAt = this.#host.clock.now();
     } else if (message.type === 'checkAt') {
       this.#schedule.announce(message.round, this.#host.node.round);
     } else {
-      this.#digestVotes.other(sender.id, message.round, message.type === 'digest' ? message.digest : undefined);
-      if (message.type === 'digest' && message.asks) this.#answer(sender, message.round);
+      const digest = message.type === 'blank' ? undefined : message.digest;
+      this.#digestVotes.other(sender.id, message.round, digest, message.type === 'copy');
+      if (message.type !== 'blank' && message.asks) this.#answer(sender, message.round);
       this.#judge(message.round);
     }
   }
@@ -297,14 +359,22 @@ export class Verifier {
     const digest = this.#digestVotes.ownDigest(round);
     const isBehind = node.status === 'lagging' && node.round < this.#stranded;
     const isLost = node.status === 'disoriented' || node.status === 'outdated' || isBehind;
-    const answer = (own: Digest): void =>
-      this.#channel.send([to], encodeVerifyMessage({ type: 'digest', round, digest: own, asks: false }));
+    const answer = (own: Digest): void => this.#sendDigest([to], round, own, false);
     if (digest !== undefined) answer(digest);
     else if (node.round === round && node.status !== 'disoriented')
       this.#digester.begin(round, (own) => {
         if (own !== undefined && this.#note(round, own)) answer(own);
       });
-    else if (isLost) this.#channel.send([to], encodeVerifyMessage({ type: 'blank', round }));
+    else if (isLost) void this.#answerBlank(to, round);
+  }
+
+  async #answerBlank(to: NodeInfo, round: RoundNum): Promise<void> {
+    this.#send({ type: 'blank', round }, [to]);
+    if (this.#format.readBy(to.id) < messageVersion || this.#awaitingHealth.has(to.id)) return;
+    this.#awaitingHealth.add(to.id);
+    const health = await this.#host.node.health({ waitMs: this.#settings.answerMs() }).catch(() => undefined);
+    this.#awaitingHealth.delete(to.id);
+    if (health?.hasQuorum === true) this.#send({ type: 'connected', round }, [to]);
   }
 
   #askLater(): void {
@@ -323,17 +393,34 @@ export class Verifier {
     if (digest === undefined) return void this.#open.delete(round);
     if (asks < asksMax && silent.length > 0) {
       this.#open.set(round, asks + 1);
-      this.#send({ type: 'digest', round, digest, asks: true }, silent);
+      const to = this.#others().filter(({ id }) => silent.includes(id));
+      this.#sendDigest(to, round, digest, true);
       return;
     }
     this.#judge(round);
     if (!this.#open.delete(round)) return;
-    if (this.#digestVotes.views(round) > 1) this.onCheck({ type: 'undecided', round });
+    if (this.#digestVotes.views(round) > 1) this.#undecided(round);
     else this.#initiator.adaptDistance(false);
   }
 
-  #send(message: VerifyMessage, only?: readonly string[]): void {
-    const to = this.#others().filter(({ id }) => only?.includes(id) !== false);
+  #undecided(round: RoundNum): void {
+    const reason =
+      `the state of this node differs from that of ${this.#digestVotes.opponents(round).join(', ')}, and no majority of independent ` +
+      'states tells which is right. Start all members. If this warning stays, call eject() on all nodes with the wrong state';
+    this.#host.reportTrouble({ type: 'warning', reason });
+    this.onCheck({ type: 'undecided', round });
+  }
+
+  #sendDigest(to: readonly NodeInfo[], round: RoundNum, digest: Digest, asks: boolean): void {
+    if (!this.#origin.isCopy) return this.#send({ type: 'digest', round, digest, asks }, to);
+    const current = to.filter(({ id }) => this.#format.readBy(id) >= messageVersion);
+    const earlier = to.filter((peer) => !current.includes(peer));
+    this.#send({ type: 'copy', round, digest, asks }, current);
+    // An earlier release would count the digest as a second opinion.
+    this.#send({ type: 'blank', round }, earlier);
+  }
+
+  #send(message: VerifyMessage, to: readonly NodeInfo[] = this.#others()): void {
     if (to.length > 0) this.#channel.send(to, encodeVerifyMessage(message));
   }
 

@@ -5,25 +5,31 @@ import type { Digest } from './digest.ts';
 export type VerifyMessage =
   /** Carries the digest of the sender's state after `round`. If `asks` is true, the receiver answers with its own digest. */
   | { readonly type: 'digest'; readonly round: RoundNum; readonly digest: Digest; readonly asks: boolean }
+  /** The same, from a sender whose state is an unconfirmed copy. */
+  | { readonly type: 'copy'; readonly round: RoundNum; readonly digest: Digest; readonly asks: boolean }
   /** The sender has no digest for this round and will never have one, because it has no state or needs a new one. */
   | { readonly type: 'blank'; readonly round: RoundNum }
+  /** Follows a `blank` if the sender reaches a majority of the voters. That majority may need the receiver's state. */
+  | { readonly type: 'connected'; readonly round: RoundNum }
   /** All nodes should compare their states after this round, which is in the future. */
   | { readonly type: 'checkAt'; readonly round: RoundNum }
   /** The leader should make a checkpoint soon. */
   | { readonly type: 'wanted' };
 
-/** The message format version. Messages of other versions are refused. */
-export const messageVersion = 1;
-const types = ['digest', 'blank', 'checkAt', 'wanted'] as const;
+/** The highest version of the format. It has introduced `copy` and `connected`. All other messages have version 1. */
+export const messageVersion = 2;
+const types = ['digest', 'blank', 'checkAt', 'wanted', 'copy', 'connected'] as const;
+const versionOf = (type: VerifyMessage['type'] | undefined): number =>
+  type === 'copy' || type === 'connected' ? messageVersion : 1;
 const length = 19;
 
 export function encodeVerifyMessage(message: VerifyMessage): Uint8Array {
   const bytes = new Uint8Array(length);
   const view = new DataView(bytes.buffer);
-  bytes[0] = messageVersion;
+  bytes[0] = versionOf(message.type);
   bytes[1] = types.indexOf(message.type);
   if (message.type !== 'wanted') view.setFloat64(2, message.round);
-  if (message.type === 'digest') {
+  if ('digest' in message) {
     view.setUint32(10, Number.parseInt(message.digest.slice(0, 8), 16));
     view.setUint32(14, Number.parseInt(message.digest.slice(8), 16));
     bytes[18] = message.asks ? 1 : 0;
@@ -33,15 +39,15 @@ export function encodeVerifyMessage(message: VerifyMessage): Uint8Array {
 
 /** Decodes a message. Throws a `RangeError` if the bytes are not a valid message of this version. */
 export function decodeVerifyMessage(bytes: Uint8Array): VerifyMessage {
-  if (bytes.length !== length || bytes[0] !== messageVersion)
+  const type = types[bytes[1] as number];
+  if (bytes.length !== length || bytes[0] !== versionOf(type))
     throw new RangeError('the message has the wrong length or an unsupported format version');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const type = types[bytes[1] as number];
   if (type === 'wanted') return { type };
   const round = view.getFloat64(2);
   if (type === undefined || !Number.isSafeInteger(round) || round < 1)
     throw new RangeError('the message has an unknown type or an invalid round');
-  if (type !== 'digest') return { type, round };
+  if (type !== 'digest' && type !== 'copy') return { type, round };
   const digest = [10, 14].map((at) => view.getUint32(at).toString(16).padStart(8, '0')).join('');
   return { type, round, digest, asks: bytes[18] === 1 };
 }

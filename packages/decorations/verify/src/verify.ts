@@ -36,6 +36,11 @@ export interface Verify {
    */
   confirms(round?: RoundNum): Promise<boolean>;
   /**
+   * Resolves to true if a peer may get this node's snapshot of `round`: a majority confirms the state, or no voter contradicts it in time.
+   * This method is meant for `catchUp`.
+   */
+  readonly mayServe?: ((round: RoundNum) => Promise<boolean>) | undefined;
+  /**
    * Calls `listener` with the result of each checkpoint. If the listener throws, the node emits a `hookError` event.
    *
    * @returns A function that removes the listener.
@@ -67,7 +72,7 @@ export function verify<S = never, E extends AnyLogEntry = never>(
   return defineDecoration<E>()({
     name: 'verify',
     needs: { catchUp: optional<Vetting>() as Need<Vetting> },
-    inert: { lastConfirmed: undefined, refused: 0, onCheck: () => () => {} },
+    inert: { lastConfirmed: undefined, refused: 0, mayServe: undefined, onCheck: () => () => {} },
     install: (host) => install(host as unknown as Host, checked),
   });
 }
@@ -113,9 +118,8 @@ function install(host: Host, options: CheckedVerifyOptions): Verify {
     return Math.min(everyMs, lookMsMax);
   });
   const confirms = (round: RoundNum = node.round + 1): Promise<boolean> => verifier.confirms(round);
-  // The state must be confirmed in a round after the snapshot's, because it could have been damaged between its last comparison and the
-  // snapshot.
-  uses.catchUp?.vet(({ round }) => confirms(round + 1));
+  const mayServe = (round: RoundNum): Promise<boolean> => verifier.mayServe(round);
+  uses.catchUp?.vet(({ round }) => mayServe(round));
   return {
     get lastConfirmed() {
       return verifier.lastConfirmed;
@@ -124,6 +128,7 @@ function install(host: Host, options: CheckedVerifyOptions): Verify {
       return verifier.refused;
     },
     confirms,
+    mayServe,
     onCheck(listener) {
       const own: typeof listener = (check) => listener(check);
       listeners.add(own);

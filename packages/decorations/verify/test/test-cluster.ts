@@ -29,6 +29,7 @@ export interface StartOptions {
   readonly starting?: Starting;
   readonly flags?: Readonly<Record<string, boolean>>;
   readonly disk?: TestDisk;
+  readonly node?: Pick<NodeOptions<Sum>, 'tuning' | 'storage' | 'formatVersionMax'>;
   readonly verify?: VerifyOptions<Sum, Op>;
   /** Installs a fake decoration instead of `verify`, so that the test can send any message. */
   readonly fake?: (host: DecorationHost) => void;
@@ -76,6 +77,7 @@ export class TestCluster extends RunningCluster<Sum, { readonly verify: Verify }
       ...(this.#options.codecOf && { codec: this.#options.codecOf(id) }),
       ...(starting === undefined ? {} : { starting }),
       ...(flags === undefined ? {} : { flags }),
+      ...options.node,
     };
     const real = verify<Sum, Op>({ ...this.#options.verify, ...options.verify });
     const install = (host: DecorationHost): object => {

@@ -31,6 +31,7 @@ interface Saving {
 
 /** Takes, stores and installs the snapshots of one node. */
 export class Snapshots {
+  readonly stateOrigin: { isCopy: boolean } = { isCopy: false };
   readonly #parts: SnapshotsParts;
   readonly #schedule: SnapshotSchedule;
   readonly #pauses: WorkPauses;
@@ -82,7 +83,13 @@ export class Snapshots {
     // If there are too many accepted or committed entries for a snapshot, the state must apply some of them first.
     if (Math.max(accepted.length, committed.length) > itemsMax) return undefined;
     const sessions = applier.sessions.table.freeze();
-    return new LiveSnapshot({ ...taken.image, version: applier.versions.used, sessions }, frozen, this.#pauses);
+    const image = { ...taken.image, ...this.stateOrigin, version: applier.versions.used, sessions };
+    return new LiveSnapshot(image, frozen, this.#pauses);
+  }
+
+  /** Records that the state comes from this snapshot. */
+  noteOrigin({ isCopy, node }: SnapshotImage): void {
+    this.stateOrigin.isCopy = isCopy === true || node !== this.#parts.replica.view.self.id;
   }
 
   /**
@@ -229,6 +236,7 @@ export class Snapshots {
     check(image);
     applier.install(state, image.round, image.sessions);
     applier.versions.restored(image.version);
+    this.noteOrigin(image);
     this.#installed = image.round;
     applier.skipThrough(image.round, new DisorientedError('unknown', true));
     driver.feed({ type: 'installed', image });

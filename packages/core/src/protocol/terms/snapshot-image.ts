@@ -52,6 +52,11 @@ export interface SnapshotImage {
    * @defaultValue no sessions
    */
   readonly sessions?: Iterable<Uint8Array>;
+  /**
+   * True if the node has copied this state from another node, and nothing has confirmed the copy yet.
+   * @defaultValue false
+   */
+  readonly isCopy?: boolean;
   readonly founding: Founding;
   readonly facts: LogFacts;
   readonly participation: Participation;

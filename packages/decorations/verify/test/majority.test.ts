@@ -1,0 +1,132 @@
+// Goal: `verify` never keeps a connected majority from committing, and a copy of a state is no second opinion. Method: clusters with
+// `catchUp` on a virtual clock, in which nodes need a snapshot while other voters are down.
+import { catchUp } from '@paxakos/catch-up';
+import { TestDisk } from '@paxakos/testing';
+import test from 'ava';
+import { type StartOptions, TestCluster } from './test-cluster.ts';
+import { add, setMembers } from './test-state.ts';
+
+async function started(ids = ['a', 'b', 'c'], place = 'below') {
+  const cluster = new TestCluster({ ids });
+  const disks = new Map(ids.map((id) => [id, new TestDisk()]));
+  const start = (id: string, more: StartOptions = {}) =>
+    cluster.start(id, { disk: disks.get(id) as TestDisk, [place]: catchUp(), ...more });
+  const crash = (id: string): void => {
+    cluster.kill(id);
+    disks.get(id)?.crash();
+  };
+  const eject = (...some: string[]) => cluster.clock.run(Promise.all(some.map((id) => cluster.node(id).eject('test'))));
+  await Promise.all(ids.map((id) => start(id)));
+  await cluster.appendTo('a', 5);
+  await cluster.level();
+  return { cluster, disks, start, crash, eject };
+}
+
+for (const place of ['below', 'above'])
+  test(`verify: two of three nodes commit after a restart, although one is far behind (catchUp ${place})`, async (t) => {
+    const { cluster, disks, start } = await started(undefined, place);
+    await cluster.stop('c');
+    await cluster.appendTo('a', 60);
+    for (const id of ['a', 'b']) await cluster.stop(id);
+    const tuning = { acceptAheadMax: 16 };
+    const storage = Object.assign((disks.get('a') as TestDisk).storage(), { retainedFrom: 61 });
+    await Promise.all([start('a', { node: { tuning, storage } }), start('c', { node: { tuning } })]);
+    await cluster.append('a', add());
+    await cluster.level();
+    t.is(cluster.events('c', 'install').length, 1);
+    t.is(cluster.state('c').sum, 61);
+    await cluster.clock.pass(200_000);
+    const { round } = cluster.node('a');
+    await cluster.clock.pass(200_000);
+    t.is(cluster.node('a').round, round, 'the idle cluster writes nothing');
+    await cluster.stopAll();
+  });
+
+test('verify: a leader that has committed its own removal serves the only state', async (t) => {
+  const { cluster, eject } = await started();
+  await cluster.append('a', setMembers('b', 'c'));
+  await cluster.clock.pass(2_000);
+  await eject('b', 'c');
+  await cluster.level('b', 'c');
+  await cluster.append('b', add());
+  t.is(cluster.state('b').sum, 6);
+  await cluster.stopAll();
+});
+
+test('verify: the only state reaches a majority that is connected through one node without a state', async (t) => {
+  const { cluster, crash, eject } = await started(['a', 'b', 'c', 'd', 'e']);
+  for (const id of ['d', 'e']) crash(id);
+  cluster.network.cut('a', 'c');
+  await eject('b', 'c');
+  await cluster.level();
+  await cluster.append('b', add());
+  t.is(cluster.state('b').sum, 6);
+  await cluster.stopAll();
+});
+
+test('verify: a state that another voter contradicts is not served', async (t) => {
+  const { cluster, eject } = await started();
+  cluster.state('a').sum += 100;
+  await eject('c');
+  await cluster.clock.pass(60_000);
+  t.is(cluster.node('c').status, 'disoriented');
+  await cluster.stopAll();
+});
+
+for (const event of ['nothing', 'a stop', 'a crash', 'a downgrade of that member'])
+  test(`H61: a copy of a wrong state does not outvote the member that returns, after ${event}`, async (t) => {
+    const { cluster, start, crash, eject } = await started();
+    await cluster.stop('b');
+    cluster.state('a').sum += 100;
+    await eject('c');
+    await cluster.level();
+    t.is(cluster.state('c').sum, 105);
+    await cluster.clock.run(cluster.node('c').verify.confirms());
+    if (event === 'a stop' || event === 'a crash') {
+      if (event === 'a stop') await cluster.stop('c');
+      else crash('c');
+      await start('c');
+    }
+    await start('b', event.includes('downgrade') ? { node: { formatVersionMax: 1 } } : {});
+    const warnings: unknown[] = [];
+    cluster.node('b').on('trouble', ({ trouble }) => warnings.push(trouble.reason));
+    await cluster.append('a', add());
+    await cluster.level();
+    t.false(await cluster.clock.run(cluster.node('b').verify.confirms()));
+    t.deepEqual(cluster.events('b', 'eject'), []);
+    await cluster.clock.pass(2_000);
+    t.regex(warnings.join(), /differs from that of a/);
+    await eject('a', 'c');
+    await cluster.level();
+    for (const id of cluster.ids) t.is(cluster.state(id).sum, 6);
+    await cluster.stopAll();
+  });
+
+test('verify: a copy counts once the member that returns has agreed, also after a restart', async (t) => {
+  const { cluster, start, eject } = await started();
+  await cluster.stop('b');
+  await eject('c');
+  await cluster.level();
+  await start('b');
+  await cluster.append('a', add());
+  await cluster.level();
+  t.true(await cluster.clock.run(cluster.node('b').verify.confirms()));
+  await cluster.clock.pass(1_000);
+  await cluster.stop('c');
+  await start('c');
+  await cluster.clock.pass(1_000);
+  cluster.state('b').sum += 100;
+  await cluster.clock.run(cluster.node('b').verify.confirms());
+  t.is(cluster.checks('b', 'diverged').length, 1);
+  await cluster.stopAll();
+});
+
+test('verify: a copy of a confirmed state counts at once', async (t) => {
+  const { cluster, eject } = await started();
+  await eject('c');
+  await cluster.level();
+  cluster.state('b').sum += 100;
+  await cluster.clock.run(cluster.node('b').verify.confirms());
+  t.is(cluster.checks('b', 'diverged').length, 1);
+  await cluster.stopAll();
+});
