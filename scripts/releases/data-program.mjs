@@ -5,6 +5,7 @@
 //   node data-program.mjs restore     founds a new cluster from the backup, and checks all data
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { applyWith, BytesMap, fsStorage, StateMap, startNode } from 'paxakos';
 
 const [, , mode] = process.argv;
@@ -41,7 +42,9 @@ async function start(id) {
     ...(id !== 'c' && { snapshotEveryBytes: 2_048 }),
     // The locks of a and b expire soon after a restart, and those of c stay.
     locks: { durationMs: id === 'c' ? 3_600_000 : 1_000 },
-    maps: { config: true },
+    maps: { config: true, visits: true },
+    presence: true,
+    schedules: true,
     ...(isRestoring && { starting: { as: 'founder', snapshot: await readFile('backup') } }),
   });
   // A node that discards its data would get a correct copy from the others, and hide the fault.
@@ -52,7 +55,23 @@ async function start(id) {
   return node;
 }
 
-/** Adds ten notes, the last one with a ticket. Changes keys of the map, and takes a lock. Resolves to what a reader must find. */
+/** Takes part in a schedule for one triggered run. Resolves to the token of that run, once its end is stored. */
+async function runOnce({ schedules }, name) {
+  const statusOf = async () => (await schedules.list()).find((each) => each.name === name);
+  const leaving = new AbortController();
+  const options = { timeZone: 'Europe/Berlin', missed: 'skip', signal: leaving.signal };
+  let token;
+  const running = schedules.run(name, '0 3 29 2 *', (run) => (token = run.token), options);
+  while ((await statusOf()) === undefined) await sleep(10);
+  await schedules.trigger(name);
+  const hasEnded = async () => token !== undefined && (await statusOf()).running.length === 0;
+  while (!(await hasEnded())) await sleep(10);
+  leaving.abort();
+  await running;
+  return token;
+}
+
+/** Adds ten notes, the last one with a ticket. Uses maps, a schedule and a lock. Resolves to what a reader must find. */
 async function writePart(node, part) {
   const last = part * 10 + 10;
   for (let number = last - 9; number < last; number += 1) await node.append(noteOf(number));
@@ -63,26 +82,43 @@ async function writePart(node, part) {
   await config.delete(`deleted ${part}`);
   await config.set(`kept ${part}`, { list: [part, null, 'é'] });
   await config.set(`expiring ${part}`, part, { ttlMs: 86_400_000 });
+  await node.maps.visits.increment('all', 10);
+  await node.maps.visits.increment(`expiring ${part}`, -1, { ttlMs: 86_400_000 });
+  await node.maps.visits.increment('deleted/1');
+  await node.maps.visits.delete({ prefix: 'deleted/' });
+  const runToken = await runOnce(node, `schedule ${part}`);
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
-  return { last, ticket, token, keys: await config.entries(linearizable) };
+  const [keys, counters] = [await config.entries(linearizable), await node.maps.visits.entries(linearizable)];
+  return { last, ticket, token, runToken, keys, counters, schedules: await node.schedules.list() };
 }
 
 async function write([a, b, c]) {
   await a.setConcurrency(77);
   const early = await writePart(a, 0);
   const { token } = await c.locks.take('held', { value: 'by c' });
+  await c.presence.join('api', { url: 'é' });
+  const present = await a.presence.list('api');
   await a.read(() => undefined, linearizable);
   await writeFile('backup', await a.takeSnapshot());
   const late = await writePart(b, 1);
   const held = [{ node: 'c', token, value: 'by c' }];
-  await writeFile('facts.json', JSON.stringify({ mode, clusterId: a.clusterId, held, parts: [early, late] }));
+  await writeFile('facts.json', JSON.stringify({ mode, clusterId: a.clusterId, held, present, parts: [early, late] }));
   if (mode === 'kill') process.kill(process.pid, 'SIGKILL');
 }
+
+/** Returns `found` without the properties that a later release has added. */
+function likeRecorded(found, recorded) {
+  if ([found, recorded].some((each) => typeof each !== 'object' || each === null)) return found;
+  if (Array.isArray(found)) return found.map((each, at) => likeRecorded(each, recorded[at]));
+  return Object.fromEntries(Object.keys(recorded).map((key) => [key, likeRecorded(found[key], recorded[key])]));
+}
+
+const assertLike = (found, recorded) => assert.deepEqual(likeRecorded(found, recorded), recorded);
 
 async function check(nodes) {
   const facts = JSON.parse(await readFile('facts.json', 'utf8'));
   const parts = facts.parts.slice(0, mode === 'restore' ? 1 : 2);
-  const { last, keys } = parts.at(-1);
+  const { last, keys, counters, schedules } = parts.at(-1);
   for (const [part, { ticket, token, last: repeated }] of parts.entries()) {
     const commit = await nodes[2].append(noteOf(repeated), { session: ticket });
     assert.equal(await commit.applied(), repeated, 'a repeated ticket returns its first outcome');
@@ -91,6 +127,7 @@ async function check(nodes) {
   }
   const wasReleased = mode === 'open' && facts.mode === 'stop';
   if (!wasReleased) assert.deepEqual(await nodes[0].locks.holdersOf('held'), facts.held);
+  if (!wasReleased) assertLike(await nodes[0].presence.list('api'), facts.present);
   const numbers = Array.from({ length: last }, (_, at) => at + 1);
   for (const node of nodes) {
     const found = await node.read(
@@ -103,8 +140,12 @@ async function check(nodes) {
       numbers.map((number) => [number, textOf(number), [number, 255]]),
     );
     assert.deepEqual(await node.maps.config.entries(linearizable), keys);
+    assertLike(await node.maps.visits.entries(linearizable), counters);
+    assertLike(await node.schedules.list(), schedules);
     assert.equal(node.clusterId === facts.clusterId, mode === 'open');
   }
+  assert.equal(await nodes[1].maps.visits.increment('all'), last + 1, 'a counter goes on');
+  assert.ok((await runOnce(nodes[2], 'schedule 0')) > parts[0].runToken, 'the tokens of runs keep rising');
   console.log('all data is there');
 }
 

@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { mustRun, root } from '../bootstrap.mjs';
 import { writeArchive } from '../pack/tarballs.mjs';
 import { archivePackages, buildCommit } from './build-commit.mjs';
+import { controlsOf } from './controls.mjs';
 import { goldenSamplesOf } from './format-breaks.mjs';
 import { installRelease, releasesFolder, unpackArchive } from './releases.mjs';
 
@@ -68,6 +69,7 @@ try {
   const workspace = buildCommit(commit, scratch);
   archivePackages(workspace, join(record, 'packages.tar.br'));
   writeFileSync(join(record, 'formats.json'), `${JSON.stringify(goldenSamplesOf(workspace), null, 2)}\n`);
+  writeFileSync(join(record, 'controls.json'), `${JSON.stringify(await controlsOf(workspace), null, 2)}\n`);
   recordPrograms(workspace, record);
   installRelease(join(record, 'packages.tar.br'), consumer);
   recordData(consumer, record);

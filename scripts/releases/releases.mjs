@@ -22,7 +22,9 @@ export function unpackArchive(file, folder, options) {
 
 /** Links the dependencies of a package on other projects from the workspace into the folder of a program. */
 export function linkForeignDependencies({ dependencies, peerDependencies }, consumer) {
-  const places = publicPackagesOf(root).map(({ folder }) => join(folder, 'node_modules'));
+  const places = [...publicPackagesOf(root), { folder: join(root, 'examples') }].map(({ folder }) =>
+    join(folder, 'node_modules'),
+  );
   for (const name of Object.keys({ ...dependencies, ...peerDependencies }).filter(
     (each) => !/^@?paxakos(\/|$)/.test(each),
   )) {

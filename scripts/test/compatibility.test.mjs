@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { root } from '../bootstrap.mjs';
 import { apiBreaks, apiOf } from '../releases/api-breaks.mjs';
+import { controlsOf } from '../releases/controls.mjs';
 import { formatBreaks, goldenSamplesOf } from '../releases/format-breaks.mjs';
 import { installRelease, releasesWith } from '../releases/releases.mjs';
 import { additions, breaks } from './api-changes.mjs';
@@ -29,6 +30,18 @@ for (const { name, path } of releasesWith('formats.json'))
       formatBreaks(released, goldenSamplesOf(root)),
       [],
       'A changed format needs a new version and a new golden file',
+    );
+  });
+
+for (const { name, path } of releasesWith('controls.json'))
+  test.serial(`release ${name}: none of its routes, fields, commands and flags is removed`, async (t) => {
+    const released = JSON.parse(readFileSync(path, 'utf8'));
+    for (const known of ['POST /api/map/set key', 'paxakos simulate --seed VALUE']) t.true(released.includes(known));
+    const present = new Set(await controlsOf(root));
+    t.deepEqual(
+      released.filter((control) => !present.has(control)),
+      [],
+      'Add and deprecate instead: see docs/compatibility.md',
     );
   });
 

@@ -91,7 +91,7 @@ export class MixedCluster {
     }
   }
 
-  /** Waits for a tick of the schedule, which only the members of the working tree run. */
+  /** Waits for a tick of the schedule, which the members of `e08190f3` do not run. */
   async nextTick() {
     const count = this.#ticks.size;
     await this.#until('the schedule runs', () => this.#ticks.size > count);

@@ -17,20 +17,22 @@ const scratch = mkdtempSync(join(tmpdir(), 'paxakos-upgrade-'));
 const commit = process.env.PAXAKOS_UPGRADE_FROM;
 const archives =
   commit === undefined ? releasesWith('packages.tar.br') : [{ name: commit, path: join(scratch, 'packages.tar.br') }];
-/** Bugs that stop a node of a release, and that only later releases fix. */
-const knownFailures = {
+const withSchedules = { SCHEDULES: 'true' };
+/** `formatMax` is the highest format of the entries of a release. `knownFailure` is a bug that stops its nodes, fixed since. */
+const traits = {
   // A snapshot ends just after the last segment is sealed.
-  e08190f3: /Cannot destructure property 'number' of 'writer\.segments\[dropped\.length\]'/,
+  e08190f3: { knownFailure: /Cannot destructure property 'number' of 'writer\.segments\[dropped\.length\]'/ },
+  a4d013c6: { formatMax: 3, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,
   path,
   folder: join(scratch, `${at}`),
-  knownFailure: knownFailures[name],
+  ...traits[name],
 }));
-const present = { name: 'the working tree', folder: join(scratch, 'present'), env: { SCHEDULES: 'true' } };
-/** Writes no newer format even if all members read it, so that the way back stays open. */
-const reversible = { ...present, env: { ...present.env, KEEP_FORMATS: 'true' } };
+const present = { name: 'the working tree', folder: join(scratch, 'present'), env: withSchedules };
+/** Writes no newer format than a release even if all members read it, so that the way back stays open. */
+const reversibleTo = ({ formatMax = 1 }) => ({ ...present, env: { ...present.env, FORMAT_MAX: `${formatMax}` } });
 
 test.before('all releases can be installed', async () => {
   if (commit !== undefined) archivePackages(buildCommit(commit, scratch), archives[0].path);
@@ -94,8 +96,10 @@ async function assertNothingIsLost(t, cluster) {
   t.log(`${appended.length} entries were appended, and the counter was raised ${counted.length} times`);
 }
 
-test.serial('H41: the nodes of a cluster can be upgraded one at a time under load', async (t) => {
-  for (const former of formers) {
+for (const former of formers) {
+  const reversible = reversibleTo(former);
+
+  test.serial(`H41: ${former.name}: the nodes of a cluster can be upgraded one at a time under load`, async (t) => {
     const cluster = await foundedCluster(t, former, former);
     await roll(cluster, former, reversible);
     await rollBack(cluster, former);
@@ -106,13 +110,11 @@ test.serial('H41: the nodes of a cluster can be upgraded one at a time under loa
     await cluster.nextTick();
     await cluster.everyoneLeads();
     await assertNothingIsLost(t, cluster);
-  }
-});
+  });
 
-test.serial('H41: the nodes of a cluster can be downgraded one at a time under load', async (t) => {
-  for (const former of formers) {
+  test.serial(`H41: ${former.name}: the nodes of a cluster can be downgraded one at a time under load`, async (t) => {
     const cluster = await foundedCluster(t, reversible, former, newKey());
     await roll(cluster, reversible, former);
     await assertNothingIsLost(t, cluster);
-  }
-});
+  });
+}

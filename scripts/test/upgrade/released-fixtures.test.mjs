@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
 import pLimit from 'p-limit';
-import { binPath } from '../../bootstrap.mjs';
-import { releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import { binPath, root } from '../../bootstrap.mjs';
+import { linkForeignDependencies, releasesWith, unpackArchive } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
@@ -20,7 +20,10 @@ const fewAtATime = pLimit(3);
 /** Programs that listen may have the same ports. */
 const oneAtATime = pLimit(1);
 
-test.before('the working tree can be packed', () => installWorkingTree(consumer));
+test.before('the working tree can be packed', async () => {
+  await installWorkingTree(consumer);
+  linkForeignDependencies(JSON.parse(readFileSync(join(root, 'examples/package.json'), 'utf8')), consumer);
+});
 test.after.always('clean up', () => rmSync(consumer, { recursive: true, force: true }));
 
 /** Compiles programs into `target`. Resolves to a function that replaces each of their ports on 127.0.0.1 by the free port that they now use. */
@@ -36,6 +39,7 @@ async function compile(t, source, files, target) {
     'es2023,esnext.disposable',
     '--types',
     'node',
+    '--experimentalDecorators',
   ];
   await succeeds(
     t,

@@ -1,4 +1,4 @@
-// Goal: members can revoke the lock of a client of each release, although that client knows no revocation. Method: the recorded client and
+// Goal: members can revoke the lock of a client of each release, even if that client knows no revocation. Method: the recorded client and
 // the members of the working tree share a network in memory and a virtual clock.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ async function connectOf({ name, path }) {
   return (await import(pathToFileURL(join(folder, 'client.mjs')))).connect;
 }
 
-async function startCluster(connect) {
+async function startCluster(connect, { name }) {
   const clock = new TestClock();
   const network = memoryNetwork({ clock: clock.view(), random: seeded(1) });
   const partsOf = (id, seed) => ({
@@ -40,7 +40,8 @@ async function startCluster(connect) {
     members.map(({ id }, at) => startNode({ ...partsOf(id, at), locks: true, logger: false })),
   );
   await clock.pass(5_000);
-  const parts = { ...partsOf('old', 9), locks: { durationMs } };
+  // The first release has no labels, so the members show the id of its clients.
+  const parts = { ...partsOf('old', 9), locks: { durationMs, ...(name !== 'e08190f3' && { label: 'old' }) } };
   return { clock, network, node, client: await clock.run(connect(parts)), clientClock: parts.clock };
 }
 
@@ -58,7 +59,7 @@ for (const { release, connect } of clients) {
     test.serial(
       `H26: a client of ${release.name} that ${fault} loses a revoked lock before the next holder gets it`,
       async (t) => {
-        const cluster = await startCluster(connect);
+        const cluster = await startCluster(connect, release);
         const { clock, node, client } = cluster;
         const [held, other] = await clock.run(Promise.all([client.locks.take('x'), client.locks.take('other')]));
         const overlaps = node.locks.take('x').then(() => held.isHeld);

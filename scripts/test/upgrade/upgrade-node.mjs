@@ -62,7 +62,7 @@ async function startMember(shared) {
     state: { create: () => new Notes(), thaw: (ids) => new Notes(ids) },
     // The nodes retain almost no old entries for other nodes, so a node that loses its disk needs a snapshot.
     storage: fsStorage({ directory, segmentBytes: 16_384, retain: { entries: 0 } }),
-    ...(process.env.KEEP_FORMATS && { formatVersionMax: 1 }),
+    ...(process.env.FORMAT_MAX && { formatVersionMax: Number(process.env.FORMAT_MAX) }),
     ...(process.env.SCHEDULES && { schedules: true }),
     snapshotEveryBytes: 32_768,
     tuning: { recentBytesMax: 1 },
