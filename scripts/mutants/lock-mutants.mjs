@@ -7,6 +7,15 @@ const ofLeaser = (file) => ['decorations/leaser', file];
 
 export const lockMutants = [
   ...mutantsOf(
+    `${leaser}/portable-leases.ts`,
+    [
+      ['H26 a portable lease is renewed without an entry', "await apply('lease/extend', session, signal);", ''],
+      ['H26 a portable lease is renewed with another token', '?.token !== token', ' === undefined'],
+      ["H26 a caller ends a node's own session", 'session?.endsWith(suffix)', 'session'],
+    ],
+    ofLeaser('portable-leases'),
+  ),
+  ...mutantsOf(
     `${leaser}/former-sessions.ts`,
     [
       [

@@ -171,7 +171,7 @@ export type WatchLine =
   | StreamLine
   | { readonly type: 'change'; readonly key: string; readonly value?: unknown; readonly version: number };
 
-/** A line of `/api/locks/hold`. `released` ends the stream. Any other end means that the lock is lost. */
+/** A line of `/api/locks/hold`. `released` ends the stream. Any other end means that the lock is lost, unless it is portable. */
 export type HoldLine =
   | StreamLine
   | { readonly type: 'waiting'; readonly place: number }

@@ -48,11 +48,15 @@ export interface HoldRequest {
    * @defaultValue 10,000
    */
   readonly ttlMs?: number;
+  /** Every member can renew and release the lock, so it outlasts this node. Each renewal then needs a majority. */
+  readonly portable?: boolean;
 }
 
 /** The body of `/api/locks/renew` and `/api/locks/release`. */
 export interface HoldIdRequest {
   readonly hold: string;
+  /** As in the `HoldRequest`. A member that is too old refuses this field, instead of calling the lock lost. */
+  readonly portable?: boolean;
 }
 
 export interface MapDeleteRequest {

@@ -15,6 +15,8 @@ export interface DemoRunOptions {
   /** The text for standard input. Standard input is closed after this text. */
   readonly input?: string | ((run: DemoRun) => AsyncIterable<string>);
   readonly env?: NodeJS.ProcessEnv;
+  /** The command that starts the file of the program, instead of Node.js. */
+  readonly through?: readonly string[];
 }
 
 /** Runs the program in a separate process, which is killed at the end of the test. */
@@ -25,8 +27,13 @@ export class DemoRun {
   out = '';
   err = '';
 
-  constructor(t: ExecutionContext, args: readonly string[], { input = '', env = {} }: DemoRunOptions = {}) {
-    this.process = spawn(process.execPath, [program, ...args], {
+  constructor(
+    t: ExecutionContext,
+    args: readonly string[],
+    { input = '', env = {}, through = [] }: DemoRunOptions = {},
+  ) {
+    const [starter = process.execPath, ...before] = through;
+    this.process = spawn(starter, [...before, program, ...args], {
       stdio: ['pipe', 'pipe', 'pipe'],
       env: { ...process.env, PAXAKOS_BUS: '', ...env },
     });

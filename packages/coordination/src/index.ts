@@ -1,5 +1,5 @@
 export { MapCompactedError, MapConflictError, MapFullError } from '@paxakos/errors';
-export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError } from '@paxakos/leaser';
+export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError, type PortableLeases } from '@paxakos/leaser';
 export { type ClientCoordination, clientCoordination } from './clients/client-coordination.ts';
 export type {
   ClientAccess,

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import type { Lock } from '@paxakos/coordination';
-import { type Clock, showText } from '@paxakos/core/contracts';
+import type { Lock, PortableLeases, TakeLockOptions } from '@paxakos/coordination';
+import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { HoldLine, RenewAnswer, RevokeAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { keepAlive } from './keep-alive.ts';
+import { WaitingRoom } from './waiting-room.ts';
 
 /** The caller's clock may run 1 % slower than that of the node, as between members. */
 const driftFactor = 0.99;
@@ -51,12 +52,44 @@ class Hold {
 }
 
 const lost = (problem: string): Refusal =>
-  new Refusal('PAXAKOS_LEASE_LOST', problem, 'end the work that the lock protects, and renew a hold more often');
+  new Refusal('PAXAKOS_LEASE_LOST', problem, 'end the work that the lock protects');
 
-async function hold(call: Call, holds: Map<string, Hold>): Promise<void> {
-  const { fields, node, reply, signal } = call;
-  const [locks, name] = [node.use('locks'), fields.text('name')];
-  const ttlMs = fields.integer('ttlMs', 100, 60_000) ?? 10_000;
+const send = ({ reply }: Call, line: HoldLine): void => void reply.line(line);
+const ttlOf = ({ fields }: Call): number => fields.integer('ttlMs', 100, 60_000) ?? 10_000;
+
+function portableOf({ node }: Call): PortableLeases {
+  const portable = Reflect.get(node.use('locks'), Symbol.for('paxakos.portable')) as PortableLeases | undefined;
+  if (portable === undefined) throw new InvalidError('request.portable', true, 'upgrade @paxakos/coordination');
+  return portable;
+}
+
+/** Begins the stream, and waits in line. */
+async function waitFor<Taken>(
+  call: Call,
+  room: WaitingRoom,
+  take: (name: string, options: TakeLockOptions) => Promise<Taken>,
+): Promise<Taken> {
+  const { fields, node, signal } = call;
+  const [name, isShared] = [fields.text('name'), fields.flag('shared')];
+  if (isShared && fields.any('limit') !== undefined)
+    throw new InvalidError('limit', fields.any('limit'), 'leave it out if the lock is shared');
+  const options: TakeLockOptions = {
+    ...fields.some('waitMs', 'limit', 'label'),
+    ...(isShared && { limit: Number.MAX_SAFE_INTEGER }),
+    signal,
+    onPlace: (place) => send(call, { type: 'waiting', place }),
+  };
+  const taking =
+    options.waitMs === 0 ? take(name, options) : room.admit(name, (over) => take(name, { ...options, ...over }));
+  // An invalid option rejects at once, and so gets its HTTP status.
+  await Promise.race([taking, new Promise<void>((resolve) => node.host.clock.after(0, resolve))]);
+  if (!signal.aborted) keepAlive(call);
+  return taking;
+}
+
+async function hold(call: Call, room: WaitingRoom, holds: Map<string, Hold>): Promise<void> {
+  const { node, signal } = call;
+  const [locks, ttlMs] = [node.use('locks'), ttlOf(call)];
   if (holds.size >= holdsMax)
     throw new Refusal(
       'PAXAKOS_ADMIN_BUSY',
@@ -64,20 +97,10 @@ async function hold(call: Call, holds: Map<string, Hold>): Promise<void> {
       'ask another member',
       'none',
     );
-  const send = (line: HoldLine): void => void reply.line(line);
-  const onPlace = (place: number): void => send({ type: 'waiting', place });
   // After a revocation or a stop, the grace keeps the lock until the last renewal has run out.
-  const taking = locks.take(name, {
-    ...fields.some('waitMs', 'shared', 'limit', 'label'),
-    graceMs: ttlMs,
-    outlivesProcess: true,
-    signal,
-    onPlace,
-  });
-  // An invalid option rejects at once, and so gets its HTTP status.
-  await Promise.race([taking, new Promise<void>((resolve) => node.host.clock.after(0, resolve))]);
-  if (!signal.aborted) keepAlive(call);
-  const lock = await taking;
+  const lock = await waitFor(call, room, (name, options) =>
+    locks.take(name, { ...options, graceMs: ttlMs, outlivesProcess: true }),
+  );
   const id = randomUUID();
   const held = new Hold(lock, node.host.clock, ttlMs, () => {
     holds.delete(id);
@@ -86,13 +109,35 @@ async function hold(call: Call, holds: Map<string, Hold>): Promise<void> {
   const unwatch = whenAborted(node.host.signal, () => void held.end());
   holds.set(id, held);
   if (signal.aborted) return held.end();
-  send({ type: 'held', hold: id, token: lock.token });
+  send(call, { type: 'held', hold: id, token: lock.token });
   await new Promise<void>((resolve) => {
     if (lock.signal.aborted) resolve();
     for (const each of [signal, lock.signal]) whenAborted(each, resolve);
   });
-  if (held.isReleased) return send({ type: 'released' });
-  throw holds.has(id) ? lock.signal.reason : lost(`the hold of ${showText(name)} was not renewed within ${ttlMs} ms`);
+  if (held.isReleased) return send(call, { type: 'released' });
+  throw holds.has(id)
+    ? lock.signal.reason
+    : lost(`the hold of ${showText(lock.name)} was not renewed within ${ttlMs} ms`);
+}
+
+/** The node keeps nothing of a portable lock. The stream only brings a revocation sooner than the next renewal does. */
+async function holdPortable(call: Call, room: WaitingRoom): Promise<void> {
+  const { fields, node, signal } = call;
+  const [portable, durationMs] = [portableOf(call), ttlOf(call)];
+  const { id, token } = await waitFor(call, room, (name, options) => portable.take(name, { ...options, durationMs }));
+  if (signal.aborted) return portable.release(id);
+  send(call, { type: 'held', hold: id, token });
+  for await (const { holders } of node.use('locks').watch(fields.text('name'), { signal })) {
+    const holder = holders.find((each) => each.token === token);
+    if (holder === undefined) return;
+    if (holder.isRevoked) throw lost('it was revoked');
+  }
+}
+
+async function renewPortable(call: Call): Promise<RenewAnswer> {
+  const validMs = await portableOf(call).renew(call.fields.text('hold'), call.signal);
+  if (typeof validMs === 'number') return { validMs };
+  throw lost(validMs === 'revoked' ? 'it was revoked' : 'it has expired, or was released');
 }
 
 async function revoke({ fields, node, signal }: Call): Promise<RevokeAnswer> {
@@ -103,21 +148,26 @@ async function revoke({ fields, node, signal }: Call): Promise<RevokeAnswer> {
 
 export function lockRoutes(): readonly Route[] {
   const holds = new Map<string, Hold>();
-  const post = { method: 'POST', access: 'token' } as const;
+  const room = new WaitingRoom();
+  // With limits of their own, slow requests of other kinds cannot keep out a renewal.
+  const post = { method: 'POST', access: 'token', runningMax: 128 } as const;
   return [
     { ...post, path: '/api/locks/revoke', fields: ['name', 'token'], timeoutMs: 120_000, answer: revoke },
     {
       ...post,
       path: '/api/locks/hold',
-      fields: ['name', 'waitMs', 'shared', 'limit', 'label', 'ttlMs'],
+      fields: ['name', 'waitMs', 'shared', 'limit', 'label', 'ttlMs', 'portable'],
+      runningMax: holdsMax,
       isStream: true,
-      answer: (call) => hold(call, holds),
+      answer: (call) => (call.fields.flag('portable') ? holdPortable(call, room) : hold(call, room, holds)),
     },
     {
       ...post,
       path: '/api/locks/renew',
-      fields: ['hold'],
-      answer({ fields }) {
+      fields: ['hold', 'portable'],
+      answer(call) {
+        const { fields } = call;
+        if (fields.flag('portable')) return renewPortable(call);
         const held = holds.get(fields.text('hold'));
         if (held === undefined) throw lost('this node has no such hold');
         return held.renew();
@@ -126,8 +176,10 @@ export function lockRoutes(): readonly Route[] {
     {
       ...post,
       path: '/api/locks/release',
-      fields: ['hold'],
-      async answer({ fields }) {
+      fields: ['hold', 'portable'],
+      async answer(call) {
+        const { fields, signal } = call;
+        if (fields.flag('portable')) await portableOf(call).release(fields.text('hold'), signal);
         const held = holds.get(fields.text('hold'));
         if (held !== undefined) held.isReleased = true;
         await held?.end();

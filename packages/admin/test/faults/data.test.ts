@@ -157,3 +157,19 @@ test('backup: only two run at once, and one that the node cannot finish does not
   for (const unblock of unblockers) unblock();
   await Promise.all(stalled.map((response) => t.throwsAsync(response.toArray(), { code: 'ECONNRESET' })));
 });
+
+test('hold: a full line keeps out neither a backup, a watch, nor the holders and waiters of another lock', async (t) => {
+  const node = await startAlone(t);
+  const hold = async (name: string) => (await stream(node, '/api/locks/hold', { name, ttlMs: 60_000 })).next();
+  await Promise.all(['first', 'second'].map((name) => node.locks.take(name)));
+  for (const name of ['first', 'second']) {
+    const lines = await Promise.all(Array.from({ length: 256 }, () => hold(name)));
+    t.true(lines.every(({ type }) => type === 'waiting'));
+    t.like(await hold(name), { code: 'PAXAKOS_ADMIN_BUSY' });
+  }
+  t.is((await ask(node, '/api/backup')).status, 200);
+  t.is((await stream(node, '/api/map/watch?map=config')).status, 200);
+  const free = await hold('free');
+  t.is(free.type, 'held');
+  await ask(node, '/api/locks/release', { hold: free.hold });
+});

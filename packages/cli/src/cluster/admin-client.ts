@@ -42,17 +42,20 @@ export const clientCodes = { unreachable: 'UNREACHABLE', noEndpoint: 'NO_ENDPOIN
 export function errorOf({ code, effect, message, remedy }: ErrorAnswer, status = 503): CommandError {
   const exitCode =
     effect === 'unknown' ? exitCodes.unknownOutcome : (exitCodesByStatus[status] ?? exitCodes.unavailable);
-  return new CommandError(`${message}: ${remedies[code] ?? remedy}`, { code, exitCode });
+  return new CommandError(`${message}: ${remedies[code] ?? remedy}`, { cause: { message }, code, exitCode });
 }
 
 /** An HTTP client for the admin endpoint of one member. Each call rejects with a `CommandError`. */
 export class AdminClient {
+  /** The URL for people: without a user, a password, a query or a fragment, which may be secret. */
   readonly url: string;
+  readonly #target: string;
   readonly #token: string | undefined;
   readonly #timeoutMs: number;
 
   constructor(url: string, token: string | undefined, timeoutMs: number) {
-    this.url = url;
+    this.url = url.replace(/^(\w+:\/*).*@/s, '$1').replace(/[?#].*/s, '');
+    this.#target = url.replace(/[?#].*/s, '');
     this.#token = token;
     this.#timeoutMs = timeoutMs;
   }
@@ -127,7 +130,7 @@ export class AdminClient {
     fields: Fields,
     { signal, timeoutMs }: RequestOptions,
   ): Promise<IncomingMessage> {
-    const url = new URL(`${this.url.replace(/\/+$/, '')}${path}`);
+    const url = new URL(`${this.#target.replace(/\/+$/, '')}${path}`);
     const body = method === 'POST' ? JSON.stringify(fields) : undefined;
     if (body === undefined)
       for (const [name, value] of Object.entries(fields))

@@ -65,10 +65,10 @@ function localUrl(): string {
 export function clientsOf(
   given: ConnectionArguments,
   timeoutMsDefault = 10_000,
+  token: string | undefined = tokenOf(given),
 ): readonly [AdminClient, ...AdminClient[]] {
   const { name, text } = settingOf('--url', given.url) ?? { name: '--url', text: localUrl() };
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? timeoutMsDefault;
-  const token = tokenOf(given);
   const clientOf = (url: string): AdminClient => {
     if (URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return new AdminClient(url, token, timeoutMs);
     throw new UsageError(`${name} is ${text}: use the URL of a node, such as ${urlDefault}`);
@@ -79,7 +79,11 @@ export function clientsOf(
 
 /** Resolves to a client for the member that is ready first. If none is ready, chooses one that answers. */
 export async function connect(given: ConnectionArguments, timeoutMsDefault?: number): Promise<AdminClient> {
-  const clients = clientsOf(given, timeoutMsDefault);
+  return readyClient(clientsOf(given, timeoutMsDefault));
+}
+
+/** Chooses among these clients as `connect` does. */
+export async function readyClient(clients: readonly [AdminClient, ...AdminClient[]]): Promise<AdminClient> {
   if (clients.length === 1) return clients[0];
   const chosen = new AbortController();
   const answering = new Set<AdminClient>();

@@ -4,7 +4,8 @@ import type { LockStatus } from 'paxakos';
 import { addName, addSwitch, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { CommandError, exitCodes } from '../command-error.ts';
-import { runLocked } from '../locked/run-locked.ts';
+import { checkMisplacedFlags } from '../locked/misplaced-flags.ts';
+import { checkLockName, runLocked } from '../locked/run-locked.ts';
 import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { print, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
@@ -31,6 +32,15 @@ export function addLockCommands(program: Command): void {
   addText(run, '--label <TEXT>', 'Name of this holder in lists (Default: host and process id)');
   addSwitch(run, '--shared', 'Share the lock with other shared holders');
   addText(run, '--limit <N>', 'Number of holders that the lock may have');
+  addSwitch(run, '--hide-token', "Keep the admin token out of the command's environment");
+  addText(
+    run,
+    '--ignore-signal <HUP>',
+    'Signals that neither paxakos nor the command obeys (Default: the inherited ones)',
+  );
+  locks.hook('preSubcommand', ({ args }, chosen) => {
+    if (chosen === run) checkMisplacedFlags(run, args.slice(1));
+  });
   run.usage('[options] <NAME> -- <COMMAND...>').action(runLocked);
 }
 
@@ -69,10 +79,11 @@ async function revokeLock(
   name: string,
   given: ConnectionArguments & ConfirmArguments & { readonly holder?: string },
 ): Promise<void> {
+  checkLockName(name);
   const token = given.holder === undefined ? undefined : integerOf({ name: '--holder', text: given.holder }, 1);
   const client = await connect(given, longMs);
   await confirm(given, [
-    `The holders of ${name} are told to stop, and their work may remain half done. The next waiter gets the lock.`,
+    `${token === undefined ? `The holders of ${name} are` : `The holder of ${name} with the token ${token} is`} told to stop, and the work may remain half done. The next waiter gets the lock.`,
   ]);
   const asked = client.post<RevokeAnswer>('/api/locks/revoke', { name, token });
   const answer = await withProgress(() => 'waiting until the holders have lost the lock', asked);

@@ -1,12 +1,17 @@
 // The process between `paxakos locks run` and its command. It keeps the deadline, so the command ends even if its caller is killed or paused.
 import { spawn } from 'node:child_process';
+import { write } from 'node:fs';
 import { constants } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { escapeText } from '@paxakos/settings';
 import { ProcessTree } from './process-tree.ts';
+import { endingSignals, forwardedSignals, privateSignals } from './signals.ts';
 
 /** A message to the guard. `deadline` is the time on `machineNow` from which another process may hold the lock. */
 export type GuardRequest =
   | {
       readonly type: 'start';
+      readonly name: string;
       readonly command: readonly string[];
       readonly env: NodeJS.ProcessEnv;
       readonly deadline: number;
@@ -15,15 +20,25 @@ export type GuardRequest =
   | { readonly type: 'lost'; readonly mayLinger: boolean }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals };
 
-/** A message from the guard. After `ended`, no process of the command runs. */
+/** A message from the guard. After `ended`, only the `survivors` run, which belong to another user. */
 export type GuardReport =
   | { readonly type: 'listening' }
   | { readonly type: 'started'; readonly pid: number }
   | { readonly type: 'failed'; readonly code: string | undefined }
-  | { readonly type: 'ended'; readonly exitCode: number; readonly isLost: boolean };
+  | { readonly type: 'unstarted'; readonly reason?: string }
+  | {
+      readonly type: 'ended';
+      readonly exitCode: number;
+      readonly isLost: boolean;
+      /** True if a process could not be killed when the lock was lost. */
+      readonly hasOverrun: boolean;
+      readonly survivors: readonly number[];
+      readonly reason?: string;
+    };
 
 /** The longest time from SIGTERM to SIGKILL, in milliseconds. */
 const graceMs = 2_000;
+const lookMs = 20;
 
 /** A monotonic clock that all processes of the machine share, in milliseconds. */
 export const machineNow = (): number => Number(process.hrtime.bigint() / 1_000_000n);
@@ -41,7 +56,7 @@ export function runGuard(): void {
   });
   process.on('disconnect', () => guard?.lose(false));
   // A service manager sends these to every process. The parent passes them on.
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const) process.on(signal, () => {});
+  for (const signal of forwardedSignals) process.on(signal, () => {});
   report({ type: 'listening' });
 }
 
@@ -50,23 +65,43 @@ function report(message: GuardReport): void {
 }
 
 class Guard {
+  readonly #name: string;
   #tree: ProcessTree | undefined;
   #timer: NodeJS.Timeout | undefined;
   #killAt = 0;
   #isLost = false;
+  #hasOverrun = false;
+  /** Until this time, the processes are busy with a request to end. A second signal would cut their cleanup short. */
+  #endingUntil = 0;
+  #warning = '';
 
-  constructor({ command: [program = '', ...args], deadline, env }: Extract<GuardRequest, { readonly type: 'start' }>) {
+  constructor({
+    command: [program = '', ...args],
+    deadline,
+    env,
+    name,
+  }: Extract<GuardRequest, { readonly type: 'start' }>) {
+    this.#name = name;
     if (deadline <= machineNow()) {
-      report({ type: 'ended', exitCode: 1, isLost: true });
+      report({ type: 'unstarted' });
       return;
     }
-    const child = spawn(program, args, { env, stdio: 'inherit', detached: true });
-    child.on('error', ({ code }: NodeJS.ErrnoException) => report({ type: 'failed', code }));
-    if (child.pid === undefined) return;
-    this.#tree = new ProcessTree(child.pid);
-    report({ type: 'started', pid: child.pid });
-    child.on('exit', (code, signal) => this.#ended(code ?? 128 + constants.signals[signal ?? 'SIGKILL']));
-    this.renew(deadline);
+    const fail = (error: unknown): void => report({ type: 'failed', code: (error as NodeJS.ErrnoException).code });
+    try {
+      const child = spawn(program, args, { env, stdio: 'inherit', detached: true }).on('error', fail);
+      if (child.pid === undefined) return;
+      const tree = new ProcessTree(child.pid);
+      this.#tree = tree;
+      report({ type: 'started', pid: child.pid });
+      child.on(
+        'exit',
+        (code, signal) => void this.#ended(tree, code ?? 128 + (constants.signals[signal ?? 'SIGKILL'] ?? 0)),
+      );
+      this.renew(deadline);
+    } catch (error) {
+      // Only some errors of `spawn` are events.
+      fail(error);
+    }
   }
 
   renew(deadline: number): void {
@@ -82,13 +117,31 @@ class Guard {
     const tree = this.#tree;
     if (tree === undefined || (this.#isLost && mayLinger)) return;
     this.#isLost = true;
-    if (!mayLinger) return tree.kill();
-    tree.signal('SIGTERM');
-    this.#at(Math.min(this.#killAt, machineNow() + graceMs), () => tree.kill());
+    const kill = (): void => {
+      const refused = tree.kill();
+      this.#hasOverrun ||= refused.length > 0;
+      this.#warn(refused);
+    };
+    if (!mayLinger) return kill();
+    this.#at(Math.min(this.#killAt, machineNow() + graceMs), kill);
+    this.signal('SIGTERM');
   }
 
   signal(signal: NodeJS.Signals): void {
-    this.#tree?.signal(signal);
+    const { refused = [] } = this.#tree?.signal(signal, privateSignals.includes(signal) ? 'leader' : 'all') ?? {};
+    if (!endingSignals.includes(signal)) return;
+    this.#endingUntil = machineNow() + graceMs;
+    this.#warn(refused);
+  }
+
+  /** The guard writes the warning itself, because its caller may be dead or paused. */
+  #warn(pids: readonly number[]): void {
+    const danger = this.#isLost ? `the lock ${this.#name} is lost, and its next holder may start, but ` : '';
+    const warning = `paxakos: WARNING: ${danger}process ${pids.join(', ')} of the command still runs, and cannot be ended because it belongs to another user (EPERM): end it as that user`;
+    if (pids.length === 0 || warning === this.#warning) return;
+    this.#warning = warning;
+    // A full pipe must not block the timers.
+    write(2, `${escapeText(warning, 4_000)}\n`, () => {});
   }
 
   #at(time: number, act: () => void): void {
@@ -96,11 +149,19 @@ class Guard {
     this.#timer = setTimeout(act, Math.max(0, time - machineNow()));
   }
 
-  #ended(exitCode: number): void {
+  /** What the command has left behind would run without the lock. It gets the grace time, while the deadline still applies. */
+  async #ended(tree: ProcessTree, exitCode: number): Promise<void> {
+    const isLost = this.#isLost;
+    tree.hasLeader = false;
+    if (machineNow() >= this.#endingUntil) tree.signal('SIGTERM');
+    for (const end = machineNow() + graceMs; machineNow() < end; await sleep(lookMs)) {
+      const { reached, refused } = tree.signal(0);
+      if (reached.length + refused.length === 0) break;
+    }
     clearTimeout(this.#timer);
-    // What the command has left behind would run without the lock.
-    this.#tree?.kill();
+    const survivors = tree.kill();
+    this.#warn(survivors);
     this.#tree = undefined;
-    report({ type: 'ended', exitCode, isLost: this.#isLost });
+    report({ type: 'ended', exitCode, isLost, hasOverrun: this.#hasOverrun, survivors });
   }
 }

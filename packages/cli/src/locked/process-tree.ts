@@ -1,9 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 interface ProcessFacts {
   readonly pid: number;
   readonly parent: number;
   readonly session: number;
+}
+
+/** The processes that got a signal, and those that this user may not signal. */
+interface Delivery {
+  readonly reached: number[];
+  readonly refused: number[];
 }
 
 /**
@@ -14,30 +20,40 @@ export class ProcessTree {
   readonly #leader: number;
   /** Remembered, because a child loses its link to the tree if its parent ends first. */
   readonly #sessions: Set<number>;
+  /** Set it to false once the leader has ended, because another process may get its id. */
+  hasLeader = true;
 
   constructor(leader: number) {
     this.#leader = leader;
     this.#sessions = new Set([leader]);
   }
 
-  /** Sends a signal to each process, once. Returns false if no process is known to be left. */
-  signal(signal: NodeJS.Signals): boolean {
-    const pids = this.#pids();
-    for (const pid of pids ?? [-this.#leader]) {
+  /** Sends a signal to each process once, or only to the leader. The signal 0 only looks. */
+  signal(signal: NodeJS.Signals | 0, scope: 'all' | 'leader' = 'all'): Delivery {
+    const delivery: Delivery = { reached: [], refused: [] };
+    const leader = this.hasLeader ? [this.#leader] : [];
+    const all = scope === 'all' ? this.#pids() : leader;
+    // With `hidepid`, the list lacks a leader that has changed its user.
+    const hidden = leader.filter((pid) => scope === 'all' && !existsSync(`/proc/${pid}/stat`));
+    for (const pid of all === undefined ? [-this.#leader] : [...all, ...hidden]) {
       try {
         process.kill(pid, signal);
-      } catch {
-        // The process has ended, or belongs to another user.
+        delivery.reached.push(Math.abs(pid));
+      } catch (error) {
+        // On macOS, a group of zombies refuses signals too.
+        const isRefused = (error as NodeJS.ErrnoException).code === 'EPERM' && (pid > 0 || this.hasLeader);
+        if (isRefused) delivery.refused.push(Math.abs(pid));
       }
     }
-    return pids !== undefined && pids.length > 0;
+    return delivery;
   }
 
-  /** Kills all processes, also those that start meanwhile. Gives up after a second, because a process may belong to another user. */
-  kill(): void {
-    const end = performance.now() + 1_000;
-    while (this.signal('SIGKILL') && performance.now() < end)
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+  /** Kills all processes, also those that start meanwhile, for up to a second. Returns those that belong to another user. */
+  kill(): readonly number[] {
+    for (const end = performance.now() + 1_000; ; Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5)) {
+      const { reached, refused } = this.signal('SIGKILL');
+      if (reached.length === 0 || !hasProcessList() || performance.now() >= end) return refused;
+    }
   }
 
   #pids(): readonly number[] | undefined {
@@ -56,9 +72,11 @@ export class ProcessTree {
   }
 }
 
+/** A `/proc` of another PID namespace would name the wrong processes. */
+const hasProcessList = (): boolean => process.platform === 'linux' && factsOf('self')[0]?.pid === process.pid;
+
 function runningProcesses(): readonly ProcessFacts[] | undefined {
-  // A `/proc` of another PID namespace would name the wrong processes.
-  if (process.platform !== 'linux' || factsOf('self')[0]?.pid !== process.pid) return undefined;
+  if (!hasProcessList()) return undefined;
   return readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? factsOf(name) : []));
 }
 

@@ -78,7 +78,9 @@ export function locks(
       const gated = gatedHost(host, (entry) => format.stamped(entry, current));
       const probe = new Probe(async () => ({ limits: current()?.limits ?? {} }));
       const parts = { leaser: await taking.install(gated), holdersOf, reportTrouble: host.reportTrouble, probe };
-      return new ManagedLeaseLocks(parts, localSource(gated, format));
+      const api = new ManagedLeaseLocks(parts, localSource(gated, format));
+      const portable = Symbol.for('paxakos.portable');
+      return Object.defineProperty(api, portable, { value: Reflect.get(parts.leaser, portable) });
     },
   });
 }

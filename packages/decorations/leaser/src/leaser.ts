@@ -31,6 +31,7 @@ import {
 import { MajorityWatch } from './majority-watch.ts';
 import { ownEntryOf } from './own-entry.ts';
 import { PlaceWatch } from './place-watch.ts';
+import { type PortableLeases, portableLeases } from './portable-leases.ts';
 import { releasersTables, SessionClearer } from './session-clearer.ts';
 import { SessionHandOver } from './session-hand-over.ts';
 import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
@@ -164,7 +165,32 @@ class Leaser implements LeaserApi {
     return [...this.#sessions.values()].flatMap(({ held }) => held);
   }
 
-  async takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}): Promise<Lease> {
+  get [Symbol.for('paxakos.portable')](): PortableLeases {
+    return portableLeases(this.#host, {
+      ...this.#parts,
+      takeAlone: async (name, options, suffix) => {
+        let keeper!: SessionKeeper;
+        const lease = await this.#take(name, options, (durationMs) => {
+          keeper = this.#begin(durationMs, suffix);
+          return keeper;
+        });
+        // A lease that has already ended may have a release in flight.
+        lease.check();
+        keeper.abandon();
+        return { session: keeper.session, token: lease.token };
+      },
+    });
+  }
+
+  takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}): Promise<Lease> {
+    return this.#take(name, options, (durationMs) => this.#sessionFor(durationMs, options.outlivesProcess ?? false));
+  }
+
+  async #take(
+    name: string | readonly string[],
+    options: TakeLeaseOptions,
+    sessionFor: (durationMs: number) => SessionKeeper,
+  ): Promise<Lease> {
     const names = checkedLeaseNames(name, options);
     if (this.#isStopping || this.#host.signal.aborted) throw new StoppedError('takeLease');
     // This throws immediately if the `table` option is invalid. If there is no state yet, a `hookError` event reports the error
@@ -176,7 +202,7 @@ class Leaser implements LeaserApi {
     const request = claimRequest(names, claim, options);
     if (options.onPlace !== undefined) this.#watchPlace(claim, options.onPlace);
     try {
-      return await this.#sessionFor(durationMs, options.outlivesProcess ?? false).take(request, options);
+      return await sessionFor(durationMs).take(request, options);
     } finally {
       this.#places.unwatch(claim);
     }
@@ -196,10 +222,14 @@ class Leaser implements LeaserApi {
     const kind = `${durationMs} ${outlivesProcess}`;
     const known = this.#byKind.get(kind);
     if (known !== undefined) return known;
-    const suffix = outlivesProcess ? '' : this.#former.suffix;
+    const session = this.#begin(durationMs, outlivesProcess ? '' : this.#former.suffix);
+    this.#byKind.set(kind, session);
+    return session;
+  }
+
+  #begin(durationMs: number, suffix: string): SessionKeeper {
     const id = this.#parts.nextId() + sessionNote(this.#note, this.#host.clock) + suffix;
     const session = new SessionKeeper(this.#parts, durationMs, id);
-    this.#byKind.set(kind, session);
     this.#sessions.set(session.session, session);
     // The node listens to `apply` events only while it has claims.
     this.#unlisten ??= this.#host.node.on('apply', this.#onApply);

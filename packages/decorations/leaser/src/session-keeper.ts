@@ -414,6 +414,12 @@ export class SessionKeeper implements HandleSession {
     if (isPlaced || isInFlight) void this.#release([handle.request.claim]);
   }
 
+  /** Stops keeping the session, but leaves its holders in the table. */
+  abandon(): void {
+    this.#lose(this.#holding, leaseEnds.released);
+    this.#flush();
+  }
+
   onReleased(handle: LeaseHandle): Promise<void> {
     this.#forget(handle);
     return this.#release([handle.request.claim]);

@@ -1,0 +1,26 @@
+import { isPaxakosError, showText } from '@paxakos/core/contracts';
+import { Refusal } from '../http/refusal.ts';
+
+/** Each waiter has a connection. Beyond these numbers, a caller gets a lock only if it is free. */
+const waitersMax = 512;
+const waitersPerLockMax = 256;
+
+/** Counts the callers that wait for locks, so that they cannot crowd out the callers of other locks. */
+export class WaitingRoom {
+  readonly #waiters = new Set<{ readonly name: string }>();
+
+  /** Calls `take` with the options that override those of the caller. */
+  async admit<Taken>(name: string, take: (options: { readonly waitMs?: 0 }) => Promise<Taken>): Promise<Taken> {
+    const all = [...this.#waiters];
+    if (all.length < waitersMax && all.filter((each) => each.name === name).length < waitersPerLockMax) {
+      const waiter = { name };
+      this.#waiters.add(waiter);
+      return take({}).finally(() => this.#waiters.delete(waiter));
+    }
+    return take({ waitMs: 0 }).catch((error: unknown) => {
+      if (!isPaxakosError(error, 'PAXAKOS_LEASE_TIMEOUT')) throw error;
+      const problem = `${showText(name)} is not free, and ${all.length} callers already wait at this node`;
+      throw new Refusal('PAXAKOS_ADMIN_BUSY', problem, 'try again later, or ask another member', 'none');
+    });
+  }
+}

@@ -1,0 +1,134 @@
+import { setMaxListeners } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { HoldIdRequest, HoldLine, RenewAnswer } from '@paxakos/admin';
+import type { AdminClient } from '../cluster/admin-client.ts';
+import type { CommandError } from '../command-error.ts';
+import { reasonOf } from '../reason-of.ts';
+import { machineNow } from './guard.ts';
+import type { GuardedCommand } from './guarded-command.ts';
+
+/** A lock that a member has granted. */
+export interface Grant {
+  readonly id: HoldIdRequest;
+  readonly token: number;
+  readonly ttlMs: number;
+  /** The members that can renew the lock. The first one has granted it. */
+  readonly clients: readonly AdminClient[];
+  readonly lines: AsyncGenerator<HoldLine>;
+}
+
+/** The time for which a release waits for one member, in milliseconds. A lock that is not released expires by itself. */
+const releaseMs = 2_000;
+const retryMs = 50;
+
+/** Renews a lock, and tells the guard for how long it is valid. */
+export class Hold {
+  readonly #grant: Grant;
+  readonly #guarded: GuardedCommand;
+  readonly #ended = new AbortController();
+  #turn = 0;
+  /** The time on `machineNow` until which the lock is valid. */
+  deadline = 0;
+  /** Set once the lock is known to be lost. */
+  lossReason: string | undefined;
+
+  constructor(grant: Grant, guarded: GuardedCommand) {
+    this.#grant = grant;
+    this.#guarded = guarded;
+    // In an outage, up to 64 renewals are in flight.
+    setMaxListeners(0, this.#ended.signal);
+  }
+
+  /** Resolves to true once the lock is valid. The grant may have been on its way for any time, so only a renewal shows that. */
+  async confirm(): Promise<boolean> {
+    const { ttlMs } = this.#grant;
+    const end = machineNow() + ttlMs;
+    void this.#follow();
+    while (this.deadline <= machineNow() && machineNow() < end && this.lossReason === undefined)
+      await this.#attempt(ttlMs / 8);
+    return this.deadline > machineNow() && this.lossReason === undefined;
+  }
+
+  /** Renews the lock until it is lost, or until `end`. If no renewal succeeds, the guard ends the command before the deadline. */
+  async keep(): Promise<void> {
+    for (let isRenewed = true; this.lossReason === undefined && !this.#ended.signal.aborted; ) {
+      const stepMs = Math.max(retryMs, (this.deadline - machineNow()) / 8);
+      if (isRenewed) await this.#pause(stepMs);
+      isRenewed = await this.#attempt(Math.max(stepMs, this.#grant.ttlMs / 64));
+    }
+  }
+
+  end(): void {
+    this.#ended.abort();
+  }
+
+  /** Resolves to false if no member has confirmed the release. */
+  async release(): Promise<boolean> {
+    const { clients, id } = this.#grant;
+    for (const end = this.#turn + clients.length; this.#turn < end; this.#turn++)
+      if (await this.#client.post('/api/locks/release', { ...id }, releaseMs).catch(() => false)) return true;
+    return false;
+  }
+
+  get #client(): AdminClient {
+    const { clients } = this.#grant;
+    return clients[this.#turn % clients.length] as AdminClient;
+  }
+
+  #pause(ms: number): Promise<false> {
+    return sleep(ms, false as const, { signal: this.#ended.signal }).catch(() => false);
+  }
+
+  /** Turns to the next member unless this one renews the lock within `patienceMs`. A later answer still counts. */
+  async #attempt(patienceMs: number): Promise<boolean> {
+    const { signal } = this.#ended;
+    const isRenewed = !signal.aborted && (await Promise.race([this.#renew(), this.#pause(patienceMs)]));
+    if (!isRenewed && !signal.aborted) this.#turn += 1;
+    return isRenewed;
+  }
+
+  async #renew(): Promise<boolean> {
+    const { id, ttlMs } = this.#grant;
+    const sentAt = machineNow();
+    try {
+      const { validMs } = await this.#client.post<RenewAnswer>(
+        '/api/locks/renew',
+        { ...id },
+        ttlMs,
+        this.#ended.signal,
+      );
+      if (sentAt + validMs > this.deadline) {
+        this.deadline = sentAt + validMs;
+        this.#guarded.send({ type: 'renewed', deadline: this.deadline });
+      }
+      return validMs > 0 || (await this.#pause(retryMs));
+    } catch (error) {
+      const { cause, code } = error as CommandError;
+      const { code: causeCode, message = '' } = (cause ?? {}) as Partial<NodeJS.ErrnoException>;
+      if (code === 'PAXAKOS_LEASE_LOST') this.#lose(message, true);
+      if (causeCode === 'ECONNREFUSED' && !id.portable) this.#lose('the member has stopped', false);
+      return this.#pause(retryMs);
+    }
+  }
+
+  async #follow(): Promise<void> {
+    let reason = 'the member has ended the hold';
+    try {
+      for await (const line of this.#grant.lines) {
+        if (line.type !== 'error') continue;
+        if (line.code === 'PAXAKOS_LEASE_LOST') return this.#lose(line.message, true);
+        reason = line.message;
+        break;
+      }
+    } catch (error) {
+      reason = `the connection to the member broke (${reasonOf((error as Error).cause ?? error)})`;
+    }
+    if (!this.#grant.id.portable) this.#lose(reason, false);
+  }
+
+  #lose(reason: string, mayLinger: boolean): void {
+    if (this.#ended.signal.aborted) return;
+    this.lossReason ??= reason;
+    this.#guarded.send({ type: 'lost', mayLinger });
+  }
+}

@@ -1,0 +1,68 @@
+// The signals that `paxakos locks run` passes on, and those that stay ignored.
+import { spawnSync } from 'node:child_process';
+import { readFileSync, readlinkSync } from 'node:fs';
+import { constants } from 'node:os';
+import { showText } from '@paxakos/settings';
+import { UsageError } from '../command-error.ts';
+
+/** These ask a job to end. They reach all its processes, as they do from a terminal. */
+export const endingSignals: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'];
+/** These reach only the command itself, because they would kill the children that do not expect them. */
+export const privateSignals: readonly NodeJS.Signals[] = ['SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGABRT'];
+export const forwardedSignals: readonly NodeJS.Signals[] = [...endingSignals, ...privateSignals, 'SIGWINCH', 'SIGCONT'];
+
+/**
+ * Returns the signals that `--ignore-signal` names, and those that were ignored when the program started. Node.js resets them before any
+ * script runs, so the first lines of `bin/paxakos.js` ask a shell.
+ */
+export function ignoredSignals(option = ''): readonly NodeJS.Signals[] {
+  const names = `${option} ${process.env.PAXAKOS_LAUNCH_IGNORED ?? ''} ${isUnderNohup() ? 'HUP' : ''}`;
+  return (names.match(/[^\s,]+/g) ?? []).map((name) => {
+    const signal = forwardedSignals.find((each) => each === name.toUpperCase().replace(/^(SIG)?/, 'SIG'));
+    if (signal !== undefined) return signal;
+    throw new UsageError(`--ignore-signal contains ${showText(name)}: use some of ${forwardedSignals.join(', ')}`);
+  });
+}
+
+/** Looks for the traces of `nohup`, because that shell learns nothing in `nohup node …` and `nohup npx …`. */
+function isUnderNohup(): boolean {
+  if (/(^|\/)nohup$/.test(process.env._ ?? '')) return true;
+  try {
+    if (readlinkSync('/proc/self/fd/1').endsWith('/nohup.out')) return true;
+    // It replaces a terminal by an input that is open only for writing.
+    return (
+      readlinkSync('/proc/self/fd/0') === '/dev/null' &&
+      /^flags:\s*\d*1$/m.test(readFileSync('/proc/self/fdinfo/0', 'latin1'))
+    );
+  } catch {
+    return false;
+  }
+}
+
+/** Returns a command line whose program starts with these signals ignored. `spawn` alone resets them. */
+export function ignoring(signals: readonly NodeJS.Signals[], command: readonly string[]): readonly string[] {
+  if (signals.length === 0) return command;
+  const names = signals.map((signal) => signal.slice(3));
+  const option = `--ignore-signal=${names.join(',')}`;
+  // Only the `env` of GNU has the option. Unlike a shell, it keeps every variable.
+  if (!command[0]?.includes('=') && spawnSync('/usr/bin/env', [option, '--version']).status === 0)
+    return ['/usr/bin/env', option, '--', ...command];
+  return ['/bin/sh', '-c', `trap '' ${names.join(' ')}; exec "$@"`, 'paxakos', ...command];
+}
+
+/** Receives the signals of this process. Until there is a `target`, only a signal that asks for the end has an effect. */
+export class SignalRelay {
+  target: ((signal: NodeJS.Signals) => void) | undefined;
+
+  constructor(ignored: readonly NodeJS.Signals[]) {
+    for (const signal of forwardedSignals) process.on(signal, () => ignored.includes(signal) || this.#pass(signal));
+  }
+
+  #pass(signal: NodeJS.Signals): void {
+    if (this.target !== undefined) return this.target(signal);
+    if (![...endingSignals, 'SIGALRM', 'SIGABRT'].includes(signal)) return;
+    process.removeAllListeners(signal).kill(process.pid, signal);
+    // The first process of a container survives that.
+    process.exit(128 + constants.signals[signal]);
+  }
+}

@@ -1,0 +1,78 @@
+import { AbortedError, type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import { LeaseTableFullError } from '@paxakos/errors';
+import type { LeaseTable } from './lease-table.ts';
+import type { TakeLeaseOptions } from './leaser-options.ts';
+
+/**
+ * Leases for a holder outside the cluster. No node renews such a lease, or frees it when it stops. The holder renews it through any member,
+ * which costs one entry each time. A cluster has room for about 2,048 holders and waiters of this kind.
+ *
+ * Plugins find this object at a member's `leaser` or `locks`, under `Symbol.for('paxakos.portable')`. Applications do not need it.
+ */
+export interface PortableLeases {
+  /** Waits in line, and rejects, as `takeLease` does. Only `renew` tells for how long the lease is valid. */
+  take(
+    name: string,
+    options?: Pick<TakeLeaseOptions, 'durationMs' | 'waitMs' | 'signal' | 'limit' | 'label' | 'onPlace'>,
+  ): Promise<{ readonly id: string; readonly token: number }>;
+  /**
+   * Resolves to the milliseconds for which the lease is valid, counted from before the call, or to the reason why it has ended. Rejects with
+   * the errors of `node.append`.
+   */
+  renew(id: string, signal?: AbortSignal): Promise<number | 'revoked' | 'gone'>;
+  /** Frees the lease, if it still exists. Rejects with the errors of `node.append`. */
+  release(id: string, signal?: AbortSignal): Promise<void>;
+}
+
+interface PortableParts {
+  readonly driftMax: number;
+  nextId(): string;
+  table(): LeaseTable | undefined;
+  /** Takes a lease in a session of its own whose id has this suffix, and stops keeping that session. */
+  takeAlone(name: string, options: TakeLeaseOptions, suffix: string): Promise<{ session: string; token: number }>;
+}
+
+/** Marks the sessions that a caller may end. A node would not notice the end of its own session in time. */
+const suffix = '@portable';
+/** Half of the table's sessions remain for members and clients. Further calls reject with a `LeaseTableFullError`. */
+const sessionsMax = 2_048;
+
+function partsOf(id: string): { readonly session: string; readonly token: number } {
+  const [, token, session] = /^(\d+):(.{1,1024})$/s.exec(id) ?? [];
+  if (session?.endsWith(suffix)) return { session, token: Number(token) };
+  throw new InvalidError('id', id, 'pass the id of a portable lease');
+}
+
+export function portableLeases({ node }: DecorationHost<AnyLogEntry>, parts: PortableParts): PortableLeases {
+  const apply = async (type: 'lease/extend' | 'lease/end', session: string, signal?: AbortSignal): Promise<unknown> => {
+    const entry = { id: parts.nextId(), type, version: 1, session };
+    const commit = await node.append(entry, { ...(signal && { signal }) });
+    return new Promise((resolve, reject) => {
+      const unwatch = whenAborted(signal, () => reject(new AbortedError('unknown', signal?.reason)));
+      commit.applied().finally(unwatch).then(resolve, reject);
+    });
+  };
+  return {
+    async take(name, options = {}) {
+      const others = [...(parts.table()?.sessions() ?? [])].filter(({ session }) => session.endsWith(suffix));
+      if (others.length >= sessionsMax) throw new LeaseTableFullError([name]);
+      const { session, token } = await parts.takeAlone(name, options, suffix);
+      return { id: `${token}:${session}`, token };
+    },
+    async renew(id, signal) {
+      const { session, token } = partsOf(id);
+      await apply('lease/extend', session, signal);
+      // A revocation that the table does not show now is later than the renewal, and so runs out later (H26).
+      const table = parts.table();
+      if (table?.revokedOf(session) !== undefined) return 'revoked';
+      const [claim = ''] = table?.claimsOf(session) ?? [];
+      // A late copy of an entry can make an expired claim again, with another token.
+      if (table?.find(claim)?.token !== token) return 'gone';
+      return Math.floor((table.session(session)?.durationMs ?? 0) * (1 - parts.driftMax));
+    },
+    async release(id, signal) {
+      await apply('lease/end', partsOf(id).session, signal);
+    },
+  };
+}
