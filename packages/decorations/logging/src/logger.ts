@@ -11,11 +11,16 @@ export interface Logger {
   readonly debug?: LogMethod;
 }
 
-/** A logger with the shape of pino, or `console`. With `true` or `undefined`, warnings and errors go to standard error. */
+/** A logger of pino, winston or NestJS, or `console`. With `true` or `undefined`, warnings and errors go to standard error. */
 export type LoggerOption = Logger | boolean | undefined;
 
-type Console = Readonly<Record<keyof Logger, (format: string, line: string) => void>>;
+type Level = keyof Logger;
+type Fields = { readonly node: string; readonly err?: unknown };
+type Console = Readonly<Record<Level, (format: string, line: string) => void>>;
+type Winston = Partial<Record<Level, (info: object) => unknown>>;
+type Nest = Partial<Record<Level | 'log', (line: string) => unknown>>;
 
+const allLevels: readonly Level[] = ['error', 'warn', 'info', 'debug'];
 const silent: Logger = { error: () => {}, warn: () => {} };
 
 /** Returns the logger that an option stands for. Throws an `InvalidError` if the option is no logger. */
@@ -25,15 +30,28 @@ export function loggerOf(option: LoggerOption): Logger {
   if (option === undefined || option === true) return overConsole(() => console, ['error', 'warn']);
   if (typeof option?.error !== 'function' || typeof option.warn !== 'function')
     throw new InvalidError('logger', option, 'pass a logger such as pino(), console, or false');
-  const isConsole = 'table' in option && 'group' in option;
-  return isConsole ? overConsole(() => option as unknown as Console, ['error', 'warn', 'info']) : option;
+  if ('table' in option && 'group' in option)
+    return overConsole(() => option as unknown as Console, ['error', 'warn', 'info']);
+  if ('log' in option && 'transports' in option && 'exceptions' in option) return overWinston(option as unknown as Winston);
+  if ('log' in option && 'verbose' in option && !('info' in option)) return overNest(option as unknown as Nest);
+  return option;
 }
 
-function overConsole(consoleOf: () => Console, levels: readonly (keyof Logger)[]): Logger {
-  const methodOf =
-    (level: keyof Logger): LogMethod =>
-    (fields, message) =>
-      // A console would interpret a % in the message.
-      consoleOf()[level]('%s', `paxakos ${level} [${(fields as { readonly node: string }).node}] ${message}`);
-  return Object.fromEntries(levels.map((level) => [level, methodOf(level)])) as unknown as Logger;
+function over(levels: readonly Level[], write: (level: Level, fields: Fields, message: string) => unknown): Logger {
+  const methods = levels.map((level) => [level, (fields: Fields, message: string) => write(level, fields, message)]);
+  return Object.fromEntries(methods) as Logger;
 }
+
+/** A console would interpret a % in the message. */
+const overConsole = (consoleOf: () => Console, levels: readonly Level[]): Logger =>
+  over(levels, (level, { node }, message) => consoleOf()[level]('%s', `paxakos ${level} [${node}] ${message}`));
+
+/** With two arguments, winston drops the fields if the message has a %. Its JSON shows nothing of a nested error. */
+const overWinston = (logger: Winston): Logger =>
+  over(allLevels, (level, fields, message) =>
+    logger[level]?.({ ...fields, message, ...(fields.err instanceof Error && { stack: fields.err.stack }) }),
+  );
+
+/** NestJS takes a further argument for a context, or for another message. */
+const overNest = (logger: Nest): Logger =>
+  over(allLevels, (level, { node }, message) => logger[level === 'info' ? 'log' : level]?.(`[${node}] ${message}`));

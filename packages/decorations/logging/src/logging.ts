@@ -8,7 +8,7 @@ import { ProblemLog } from './problem-log.ts';
 /** The options of `logging`. */
 export interface LoggingOptions {
   /**
-   * Receives the lines: a logger with the shape of pino, or `console`. `false` logs nothing.
+   * Receives the lines: a logger of pino, winston or NestJS, or `console`. `false` logs nothing.
    * @defaultValue warnings and errors go to standard error
    */
   readonly logger?: LoggerOption;

@@ -67,8 +67,11 @@ export class ProblemLog {
   /** Logs a message whose rate the caller limits. */
   always(level: LogLevel, message: string, { code, peer, err }: LogDetails): void {
     const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...(err !== undefined && { err }) };
+    const line = escapeText(message, lineLengthMax);
+    // An unknown logger may take its first argument for the message.
+    Object.defineProperty(fields, 'toString', { value: () => `[${this.#node}] ${line}` });
     try {
-      this.#logger[level]?.(fields, escapeText(message, lineLengthMax));
+      Promise.resolve(this.#logger[level]?.(fields, line)).catch(() => {});
     } catch {
       // A logger that throws must not affect the node, and nothing is left to report it to.
     }

@@ -65,7 +65,7 @@ export interface StartNodeOptions<
    */
   readonly storage?: string | URL | Storage | false | undefined;
   /**
-   * Receives the node's log lines: a logger with the shape of pino, or `console`. `false` logs nothing.
+   * Receives the node's log lines: a logger of pino, winston or NestJS, or `console`. `false` logs nothing.
    * @defaultValue warnings and errors go to standard error
    */
   readonly logger?: LoggerOption;
