@@ -22,8 +22,8 @@ export function register(registry: AnyRegistry, source: Source): void {
   collectors.set(registry, collector);
   for (const family of Object.keys(families) as FamilyName[]) {
     const metric = collector.metricOf(family);
-    // The registry ignores a metric that it has, and refuses another one of the same name.
-    registry.registerMetric(metric);
+    // The registry ignores a metric that it has under this name. A scrape in OpenMetrics has cut `_total` off the name.
+    registry.registerMetric(Object.assign(metric, { name: `paxakos_${family}` }));
   }
   collector.add(source);
 }

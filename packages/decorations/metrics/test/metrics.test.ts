@@ -193,6 +193,8 @@ test('metrics: nodes share a registry, also in the format OpenMetrics, and a res
   t.deepEqual((await ids()).sort(), ['b', 'c']);
   await cluster.start('a');
   t.deepEqual((await ids()).sort(), ['a', 'b', 'c']);
+  const families = (await cluster.text('b')).match(/^# TYPE \S+/gm);
+  t.deepEqual(families, [...new Set(families)]);
 });
 
 const lone = () =>
