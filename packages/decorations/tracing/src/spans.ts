@@ -4,7 +4,7 @@ import {
   ROOT_CONTEXT,
   type Span,
   SpanStatusCode,
-  type Tracer,
+  type TracerProvider,
   trace,
 } from '@opentelemetry/api';
 import type { Lock, Observer } from '@paxakos/coordination';
@@ -15,16 +15,18 @@ interface SpanPlan<Result> {
   readonly attributes: Attributes;
   /** True if the span begins a trace, whichever span is active. */
   readonly isRoot?: boolean;
+  /** True if the work is a function of the application, which decides what its own errors say. */
+  readonly runsUserCode?: boolean;
   readonly ofResult?: (result: Result) => Attributes;
 }
 
 /** Creates the spans of one member or client. Their names are fixed, so the names that users choose appear only in attributes. */
 export class Spans {
-  readonly #tracer: Tracer;
+  readonly #provider: TracerProvider;
   readonly #id: NodeId;
 
-  constructor(tracer: Tracer, id: NodeId) {
-    this.#tracer = tracer;
+  constructor(provider: TracerProvider, id: NodeId) {
+    this.#provider = provider;
     this.#id = id;
   }
 
@@ -49,10 +51,10 @@ export class Spans {
         'paxakos.token': operation.token,
       };
       // A run begins in a timer, whose context may be that of any earlier request.
-      return this.#inSpan(work, { name: 'paxakos.schedule.run', attributes, isRoot: true });
+      return this.#inSpan(work, { name: 'paxakos.schedule.run', attributes, isRoot: true, runsUserCode: true });
     }
     const attributes = { 'paxakos.lock.names': [...operation.names] };
-    if (operation.type === 'using') return this.#inSpan(work, { name: 'paxakos.lock', attributes });
+    if (operation.type === 'using') return this.#inSpan(work, { name: 'paxakos.lock', attributes, runsUserCode: true });
     const ofResult = (lock: unknown): Attributes => ({ 'paxakos.token': (lock as Lock).token });
     return this.#inSpan(work, { name: 'paxakos.lock.take', attributes, ofResult });
   };
@@ -60,13 +62,13 @@ export class Spans {
   async #inSpan<Result>(work: () => Promise<Result>, plan: SpanPlan<NoInfer<Result>>): Promise<Result> {
     const parent = plan.isRoot ? ROOT_CONTEXT : context.active();
     const attributes = { 'paxakos.node.id': this.#id, ...plan.attributes };
-    const span = this.#tracer.startSpan(plan.name, { attributes }, parent);
+    const span = this.#provider.getTracer('paxakos').startSpan(plan.name, { attributes }, parent);
     try {
       const result = await context.with(trace.setSpan(parent, span), work);
       if (plan.ofResult) span.setAttributes(plan.ofResult(result));
       return result;
     } catch (error) {
-      recordFailure(span, error);
+      recordFailure(span, error, plan.runsUserCode === true);
       throw error;
     } finally {
       span.end();
@@ -74,10 +76,15 @@ export class Spans {
   }
 }
 
-function recordFailure(span: Span, error: unknown): void {
+/** The messages with these codes contain only names and numbers. Any other message of the library may quote a value. */
+const plainCodes = /^PAXAKOS_(NO_QUORUM|OVERLOADED|PASSIVE|STOPPED|UNFOUNDED|UPGRADE|LEASE_TIMEOUT)$/;
+
+function recordFailure(span: Span, error: unknown, runsUserCode: boolean): void {
   const isError = error instanceof Error;
-  span.setStatus({ code: SpanStatusCode.ERROR, ...(isError && { message: error.message }) });
-  span.setAttribute('error.type', isPaxakosError(error) ? error.code : isError ? error.name : '_OTHER');
+  const type = isPaxakosError(error) ? error.code : isError ? error.name : '_OTHER';
+  const isShown = isPaxakosError(error) ? plainCodes.test(type) : runsUserCode;
+  span.setStatus({ code: SpanStatusCode.ERROR, ...(isError && { message: isShown ? error.message : type }) });
+  span.setAttribute('error.type', type);
   if (isPaxakosError(error) && 'effect' in error) span.setAttribute('paxakos.effect', String(error.effect));
-  if (isError) span.recordException(error);
+  if (isError) span.recordException(isShown ? error : { name: type });
 }

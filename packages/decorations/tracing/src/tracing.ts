@@ -64,7 +64,7 @@ export function traceClient<Client extends TracedClient>(client: Client, options
 }
 
 function observe(provider: TracerProvider, id: NodeId, apis: readonly (object | undefined)[]): Spans {
-  const spans = new Spans(provider.getTracer('paxakos'), id);
+  const spans = new Spans(provider, id);
   for (const api of apis as readonly (Readonly<Record<symbol, Probe | undefined>> | undefined)[])
     api?.[Symbol.for('paxakos.probe')]?.addObserver(spans.observer);
   return spans;
@@ -72,7 +72,8 @@ function observe(provider: TracerProvider, id: NodeId, apis: readonly (object | 
 
 function providerOf(options: TracingOptions): TracerProvider {
   checkNames('tracing', options, ['tracerProvider']);
-  const { tracerProvider = trace.getTracerProvider() } = options;
+  // `trace` finds the present global provider. Its proxy would miss one that another copy of the API registers later.
+  const { tracerProvider = trace } = options;
   if (typeof tracerProvider?.getTracer === 'function') return tracerProvider;
   throw new InvalidError('tracing.tracerProvider', tracerProvider, 'pass a TracerProvider of OpenTelemetry');
 }

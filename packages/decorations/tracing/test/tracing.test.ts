@@ -1,5 +1,6 @@
 // Goal: appends, locks and scheduled runs have spans, and the user's function runs inside its span. Method: a node and a client on a virtual
 // clock, with the real SDK and its context manager.
+import { createRequire } from 'node:module';
 import { context, SpanStatusCode, trace } from '@opentelemetry/api';
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base';
@@ -14,7 +15,7 @@ import { traceClient, tracing } from '../src/index.ts';
 
 context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
 
-async function traced(kind: 'member' | 'client', isGlobal = false) {
+async function traced(kind: 'member' | 'client', globalApi?: typeof trace) {
   const exporter = new InMemorySpanExporter();
   const tracerProvider = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
   const clock = new TestClock();
@@ -31,10 +32,10 @@ async function traced(kind: 'member' | 'client', isGlobal = false) {
     .with(elections())
     .with(maps({}))
     .with(schedules({ wallClock: () => Date.UTC(2030, 0) + clock.now }))
-    .with(tracing(isGlobal ? {} : { tracerProvider }))
+    .with(tracing(globalApi ? {} : { tracerProvider }))
     .start();
   const node = await clock.run(starting);
-  if (isGlobal) trace.setGlobalTracerProvider(tracerProvider);
+  globalApi?.setGlobalTracerProvider(tracerProvider);
   const client = kind === 'client' && (await clock.run(connect({ ...common('x'), schedules: true })));
   const process = (client ? traceClient(client, { tracerProvider }) : node) as typeof node;
   const tracer = tracerProvider.getTracer('test');
@@ -44,7 +45,7 @@ async function traced(kind: 'member' | 'client', isGlobal = false) {
   const nameOf = (id: string | undefined) => spans().find((span) => span.spanContext().spanId === id)?.name;
   const tree = () =>
     spans().map(({ name, parentSpanContext }) => `${nameOf(parentSpanContext?.spanId) ?? ''} > ${name}`);
-  return { process, clock, inSpan, tree, span: (name: string) => spans().find((each) => each.name === name) };
+  return { process, clock, inSpan, tree, spans, span: (name: string) => spans().find((each) => each.name === name) };
 }
 
 for (const kind of ['member', 'client'] as const) {
@@ -87,6 +88,22 @@ for (const kind of ['member', 'client'] as const) {
     });
   });
 
+  test(`tracing: no span shows a refused value or entry, on a ${kind}`, async (t) => {
+    const { process, clock, spans } = await traced(kind);
+    const value = 'SECRET'.repeat(1_000);
+    const circular: Record<string, unknown> = {};
+    circular.SECRET = circular;
+    const calls: (() => Promise<unknown>)[] = [
+      () => process.locks.take('a', { value }),
+      () => process.locks.using('a', () => process.locks.take('b', { value })),
+      () => process.append({ ...add(), circular } as never),
+      () => process.append(value as never),
+    ];
+    for (const call of calls) await t.throwsAsync(clock.run(call()));
+    t.is(spans().filter(({ status }) => status.code === SpanStatusCode.ERROR).length, 5);
+    t.notRegex(JSON.stringify(spans().map(({ attributes, events, status }) => [attributes, events, status])), /SECRET/);
+  });
+
   test(`tracing: errors reach the caller unchanged, and mark their spans, on a ${kind}`, async (t) => {
     const { process, clock, span } = await traced(kind);
     await t.throwsAsync(process.append(add(), { signal: AbortSignal.abort() }), { code: 'PAXAKOS_ABORTED' });
@@ -97,10 +114,15 @@ for (const kind of ['member', 'client'] as const) {
   });
 }
 
-test('tracing: uses a global provider that is registered after the start', async (t) => {
-  const { process, clock, tree } = await traced('member', true);
-  await clock.run(process.append(add()));
-  t.deepEqual(tree(), [' > paxakos.append']);
+test('tracing: uses a global provider that is registered after the start, also through another copy of the API', async (t) => {
+  const required = createRequire(import.meta.url)('@opentelemetry/api').trace as typeof trace;
+  t.not(required, trace);
+  for (const api of [required, trace]) {
+    const { process, clock, tree } = await traced('member', api);
+    await clock.run(process.append(add()));
+    t.deepEqual(tree(), [' > paxakos.append']);
+    api.disable();
+  }
 });
 
 test('tracing: refuses invalid options', (t) => {
