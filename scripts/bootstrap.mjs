@@ -17,6 +17,9 @@ export const serverFolder = join(tools, 'servers');
 /** The folder into which `ensurePrometheus` unpacks Prometheus. */
 export const prometheusFolder = join(tools, 'prometheus');
 
+/** The folder into which `ensureHaproxy` unpacks HAProxy. */
+export const haproxyFolder = join(tools, 'haproxy');
+
 /** The folder into which `ensureBrowser` unpacks Chromium if no such browser is installed. */
 export const browserFolder = join(tools, 'browser');
 
@@ -30,7 +33,7 @@ export function environment() {
     ...own,
     process.env.PATH ?? '',
     ...systemFolders,
-    ...[serverFolder, prometheusFolder].map((at) => join(at, 'bin')),
+    ...[serverFolder, prometheusFolder, haproxyFolder].map((at) => join(at, 'bin')),
   ];
   return {
     ...process.env,

@@ -7,7 +7,7 @@ import { constants } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { binPath, ensureInstalled, ensurePnpm, environment, root, turboPath } from './bootstrap.mjs';
 import { ensureBrowser } from './ensure-browser.mjs';
-import { ensurePrometheus, ensureServers } from './ensure-servers.mjs';
+import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
 import { runForeground } from './foreground.mjs';
 import { updateRootManifest } from './pack/root-manifest.mjs';
 import { raisePeerRanges, versionsOfPackages } from './peer-ranges.mjs';
@@ -47,7 +47,7 @@ async function provideBrowser() {
 /** Runs the tests of all packages, or of those that `--filter` selects. The last line of the output contains the totals. */
 async function test(task, args) {
   await (task === 'test:browser' ? provideBrowser() : ensureServers());
-  if (task === 'test:faults') await ensurePrometheus();
+  if (task === 'test:faults') for (const ensure of [ensurePrometheus, ensureHaproxy]) await ensure();
   const { deleteLogs, printTotals } = await import('./totals.mjs');
   deleteLogs(task);
   const interruption = new AbortController();
@@ -89,6 +89,7 @@ async function unit([name, ...args]) {
   const kind = ['faults', 'campaigns', 'upgrade', 'browser'].find((each) => args.some((arg) => isInTier(arg, each)));
   if (kind === 'browser') await provideBrowser();
   if (args.some((arg) => /faults\/(prometheus|\*|$)|faults$/.test(arg))) await ensurePrometheus();
+  if (args.some((arg) => /faults\/(haproxy|\*|$)|faults$/.test(arg))) await ensureHaproxy();
   const task = kind === undefined ? 'test' : `test:${kind}`;
   return run(binPath('pnpm'), ['run', '--silent', task, ...args], { cwd: folder });
 }

@@ -1,8 +1,8 @@
-// Provides the NATS, Redis and Prometheus servers that the tests need. If a server is not in PATH, this script unpacks its Debian package
+// Provides the servers that the tests need. If a server is not in PATH, this script unpacks its Debian package
 // into `.tools`.
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { environment, locked, prometheusFolder, serverFolder } from './bootstrap.mjs';
+import { environment, haproxyFolder, locked, prometheusFolder, serverFolder } from './bootstrap.mjs';
 import { canUnpack, isOnPath, unpack, writeLaunchers } from './debian-packages.mjs';
 
 /** The names of the programs. Each of them is in a Debian package with the same name. */
@@ -46,4 +46,9 @@ export function ensureServers(env = environment()) {
 export function ensurePrometheus(env = environment()) {
   const isThere = () => ['prometheus', 'promtool'].every((command) => isOnPath(command, env.PATH ?? ''));
   return ensure(prometheusFolder, () => (isThere() ? [] : ['prometheus']), env);
+}
+
+/** Does the same for `haproxy`, which only the fault tests need. */
+export function ensureHaproxy(env = environment()) {
+  return ensure(haproxyFolder, () => (isOnPath('haproxy', env.PATH ?? '') ? [] : ['haproxy']), env);
 }

@@ -13,6 +13,7 @@ export const adminMutants = [
       ['P14 another machine needs no admin token to read', ' && isLocal(request)) return false', ') return false'],
       ['P14 the admin endpoint accepts a foreign Host', "!this.#isOwnName(hostIn(host) ?? '', members)", 'false'],
       ['P14 the admin endpoint accepts a foreign Origin', 'origin !== undefined &&', 'false &&'],
+      ['P14 another site can try tokens on loopback', '!this.#isPrivate && this', 'this'],
       ['P14 a request through a proxy counts as local', ' && !isForwarded', ''],
     ],
     guard,
@@ -25,8 +26,8 @@ export const adminMutants = [
   ...mutantsOf(
     `${admin}/routes/listing-routes.ts`,
     [
-      ['P14 the values of locks need no admin token', 'locks.map(plainLock)', 'locks'],
-      ['P14 the values of presence need no admin token', 'groups.map(plainGroup)', 'groups'],
+      ['P14 the values of locks need no admin token', 'plainLock(lock)', 'lock'],
+      ['P14 the values of presence need no admin token', 'plainGroup(group)', 'group'],
     ],
     guard,
   ),

@@ -14,7 +14,9 @@ export interface Admin {
   /** The address of the status page, such as `http://127.0.0.1:9100`; `undefined` without the option `port`. */
   readonly url: string | undefined;
   /**
-   * Answers a request of `node:http` or Express. It never throws. If the path lies outside `basePath`, it calls `next`, or answers 404.
+   * Answers a request of `node:http`, Express or Fastify. If the path lies outside `basePath`, it calls `next`, or answers 404.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) only if the arguments are no such request and response.
    */
   handler(this: void, request: object, response: object, next?: () => void): void;
 }
@@ -42,7 +44,7 @@ export interface AdminDecoration extends Decoration<'admin', Admin, AdminNeeds> 
 export function admin(options: AdminOptions = {}): AdminDecoration {
   const checked = checkedOptions(options);
   const endpoint = new Endpoint(checked, allRoutes());
-  const handler = endpoint.handle as Admin['handler'];
+  const handler = endpoint.handle;
   const listener = new Listener(checked, (request, response) => handler(request, response));
   return {
     contract: 1,

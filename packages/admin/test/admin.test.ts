@@ -2,7 +2,7 @@
 import { text } from 'node:stream/consumers';
 import test from 'ava';
 import { admin } from '../src/index.ts';
-import { ask, serve, startAlone, token } from './admin-cluster.ts';
+import { ask, bearer, serve, startAlone, token } from './admin-cluster.ts';
 
 test('options: a mistake is refused at once, and no message shows the token', (t) => {
   const mistakes: [unknown, RegExp][] = [
@@ -45,4 +45,24 @@ test('handler: takes the body from a parser of the application', async (t) => {
   });
   t.is((await ask(url, '/api/map/set', { map: 'config', key: 'key', value: 1 })).status, 200);
   t.is((await node.maps.config.get('key'))?.value, 1);
+});
+
+test('fields: a repeated exclude adds up, and any other field must have one value', async (t) => {
+  const node = await startAlone(t);
+  t.notRegex((await ask(node, '/readyz?exclude=votes&exclude=caughtUp,member')).text, /votes|caughtUp|member/);
+  t.like((await ask(node, '/api/can-stop?id=b&id=a')).json, { code: 'PAXAKOS_INVALID' });
+});
+
+test('fields: a body in another encoding is refused, and a byte order mark is skipped', async (t) => {
+  const node = await startAlone(t);
+  const set = (body: Buffer) => fetch(`${node.admin.url}/api/map/set`, { method: 'POST', headers: bearer, body });
+  const json = '{"map":"config","key":"key","value":"ä"}';
+  t.is((await set(Buffer.from(`\uFEFF${json}`))).status, 200);
+  t.is((await set(Buffer.from(json, 'latin1'))).status, 400);
+  t.is((await node.maps.config.get('key'))?.value, 'ä');
+});
+
+test('fields: a token in the query is refused, and not shown', async (t) => {
+  const { json } = await ask(await startAlone(t), `/api/status?token=${token}`, undefined, {});
+  t.is(json.message, 'token is no field: send "Authorization: Bearer TOKEN"');
 });

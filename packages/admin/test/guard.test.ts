@@ -137,7 +137,7 @@ test('guard: beyond loopback, the Host may be an IP address, the machine, a memb
   const node = await startAlone(t, { token, allowedHosts: ['Ops.example', '.svc.example'] });
   await node.members.add({ id: 'b', address: 'tcp://b.example:7000', votes: false });
   const url = await serve(t, node.admin.handler);
-  const statusOf = async (host: string, path = '/livez') => (await ask(url, path, undefined, { host })).status;
+  const statusOf = async (host: string, path = '/metrics') => (await ask(url, path, undefined, { host })).status;
   for (const host of [
     '192.0.2.7:9100',
     '[2001:db8::1]:9100',
@@ -150,6 +150,22 @@ test('guard: beyond loopback, the Host may be an IP address, the machine, a memb
   for (const host of ['other.example', 'xsvc.example', 'a.ops.example', 'ops.example@other.example'])
     t.is(await statusOf(host), 403, host);
   t.is(await statusOf('ops.example', '/api/status'), 401, 'a proxy on this machine');
+});
+
+test('guard: under any other name, the probes answer, and beyond loopback so does a program with the token', async (t) => {
+  const url = await serve(t, (await startAlone(t, { token })).admin.handler);
+  const onLoopback = await startAlone(t);
+  for (const host of ['paxakos:7401', 'paxakos.shop.svc', 'outbound|7401||paxakos']) {
+    const statusOf = async (path: string, more = {}) => (await ask(url, path, undefined, { host, ...more })).status;
+    for (const path of ['/api/maps', '/metrics']) {
+      t.is(await statusOf(path, bearer), 200);
+      t.is(await statusOf(path), 403);
+      t.is(await statusOf(path, { authorization: 'Bearer wrong' }), 403);
+      t.is(await statusOf(path, { ...bearer, origin: `http://${host}` }), 403);
+      t.is((await ask(onLoopback, path, undefined, { ...bearer, host })).status, 403);
+    }
+    for (const target of [url, onLoopback]) t.is((await ask(target, '/livez', undefined, { host })).status, 200);
+  }
 });
 
 test('guard: a body of more than 2 MiB is refused, whether or not it announces its length', async (t) => {

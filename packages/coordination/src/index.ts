@@ -43,6 +43,7 @@ export {
   maps,
 } from './maps/maps.ts';
 export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
+export { deferredMap } from './maps/replicated-map.ts';
 export type { TransactionFunction, TransactionOptions } from './maps/transaction-runner.ts';
 export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/value-schema.ts';
 export type {
@@ -62,4 +63,4 @@ export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-a
 export type { OwnState } from './state/combined-state.ts';
 export { type CoordinatedState, coordinated } from './state/coordinated.ts';
 export { type LimitUse, type ObservedOperation, type Observer, Probe, type ProbeReading } from './state/probe.ts';
-export { groupsIn, locksIn, type PresenceGroup } from './state/state-listings.ts';
+export { eachGroupIn, groupsIn, locksIn, type PresenceGroup } from './state/state-listings.ts';

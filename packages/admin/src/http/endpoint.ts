@@ -3,7 +3,8 @@ import { showText } from '@paxakos/core/contracts';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import type { CheckedOptions } from '../admin-options.ts';
 import type { AdminNode } from '../cluster/admin-node.ts';
-import { Fields, readBody } from './fields.ts';
+import { type Exchange, exchangeOf } from './exchange.ts';
+import { Fields, readBody, readQuery } from './fields.ts';
 import { Guard } from './guard.ts';
 import { answerOf, Refusal, statusOf } from './refusal.ts';
 import { Reply } from './reply.ts';
@@ -13,6 +14,8 @@ import type { Call, Route } from './route.ts';
 const requestsMax = 128;
 const bodyMsMax = 30_000;
 const timeoutMsMax = 86_400_000;
+/** Balancers ask for these under any name, such as that of their backend. The answers have only fixed texts. */
+const probePaths: readonly unknown[] = ['/livez', '/readyz'];
 
 /** Admits requests, and passes them to their routes. */
 export class Endpoint {
@@ -28,33 +31,33 @@ export class Endpoint {
     this.#routes = new Map(routes.map((route) => [route.path, route]));
   }
 
-  readonly handle = (request: IncomingMessage, response: ServerResponse, next?: () => void): void => {
-    const [, whole = '', query = ''] = /^([^?]*)\??(.*)$/s.exec(request.url ?? '') ?? [];
+  readonly handle = (request: object, response: object, next?: () => void): void => {
+    const exchange = exchangeOf(request, response);
+    // A proxy may send the whole URL.
+    const [, whole = '', query = ''] =
+      /^(?:https?:\/\/[^/?]*)?([^?]*)\??(.*)$/is.exec(exchange.request.url ?? '') ?? [];
     const isOwn = whole === this.#basePath || whole.startsWith(`${this.#basePath}/`);
     if (!isOwn && typeof next === 'function') next();
     else {
-      const path = isOwn ? whole.slice(this.#basePath.length) || '/' : undefined;
-      this.#serve(request, response, path, query).catch(() => response.destroy());
+      const path = isOwn ? whole.slice(this.#basePath.length).replace(/\/$/, '') || '/' : undefined;
+      exchange.takeOver();
+      this.#serve(exchange, path, query).catch(() => exchange.response.destroy());
     }
   };
 
-  async #serve(
-    request: IncomingMessage,
-    response: ServerResponse,
-    path: string | undefined,
-    query: string,
-  ): Promise<void> {
+  async #serve(exchange: Exchange, path: string | undefined, query: string): Promise<void> {
+    const { request, response } = exchange;
     const reply = new Reply(response);
     const limit = new CallLimit(response, this.node);
     let hasToken = false;
     try {
-      this.#guard.checkSite(request, this.node?.host.node.members.all ?? []);
+      this.#guard.checkSite(request, this.node?.host.node.members.all ?? [], probePaths.includes(path));
       const route = this.#routeOf(request, response, path);
       hasToken = this.#guard.admit(request, route.access);
       this.#count(route, hasToken, limit);
       limit.allow(bodyMsMax, 'none');
-      const body = route.method === 'POST' ? await readBody(request, limit.signal) : {};
-      const values = { ...Object.fromEntries(new URLSearchParams(query)), ...body };
+      const body = route.method === 'POST' ? await readBody(exchange, limit.signal) : {};
+      const values = { ...readQuery(query, route.access === 'open'), ...body };
       // Browsers and monitors add fields of their own, such as `verbose`.
       const fields = new Fields(values, route.access === 'open' ? Object.keys(values) : (route.fields ?? []));
       const timeoutMs = fields.integer('timeoutMs', 1, timeoutMsMax) ?? route.timeoutMs;
@@ -77,10 +80,18 @@ export class Endpoint {
   #routeOf({ method, url = '' }: IncomingMessage, response: ServerResponse, path: string | undefined): Route {
     const route = this.#routes.get(path ?? '');
     if (route === undefined) {
-      const remedy = `open ${this.#basePath}/ for the status page; the README of @paxakos/admin lists all routes`;
-      throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `no route has the path ${showText(url)}`, remedy);
+      // The query may contain a secret.
+      const [whole = ''] = url.split('?');
+      const meant = [...this.#routes.keys()].find((each) => whole.endsWith(each));
+      const remedy =
+        meant !== undefined
+          ? `ask for ${this.#basePath}${meant}, or set admin.basePath to ${showText(whole.slice(0, -meant.length) || '/')}`
+          : `open ${this.#basePath}/ for the status page; the README of @paxakos/admin lists all routes`;
+      throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `no route has the path ${showText(whole)}`, remedy);
     }
     if (method === route.method || (method === 'HEAD' && route.method === 'GET' && !route.isStream)) return route;
+    // HAProxy checks with this method by default.
+    if (method === 'OPTIONS' && route.access === 'open') return route;
     response.setHeader('allow', route.method);
     throw new Refusal('PAXAKOS_ADMIN_METHOD', `${route.path} does not take ${method}`, `use ${route.method}`);
   }

@@ -1,6 +1,8 @@
+import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames, whenAborted } from '@paxakos/core/plugin-kit';
+import { type Exchange, mountRemedy } from './exchange.ts';
 import { Refusal } from './refusal.ts';
 
 /** A map takes values of up to 1 MiB, and a client may write them less densely. */
@@ -11,6 +13,8 @@ export class Fields {
   readonly #values: Readonly<Record<string, unknown>>;
 
   constructor(values: Readonly<Record<string, unknown>>, known: readonly string[]) {
+    if ('token' in values && !known.includes('token'))
+      throw new InvalidError('token', undefined, 'send "Authorization: Bearer TOKEN"', 'is no field');
     checkNames('request', values, [...known, 'timeoutMs']);
     this.#values = values;
   }
@@ -44,11 +48,27 @@ export class Fields {
   }
 }
 
+/** Returns the fields of a query. A repeated field becomes a list with commas if `joinsRepeats`, and is refused otherwise. */
+export function readQuery(query: string, joinsRepeats: boolean): Record<string, string> {
+  const fields = new Map<string, string>();
+  for (const [name, value] of new URLSearchParams(query)) {
+    const earlier = fields.get(name) ?? value;
+    if (earlier !== value && !joinsRepeats)
+      throw new InvalidError(name, undefined, 'pass one value in each request', 'has several values');
+    fields.set(name, earlier === value ? value : `${earlier},${value}`);
+  }
+  return Object.fromEntries(fields);
+}
+
 /** Resolves to the JSON object in the body, or to an empty one if there is no body. */
-export async function readBody(request: IncomingMessage, signal: AbortSignal): Promise<object> {
-  // A body parser of the application has already read the stream.
-  const given = request.readableEnded ? (Reflect.get(request, 'body') as unknown) : await readBytes(request, signal);
-  const body = typeof given === 'string' || Buffer.isBuffer(given) ? parsed(String(given)) : (given ?? {});
+export async function readBody({ request, body: known }: Exchange, signal: AbortSignal): Promise<object> {
+  if (request.readableDidRead && known === undefined)
+    throw new Refusal('PAXAKOS_ADMIN_INTERNAL', 'the application has consumed the body', mountRemedy, 'none');
+  const given = request.readableEnded || request.readableDidRead ? known : await readBytes(request, signal);
+  if (Buffer.isBuffer(given) && !isUtf8(given))
+    throw new InvalidError('the body', undefined, 'convert it to UTF-8', 'has another encoding');
+  const body =
+    typeof given === 'string' || Buffer.isBuffer(given) ? parsed(String(given).replace(/^\uFEFF/, '')) : (given ?? {});
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return body;
   throw new InvalidError('the body', undefined, 'send a JSON object', 'is no JSON object');
 }
@@ -68,12 +88,13 @@ function readBytes(request: IncomingMessage, signal: AbortSignal): Promise<Buffe
     const refuse = (): void =>
       reject(new Refusal('PAXAKOS_ADMIN_TOO_LARGE', 'the body exceeds 2 MiB', 'send a smaller value', 'none'));
     if (Number(request.headers['content-length']) > bodyBytesMax) return refuse();
-    request.on('data', (chunk: Buffer) => {
+    request.on('data', (data: Buffer | string) => {
+      const chunk = typeof data === 'string' ? Buffer.from(data, request.readableEncoding ?? 'utf8') : data;
       bytes += chunk.length;
       if (bytes > bodyBytesMax) refuse();
       else chunks.push(chunk);
     });
-    request.on('end', () => resolve(Buffer.concat(chunks)));
+    request.on('end', () => resolve(Buffer.concat(chunks))).resume();
     whenAborted(signal, () => reject(signal.reason as Error));
   });
 }

@@ -18,6 +18,12 @@ const digestOf = (text: string): Buffer => createHash('sha256').update(text).dig
 
 const hostIn = (text: string): string | undefined => readHost(text)?.host.toLowerCase().replace(/\.$/, '');
 
+const hostOf = ({ headers }: IncomingMessage): string => String(headers[':authority'] ?? headers.host ?? '');
+
+/** Another scheme belongs to a proxy, or to the application that mounts the handler. */
+const tokenOf = ({ headers }: IncomingMessage): string | undefined =>
+  /^Bearer +(.*)$/i.exec(headers.authorization ?? '')?.[1];
+
 /** Decides whether a request may use a route. */
 export class Guard {
   readonly #options: CheckedOptions;
@@ -31,9 +37,12 @@ export class Guard {
   }
 
   /** Refuses a request that a page of another site has caused, also under a name that the site has pointed at this machine. */
-  checkSite({ headers: { host = '', origin } }: IncomingMessage, members: readonly Member[]): void {
-    if (!this.#isOwnName(hostIn(host) ?? '', members)) {
-      const remedy = 'use the IP address, or add the name to admin.allowedHosts';
+  checkSite(request: IncomingMessage, members: readonly Member[], isProbe: boolean): void {
+    const [host, { origin }] = [hostOf(request), request.headers];
+    // A browser always sends a name, and another site lacks the token. On loopback, such a site must not even try tokens.
+    const isHarmless = host === '' || isProbe || (!this.#isPrivate && this.#hasToken(request));
+    if ((!isHarmless || origin !== undefined) && !this.#isOwnName(hostIn(host) ?? '', members)) {
+      const remedy = `${this.#isPrivate ? 'use localhost' : 'send the right token'}, or add the name to admin.allowedHosts (--allowed-hosts)`;
       throw new Refusal(
         'PAXAKOS_ADMIN_FOREIGN',
         `the Host header ${showText(host)} is not a name of this node`,
@@ -49,17 +58,19 @@ export class Guard {
   /** Returns true if the request has the token. Throws if it lacks the access. */
   admit(request: IncomingMessage, access: Access): boolean {
     if (access === 'open') return false;
-    // Another scheme belongs to a proxy, or to the application that mounts the handler.
-    const sent = /^Bearer +(.*)$/i.exec(request.headers.authorization ?? '')?.[1];
-    if (sent !== undefined && this.#digest !== undefined) {
-      if (timingSafeEqual(digestOf(sent), this.#digest)) return true;
+    if (this.#hasToken(request)) return true;
+    if (tokenOf(request) !== undefined && this.#digest !== undefined)
       throw new Refusal('PAXAKOS_ADMIN_TOKEN', 'the token is wrong', 'send the admin.token of this node');
-    }
     if (access === 'local' && isLocal(request)) return false;
     if (this.#digest !== undefined)
       throw new Refusal('PAXAKOS_ADMIN_TOKEN', 'this request needs the token', 'send "Authorization: Bearer TOKEN"');
     const problem = 'this node has no token, so it is read-only, shows no values, and answers only its own machine';
-    throw new Refusal('PAXAKOS_ADMIN_READ_ONLY', problem, 'restart the node with admin.token');
+    throw new Refusal('PAXAKOS_ADMIN_READ_ONLY', problem, 'restart the node with admin.token (PAXAKOS_TOKEN)');
+  }
+
+  #hasToken(request: IncomingMessage): boolean {
+    const sent = tokenOf(request);
+    return sent !== undefined && this.#digest !== undefined && timingSafeEqual(digestOf(sent), this.#digest);
   }
 
   #isOwnName(name: string, members: readonly Member[]): boolean {
@@ -74,7 +85,8 @@ export class Guard {
 }
 
 /** A proxy on this machine connects from loopback too, but it passes on another name, or says for whom it asks. */
-function isLocal({ headers, socket }: IncomingMessage): boolean {
+function isLocal(request: IncomingMessage): boolean {
+  const { headers, socket } = request;
   const isForwarded = ['forwarded', 'x-forwarded-for', 'x-real-ip'].some((name) => name in headers);
-  return isLoopback(socket.remoteAddress ?? '') && isLocalName(hostIn(headers.host ?? '') ?? '') && !isForwarded;
+  return isLoopback(socket.remoteAddress ?? '') && isLocalName(hostIn(hostOf(request)) ?? '') && !isForwarded;
 }

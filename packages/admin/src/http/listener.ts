@@ -42,7 +42,8 @@ export class Listener {
   async #listen(): Promise<string | undefined> {
     const { basePath, host, port } = this.#options;
     if (port === undefined) return undefined;
-    const server = createServer(arrival, (request, response) => {
+    // The checks of some balancers have no Host header, even in HTTP/1.1.
+    const server = createServer({ ...arrival, requireHostHeader: false }, (request, response) => {
       response.on('timeout', () => response.writableEnded && response.destroy());
       this.#handle(request, response);
     });

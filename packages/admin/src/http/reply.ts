@@ -1,5 +1,7 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { realTime } from '@paxakos/core/plugin-kit';
+import { mountRemedy } from './exchange.ts';
+import { jsonOf } from './json.ts';
 
 /** A reader that takes nothing for this many milliseconds loses its connection. */
 const stalledMs = 30_000;
@@ -13,13 +15,6 @@ const safeHeaders: OutgoingHttpHeaders = {
   'x-content-type-options': 'nosniff',
 };
 
-/** JSON has neither bytes nor big integers, but a codec may. */
-function plain(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
-  const original = this[key];
-  if (original instanceof Uint8Array) return { $bytes: Buffer.from(original).toString('base64') };
-  return typeof value === 'bigint' ? String(value) : value;
-}
-
 /** The answer to one request. */
 export class Reply {
   readonly #response: ServerResponse;
@@ -27,6 +22,10 @@ export class Reply {
 
   constructor(response: ServerResponse) {
     this.#response = response;
+    if (this.hasBegun) return;
+    // A framework that does not wait for the answer would send an empty 200, also for a probe that fails.
+    response.statusCode = 500;
+    response.setHeader('paxakos-remedy', mountRemedy);
   }
 
   get hasBegun(): boolean {
@@ -34,6 +33,7 @@ export class Reply {
   }
 
   begin(type: string, headers: OutgoingHttpHeaders = {}, status = 200): void {
+    this.#response.removeHeader('paxakos-remedy');
     this.#response.writeHead(status, { ...safeHeaders, 'content-type': type, ...headers });
   }
 
@@ -43,14 +43,14 @@ export class Reply {
   }
 
   json(status: number, body: object, headers?: OutgoingHttpHeaders): void {
-    this.text(status, 'application/json; charset=utf-8', `${JSON.stringify(body, plain)}\n`, headers);
+    this.text(status, 'application/json; charset=utf-8', `${jsonOf(body)}\n`, headers);
   }
 
   /** Sends one line of a stream. Resolves once the connection can take more, or has closed. */
   line(line: object): Promise<void> {
     if (!this.hasBegun) this.begin('application/x-ndjson', { 'x-accel-buffering': 'no' });
     this.#hasLines = true;
-    return this.write(`${JSON.stringify(line, plain)}\n`);
+    return this.write(`${jsonOf(line)}\n`);
   }
 
   async write(chunk: string | Uint8Array): Promise<void> {
@@ -73,7 +73,8 @@ export class Reply {
 
   /** Ends a stream that has failed. Bytes have no place for an error, so their stream must not look complete. */
   breakOff(lastLine: object): void {
+    if (this.#response.writableEnded) return;
     if (!this.#hasLines) this.#response.destroy();
-    else if (!this.#response.writableEnded) this.#response.end(`${JSON.stringify(lastLine)}\n`);
+    else this.#response.end(`${JSON.stringify(lastLine)}\n`);
   }
 }

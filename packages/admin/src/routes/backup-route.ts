@@ -1,5 +1,6 @@
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
+import { inTurn } from '../http/turns.ts';
 
 /** The time for which a backup waits until its node is up to date, in milliseconds. */
 const currentMs = 3_000;
@@ -11,10 +12,7 @@ async function send({ node, reply, signal }: Call): Promise<void> {
   const isStale = !(await node.isCurrent(currentMs, signal));
   const snapshot = await node.host.node.takeSnapshot();
   reply.begin('application/octet-stream', { 'paxakos-round': snapshot.round, 'paxakos-stale': String(isStale) });
-  for await (const part of snapshot) {
-    signal.throwIfAborted();
-    await reply.write(part);
-  }
+  for await (const part of snapshot) await inTurn(signal, () => reply.write(part));
 }
 
 export function backupRoute(): Route {

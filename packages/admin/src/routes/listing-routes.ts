@@ -1,7 +1,9 @@
-import { groupsIn, type LockStatus, locksIn } from '@paxakos/coordination';
+import { eachGroupIn, type LockStatus, locksIn } from '@paxakos/coordination';
 import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer, SchedulesAnswer } from '../answers.ts';
 import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
+import { inTurn } from '../http/turns.ts';
+import { boundedPage } from './bounded-page.ts';
 import { plainCluster, plainGroup, plainLock, plainProblem, plainSchedule } from './without-values.ts';
 
 interface Range {
@@ -24,15 +26,18 @@ export const rangeIn = ({ fields }: Call): Range => ({
   limit: fields.integer('limit', 1, 10_000) ?? 1_000,
 });
 
-const stale = <Result>({ node }: Call, look: (state: unknown) => Result): Promise<Result> =>
-  node.host.node.read(look, { consistency: 'stale' });
+const stale = <Result>({ node, signal }: Call, look: (state: unknown) => Result): Promise<Result> =>
+  inTurn(signal, () => node.host.node.read(look, { consistency: 'stale' }));
 
 /** A list is most wanted in an outage, so it falls back to the node's own state, and says so. */
 const isStaleNow = async ({ node, signal }: Call): Promise<boolean> => !(await node.isCurrent(2 * answerMs, signal));
 
-async function locksOf(call: Call, range: Range, isStale: boolean): Promise<LocksAnswer> {
-  const { hasMore, locks } = await stale(call, (state) => locksIn(state, range, call.node.host.clock));
-  return { locks: call.hasToken ? locks : locks.map(plainLock), hasMore, isStale };
+function locksOf(call: Call, range: Range, isStale: boolean): Promise<LocksAnswer> {
+  return stale(call, (state) => {
+    const { hasMore, locks } = locksIn(state, range, call.node.host.clock);
+    const page = boundedPage(locks, range.limit, (lock) => (call.hasToken ? lock : plainLock(lock)));
+    return { locks: page.items, hasMore: hasMore || page.hasMore, isStale };
+  });
 }
 
 async function electionsOf(call: Call, { prefix, after, limit }: Range, isStale: boolean): Promise<ElectionsAnswer> {
@@ -42,9 +47,10 @@ async function electionsOf(call: Call, { prefix, after, limit }: Range, isStale:
 }
 
 async function presenceOf(call: Call, { after, limit }: Range, isStale: boolean): Promise<PresenceAnswer> {
-  const found = await stale(call, (state) => groupsIn(state, after, limit + 1));
-  const groups = found.slice(0, limit);
-  return { groups: call.hasToken ? groups : groups.map(plainGroup), hasMore: found.length > limit, isStale };
+  const { items, hasMore } = await stale(call, (state) =>
+    boundedPage(eachGroupIn(state, after), limit, (group) => (call.hasToken ? group : plainGroup(group))),
+  );
+  return { groups: items, hasMore, isStale };
 }
 
 async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
@@ -59,6 +65,8 @@ async function ownLocksOf(call: Call, isStale: boolean): Promise<LocksAnswer> {
     const page = await locksOf(call, { prefix: '', after, limit: overviewRange.limit - locks.length }, isStale);
     const prefixOf = ({ name }: LockStatus): string | undefined => ownedPrefixes.find((each) => name.startsWith(each));
     locks.push(...page.locks.filter((lock) => prefixOf(lock) === undefined));
+    const fitting = boundedPage(locks, overviewRange.limit, (lock) => lock);
+    if (fitting.hasMore) return { locks: fitting.items, hasMore: true, isStale };
     const last = page.locks.at(-1);
     if (!page.hasMore || last === undefined || locks.length >= overviewRange.limit) return { ...page, locks };
     const skipped = `${prefixOf(last) ?? ''}\uffff`;

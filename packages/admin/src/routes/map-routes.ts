@@ -1,8 +1,10 @@
-import { type ClusterMap, furtherMap, type KeyValue } from '@paxakos/coordination';
+import { type ClusterMap, deferredMap, furtherMap, type KeyValue } from '@paxakos/coordination';
 import { type Consistency, InvalidError, showText } from '@paxakos/core/contracts';
 import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
+import { inTurn } from '../http/turns.ts';
+import { boundedPage } from './bounded-page.ts';
 import { keepAlive } from './keep-alive.ts';
 import { rangeFields, rangeIn } from './listing-routes.ts';
 
@@ -25,16 +27,19 @@ async function readOptions({ fields, node, signal }: Call): Promise<{ consistenc
   return { consistency: 'linearizable', signal };
 }
 
+const decoded = (item: KeyValue<() => unknown>): KeyValue<unknown> => ({ ...item, value: item.value() });
+
 async function get(call: Call): Promise<MapGetAnswer> {
-  const item = await mapIn(call).get(call.fields.text('key'), await readOptions(call));
-  return { item: item ?? null, isStale: call.fields.flag('stale') };
+  const item = await deferredMap(mapIn(call)).get(call.fields.text('key'), await readOptions(call));
+  return { item: item ? await inTurn(call.signal, () => decoded(item)) : null, isStale: call.fields.flag('stale') };
 }
 
 async function list(call: Call): Promise<MapListAnswer> {
   const { prefix, after, limit } = rangeIn(call);
   const range = { prefix, ...(call.fields.any('after') !== undefined && { after }), limit: limit + 1 };
-  const items: readonly KeyValue<unknown>[] = await mapIn(call).entries({ ...range, ...(await readOptions(call)) });
-  return { items: items.slice(0, limit), hasMore: items.length > limit, isStale: call.fields.flag('stale') };
+  const items = await deferredMap(mapIn(call)).entries({ ...range, ...(await readOptions(call)) });
+  const page = await inTurn(call.signal, () => boundedPage(items, limit, decoded));
+  return { ...page, isStale: call.fields.flag('stale') };
 }
 
 async function watch(call: Call): Promise<void> {
@@ -43,9 +48,10 @@ async function watch(call: Call): Promise<void> {
     throw new InvalidError('prefix', fields.any('prefix'), 'pass either key or prefix');
   const keys = fields.any('key') === undefined ? { prefix: fields.text('prefix', '') } : fields.text('key');
   const after = fields.integer('after', 0, Number.MAX_SAFE_INTEGER);
-  const changes = mapIn(call).watch(keys, { signal, ...(after !== undefined && { after }) });
+  const changes = deferredMap(mapIn(call)).watch(keys, { signal, ...(after !== undefined && { after }) });
   keepAlive(call);
-  for await (const change of changes) await reply.line({ type: 'change', ...change } satisfies WatchLine);
+  for await (const change of changes)
+    await inTurn(signal, () => reply.line({ type: 'change', ...change, value: change.value?.() } satisfies WatchLine));
 }
 
 async function set(call: Call): Promise<MapSetAnswer> {

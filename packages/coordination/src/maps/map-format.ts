@@ -63,6 +63,16 @@ export class MapFormat<Value> {
     throw new InvalidError(`key of map ${this.name}`, key, `pass a string of 1 to ${keyLengthMax} characters`);
   }
 
+  /** Returns a format whose values are functions that decode them. */
+  deferred(): MapFormat<() => Value> {
+    const format = new MapFormat<() => Value>(this.name, this.#codec, undefined);
+    format.decoded = (change) => {
+      const { key, value, version } = change;
+      return { key, value: value && (() => this.decoded(change).value as Value), version };
+    };
+    return format;
+  }
+
   /** Returns a change or an item with its decoded value. */
   decoded({ key, value, version }: MapChange): KeyChange<Value> {
     // Decodes a copy, because some codecs return parts of their input, and the caller may change the result.

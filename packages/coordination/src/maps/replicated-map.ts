@@ -26,6 +26,12 @@ const linearizable: StoreReadOptions = { consistency: 'linearizable' };
 const readNames = ['consistency', 'signal'];
 const rangeNames = ['prefix', 'after', 'limit'];
 
+/** Returns a view of a map whose values are functions that decode them, so that a plugin can spread that work. */
+export function deferredMap(map: ClusterMap): Pick<ClusterMap<() => unknown>, 'get' | 'entries' | 'watch'> {
+  // A map that is switched off has no values.
+  return (map as Partial<ReplicatedMap<unknown>>).deferred?.() ?? (map as ClusterMap<() => unknown>);
+}
+
 /** One of the maps in the state of the cluster. */
 export class ReplicatedMap<Value> implements ClusterMap<Value> {
   readonly #format: MapFormat<Value>;
@@ -34,6 +40,10 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   constructor(format: MapFormat<Value>, parts: MapParts) {
     this.#format = format;
     this.#parts = parts;
+  }
+
+  deferred(): ReplicatedMap<() => Value> {
+    return new ReplicatedMap(this.#format.deferred(), this.#parts);
   }
 
   async get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined> {

@@ -25,15 +25,22 @@ export function locksIn(
 
 /** Returns the first `limit` groups after the name `after` in a coordinated state. The cost grows with the number of locks. */
 export function groupsIn(state: unknown, after: string, limit: number): readonly PresenceGroup[] {
+  const groups: PresenceGroup[] = [];
+  for (const group of eachGroupIn(state, after)) {
+    if (groups.length >= limit) break;
+    groups.push(group);
+  }
+  return groups;
+}
+
+/** Yields the groups after the name `after`, and builds each only when it is taken. */
+export function* eachGroupIn(state: unknown, after: string): Iterable<PresenceGroup> {
   const { leases } = combinedState(state);
   const locks: string[] = [];
   for (const lock of leases.names()) if ((groupOf(lock) ?? '') > after) locks.push(lock);
-  return locks
-    .sort()
-    .slice(0, limit)
-    .map((lock) => {
-      const roster = new Roster();
-      roster.apply({ claims: holdersIn(leases, lock) });
-      return { name: groupOf(lock) as string, entries: roster.entries };
-    });
+  for (const lock of locks.sort()) {
+    const roster = new Roster();
+    roster.apply({ claims: holdersIn(leases, lock) });
+    yield { name: groupOf(lock) as string, entries: roster.entries };
+  }
 }

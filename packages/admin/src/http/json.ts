@@ -1,0 +1,15 @@
+/** JSON has neither bytes nor big integers, but a codec may. */
+function plain(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+  const original = this[key];
+  if (original instanceof Uint8Array) return { $bytes: Buffer.from(original).toString('base64') };
+  return typeof value === 'bigint' ? String(value) : value;
+}
+
+function isPlain(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value !== 'bigint';
+  if (value instanceof Uint8Array || 'toJSON' in value) return false;
+  return (Array.isArray(value) ? value : Object.values(value)).every(isPlain);
+}
+
+/** A replacer makes `JSON.stringify` several times slower, so only a value that needs one gets it. */
+export const jsonOf = (value: object): string => JSON.stringify(value, isPlain(value) ? undefined : plain);
