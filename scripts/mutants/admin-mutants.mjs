@@ -6,6 +6,15 @@ const guard = ['admin', 'guard'];
 
 export const adminMutants = [
   ...mutantsOf(
+    'packages/cli/src/serve/client-rules.ts',
+    [
+      ['P14 a request that no rule matches is allowed', '?.allows === true', '?.allows !== false'],
+      ['P14 a wider prefix gets around a denial', '!rule.allows && covers(asked, range)', 'false'],
+      ['P14 a rule for a part allows the whole prefix', '!rule.allows && covers', 'covers'],
+    ],
+    ['cli', 'rules'],
+  ),
+  ...mutantsOf(
     `${admin}/http/guard.ts`,
     [
       ['P14 any admin token is accepted', 'timingSafeEqual(digestOf(sent), this.#digest)', 'true'],

@@ -21,6 +21,12 @@ test('serve: a pod derives its id, its peers and its address, also beyond the fo
   });
 });
 
+test('serve: the endpoint has the names of its Service, beside the listed ones', (t) => {
+  const { admin } = settingsOf({ service: 'paxakos.shop.svc:7000', allowedHosts: 'a, b c,', data: 'absent' }, 'p-0');
+  for (const name of ['a', 'b', 'c', 'paxakos', 'paxakos.shop', 'paxakos.shop.svc', 'paxakos.shop.svc.cluster.local'])
+    t.true(admin.allowedHosts?.includes(name), name);
+});
+
 test('serve: an option comes before its variable, and a secret may be in a file', (t) => {
   const file = join(dataFolder(t), 'secret');
   writeFileSync(file, 'nats://me:secret@host\n');

@@ -39,7 +39,8 @@ export function secretOf(
   return { name: file.name, text };
 }
 
-function contentOf({ name, text }: Setting): string {
+/** Returns the text of the file that a setting names. */
+export function contentOf({ name, text }: Setting): string {
   try {
     return readFileSync(text, 'utf8');
   } catch (cause) {

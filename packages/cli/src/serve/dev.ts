@@ -5,24 +5,27 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isPaxakosError } from 'paxakos';
+import { isPaxakosError, StoppedError } from 'paxakos';
 import { integerOf } from '../cli/settings.ts';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
 import { CommandError } from '../command-error.ts';
 import { type OutputArguments, print } from '../terminal/output.ts';
-import { type ServedMember, startMember } from './start-member.ts';
+import { rulesOf } from './rules-file.ts';
+import { failureOf, type ServedMember, startMember } from './start-member.ts';
 
 /** The options of `paxakos dev`. */
 export interface DevArguments extends OutputArguments, TokenArguments {
   readonly data?: string;
   readonly port?: string;
   readonly adminPort?: string;
+  readonly rules?: string;
 }
 
 const ids = ['a', 'b', 'c'];
 
-/** Runs three members in this process until a signal stops them. Prints how to reach them once they are ready. */
+/** Runs three members in this process until a signal stops them, or one fails. Prints how to reach them once they are ready. */
 export async function dev(given: DevArguments): Promise<void> {
+  const rules = rulesOf(given.rules);
   const busPorts = await freePorts('--port', given.port ?? '7101');
   const adminPorts = await freePorts('--admin-port', given.adminPort ?? `${adminPortDefault}`);
   const ownToken = tokenOf(given);
@@ -34,12 +37,13 @@ export async function dev(given: DevArguments): Promise<void> {
   try {
     for (const [at, id] of ids.entries()) {
       const admin = { port: given.adminPort === '0' ? 0 : (adminPorts[at] ?? 0), token };
-      started.push(await startMember({ id, members, transport, storage: join(data, id), admin }));
+      started.push(await startMember({ id, members, transport, storage: join(data, id), admin, rules }));
     }
-    while (
-      started.some(({ node }) => node.clusterId === undefined && node.status !== 'stopped' && node.status !== 'failed')
-    )
-      await sleep(20);
+    for (; ; await sleep(20)) {
+      const ended = started.find(({ node }) => node.status === 'stopped' || node.status === 'failed');
+      if (ended !== undefined) throw ended.node.failure ?? new StoppedError('dev');
+      if (started.every(({ node }) => node.clusterId !== undefined)) break;
+    }
   } catch (error) {
     await Promise.allSettled(started.map(({ node }) => node.stop()));
     if (isPaxakosError(error, 'PAXAKOS_STOPPED')) return;
@@ -54,6 +58,8 @@ export async function dev(given: DevArguments): Promise<void> {
     `shell:        export PAXAKOS_URL=${url}${ownToken === undefined ? ` PAXAKOS_TOKEN=${token}` : ''}`,
     `program:      await connect({ transport: '${transport}', members: ['a', 'b', 'c'] })`,
   ]);
+  await Promise.race(started.map(failureOf));
+  await Promise.allSettled(started.map(({ node }) => node.stop()));
 }
 
 /** Resolves to a port for each member: those from `first` on, or any for 0. */

@@ -5,6 +5,8 @@ import type { OutputArguments } from '../terminal/output.ts';
 import type { DevArguments } from './dev.ts';
 import { type ServeArguments, settingsOf } from './serve-settings.ts';
 
+const rulesHelp = 'JSON file with the rules that authorize clients (Default: they may do everything)';
+
 /** Adds `paxakos serve` and `paxakos dev`. Each loads the library only if it runs. */
 export function addServeCommands(program: Command): void {
   const serve = program
@@ -39,6 +41,7 @@ export function addServeCommands(program: Command): void {
   addText(serve, '--admin-port <PORT>', `Port of the admin endpoint (Default: ${adminPortDefault})`);
   addText(serve, '--allowed-hosts <LIST>', 'Further names under which the admin endpoint is reached');
   addToken(serve);
+  addPath(serve, '--rules <FILE>', rulesHelp);
   addText(serve, '--format-version-max <N>', 'Highest format that the cluster may write, to keep a downgrade possible');
   addSwitch(serve, '--json', 'Print the id and the URL as JSON');
   serve.addHelpText('after', '\nEach setting also has a variable: PAXAKOS_ID, PAXAKOS_ADMIN_PORT, and so on.');
@@ -56,6 +59,7 @@ export function addServeCommands(program: Command): void {
     `First of three ports for the admin endpoints; 0 for any (Default: ${adminPortDefault})`,
   );
   addToken(dev);
+  addPath(dev, '--rules <FILE>', rulesHelp);
   addSwitch(dev, '--json', 'Print the addresses as JSON');
   dev.action(async (given: DevArguments) => (await import('./dev.ts')).dev(given));
 }

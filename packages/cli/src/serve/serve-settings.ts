@@ -5,6 +5,9 @@ import { pathOf } from '../cli/options.ts';
 import { integerOf, membersOf, type Setting, secretOf, settingOf, variableOf } from '../cli/settings.ts';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
 import { UsageError } from '../command-error.ts';
+import { say } from '../terminal/output.ts';
+import type { Rule } from './client-rules.ts';
+import { rulesOf } from './rules-file.ts';
 
 /** The options of `paxakos serve`. */
 export interface ServeArguments extends TokenArguments {
@@ -21,6 +24,7 @@ export interface ServeArguments extends TokenArguments {
   readonly adminPort?: string;
   readonly allowedHosts?: string;
   readonly formatVersionMax?: string;
+  readonly rules?: string;
 }
 
 /** All that a ready-made member needs. */
@@ -32,6 +36,7 @@ export interface MemberSettings {
   readonly storage: string;
   readonly cluster?: string;
   readonly formatVersionMax?: number;
+  readonly rules: readonly Rule[] | undefined;
   readonly admin: {
     readonly port: number;
     readonly host?: string | undefined;
@@ -63,7 +68,8 @@ export function settingsOf(given: ServeArguments, host: string = hostname()): Me
     storage: given.data ?? pathOf(data.name, data.text),
     ...(cluster !== undefined && { cluster }),
     ...(version !== undefined && { formatVersionMax: integerOf(version, 1, 254) }),
-    admin: adminOf(given),
+    rules: rulesOf(given.rules),
+    admin: adminOf(given, service),
   };
 }
 
@@ -78,6 +84,9 @@ function listedPlace(given: ServeArguments): Place {
   if (list === undefined)
     throw missing('--members', 'all founders, such as a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000');
   const members = membersOf(list);
+  const replicas = settingOf('--replicas', given.replicas);
+  if (replicas !== undefined)
+    say(`warning: ${replicas.name} has no effect without --service: list all founders in ${list.name}`);
   const address = settingOf('--address', given.address)?.text ?? members.find((member) => member.id === id)?.address;
   return {
     id,
@@ -116,7 +125,16 @@ function podPlace(given: ServeArguments, service: Setting, host: string): Place 
   };
 }
 
-function adminOf(given: ServeArguments): MemberSettings['admin'] {
+/** A pod reaches the Service `a.b.svc` also as `a`, as `a.b`, and under its full name. */
+function namesOf(service: Setting): readonly string[] {
+  const labels = (readHost(service.text)?.host ?? '')
+    .replace(/\.$/, '')
+    .replace(/\.svc$/, '.svc.cluster.local')
+    .split('.');
+  return labels.map((_, at) => labels.slice(0, at + 1).join('.'));
+}
+
+function adminOf(given: ServeArguments, service: Setting | undefined): MemberSettings['admin'] {
   const port = settingOf('--admin-port', given.adminPort);
   const host = settingOf('--admin-host', given.adminHost);
   const token = tokenOf(given);
@@ -128,6 +146,9 @@ function adminOf(given: ServeArguments): MemberSettings['admin'] {
     port: port === undefined ? adminPortDefault : integerOf(port, 0, 65_535),
     host: host?.text,
     token,
-    allowedHosts: settingOf('--allowed-hosts', given.allowedHosts)?.text.split(','),
+    allowedHosts: [
+      ...(settingOf('--allowed-hosts', given.allowedHosts)?.text.match(/[^\s,]+/g) ?? []),
+      ...(service ? namesOf(service) : []),
+    ],
   };
 }

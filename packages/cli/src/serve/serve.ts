@@ -1,9 +1,8 @@
 import { createServer } from 'node:http';
 import { IdentityError, isPaxakosError } from 'paxakos';
-import { exitCodes } from '../command-error.ts';
 import { type OutputArguments, print, say } from '../terminal/output.ts';
 import type { MemberSettings } from './serve-settings.ts';
-import { startMember } from './start-member.ts';
+import { failureOf, startMember } from './start-member.ts';
 
 /** Runs a member until a signal stops it, or until it fails. */
 export async function serve(settings: MemberSettings, given: OutputArguments): Promise<void> {
@@ -14,9 +13,7 @@ export async function serve(settings: MemberSettings, given: OutputArguments): P
   const { node, url } = member;
   print(given, { id: node.id, url }, [`${node.id} runs; its status page is ${url}`]);
   if (settings.admin.token === undefined) say('without PAXAKOS_TOKEN, the admin endpoint is read-only');
-  if (node.status !== 'failed') await new Promise((resolve) => node.on('failure', resolve));
-  // The node has logged the error.
-  process.exitCode = exitCodes.failed;
+  await failureOf(member);
   await node.stop().catch(() => {});
   if (node.failure instanceof IdentityError) waitForOperator(node.failure, url, settings);
 }
@@ -25,8 +22,8 @@ export async function serve(settings: MemberSettings, given: OutputArguments): P
 function waitForOperator({ code }: IdentityError, url: string, { id, admin }: MemberSettings): void {
   const remedy = 'stop it, and start it on an empty directory';
   say(`${id} waits for an operator: ${remedy}`);
-  const server = createServer((request, response) => {
-    const isOk = request.url === '/livez';
+  const server = createServer({ requireHostHeader: false }, (request, response) => {
+    const isOk = /\/livez\/?(\?|$)/.test(request.url ?? '');
     response.writeHead(isOk ? 200 : 503, { 'content-type': 'application/json' });
     response.end(JSON.stringify({ isOk, code, message: 'the member has an identity conflict', remedy }));
   });

@@ -1,5 +1,8 @@
 import { admin } from '@paxakos/admin';
-import { type StartedNode, startNode } from 'paxakos';
+import { isPaxakosError, type StartedNode, startNode } from 'paxakos';
+import { CommandError, exitCodes } from '../command-error.ts';
+import { say } from '../terminal/output.ts';
+import { authorizeBy } from './client-rules.ts';
 import type { MemberSettings } from './serve-settings.ts';
 
 /** A running member, and the address of its status page. */
@@ -8,11 +11,43 @@ export interface ServedMember {
   readonly url: string;
 }
 
+/** The flags for the options with which the messages of the library begin. */
+const flags: ReadonlyMap<string, string> = new Map([
+  ['admin.port', '--admin-port'],
+  ['admin.host', '--admin-host'],
+  ['admin.allowedHosts', '--allowed-hosts'],
+  ['id', '--id'],
+  ['members', '--members'],
+  ['address', '--address'],
+  ['cluster', '--cluster'],
+  ['transport', '--bus'],
+  ['storage', '--data'],
+  ['formatVersionMax', '--format-version-max'],
+]);
+
 /** Starts a member with everything that stateless clients use. It stops on SIGTERM and SIGINT, and then ends the process. */
-export async function startMember(settings: MemberSettings): Promise<ServedMember> {
+export function startMember(settings: MemberSettings): Promise<ServedMember> {
+  return start(settings).catch((cause: unknown) => {
+    if (!isPaxakosError(cause, 'PAXAKOS_INVALID')) throw cause;
+    const message = cause.message.replace(
+      /^([\w.]+)(?:\[\d+\])?(?= )/,
+      (whole, option: string) => flags.get(option) ?? whole,
+    );
+    throw new CommandError(message, { cause, code: cause.code, exitCode: exitCodes.usage });
+  });
+}
+
+/** Resolves if the member fails, and sets the exit code. The node has logged the error. */
+export async function failureOf({ node }: ServedMember): Promise<void> {
+  if (node.status !== 'failed') await new Promise((resolve) => node.on('failure', resolve));
+  process.exitCode = exitCodes.failed;
+}
+
+async function start({ rules, ...settings }: MemberSettings): Promise<ServedMember> {
   const node = await startNode({
     ...settings,
     admin: admin(settings.admin),
+    features: { clients: rules === undefined ? {} : { authorize: authorizeBy(rules, say) } },
     elections: true,
     schedules: true,
     presence: true,

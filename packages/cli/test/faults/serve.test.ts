@@ -1,0 +1,74 @@
+// Goal: `serve` and `dev` obey their rules, and end only when and how they should. Method: real processes, and clients over TCP.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePort } from '@paxakos/servers';
+import { dataFolder } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { connect } from 'paxakos';
+import { DemoRun, type DemoRunOptions } from '../demo-run.ts';
+import { ran } from '../run-command.ts';
+
+const forbidden = { code: 'PAXAKOS_FORBIDDEN' };
+const serveArgs = (t: ExecutionContext, port: number) => [
+  'serve',
+  '--id=a',
+  `--members=a=tcp://127.0.0.1:${port}`,
+  `--data=${dataFolder(t)}`,
+];
+
+async function served(t: ExecutionContext, rules?: string, options?: DemoRunOptions) {
+  const [port, file] = [await freePort(), join(dataFolder(t), 'rules.json')];
+  if (rules) writeFileSync(file, rules);
+  const run = new DemoRun(
+    t,
+    [...serveArgs(t, port), '--admin-port=0', '--json', ...(rules ? ['--rules', file] : [])],
+    options,
+  );
+  await run.printed();
+  const clientOf = async (id: string) => {
+    const transport = `tcp://a@127.0.0.1:${port}`;
+    const client = await connect({
+      id,
+      transport,
+      members: ['a'],
+      maps: { config: true },
+      schedules: true,
+      logger: false,
+    });
+    t.teardown(() => client.stop());
+    return client;
+  };
+  return { run, clientOf };
+}
+
+test('serve: with the rules of the README, only the operator revokes, and a prefix stays hidden', async (t) => {
+  const { run, clientOf } = await served(
+    t,
+    /### Rules for clients\s+```json([^`]+)/.exec(readFileSync('README.md', 'utf8'))?.[1],
+  );
+  const [web, operator] = [await clientOf('web-1'), await clientOf('operator')];
+  await web.locks.take('report');
+  await t.throwsAsync(web.locks.revoke('report'), forbidden);
+  t.is((await operator.locks.revoke('report')).length, 1);
+  await operator.maps.config.set('secret/a', 1);
+  await web.maps.config.set('public/a', 2);
+  await t.throwsAsync(web.maps.config.entries(), forbidden);
+  await t.throwsAsync(web.maps.config.delete({ prefix: 's' }), forbidden);
+  t.like(await web.maps.config.entries({ prefix: 'public/' }), [{ value: 2 }]);
+  await run.says(/has not proven the id "web-1"/);
+});
+
+test('serve: a narrow rule is enough for its own operations', async (t) => {
+  const client = await (await served(t, '[{ "allow": ["lock", "schedule"], "name": "jobs/*" }]')).clientOf('job');
+  t.is(await client.locks.using('jobs/a', () => 1), 1);
+  await t.throwsAsync(client.locks.take('other'), forbidden);
+  const ending = new AbortController();
+  await client.schedules.run('jobs/b', 1_000, () => ending.abort(), { signal: ending.signal });
+  t.true(ending.signal.aborted);
+});
+
+test('serve: a refusal of the library names the flag', async (t) => {
+  const { code, err } = await ran(t, [...serveArgs(t, await freePort()), '--admin-port=0', '--allowed-hosts=a:1']);
+  t.is(code, 2);
+  t.regex(err, /^paxakos: --allowed-hosts is "a:1"/);
+});
