@@ -1,4 +1,5 @@
 // `npm run simulate` runs `paxakos simulate`. With `--decorated`, it uses the testbed, and each node has all decorations.
+// With `--decorated --majority`, each node has the defaults of `startNode`.
 // `npm run soak` measures a cluster with a large state. `npm run drill` measures failovers and rolling restarts.
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,6 +17,9 @@ if (process.argv[2] === 'drill') {
   process.exit();
 }
 
-const decorated = relative(process.cwd(), fileURLToPath(new URL('./decorated/simulation.js', import.meta.url)));
+const file = process.argv.some((arg) => /^--majority(=(true|yes|y|on|1))?$/i.test(arg))
+  ? new URL('./decorated/majority-simulation.js', import.meta.url)
+  : new URL('./decorated/simulation.js', import.meta.url);
+const decorated = relative(process.cwd(), fileURLToPath(file));
 const args = process.argv.slice(2).flatMap((arg) => (arg === '--decorated' ? ['--state', decorated] : [arg]));
 await runCli(['simulate', ...args]);

@@ -131,3 +131,9 @@ test('loadState: explains why a module is invalid and how to fix it', async (t) 
     t.true(error?.message.startsWith(`--state: ${path} `));
   }
 });
+
+test('simulateTask: heals only a majority with --majority, which needs --state', (t) => {
+  t.is(taskOf({ majority: true, state: './x.mjs' }).settings.heals, 'majority');
+  t.is(taskOf({ majority: false }).settings.heals, undefined);
+  t.throws(() => taskOf({ majority: true }), { instanceOf: UsageError, message: /^--majority needs .*: pass --state/ });
+});

@@ -7,6 +7,8 @@ const invalid = [
   [{ seed: 1.5 }, /seed is 1\.5: pass an integer/],
   [{ seed: 1, profile: 'wild' }, /profile is "wild": pass one of none, calm, rough, storm/],
   [{ seed: 1, sessions: true }, /sessions is true: pass one of none, lasting, expiring/],
+  [{ seed: 1, heals: true }, /heals is true: pass one of all, majority/],
+  [{ seed: 1, heals: 'majority' }, /heals is "majority": also pass decorate/],
   [{ seed: 1, nodes: 8 }, /nodes is 8: pass an integer from 1 to 7/],
   [{ seed: 1, horizonMs: -1 }, /horizonMs is -1: pass milliseconds/],
   [{ seed: 1, workload: () => ({}) }, /pass a state and its workload/],

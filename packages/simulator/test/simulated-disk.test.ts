@@ -241,3 +241,27 @@ test('a torn tail is reported once the storage clears it (H44)', async (t) => {
   }
   t.true(cleared > 5 && cleared < 40, `${cleared} of 40 torn tails were cleared`);
 });
+
+test('syncMs: delays the syncs of files and names, but no write, until the disk heals', async (t) => {
+  const scheduler = new Scheduler();
+  const disk = new SimulatedDisk(scheduler, new SeededRandom(1, 'disk'));
+  const files = disk.files(new Life(scheduler, 'a', 1, { rate: 1, base: 0 }));
+  const seconds: number[] = [];
+  const work = async (): Promise<void> => {
+    const file = await files.open(path, 'create');
+    const sync = () => file.sync();
+    for (const step of [
+      () => file.write([Uint8Array.of(1)], 0),
+      sync,
+      () => files.syncDirectory(simulatedDirectory),
+      async () => disk.heal(),
+      sync,
+    ]) {
+      await step();
+      seconds.push(Math.round(scheduler.now / 1_000));
+    }
+  };
+  disk.faults.syncMs = 3_000;
+  await Promise.all([work(), scheduler.runUntil(60_000)]);
+  t.deepEqual(seconds, [0, 3, 6, 6, 6]);
+});

@@ -23,6 +23,7 @@ export function addSimulateCommand(program: Command): void {
   addText(command, '--profile <NAME>', 'Intensity of the faults: none, calm, rough or storm (Default: rough)');
   addText(command, '--nodes <N>', 'Number of founders, 1 to 7 (Default: depends on the seed)');
   addText(command, '--horizon-ms <MS>', 'Duration of the faults, in simulated milliseconds (Default: 8000)');
+  addSwitch(command, '--majority', 'With --state: only a majority heals, and may stay slow; it must commit');
   command.addOption(new Option('--decorated [yes|no]').hideHelp()).on('option:decorated', () => {
     throw new UsageError(
       '--decorated needs an upgrade step: pass --state a module whose decorate adds the results of loadFeatures',

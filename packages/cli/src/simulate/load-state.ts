@@ -5,7 +5,10 @@ import { UsageError } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
 
 /** The simulation options that a module can set. All others come from the command line. */
-export type StateOptions = Omit<SimulationOptions, 'seed' | 'profile' | 'nodes' | 'horizonMs' | 'keep' | 'onLine'> &
+export type StateOptions = Omit<
+  SimulationOptions,
+  'seed' | 'profile' | 'nodes' | 'horizonMs' | 'heals' | 'keep' | 'onLine'
+> &
   Pick<CampaignOptions, 'requires'>;
 
 /** The type of each option. */

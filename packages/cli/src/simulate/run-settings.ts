@@ -5,6 +5,7 @@ export interface RunSettings {
   readonly profile: ProfileName;
   readonly nodes: number | undefined;
   readonly horizonMs: number | undefined;
+  readonly heals?: 'majority';
   /** The path of the module that contains the application's state, as it was given. */
   readonly state: string | undefined;
 }

@@ -22,6 +22,7 @@ export interface SimulateArguments {
   readonly nodes?: string | undefined;
   readonly 'horizon-ms'?: string | undefined;
   readonly state?: string | undefined;
+  readonly majority?: boolean;
   readonly shrink: boolean;
   readonly jobs?: string | undefined;
 }
@@ -55,11 +56,19 @@ export interface ReplayTask {
 
 /** Converts the arguments into a task. Throws a `UsageError` if they are invalid. */
 export function simulateTask(given: SimulateArguments): CampaignTask | ReplayTask {
+  if (given.state === undefined)
+    refuseBeside(
+      given,
+      ['majority'],
+      'needs nodes with decorations',
+      'pass --state a module whose decorate adds the results of loadFeatures',
+    );
   const settings: RunSettings = {
     profile: profileOf(given.profile),
     nodes: given.nodes === undefined ? undefined : integer('nodes', given.nodes, 1, 7),
     horizonMs: given['horizon-ms'] === undefined ? undefined : integer('horizon-ms', given['horizon-ms'], 0, 3_600_000),
     state: given.state,
+    ...(given.majority && { heals: 'majority' }),
   };
   return given.seed === undefined ? campaignOf(given, settings) : replayOf(given, given.seed, settings);
 }

@@ -10,12 +10,14 @@ export async function simulationOptionsOf({
   profile,
   nodes,
   horizonMs,
+  heals,
   state,
 }: RunSettings): Promise<Omit<SimulationOptions, 'seed'> & StateOptions> {
   return {
     profile,
     ...(nodes === undefined ? {} : { nodes }),
     ...(horizonMs === undefined ? {} : { horizonMs }),
+    ...(heals === undefined ? {} : { heals }),
     ...(state === undefined ? {} : await loadState(state)),
   };
 }

@@ -67,6 +67,8 @@ export class Host {
   readonly voter: SimulatedVoter;
   /** True if the node starts with code that does not handle every type of entry. */
   hasOldCode = false;
+  /** True if the machine does not start any more. */
+  isDead = false;
   /** The round that the node needed, but no peer retained, when the node was last stranded. */
   #lacks: RoundNum | undefined;
   #lives = 0;
@@ -141,7 +143,7 @@ export class Host {
 
   start(): void {
     const world = this.#world;
-    if (this.processStatus !== 'down' || world.isOver) return;
+    if (this.processStatus !== 'down' || this.isDead || world.isOver) return;
     this.#lives += 1;
     const base = this.#random.below(1_000_000);
     const clock = { rate: this.rate, base, hasWall: world.plan.hasWallClocks };
@@ -376,8 +378,9 @@ export class Host {
    * clock was out of step with the disk's.
    */
   #cannotStop(life: Life, error: unknown): void {
-    const { bytesPerMs, isHung, slowness } = this.disk.faults;
-    if (isHung || slowness > 1 || bytesPerMs !== undefined || life.isDisturbed) this.#harmed(life, 'hang');
+    const { bytesPerMs, isHung, slowness, syncMs } = this.disk.faults;
+    if (isHung || slowness > 1 || syncMs > 0 || bytesPerMs !== undefined || life.isDisturbed)
+      this.#harmed(life, 'hang');
     this.#world.observe({ type: 'refused', life, what: 'stop', error });
   }
 }

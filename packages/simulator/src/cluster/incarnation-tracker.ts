@@ -70,17 +70,30 @@ export class IncarnationTracker {
     return this.#isIntact(known, undefined);
   }
 
+  /** Returns true if these nodes need no others: they are a majority of intact voters in each round that none of them has stored as committed. */
+  canCommit(hosts: readonly Host[]): boolean {
+    const ids = hosts.map(({ id }) => id);
+    if (!this.#world.log.isFoundedIn(this.#world.plan.founders)) return false;
+    return this.#votersAfter(Math.max(0, ...hosts.map(({ safelyCommitted }) => safelyCommitted))).every((voters) =>
+      isMajority(this.#intactAmong(voters, undefined).filter((id) => ids.includes(id)).length, voters),
+    );
+  }
+
   get #nextVoters(): Voters {
     return this.#world.log.model?.nextVoters ?? new Map();
   }
 
   /** Returns true if each round after `safe` would still have a majority of intact voters if the node `without` lost its data. */
   #isIntact(safe: RoundNum, without: Host | undefined): boolean {
+    return this.#votersAfter(safe).every((voters) => isMajority(this.#intactAmong(voters, without).length, voters));
+  }
+
+  #votersAfter(safe: RoundNum): readonly Voters[] {
     const { model } = this.#world.log;
-    if (model === undefined) return true;
-    const clusters = [model.nextVoters];
-    for (let round = safe + 1; round <= model.reach; round += 1) clusters.push(model.votersOf(round) as Voters);
-    return clusters.every((voters) => isMajority(this.#intactAmong(voters, without).length, voters));
+    if (model === undefined) return [];
+    const clusters = new Set([model.nextVoters]);
+    for (let round = safe + 1; round <= model.reach; round += 1) clusters.add(model.votersOf(round) as Voters);
+    return [...clusters];
   }
 
   /**

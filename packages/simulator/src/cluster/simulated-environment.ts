@@ -71,6 +71,8 @@ export class SimulatedEnvironment {
   violation: Violation | undefined;
   readonly checked: EnvironmentParts['checked'];
   isHealed = false;
+  /** Called with each observation, after the checkers. */
+  onObservation: ((observation: Observation) => void) | undefined;
   /** The ids in the `members` option with which each node starts. */
   members: readonly NodeId[];
   /** True once all nodes have ended and will not start again. */
@@ -141,6 +143,7 @@ export class SimulatedEnvironment {
     this.log.see(observation);
     for (const checker of this.#checkers) checker.see(observation);
     this.coverage.see(observation);
+    this.onObservation?.(observation);
   };
 
   /** Returns the communicator for one life of a node. */

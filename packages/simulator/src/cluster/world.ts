@@ -27,6 +27,18 @@ export class World extends SimulatedEnvironment {
     return this.#hosts;
   }
 
+  /** The machines of the current members. */
+  get memberHosts(): readonly Host[] {
+    const { hosts, log, plan } = this;
+    const ids = log.model?.members.map(({ id }) => id) ?? plan.founders;
+    return hosts.filter(({ id }) => ids.includes(id));
+  }
+
+  /** A node that believes that it leads. */
+  get leader(): Host | undefined {
+    return this.hosts.find(({ node }) => node?.status === 'leading');
+  }
+
   /** Moves a node to a different machine. */
   replace(host: Host, by: Host): void {
     this.#hosts[this.#hosts.indexOf(host)] = by;

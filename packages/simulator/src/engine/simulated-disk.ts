@@ -35,6 +35,8 @@ export interface DiskFaults {
   isHung: boolean;
   /** The factor by which calls take longer than usual. */
   slowness: number;
+  /** The additional time that each sync takes. */
+  syncMs: number;
   /** The number of bytes that the disk reads or writes per ms; unlimited if `undefined`. */
   bytesPerMs: number | undefined;
   /** The kind of call that will fail next. `'write'` covers any change to a file or a file name. */
@@ -60,6 +62,7 @@ export class SimulatedDisk {
     isFull: false,
     isHung: false,
     slowness: 1,
+    syncMs: 0,
     bytesPerMs: undefined,
     fails: undefined,
     onChange: () => {},
@@ -155,6 +158,7 @@ export class SimulatedDisk {
     Object.assign(this.faults, {
       isFull: false,
       slowness: 1,
+      syncMs: 0,
       bytesPerMs: undefined,
       fails: undefined,
       onChange: () => {},
@@ -195,7 +199,7 @@ export class SimulatedDisk {
         }),
       syncDirectory: () => {
         const renamings = this.#renamings;
-        return change(() => this.#syncNames(renamings));
+        return this.#sync(life, () => this.#syncNames(renamings));
       },
       lock: () =>
         look(() => {
@@ -244,7 +248,7 @@ export class SimulatedDisk {
       },
       sync: () => {
         const { writes } = file;
-        return this.#call(life, true, () => {
+        return this.#sync(life, () => {
           if (this.#fails('sync')) {
             file.failSync(writes, () => this.#random.chance(0.5));
             throw codeError('EIO');
@@ -289,8 +293,12 @@ export class SimulatedDisk {
     this.#pending = this.#pending.filter(({ ordinal }) => ordinal > renamings);
   }
 
+  #sync(life: Life, perform: () => void): Promise<void> {
+    return this.#call(life, true, perform, 0, this.faults.syncMs);
+  }
+
   /** Carries out a call after a short time. The caller gets the result, unless its life has ended by then. */
-  #call<T>(life: Life, changes: boolean, perform: () => T, bytesLength = 0): Promise<T> {
+  #call<T>(life: Life, changes: boolean, perform: () => T, bytesLength = 0, extraMs = 0): Promise<T> {
     if (changes && life.isAlive) this.faults.onChange();
     return new Promise((resolve, reject) => {
       const act = (): void => {
@@ -309,7 +317,7 @@ export class SimulatedDisk {
       };
       if (!life.isAlive) return;
       if (this.faults.slowness > 1) this.faults.onEffect('diskSlow');
-      const takesMs = (changes ? 0.05 + this.#random.next() * 0.4 : 0.01) * this.faults.slowness;
+      const takesMs = (changes ? 0.05 + this.#random.next() * 0.4 : 0.01) * this.faults.slowness + extraMs;
       if (this.faults.bytesPerMs === undefined) this.#scheduler.after(takesMs, act);
       else this.#transfer(bytesLength, this.faults.bytesPerMs, takesMs, act);
     });

@@ -99,6 +99,12 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly horizonMs?: number;
   /**
+   * With `'majority'`, only a random majority heals after the faults, and may stay slow. It must commit without an operator, with at most
+   * 4 elections a minute. That needs `decorate`. `unmetCondition` is not called.
+   * @defaultValue `'all'`
+   */
+  readonly heals?: 'all' | 'majority';
+  /**
    * The indexes of the planned faults to keep. All other faults are left out.
    * @defaultValue all
    */
@@ -128,6 +134,7 @@ export interface CheckedSimulation {
   readonly application: Application<AnyState, object>;
   readonly codec: Codec | undefined;
   readonly limits: PlanLimits;
+  readonly heals: 'all' | 'majority';
   readonly nodes: number | undefined;
   readonly keep: readonly number[] | undefined;
   readonly onLine: ((line: string) => void) | undefined;
@@ -182,9 +189,27 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
       isFlooded: sessions === 'expiring',
     },
     nodes,
+    heals: checkedHeals(options),
     keep: options.keep,
     onLine: options.onLine,
   };
+}
+
+function checkedHeals({
+  decorate,
+  heals = 'all',
+}: {
+  readonly decorate?: unknown;
+  readonly heals?: unknown;
+}): CheckedSimulation['heals'] {
+  if (heals !== 'all' && heals !== 'majority') throw new InvalidError('heals', heals, 'pass one of all, majority');
+  if (heals === 'majority' && decorate === undefined)
+    throw new InvalidError(
+      'heals',
+      heals,
+      'also pass decorate, because plain nodes neither keep a leader nor fetch snapshots',
+    );
+  return heals;
 }
 
 function checkLists({

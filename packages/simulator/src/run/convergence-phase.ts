@@ -1,6 +1,7 @@
 import { indefinitely } from '@paxakos/core';
 import type { Host } from '../cluster/host.ts';
 import type { World } from '../cluster/world.ts';
+import { endFaults } from '../faults/end-faults.ts';
 import { replaceCode } from '../faults/lasting-faults.ts';
 import type { Nemesis } from '../faults/nemesis.ts';
 
@@ -47,7 +48,7 @@ export class ConvergencePhase {
     const from = world.scheduler.now;
     // From now on, no node loses its data. So if the cluster can continue now, it must recover.
     const { isHealable } = world.incarnations;
-    this.#endFaults();
+    endFaults(world, this.#nemesis);
     world.isHealed = true;
     world.observe({ type: 'healed' });
     while (world.violation === undefined) {
@@ -66,46 +67,22 @@ export class ConvergencePhase {
     return undefined;
   }
 
-  #endFaults(): void {
-    const { clients, hosts, network } = this.#world;
-    this.#nemesis.stop();
-    this.#world.duplicates.endClones();
-    clients.stop();
-    network.mendAll();
-    network.weather = { latencyMs: 1, jitterMs: 1, loss: 0, duplication: 0 };
-    for (const host of [...hosts, ...this.#world.duplicates.processes]) {
-      host.disk.heal();
-      host.voter.agree();
-      host.hasOldCode = false;
-      host.rate = 1;
-      host.life?.setRate(1);
-      host.life?.resume();
-      if (host.life !== undefined) host.life.entryMs = 0;
-    }
-  }
-
-  get #members(): readonly Host[] {
-    const { hosts, log, plan } = this.#world;
-    const ids = log.model?.members.map(({ id }) => id) ?? plan.founders;
-    return hosts.filter(({ id }) => ids.includes(id));
-  }
-
   /**
    * Acts as an operator. It starts nodes that are down, sends snapshots to nodes that need one, promotes learners, and appends
    * entries.
    */
   #help(): void {
     const { clients, hosts } = this.#world;
-    const members = this.#members;
+    const members = this.#world.memberHosts;
     for (const host of hosts) if (host.life?.unknownType !== undefined) replaceCode(host, false);
     for (const host of hosts) if (this.#holdsMoreOnDisk(host)) host.crash(false);
     for (const host of hosts)
       if (host.processStatus === 'down' && (host.hasStarted || members.includes(host))) host.start();
     for (const host of hosts) this.#rescue(host);
     this.#nemesis.operator.promoteLearners();
-    if (this.#world.checked.requireUnpromptedLeader && !this.#hasLeader) return;
+    if (this.#world.checked.requireUnpromptedLeader && this.#world.leader === undefined) return;
     // If nothing is appended, no node becomes the leader, and clients that need the log to advance wait forever.
-    const isStill = !this.#hasLeader || clients.waitForLog(members);
+    const isStill = this.#world.leader === undefined || clients.waitForLog(members);
     for (const host of members) {
       if (this.#hasGap || isStill) this.#done.delete(host.id);
       this.#appendAt(host);
@@ -129,7 +106,7 @@ export class ConvergencePhase {
   #rescue(host: Host): void {
     const isLost = host.isStranded || host.node?.status === 'disoriented';
     const best = this.#best;
-    const isHelped = this.#world.checked.operatorInstallsSnapshots || !this.#members.includes(host);
+    const isHelped = this.#world.checked.operatorInstallsSnapshots || !this.#world.memberHosts.includes(host);
     if (!isHelped || !isLost || best === undefined || best === host) return;
     this.#world.count('the operator installs a snapshot on a node that needs one');
     this.#nemesis.rescue(host, best);
@@ -139,10 +116,6 @@ export class ConvergencePhase {
   get #hasGap(): boolean {
     const { committed, model } = this.#world.log;
     return model !== undefined && committed.size > model.applied;
-  }
-
-  get #hasLeader(): boolean {
-    return this.#world.hosts.some(({ node }) => node?.status === 'leading');
   }
 
   /**
@@ -172,13 +145,13 @@ export class ConvergencePhase {
   /** Returns the first condition that is not met yet, or `undefined` if all conditions are met. */
   #firstUnmetCondition(): string | undefined {
     const { clients, log } = this.#world;
-    const members = this.#members;
+    const members = this.#world.memberHosts;
     if (log.model === undefined) return 'the cluster has not been founded';
     const down = members.find(({ node, processStatus }) => node === undefined || processStatus !== 'up');
     if (down !== undefined) return `${down.id} is ${down.processStatus}`;
     const old = members.find(({ life }) => life?.unknownType !== undefined);
     if (old !== undefined) return `${old.id} runs old code`;
-    if (!this.#hasLeader) return 'nobody leads';
+    if (this.#world.leader === undefined) return 'nobody leads';
     const passive = members.find(({ node }) => node?.participation.type !== 'active');
     if (passive !== undefined) return `${passive.id} is ${passive.node?.participation.type}`;
     const idle = members.find(({ id }) => !this.#done.has(id));

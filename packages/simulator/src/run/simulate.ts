@@ -8,6 +8,7 @@ import { World } from '../cluster/world.ts';
 import { describeFault } from '../faults/fault.ts';
 import { Nemesis } from '../faults/nemesis.ts';
 import { planOf } from '../faults/plan.ts';
+import { majorityPlanOf } from '../faults/plan-majority.ts';
 import { restoreCluster } from '../faults/restore-cluster.ts';
 import {
   type CheckedSimulation,
@@ -16,6 +17,7 @@ import {
   type SimulationOptions,
 } from '../options/simulation-options.ts';
 import { ConvergencePhase } from './convergence-phase.ts';
+import { MajorityPhase } from './majority-phase.ts';
 
 /** The result of a run. */
 export interface SimulationResult {
@@ -67,7 +69,7 @@ export async function simulate<S extends AnyState, Apis extends object = object>
 ): Promise<SimulationResult> {
   const checked = checkedSimulation(options);
   const { seed, keep, invariant } = checked;
-  const plan = planOf(seed, checked.limits);
+  const plan = (checked.heals === 'all' ? planOf : majorityPlanOf)(seed, checked.limits);
   const faults = keep === undefined ? plan.faults : plan.faults.filter((_, index) => keep.includes(index));
   const members = plan.founders.map((id) => ({ id }));
   const world: World = new World({
@@ -100,7 +102,8 @@ async function run(
 ): Promise<SimulationResult> {
   const { seed } = checked;
   const nemesis = new Nemesis(world, checked.changes);
-  const convergence = new ConvergencePhase(world, nemesis);
+  const lastPhase =
+    checked.heals === 'all' ? new ConvergencePhase(world, nemesis) : new MajorityPhase(world, nemesis, seed);
   let levelAfterMs: number | undefined;
   for (const id of world.plan.founders) world.host(id).start();
   if (world.plan.founders.length === 1) world.count('a cluster of one');
@@ -112,7 +115,7 @@ async function run(
   surveyor.begin();
   try {
     await world.scheduler.runUntil(world.plan.horizonMs);
-    if (world.violation === undefined) levelAfterMs = await convergence.run();
+    if (world.violation === undefined) levelAfterMs = await lastPhase.run();
     if (world.plan.restores && levelAfterMs !== undefined) await restoreCluster(world);
     for (const { disk } of world.hosts) if (disk.torn > 0) world.count('a crash loses unsynced data', disk.torn);
   } catch (error) {
@@ -148,8 +151,9 @@ function beginSessions(world: World, { seed, sessions }: CheckedSimulation): voi
   if (sessions === 'expiring') void clients.flood(seed % 4 === 3 ? 'tickets' : 'sessions');
 }
 
-function replayOf({ seed, limits, keep, nodes }: CheckedSimulation): string {
+function replayOf({ seed, heals, limits, keep, nodes }: CheckedSimulation): string {
   const parts = [`paxakos simulate --seed ${seed} --profile ${limits.profile}`];
+  if (heals === 'majority') parts.push('--majority');
   if (nodes !== undefined) parts.push(`--nodes ${nodes}`);
   if (limits.horizonMs !== horizonMsDefault) parts.push(`--horizon-ms ${limits.horizonMs}`);
   if (keep !== undefined) parts.push(`--keep ${keep.length === 0 ? 'none' : keep.join()}`);

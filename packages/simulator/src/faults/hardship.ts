@@ -1,0 +1,135 @@
+import type { Host } from '../cluster/host.ts';
+import type { World } from '../cluster/world.ts';
+import type { SeededRandom } from '../engine/seeded-random.ts';
+
+type Way = readonly [from: string, to: string];
+
+const fates = ['is dead', 'flaps', 'hears nobody', 'reaches nobody', 'has cut links'] as const;
+type Fate = (typeof fates)[number];
+
+/** Consecutive seeds take turns in both lists. Any 70 of them have each combination, with an odd and with an even seed. */
+const slowParts = ['nothing', 'nothing', 'links', 'disks', 'both'] as const;
+const settings = ['leader link', 'is dead', 'mixed', 'is dead', 'flaps', 'leader link', 'mixed'] as const;
+
+/** The faults that stay for good: slow disks and links everywhere, and dead nodes and broken links outside a majority. */
+export class Hardship {
+  readonly #world: World;
+  readonly #random: SeededRandom;
+  readonly #setting: (typeof settings)[number];
+  readonly #syncMs: number;
+  readonly #roundTripMs: number;
+  #texts: string[] = [];
+  readonly #flapping = new Map<Host, () => void>();
+  /** True if the faults must strike a cluster that has a leader. */
+  readonly needsLeader: boolean;
+
+  constructor(world: World, seed: number) {
+    const random = world.random.fork('hardship');
+    this.#world = world;
+    this.#random = random;
+    this.#setting = settings[seed % settings.length] ?? 'mixed';
+    const slow = slowParts[seed % slowParts.length];
+    this.#syncMs = slow === 'disks' || slow === 'both' ? random.pick([400, 1_500, 3_000]) : 0;
+    this.#roundTripMs = slow === 'links' || slow === 'both' ? random.pick([500, 1_000, 1_500]) : 0;
+    this.needsLeader = this.#setting === 'leader link' || random.chance(0.25);
+  }
+
+  /** The time that the slowness adds to one round. */
+  get roundMs(): number {
+    return this.#syncMs + this.#roundTripMs;
+  }
+
+  get description(): string {
+    return this.#texts.join('; ') || 'no fault stays';
+  }
+
+  begin(majority: readonly Host[]): void {
+    const others = this.#world.hosts.filter((host) => host.hasStarted && !majority.includes(host));
+    this.#slowDown();
+    if (this.#setting === 'leader link') return this.#cutLeaderLink(majority);
+    for (const host of others) this.#strike(host, this.#setting === 'mixed' ? this.#random.pick(fates) : this.#setting);
+    // A restart erases all that the nodes have learned about each other.
+    if (!this.#random.chance(0.25)) return;
+    for (const host of majority) host.crash(false);
+    this.#note('the majority restarts');
+  }
+
+  /** Stops renewing the faults, so that `endFaults` ends them. */
+  end(): void {
+    for (const cancel of this.#flapping.values()) cancel();
+    for (const host of this.#world.hosts) host.isDead = false;
+    this.#texts = [];
+  }
+
+  #note(branch: string, text = branch): void {
+    this.#world.count(`majority: ${branch}`);
+    this.#texts.push(text);
+  }
+
+  #slowDown(): void {
+    const { hosts, network } = this.#world;
+    if (this.#syncMs > 0) {
+      const slow = this.#random.chance(0.7) ? hosts : this.#random.sample(hosts, Math.ceil(hosts.length / 2));
+      for (const { disk } of slow) disk.faults.syncMs = this.#syncMs;
+      const where = slow === hosts ? '' : ` on ${slow.map(({ id }) => id).join(', ')}`;
+      this.#note('slow syncs', `syncs take ${this.#syncMs} ms${where}`);
+    }
+    if (this.#roundTripMs === 0) return;
+    network.weather = { ...network.weather, latencyMs: this.#roundTripMs / 2 - network.weather.jitterMs };
+    this.#note('slow round trips', `round trips take ${this.#roundTripMs} ms`);
+  }
+
+  /** The leader or the follower may belong to the majority, but not both. */
+  #cutLeaderLink(majority: readonly Host[]): void {
+    const { leader, memberHosts, network } = this.#world;
+    if (leader === undefined) return;
+    const followers = memberHosts.filter(
+      (host) => host !== leader && majority.includes(host) !== majority.includes(leader),
+    );
+    if (followers.length === 0) return;
+    const { id } = this.#random.pick(followers);
+    const ways = this.#random.sample<Way>(
+      [
+        [leader.id, id],
+        [id, leader.id],
+      ],
+      1 + this.#random.below(2),
+    );
+    for (const way of ways) network.cut(...way);
+    this.#note('one link of the leader is cut', `one link of the leader ${leader.id} is cut: ${textOf(ways)}`);
+  }
+
+  #strike(host: Host, fate: Fate): void {
+    const { hosts, network } = this.#world;
+    const outward = hosts.filter((other) => other !== host).map(({ id }): Way => [host.id, id]);
+    const inward = outward.map(([from, to]): Way => [to, from]);
+    const all = [...outward, ...inward];
+    const who = host.node?.status === 'leading' ? `the leader ${host.id}` : host.id;
+    const note = (detail = ''): void => this.#note(`another node ${fate}`, `${who} ${fate}${detail}`);
+    if (fate === 'is dead') {
+      host.crash(true);
+      host.isDead = true;
+      return note();
+    }
+    if (fate === 'flaps') {
+      const everyMs = this.#random.pick([300, 1_000, 1_000, 4_000]);
+      this.#flap(host, all, everyMs, 'cut');
+      return note(` every ${everyMs} ms`);
+    }
+    const some = this.#random.sample(all, 1 + this.#random.below(all.length));
+    const ways = { 'hears nobody': inward, 'reaches nobody': outward, 'has cut links': some }[fate];
+    for (const way of ways) network.cut(...way);
+    note(ways === some ? `: ${textOf(ways)}` : '');
+  }
+
+  #flap(host: Host, ways: readonly Way[], everyMs: number, step: 'cut' | 'mend'): void {
+    const { network, scheduler } = this.#world;
+    for (const way of ways) network[step](...way);
+    const next = (): void => this.#flap(host, ways, everyMs, step === 'cut' ? 'mend' : 'cut');
+    this.#flapping.set(host, scheduler.after(everyMs, next));
+  }
+}
+
+function textOf(ways: readonly Way[]): string {
+  return ways.map((way) => way.join('→')).join(', ');
+}

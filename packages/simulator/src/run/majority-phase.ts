@@ -1,0 +1,113 @@
+import type { Host } from '../cluster/host.ts';
+import type { World } from '../cluster/world.ts';
+import type { SeededRandom } from '../engine/seeded-random.ts';
+import { endFaults } from '../faults/end-faults.ts';
+import { Hardship } from '../faults/hardship.ts';
+import type { Nemesis } from '../faults/nemesis.ts';
+import { MajorityWatch } from './majority-watch.ts';
+
+/** The time within which a cluster without any fault must be founded and have a leader, in simulated milliseconds. */
+const readyWithinMs = 60_000;
+const checkEveryMs = 500;
+
+/** The second phase of a run in which only a majority heals. No operator helps, but the processes of that majority start. */
+export class MajorityPhase {
+  readonly #world: World;
+  readonly #nemesis: Nemesis;
+  readonly #hardship: Hardship;
+  readonly #random: SeededRandom;
+  readonly #appending = new Set<Host['life']>();
+
+  constructor(world: World, nemesis: Nemesis, seed: number) {
+    this.#world = world;
+    this.#nemesis = nemesis;
+    this.#hardship = new Hardship(world, seed);
+    this.#random = world.random.fork('majority');
+  }
+
+  /** Resolves to the time until each member of the majority had appended; `undefined` if the run failed, or if no majority has its data. */
+  async run(): Promise<number | undefined> {
+    const world = this.#world;
+    world.isHealed = true;
+    // A change of the members that is still under way can outvote the chosen nodes. Another majority then takes their place.
+    while (world.violation === undefined) {
+      this.#hardship.end();
+      endFaults(world, this.#nemesis);
+      if (!(await this.#becomesReady())) return undefined;
+      const levelAfterMs = await this.#judge(this.#choose());
+      if (levelAfterMs !== undefined) return levelAfterMs;
+    }
+    return undefined;
+  }
+
+  /** A founding needs all founders, and some faults need a leader. In those cases, all nodes run until then. */
+  async #becomesReady(): Promise<boolean> {
+    const world = this.#world;
+    const from = world.scheduler.now;
+    const isFounded = (): boolean => world.log.isFoundedIn(world.plan.founders);
+    const hasMajority = (): boolean => world.incarnations.canCommit(world.hosts);
+    while (!hasMajority() || (this.#hardship.needsLeader && world.leader === undefined)) {
+      this.#startProcesses();
+      if (!(await this.#pass())) return false;
+      if (world.scheduler.now - from <= readyWithinMs) continue;
+      if (hasMajority() || !isFounded())
+        world.reportViolation(
+          'liveness',
+          `${readyWithinMs} ms after all faults ended: ${isFounded() ? 'nobody leads' : 'the founding is not complete'}`,
+        );
+      return false;
+    }
+    return true;
+  }
+
+  /** Returns random nodes that can commit, and that cannot spare any of them. */
+  #choose(): readonly Host[] {
+    const { hosts, incarnations } = this.#world;
+    const order = [...this.#random.sample(hosts, hosts.length)];
+    // The last nodes stay. A majority has the most work if it needs those that are furthest behind.
+    if (this.#random.chance(0.5)) order.sort((a, b) => b.safelyCommitted - a.safelyCommitted);
+    return order.reduce((chosen, host) => {
+      const fewer = chosen.filter((other) => other !== host);
+      return incarnations.canCommit(fewer) ? fewer : chosen;
+    }, hosts);
+  }
+
+  /** Resolves to `undefined` if the run fails, or if the nodes cease to be a majority. */
+  async #judge(majority: readonly Host[]): Promise<number | undefined> {
+    const world = this.#world;
+    this.#hardship.begin(majority);
+    this.#startProcesses();
+    const setting = `the majority is ${majority.map(({ id }) => id).join(', ')}; ${this.#hardship.description}`;
+    world.note(`from now on, ${setting}`);
+    const watch = new MajorityWatch(world, majority, this.#hardship.roundMs);
+    world.onObservation = (observation) => watch.see(observation);
+    while ((await this.#pass()) && world.incarnations.canCommit(majority)) {
+      const problem = watch.look();
+      if (problem !== undefined) world.reportViolation('liveness', `${problem} (${setting})`);
+      else if (watch.isOver) return watch.levelAfterMs;
+      // The other nodes append too, because an append can cause a bid.
+      for (const host of world.memberHosts) if (this.#random.chance(0.25)) void this.#appendAt(host, watch);
+    }
+    return undefined;
+  }
+
+  #startProcesses(): void {
+    for (const host of this.#world.hosts) if (host.hasStarted) host.start();
+  }
+
+  /** Each process has at most one of these appends open, so the load follows the speed of the cluster. */
+  async #appendAt(host: Host, watch: MajorityWatch): Promise<void> {
+    const { life, node } = host;
+    if (node === undefined || this.#appending.has(life)) return;
+    this.#appending.add(life);
+    if (await this.#world.clients.append(host, this.#world.nextEntry(), {})) watch.appended(host);
+    this.#appending.delete(life);
+  }
+
+  /** Lets time pass until the next check. Resolves to false if the run has failed. */
+  async #pass(): Promise<boolean> {
+    const { scheduler } = this.#world;
+    await scheduler.runUntil(scheduler.now + checkEveryMs);
+    return this.#world.violation === undefined;
+  }
+}
