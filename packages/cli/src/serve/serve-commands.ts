@@ -1,11 +1,19 @@
 import type { Command } from 'commander';
 import { addPath, addSwitch, addText } from '../cli/options.ts';
 import { addToken, adminPortDefault } from '../cluster/connection.ts';
+import { ignoredSignals } from '../locked/signals.ts';
 import type { OutputArguments } from '../terminal/output.ts';
 import type { DevArguments } from './dev.ts';
 import { type ServeArguments, settingsOf } from './serve-settings.ts';
 
 const rulesHelp = 'JSON file with the rules that authorize clients (Default: they may do everything)';
+
+function handleSignals(): void {
+  const ignoresHangUp = ignoredSignals().includes('SIGHUP');
+  process.on('SIGHUP', () => ignoresHangUp || process.kill(process.pid, 'SIGTERM'));
+  // Tools that rotate logs send this signal. Node.js would open its debugger to every user of the machine.
+  process.on('SIGUSR1', () => {});
+}
 
 /** Adds `paxakos serve` and `paxakos dev`. Each loads the library only if it runs. */
 export function addServeCommands(program: Command): void {
@@ -62,4 +70,5 @@ export function addServeCommands(program: Command): void {
   addPath(dev, '--rules <FILE>', rulesHelp);
   addSwitch(dev, '--json', 'Print the addresses as JSON');
   dev.action(async (given: DevArguments) => (await import('./dev.ts')).dev(given));
+  for (const command of [serve, dev]) command.hook('preAction', handleSignals);
 }

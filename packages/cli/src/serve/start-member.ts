@@ -18,7 +18,6 @@ const flags: ReadonlyMap<string, string> = new Map([
   ['admin.allowedHosts', '--allowed-hosts'],
   ['id', '--id'],
   ['members', '--members'],
-  ['address', '--address'],
   ['cluster', '--cluster'],
   ['transport', '--bus'],
   ['storage', '--data'],

@@ -1,5 +1,5 @@
 // Goal: `serve` and `dev` obey their rules, and end only when and how they should. Method: real processes, and clients over TCP.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
 import { dataFolder } from '@paxakos/testing';
@@ -71,4 +71,38 @@ test('serve: a refusal of the library names the flag', async (t) => {
   const { code, err } = await ran(t, [...serveArgs(t, await freePort()), '--admin-port=0', '--allowed-hosts=a:1']);
   t.is(code, 2);
   t.regex(err, /^paxakos: --allowed-hosts is "a:1"/);
+});
+
+test('serve: outlasts a hang-up under nohup, and opens no debugger on SIGUSR1', async (t) => {
+  const { run, clientOf } = await served(t, undefined, {
+    through: ['nohup'],
+    env: { NODE_OPTIONS: '--inspect-port=0' },
+  });
+  const client = await clientOf('x');
+  for (const signal of ['SIGHUP', 'SIGUSR1'] as const) run.process.kill(signal);
+  t.is(await Promise.race([run.ended(), client.locks.using('a', () => 'served')]), 'served');
+  t.notRegex(run.err, /Debugger/);
+});
+
+async function developed(t: ExecutionContext, through: readonly string[] = []) {
+  // `_` would tell of a `nohup` under which the tests run.
+  const env = { TMPDIR: dataFolder(t), _: '' };
+  const run = new DemoRun(t, ['dev', '--port=0', '--admin-port=0', '--json'], { env, through });
+  return { run, ...((await run.printed()) as unknown as Record<'data' | 'page' | 'token', string>) };
+}
+
+test('dev: deletes its temporary data if its terminal closes', async (t) => {
+  const { run, data } = await developed(t);
+  run.process.kill('SIGHUP');
+  t.is(await run.ended(), 0);
+  t.false(existsSync(data));
+});
+
+test('dev: exits with 1 if its members fail', async (t) => {
+  const { run, page, token } = await developed(t, ['sh', '-c', 'ulimit -f 600; exec "$@"', 'sh']);
+  const body = JSON.stringify({ map: 'config', key: 'key', value: 'x'.repeat(1_000_000) });
+  const set = () =>
+    fetch(`${page}/api/map/set`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
+  while (!run.err.includes('EFBIG')) await set().catch(() => {});
+  t.is(await run.ended(), 1);
 });

@@ -32,7 +32,8 @@ export function loggerOf(option: LoggerOption): Logger {
     throw new InvalidError('logger', option, 'pass a logger such as pino(), console, or false');
   if ('table' in option && 'group' in option)
     return overConsole(() => option as unknown as Console, ['error', 'warn', 'info']);
-  if ('log' in option && 'transports' in option && 'exceptions' in option) return overWinston(option as unknown as Winston);
+  if ('log' in option && 'transports' in option && 'exceptions' in option)
+    return overWinston(option as unknown as Winston);
   if ('log' in option && 'verbose' in option && !('info' in option)) return overNest(option as unknown as Nest);
   return option;
 }
