@@ -28,6 +28,8 @@ const resendTicksMax = 16;
 const welcomeMs = 5_000;
 /** A client with more open requests than this sends a tally instead of a probe. */
 const listedMax = 32;
+/** The member itself retries an entry of more than this many bytes, so that the entry travels once. */
+const attemptBytesMax = 1_024;
 
 type Failure = Extract<Answer, { type: 'failure' }>;
 
@@ -214,7 +216,8 @@ export class RequestSender {
     transmission.copies += 1;
     const { id, request } = transmission;
     const { body } = request;
-    const asked = body.type === 'append' ? { ...body, isAttempt: this.#versionRead() >= attemptVersion } : body;
+    const isAttempt = body.payload.length <= attemptBytesMax && this.#versionRead() >= attemptVersion;
+    const asked = body.type === 'append' ? { ...body, isAttempt } : body;
     this.#send(current, { ...asked, id, floor: this.#outbox.floor, stamp });
   }
 

@@ -9,7 +9,7 @@ import { EntryContent } from './entry-content.ts';
 
 const retryDefault = backoff();
 
-/** Checks the append of a client, and makes one attempt with the client's bytes. The client decides whether to try again. */
+/** Checks the append of a client, and makes one attempt with the client's bytes. Except in an outage, the client tries again. */
 export async function attemptFor(
   host: DecorationHost,
   policy: ClientPolicy,
@@ -25,7 +25,9 @@ export async function attemptFor(
   let isRetryable = false;
   const once: RetryPolicy = (context) => {
     // If a stalled attempt ended, the next one would add a second copy to a cluster that is slow already.
-    const delayMs = context.isStalled ? retryDefault(context) : undefined;
+    // Without a majority, each attempt fails, and the client would send its entry again for each of them.
+    const isOutage = context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
+    const delayMs = context.isStalled || isOutage ? retryDefault(context) : undefined;
     isRetryable = delayMs === undefined && context.error.isRetryable;
     return delayMs;
   };
