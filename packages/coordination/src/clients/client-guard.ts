@@ -92,6 +92,7 @@ async function checkedEntry(
     case 'lease/revoke':
       return checkedRevocation(host, caller, locks as LeaseFormat, entry);
     case 'map/transact':
+      checkRequest(entry, isTransaction(entry));
       if (caller.isRestricted) await demandChange(caller, entry);
       break;
     case 'map/batch':
@@ -219,6 +220,12 @@ async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
 }
 
 /** Replaces the calls that are not allowed, so that the other calls of the batch still succeed. */
+async function allowedCalls(calls: readonly MapCall[], caller: ClientCaller): Promise<readonly BatchCall[]> {
+  const refusals = await refusalsOf(calls, (call) => demandCall(caller, call));
+  if (!refusals.includes(undefined)) throw refusals[0];
+  return calls.map((call, at): BatchCall => (refusals[at] === undefined ? call : 'refused'));
+}
+
 async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> {
   const version = batchVersionOf(entry.bytes) ?? 0;
   if (version < batchVersion || version > mapsVersion) throw tooNew(version);
@@ -228,13 +235,9 @@ async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: Cli
     const refusal = store.allowedUpTo(version) < version ? store.format.refusalOf(version, 'a batch') : undefined;
     if (refusal !== undefined) throw refusal;
   }
-  if (!caller.isRestricted) return entry;
   const calls = decodeBatch(entry.bytes) ?? [];
   checkRequest(entry, calls.length > 0 && !calls.includes('refused'));
-  const refusals = await refusalsOf(calls as readonly MapCall[], (call) => demandCall(caller, call));
-  const allowed = calls.map((call, at): BatchCall => (refusals[at] === undefined ? call : 'refused'));
-  if (!refusals.includes(undefined)) throw refusals[0];
-  const checked = withOneWish(allowed);
+  const checked = withOneWish(caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller) : calls);
   if (checked.every((call, at) => call === calls[at])) return entry;
   return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;
 }

@@ -20,6 +20,9 @@ export class QueuePlace {
   /** The place for which this one waits, and the time at which this wait began. */
   #ahead = 0;
   #aheadSince = 0;
+  /** Halves with each place in a row that was gone, so that any number of unused places costs at most twice `patienceMs`. */
+  #patienceMs = patienceMs;
+  #isSkipping = false;
   #cancelLeave: (() => void) | undefined;
 
   constructor(store: MapStore, writer: ChangeWriter) {
@@ -37,8 +40,8 @@ export class QueuePlace {
   }
 
   turn(wish: Turn['wish']): Turn {
-    const isGone = this.#store.clock.now() - this.#aheadSince >= patienceMs;
-    return { kind: 'turn', place: this.#place, skip: isGone ? this.#ahead : 0, wish };
+    this.#isSkipping = this.#ahead > 0 && this.#store.clock.now() - this.#aheadSince >= this.#patienceMs;
+    return { kind: 'turn', place: this.#place, skip: this.#isSkipping ? this.#ahead : 0, wish };
   }
 
   /** Notes the outcome of a turn. Returns the pause before the next attempt if this one has only waited in the queue. */
@@ -48,7 +51,10 @@ export class QueuePlace {
     const isStill = ahead === this.#ahead;
     this.#place = place;
     this.#ahead = ahead;
-    if (!isStill) this.#aheadSince = now;
+    if (!isStill) {
+      this.#aheadSince = now;
+      this.#patienceMs = this.#isSkipping ? this.#patienceMs / 2 : patienceMs;
+    }
     if (!isWaiting) return undefined;
     return isStill ? Math.min(Math.max((now - this.#aheadSince) * pauseShare, pauseMsMin), pauseMsMax) : 0;
   }
