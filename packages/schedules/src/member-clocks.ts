@@ -2,6 +2,7 @@ import { coordinationRefusal } from '@paxakos/coordination';
 import {
   type Channel,
   type DecorationHost,
+  ExiledError,
   type NodeId,
   type NodeInfo,
   NoQuorumError,
@@ -40,6 +41,8 @@ export class MemberClocks {
   readonly #offsets = new Map<NodeId, number>();
   readonly #wrong = new Set<NodeId>();
   #question: Question | undefined;
+  /** A node that has yet to be added waits for that. */
+  #hasBeenMember = false;
   #cancelRepeat: (() => void) | undefined;
 
   constructor(host: DecorationHost, wallClock: () => number) {
@@ -80,6 +83,8 @@ export class MemberClocks {
 
   #ask(question: Question, isOverdue: boolean): void {
     const { clock, node } = this.#host;
+    this.#hasBeenMember ||= node.members.all.some(({ id }) => id === node.id);
+    if (this.#hasBeenMember && this.#host.isExiled === true) return question.end(new ExiledError('none'));
     this.#conclude(question, isOverdue);
     if (this.#question !== question) return;
     if (clock.now() >= question.askedAt + waitMsMax) return question.end(this.#timeout(question));

@@ -215,6 +215,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * Each snapshot stores the value, so it survives a restart.
    */
   readonly stateOrigin?: { isCopy: boolean };
+  /** True if the log, as far as this node can tell, neither lists the node nor needs its vote: it was removed, or never added. */
+  readonly isExiled?: boolean;
   /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the early release. */
   readonly isEarly: boolean;
   /** The application's codec. It encodes frozen states, vote data, and entries (without their ids). */

@@ -97,6 +97,13 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.snapshots.stateOrigin;
   }
 
+  get isExiled(): boolean {
+    const { replica } = this.#core;
+    const { learner, participation, window } = replica.view;
+    if (participation.type !== 'passive' || replica.view.isMember !== false) return false;
+    return replica.status === 'following' && window.applied >= learner.committed;
+  }
+
   get isEarly(): boolean {
     return this.#core.options.early !== undefined;
   }

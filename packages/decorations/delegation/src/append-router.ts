@@ -60,7 +60,7 @@ export class AppendRouter {
   /** True if this node appends every entry itself, without delegation. */
   get isLocal(): boolean {
     const { status } = this.#host.node;
-    if (status === 'failed' || status === 'stopped') return true;
+    if (status === 'failed' || status === 'stopped' || this.#host.isExiled === true) return true;
     // The likely leader does not show this node's own bid, so `leader` may name a candidate that has already lost to this node.
     return this.#choose === undefined && (this.#leadsOrBids || this.leader === undefined);
   }

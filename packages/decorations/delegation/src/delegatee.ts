@@ -159,9 +159,7 @@ export class Delegatee {
     const rounds = isRanged ? { from: from ?? 1, to: to ?? Number.MAX_SAFE_INTEGER } : undefined;
     const kind = isChange ? 'members' : 'application';
     try {
-      // A removed node may still be heard for a while.
-      if (isChange && !this.#host.node.members.all.some((member) => member.id === session.peer.id))
-        throw new ExiledError('none');
+      if (!this.#mayAppend(session.peer, isChange)) throw new ExiledError('none');
       const append = this.#host.receiveAppend({
         kind,
         id: entryId,
@@ -174,6 +172,14 @@ export class Delegatee {
     } catch (error) {
       work.onFailure(error);
     }
+  }
+
+  /** A removed node may still be heard. While it governs open rounds, a refusal of its entries would only make it bid for leadership. */
+  #mayAppend(peer: NodeInfo, isChange: boolean): boolean {
+    const { node, openRounds } = this.#host;
+    const isPeer = ({ id }: NodeInfo): boolean => id === peer.id;
+    if (node.members.all.some(isPeer)) return true;
+    return !isChange && openRounds().clusters.some(({ members }) => members.some(isPeer));
   }
 
   /**

@@ -20,6 +20,7 @@ export const leaseEnds: Readonly<
     | 'cleared'
     | 'ejected'
     | 'failed'
+    | 'removed'
     | 'revoked'
     | 'overdue',
     LeaseEnd
@@ -46,6 +47,11 @@ export const leaseEnds: Readonly<
     remedy: 'Find out why the job hangs, or raise holdMsMax',
   },
   ejected: { reason: 'lost', why: 'the node ejected its state', remedy: 'Take it again once the node has a state' },
+  removed: {
+    reason: 'lost',
+    why: 'the node was removed from the cluster',
+    remedy: 'Stop this process, or add its node again',
+  },
   failed: { reason: 'lost', why: 'the node has failed', remedy: 'Remove the cause, and restart the process' },
 };
 

@@ -1,5 +1,5 @@
 import type { Clock, Commit, CommunicatorTrouble, NodeId, RetryPolicy } from '@paxakos/core/contracts';
-import { AbortedError } from '@paxakos/core/contracts';
+import { AbortedError, isPaxakosError } from '@paxakos/core/contracts';
 import { indefinitely, realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError, LeaseTimeoutError } from '@paxakos/errors';
 import { isPermanent, unansweredError } from './claim-failures.ts';
@@ -377,7 +377,8 @@ export class SessionKeeper implements HandleSession {
     if (!this.#isGood || this.leftMs > 0) return;
     this.#isGood = false;
     const expired = this.#holding;
-    this.#lose(expired, { ...leaseEnds.expired, cause: this.#lastError });
+    const end = isPaxakosError(this.#lastError, 'PAXAKOS_EXILED') ? leaseEnds.removed : leaseEnds.expired;
+    this.#lose(expired, { ...end, cause: this.#lastError });
     if (expired.length > 0) void this.#release(expired.map(({ request }) => request.claim));
   }
 
