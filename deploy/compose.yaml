@@ -18,20 +18,21 @@ services:
   a:
     <<: *member
     environment: { <<: *environment, PAXAKOS_ID: a }
-    volumes: ["a:/data"]
+    volumes: ["data-a:/data"]
     ports: ["127.0.0.1:7401:7401"]
   b:
     <<: *member
     environment: { <<: *environment, PAXAKOS_ID: b }
-    volumes: ["b:/data"]
+    volumes: ["data-b:/data"]
     ports: ["127.0.0.1:7402:7401"]
   c:
     <<: *member
     environment: { <<: *environment, PAXAKOS_ID: c }
-    volumes: ["c:/data"]
+    volumes: ["data-c:/data"]
     ports: ["127.0.0.1:7403:7401"]
 
-volumes: { a: {}, b: {}, c: {} }
+# Compose takes a name of one letter for a Windows drive.
+volumes: { data-a: {}, data-b: {}, data-c: {} }
 
 secrets:
   token: { environment: PAXAKOS_TOKEN }

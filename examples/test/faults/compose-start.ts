@@ -4,7 +4,11 @@ import { livenessMs } from '@paxakos/testing';
 import { healthCheck, services } from './deploy-files.ts';
 import { PodSet } from './pod-set.ts';
 
-const containers = new PodSet(process.argv[2] ?? '', services);
+// The health check must follow a port that the user sets.
+const changed = services.map((each, at) =>
+  at === 1 ? { ...each, env: { ...each.env, PAXAKOS_ADMIN_PORT: '8080' } } : each,
+);
+const containers = new PodSet(process.argv[2] ?? '', changed);
 const names = services.map(({ hostName }) => hostName);
 for (const name of names) await containers.start(name);
 for (const name of names) containers.publish(name);

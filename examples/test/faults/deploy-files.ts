@@ -72,13 +72,19 @@ export const pods: readonly Container[] = Array.from({ length: spec.replicas }, 
   secrets: ['token', 'bus-key'].map((name) => `${mountOf('secrets')}/${name}`),
 }));
 
-const compose = parse(read('compose.yaml'), { merge: true }) as { services: Record<string, Service> };
+const compose = parse(read('compose.yaml'), { merge: true }) as { services: Record<string, Service>; volumes: object };
+
+/** Returns the path of a named volume. Compose takes `a:/data` as a whole for a Windows path. */
+function mountPathOf(text: string): string {
+  const [name = '', path = ''] = text.split(':');
+  return name.length > 1 && name in compose.volumes ? path : text;
+}
 
 /** The services of the compose file. Docker makes their host names up. */
 export const services: readonly Container[] = Object.entries(compose.services).map(([name, service]) => ({
   hostName: `container-of-${name}`,
   dnsName: name,
   env: { ...imageEnv, ...service.environment },
-  volume: service.volumes[0].split(':')[1] ?? '',
+  volume: mountPathOf(service.volumes[0]),
   secrets: service.secrets.map((secret) => `/run/secrets/${secret}`),
 }));

@@ -42,11 +42,15 @@ async function untilFound(prometheus: PrometheusServer, query: string): Promise<
 }
 
 /** Returns the queries of all panels, as Grafana sends them for the job `shop`. */
-function dashboardQueries(): readonly string[] {
+function dashboardQueries(namespace = '.*'): readonly string[] {
   const { panels } = JSON.parse(readFileSync(join(folder, 'monitoring/dashboard.json'), 'utf8'));
   const targets: { expr: string }[] = panels.flatMap((panel: { targets: object[] }) => panel.targets);
   return targets.map(({ expr }) =>
-    expr.replaceAll('$job', 'shop').replaceAll('$cluster', '.*').replaceAll('$__rate_interval', '5m'),
+    expr
+      .replaceAll('$job', 'shop')
+      .replaceAll('$namespace', namespace)
+      .replaceAll('$cluster', '.*')
+      .replaceAll('$__rate_interval', '5m'),
   );
 }
 
@@ -74,6 +78,7 @@ test('prometheus: the alert for a lost majority fires once two of three members 
   await untilFound(prometheus, 'count(paxakos_spare_members == 0 and paxakos_has_majority == 1) == 2');
   t.deepEqual(await prometheus.query(`count_over_time(${firing}[10m])`), []);
   for (const query of dashboardQueries()) await untilFound(prometheus, query);
+  for (const query of dashboardQueries('other')) t.deepEqual(await prometheus.query(query), [], query);
 
   await b?.server.kill();
   await untilFound(prometheus, firing);

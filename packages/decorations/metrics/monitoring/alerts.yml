@@ -41,14 +41,13 @@ groups:
 
       - alert: PaxakosNoSpareMember
         expr: |
-          max by (job, namespace, cluster_name) (paxakos_spare_members) == 0
-            and max by (job, namespace, cluster_name) (paxakos_has_majority) == 1
+          min by (job, namespace, cluster_name) (paxakos_spare_members and paxakos_has_majority == 1) == 0
             and max by (job, namespace, cluster_name) (paxakos_voters) > 2
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: If one more member of {{ $labels.job }} fails, the cluster stops.
-          description: Restart no member until the missing ones are back.
+          summary: If one more member of {{ $labels.job }} fails, the cluster may stop.
+          description: Restart no member until all members hear each other again.
 
       - alert: PaxakosNodeUnhealthy
         expr: |

@@ -53,6 +53,17 @@ tests:
           - { labels: '{alertname="PaxakosMemberDown",peer="c"}', value: 1 }
           - { labels: '{alertname="PaxakosNoSpareMember"}', value: 1 }
 
+  - name: a member that hears all others does not hide that they miss each other
+    interval: 1m
+    input_series:
+      - { series: 'paxakos_voters{job="j",node_id="a"}', values: 3x10 }
+      - { series: 'paxakos_has_majority{job="j",node_id="a"}', values: 1x10 }
+      - { series: 'paxakos_spare_members{job="j",node_id="a"}', values: 1x10 }
+      - { series: 'paxakos_has_majority{job="j",node_id="b"}', values: 1x10 }
+      - { series: 'paxakos_spare_members{job="j",node_id="b"}', values: 0x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 7m, exp_samples: [{ labels: '{alertname="PaxakosNoSpareMember"}', value: 1 }] }
+
   - name: a rolling restart changes the leader, but only a flapping or missing leader is an alert
     interval: 1m
     input_series:
