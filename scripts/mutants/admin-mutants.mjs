@@ -41,6 +41,17 @@ export const adminMutants = [
     guard,
   ),
   ...mutantsOf(
+    `${admin}/cluster/contact-graph.ts`,
+    [
+      [
+        'P11 members that hear each other in one direction are a majority',
+        'misses(ofA, b) || misses',
+        'misses(ofA, b) && misses',
+      ],
+    ],
+    ['admin', 'contact-graph'],
+  ),
+  ...mutantsOf(
     `${admin}/routes/member-routes.ts`,
     [
       ['P11 two endpoints remove members at once', ' && !survey.hasRivalChange', ''],

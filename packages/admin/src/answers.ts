@@ -37,6 +37,8 @@ export interface NodeStatus {
   readonly appliedRound: number;
   /** The number of rounds that some member knows to be committed, and that this node has not applied. */
   readonly lagRounds: number;
+  /** The members that have just answered this node directly. An older release leaves it out. */
+  readonly hears?: readonly NodeId[];
   readonly problems: readonly Problem[];
 }
 
@@ -50,7 +52,7 @@ export interface MemberStatus {
   readonly isVoting: boolean;
   /** True if it has a state, and lags by no more than the cluster's `concurrency`. */
   readonly isCaughtUp: boolean;
-  /** True if the other members that vote and have caught up are a majority. */
+  /** True if the other members that vote, have caught up and hear each other are a majority. */
   readonly canStop: boolean;
   /** `null` if the member is unreachable, or runs without `admin`. */
   readonly status: Status | null;
@@ -91,6 +93,8 @@ export interface CanStopAnswer {
 
 export interface MembersAnswer extends Freshness {
   readonly members: readonly Member[];
+  /** The members that lack an address which the bus needs. Absent if there are none. */
+  readonly warnings?: readonly Problem[];
 }
 
 export interface TransferAnswer {

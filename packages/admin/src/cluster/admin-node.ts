@@ -5,6 +5,7 @@ import type { Leadership } from '@paxakos/leadership';
 import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
+import { lackingAddress } from './member-conflicts.ts';
 import { MemberLink } from './member-link.ts';
 import { RecentProblems } from './recent-problems.ts';
 import { type Findings, Survey } from './survey.ts';
@@ -76,7 +77,8 @@ export class AdminNode {
   }
 
   async status(): Promise<NodeStatus> {
-    return this.#statusOf(await this.host.node.health({ waitMs: answerMs }));
+    const askedAt = this.host.clock.now();
+    return this.#statusOf(await this.host.node.health({ waitMs: answerMs }), askedAt);
   }
 
   /** Asks all members. Callers share a survey, but only one that begins after their call, so no answer is older than its request. */
@@ -133,17 +135,29 @@ export class AdminNode {
     const { node, openRounds } = this.host;
     const reports = new Map<string, NodeStatus>();
     const ask = async (peer: NodeInfo): Promise<void> => {
-      const report = await this.link.status(peer, 2 * answerMs);
+      const report = await this.link.status(peer, Math.max(waitMs, 2 * answerMs));
       if (report !== undefined) reports.set(peer.id, report);
     };
     const asking = Promise.all(node.members.all.filter(({ id }) => id !== node.id).map(ask));
+    const askedAt = this.host.clock.now();
     const health = await node.health({ waitMs, progress: true });
     await asking;
-    const findings: Findings = { own: this.#statusOf(health), health, reports, members: node.members.all, waitMs };
+    const findings: Findings = {
+      own: this.#statusOf(health, askedAt),
+      lackingAddress: lackingAddress(this.host),
+      health,
+      reports,
+      members: node.members.all,
+      waitMs,
+    };
     return new Survey(findings, openRounds(), node.committed);
   }
 
-  #statusOf({ details, hasQuorum, lagRounds, leader, participation, round, status }: Health): NodeStatus {
+  #statusOf(health: Health, askedAt: number): NodeStatus {
+    const { details, hasQuorum, lagRounds, leader, participation, round, status } = health;
+    // An answer may have come through a third member, but only a direct message ends the silence.
+    const recentMs = Math.max(answerMs, this.host.clock.now() - askedAt);
+    const heard = health.members.filter(({ hasAnswered, silentMs }) => hasAnswered && silentMs <= recentMs);
     const { committed, clusterId, id, members } = this.host.node;
     const isVoter = members.all.some((member) => member.id === id && member.votes !== false);
     const votes =
@@ -159,6 +173,7 @@ export class AdminNode {
       leader: leader ?? null,
       appliedRound: round,
       lagRounds,
+      hears: heard.map((member) => member.id),
       problems: details,
     };
   }

@@ -120,5 +120,6 @@ const isStatus = (value: unknown): value is NodeStatus =>
   typeof value.status === 'string' &&
   [value.isVoting, value.isStopping].every((flag) => typeof flag === 'boolean') &&
   [value.appliedRound, value.lagRounds].every(Number.isSafeInteger) &&
+  Array.isArray(value.hears ?? []) &&
   Array.isArray(value.problems) &&
   value.problems.every(isProblem);

@@ -1,5 +1,7 @@
 import type { Health, Member, MemberHealth, NodeId, OpenRounds } from '@paxakos/core/contracts';
 import type { ClusterStatus, MemberStatus, NodeStatus, Problem } from '../answers.ts';
+import { ContactGraph } from './contact-graph.ts';
+import { noAddress } from './member-conflicts.ts';
 
 /** The answers that a node has collected. */
 export interface Findings {
@@ -8,6 +10,7 @@ export interface Findings {
   /** The members that run `admin` report their own status. */
   readonly reports: ReadonlyMap<NodeId, NodeStatus>;
   readonly members: readonly Member[];
+  readonly lackingAddress: readonly NodeId[];
   /** The time for which `health` has waited for a member that did not answer, in milliseconds. */
   readonly waitMs: number;
 }
@@ -37,11 +40,13 @@ export class Survey {
   readonly #votersByCluster: readonly (readonly NodeId[])[];
   /** The members on which the cluster can rely: they vote, have caught up, and are not stopping. */
   readonly #reliable: ReadonlySet<NodeId>;
+  readonly #contacts: ContactGraph;
 
   constructor(findings: Findings, { clusters, from, to }: OpenRounds, committed: number) {
     const { health, own } = findings;
     this.health = health;
     this.#findings = findings;
+    this.#contacts = new ContactGraph(new Map([...findings.reports, [own.id, own]]), findings.lackingAddress);
     // Before a node has joined, its log lists no members.
     const members = findings.members.length > 0 ? findings.members : [own, ...health.members].map(({ id }) => ({ id }));
     this.#seen = members.map((member) => this.#see(member, to - from + 1));
@@ -68,6 +73,7 @@ export class Survey {
         ...member,
         role: isLearner ? 'learner' : member.id === leader ? 'leader' : 'follower',
         canStop: this.stopObstacle(member.id) === undefined,
+        problems: [...member.problems, ...this.#contactProblems(member.id)],
       })),
       problems: own.problems,
     };
@@ -93,11 +99,35 @@ export class Survey {
     return `after the removal of ${id}, ${this.#shortage(remaining)}`;
   }
 
+  /** Returns the voters that count without a member, although nobody has confirmed that they hear each other. */
+  unchecked(without: NodeId): readonly NodeId[] {
+    return this.#contacts.unchecked(this.#survivors([...this.#reliable], without));
+  }
+
+  #survivors(voters: readonly NodeId[], without?: NodeId): readonly NodeId[] {
+    return voters.filter((id) => id !== without && this.#reliable.has(id));
+  }
+
+  #contactProblems(id: NodeId): readonly Problem[] {
+    const { lackingAddress } = this.#findings;
+    const apart = this.#reliable.has(id) ? this.#contacts.apartFrom(id, [...this.#reliable]) : [];
+    const remedy = apart.some((other) => lackingAddress.includes(other))
+      ? 'record the missing addresses'
+      : 'check their addresses, and the network between them';
+    const unheard = { code: 'unheard', message: `${id} has no direct contact with ${apart.join(', ')}`, remedy };
+    return [...(apart.length > 0 ? [unheard] : []), ...(lackingAddress.includes(id) ? [noAddress(id)] : [])];
+  }
+
   #shortage(voters: readonly NodeId[], without?: NodeId): string {
-    const left = voters.filter((id) => id !== without && this.#reliable.has(id));
-    const missing = voters.filter((id) => id !== without && !this.#reliable.has(id));
-    const count = `${left.length} of the voters ${voters.join(', ')} would vote, but a majority is ${majorityOf(voters)}`;
-    return missing.length === 0 ? count : `${count} (down, behind or not voting: ${missing.join(', ')})`;
+    const left = this.#survivors(voters, without);
+    const apart = left.filter((id) => this.#contacts.apartFrom(id, left).length > 0);
+    const causes = Object.entries({
+      'down, behind or not voting': voters.filter((id) => id !== without && !this.#reliable.has(id)),
+      'not all hear each other': apart,
+      'no address': apart.filter((id) => this.#findings.lackingAddress.includes(id)),
+    }).flatMap(([cause, ids]) => (ids.length === 0 ? [] : `${cause}: ${ids.join(', ')}`));
+    const count = `${this.#contacts.groupSize(left)} of the voters ${voters.join(', ')} would vote, but a majority is ${majorityOf(voters)}`;
+    return causes.length === 0 ? count : `${count} (${causes.join('; ')})`;
   }
 
   #spare(): number {
@@ -106,7 +136,7 @@ export class Survey {
   }
 
   #spareOf(voters: readonly NodeId[], without?: NodeId): number {
-    return voters.filter((id) => id !== without && this.#reliable.has(id)).length - majorityOf(voters);
+    return this.#contacts.groupSize(this.#survivors(voters, without)) - majorityOf(voters);
   }
 
   get #leader(): NodeId | null {

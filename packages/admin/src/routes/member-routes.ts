@@ -1,6 +1,7 @@
 import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
 import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts';
 import { answerMs, noMajority, patientMs } from '../cluster/admin-node.ts';
+import { lackingAddress, noAddress, refuseOtherMember, refuseTakenAddress } from '../cluster/member-conflicts.ts';
 import type { Survey } from '../cluster/survey.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -20,6 +21,18 @@ function memberIn({ fields, node }: Call, field = 'id'): Member {
   throw new Refusal('PAXAKOS_MEMBERS', `no member has the id ${showText(typed)}`, remedy, 'none');
 }
 
+/** Returns the new member of a request. Returns `undefined` if it is malformed, which `node.members` then explains. */
+function newMemberIn({ fields }: Call): Member | undefined {
+  const given = fields.any('member');
+  const member = (typeof given === 'string' ? { id: given } : given) as Member | undefined;
+  return typeof member?.id === 'string' ? member : undefined;
+}
+
+function membersAnswer({ node: { host } }: Pick<Call, 'node'>, isStale: boolean): MembersAnswer {
+  const warnings = lackingAddress(host).map(noAddress);
+  return { members: host.node.members.all, isStale, ...(warnings.length > 0 && { warnings }) };
+}
+
 /** Says why the members that run now cannot carry a change. */
 type ObstacleOf = (survey: Survey, call: Call) => string | undefined;
 
@@ -33,7 +46,7 @@ async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
   const before = listed();
   const survey = await node.surveyUntil((each) => obstacleOf(each, call) === undefined);
   const obstacle = obstacleOf(survey, call);
-  const remedy = 'start the missing members or remove them first, or force the change';
+  const remedy = 'start, connect or remove these members first, or force the change';
   if (obstacle !== undefined) throw new Refusal('PAXAKOS_ADMIN_UNSAFE', obstacle, remedy, 'none');
   const isAlone = node.changes === 1 && !survey.hasRivalChange;
   if (isAlone && (await node.isCurrent(patientMs, signal)) && listed() === before) return;
@@ -60,16 +73,50 @@ function changeRoute(
       const weight = obstacleOf === undefined ? 0 : 1;
       node.changes += weight;
       try {
-        if (!force) await node.demandMajority(signal);
+        // Even a forced change is an entry, which a majority must commit.
+        await node.demandMajority(signal);
         if (!force && obstacleOf !== undefined) await demandSafety(call, obstacleOf);
         const { members } = node.host.node;
         await change(members, call, { force, signal });
-        return { members: members.all, isStale: false };
+        return membersAnswer(call, false);
       } finally {
         node.changes -= weight;
       }
     },
   };
+}
+
+async function add(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
+  const { host } = call.node;
+  const member = newMemberIn(call);
+  if (member !== undefined) refuseOtherMember(host, member);
+  if (member !== undefined && !options.force) refuseTakenAddress(host, member);
+  await members.add(call.fields.any('member') as Member, options);
+  // Another addition of this id may have come first.
+  if (member !== undefined) refuseOtherMember(host, member);
+}
+
+function replace(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
+  const [{ id }, member] = [memberIn(call), newMemberIn(call)];
+  if (member !== undefined && !options.force) refuseTakenAddress(call.node.host, member, id);
+  return members.replace(id, call.fields.any('member') as Member, options);
+}
+
+function setAddress(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
+  const [{ id }, address] = [memberIn(call), call.fields.text('address')];
+  if (!options.force) refuseTakenAddress(call.node.host, { id, address }, id);
+  return members.setAddress(id, address, options);
+}
+
+async function canStop(call: Call): Promise<CanStopAnswer> {
+  const { id } = memberIn(call);
+  // A member that waits for a silent peer reports late.
+  const survey = await call.node.surveyUntil(
+    (each) => each.stopObstacle(id) !== undefined || each.unchecked(id).length === 0,
+  );
+  const [obstacle, unchecked] = [survey.stopObstacle(id), survey.unchecked(id).join(', ')];
+  const proviso = unchecked && `, if ${unchecked} hear each other, which only members with admin report`;
+  return { id, canStop: obstacle === undefined, reason: obstacle ?? `a majority votes without ${id}${proviso}` };
 }
 
 const removalObstacle = (survey: Survey, call: Call): string | undefined => survey.removalObstacle(memberIn(call).id);
@@ -134,50 +181,31 @@ export const memberRoutes: readonly Route[] = [
       return hasToken ? status : plainCluster(status);
     },
   },
-  {
-    method: 'GET',
-    path: '/api/can-stop',
-    access: 'local',
-    fields: ['id'],
-    async answer(call): Promise<CanStopAnswer> {
-      const { id } = memberIn(call);
-      const obstacle = (await call.node.survey()).stopObstacle(id);
-      return { id, canStop: obstacle === undefined, reason: obstacle ?? `a majority votes without ${id}` };
-    },
-  },
+  { method: 'GET', path: '/api/can-stop', access: 'local', fields: ['id'], answer: canStop },
   {
     method: 'GET',
     path: '/api/members',
     access: 'local',
     async answer({ node, signal }): Promise<MembersAnswer> {
       const isStale = !(await node.isCurrent(2 * answerMs, signal));
-      return { members: node.host.node.members.all, isStale };
+      return membersAnswer({ node }, isStale);
     },
   },
-  changeRoute('add', ['member'], (members, { fields }, options) =>
-    members.add(fields.any('member') as Member, options),
-  ),
+  changeRoute('add', ['member'], add),
   changeRoute(
     'remove',
     ['id'],
     (members, call, options) => members.remove(memberIn(call).id, options),
     removalObstacle,
   ),
-  changeRoute(
-    'replace',
-    ['id', 'member'],
-    (members, call, options) => members.replace(memberIn(call).id, call.fields.any('member') as Member, options),
-    removalObstacle,
-  ),
+  changeRoute('replace', ['id', 'member'], replace, removalObstacle),
   changeRoute(
     'promote',
     ['id'],
     (members, call, options) => members.promote(memberIn(call).id, options),
     promotionObstacle,
   ),
-  changeRoute('set-address', ['id', 'address'], (members, call, options) =>
-    members.setAddress(memberIn(call).id, call.fields.text('address'), options),
-  ),
+  changeRoute('set-address', ['id', 'address'], setAddress),
   {
     method: 'POST',
     path: '/api/leader/transfer',

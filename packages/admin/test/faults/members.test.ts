@@ -3,7 +3,7 @@
 import { until } from '@paxakos/testing';
 import test from 'ava';
 import type { ClusterStatus, ProbeAnswer } from '../../src/index.ts';
-import { answerWith, ask, startThree, stream, testCluster } from '../admin-cluster.ts';
+import { answerWith, ask, startAlone, startThree, stream, testCluster } from '../admin-cluster.ts';
 
 const failing = ({ checks }: ProbeAnswer) => checks.filter(({ isOk }) => !isOk).map(({ name }) => name);
 const stoppable = ({ members }: ClusterStatus) =>
@@ -184,4 +184,56 @@ test('can-stop: a member that is stopping is not ready, and does not count', asy
   t.is(stoppable(status), 'c');
   await lock.release();
   await stopping;
+});
+
+test('can-stop: the only link between two members must not stop or be removed', async (t) => {
+  const { a, network } = await startThree(t);
+  network.cut('b', 'c');
+  const status = await answerWith(a, '/api/cluster', (each) => stoppable(each) === 'b,c');
+  t.is(status.canLose, 0);
+  t.like(status.members[1].problems.at(-1), { code: 'unheard', message: 'b has no direct contact with c' });
+  t.like(await answerWith(a, '/api/can-stop?id=a', ({ reason }) => reason.includes('each other: b, c')), {
+    canStop: false,
+  });
+  t.like((await ask(a, '/api/members/remove', { id: 'a' })).json, { code: 'PAXAKOS_ADMIN_UNSAFE' });
+  // By now, their messages may pass through a.
+  t.false((await ask(a, '/api/can-stop?id=a')).json.canStop);
+  network.heal();
+  await answerWith(a, '/api/cluster', ({ canLose }) => canLose === 1);
+});
+
+test('can-stop: says so if it cannot know that the survivors hear each other', async (t) => {
+  const { start } = testCluster(t, ['a', 'b', 'c']);
+  const [a] = await Promise.all([start('a'), start('b', {}, { admin: false }), start('c', {}, { admin: false })]);
+  t.regex((await answerWith(a, '/api/can-stop?id=a', ({ canStop }) => canStop)).reason, /if b, c hear each other/);
+});
+
+test('members: a change that contradicts a member is refused with the command that was meant', async (t) => {
+  const a = await startAlone(t);
+  const b = { id: 'b', address: 'tcp://127.0.0.1:1', votes: false };
+  const change = (name: string, body: object) => ask(a, `/api/members/${name}`, body);
+  for (const member of [b, b, 'a']) t.is((await change('add', { member })).status, 200);
+  for (const [name, body, remedy] of [
+    ['add', { member: { ...b, id: ' b', address: 'x y' }, force: true }, /members set-address b 'x y'$/],
+    ['add', { member: 'b' }, /members promote b$/],
+    ['add', { member: { id: 'a', votes: false } }, /members remove a$/],
+    ['add', { member: { id: 'c', address: 'tcp://LocalHost:1' } }, /members replace b c --address tcp:/],
+    ['replace', { id: 'a', member: { id: 'c', address: b.address } }, /members replace b c/],
+    ['set-address', { id: 'a', address: b.address }, /members set-address b ADDRESS/],
+  ] as const) {
+    const { status, json } = await change(name, body);
+    t.deepEqual([status, json.effect], [409, 'none']);
+    t.regex(json.remedy, remedy);
+  }
+  t.deepEqual((await ask(a, '/api/members')).json, { members: [{ id: 'a' }, b], isStale: false });
+  t.is((await change('replace', { id: 'b', member: { ...b, id: 'c' } })).status, 200);
+  t.is((await change('set-address', { id: 'a', address: b.address, force: true })).status, 200);
+  const rivals = await Promise.all(['x', 'y'].map((address) => change('add', { member: { ...b, address } })));
+  t.deepEqual(new Set(rivals.map(({ status }) => status)), new Set([200, 409]));
+});
+
+test('a query may repeat exclude, but no field that takes one value', async (t) => {
+  const a = await testCluster(t, ['a', 'b']).start('a');
+  t.is((await ask(a, '/readyz?exclude=member&exclude=votes,caughtUp')).status, 200);
+  t.is((await ask(a, '/api/can-stop?id=b&id=a')).status, 400);
 });

@@ -5,7 +5,7 @@ import { addSwitch, addText } from '../cli/options.ts';
 import { millisecondsOf } from '../cli/settings.ts';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
-import { print, tableOf } from '../terminal/output.ts';
+import { print, say, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import type { AdminClient } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, clientsOf, connect, longMs } from './connection.ts';
@@ -87,6 +87,7 @@ async function change(name: string, fields: object, given: ChangeArguments, dang
 
 function printMembers(given: ConnectionArguments, answer: MembersAnswer): void {
   warnIfStale(answer);
+  for (const { message, remedy } of answer.warnings ?? []) say(`warning: ${message}: ${remedy}`);
   const rows = answer.members.map(({ id, address = '-', votes }) => [
     id,
     votes === false ? 'learner' : 'voter',

@@ -257,6 +257,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   aroundVoter(this: void, wrap: (next: Required<Voter<E>>) => Voter<E>): void;
   /** Calls `listener` for each vote on a request from this node. If the listener throws, the node emits a `hookError` event. */
   onVote(this: void, listener: (vote: VoteSeen) => void): void;
+  /** `Transport.checkedAddress` of the node's bus. Returns the address as it is if the bus uses no addresses. */
+  checkedAddress?(this: void, node: NodeInfo): string | undefined;
   /** Returns the rounds that are open now, and the clusters that govern them. */
   openRounds(this: void): OpenRounds;
   /** Returns this node's current mandate, or `undefined` if it has none. `node.status` may change a little later. */

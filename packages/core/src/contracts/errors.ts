@@ -283,11 +283,17 @@ export class NoQuorumError extends AppendError implements NoQuorumReasons {
 
   /**
    * `voters`: the members that vote in the round, if they are known. `silentMs`: the time since this node last heard from any member that
-   * did not answer. Both appear only in the message.
+   * did not answer. `advice`: a known cause with its remedy. All three appear only in the message.
    */
-  constructor(effect: AppendEffect, reasons: NoQuorumReasons, voters: readonly NodeId[] = [], silentMs = 0) {
+  constructor(
+    effect: AppendEffect,
+    reasons: NoQuorumReasons,
+    voters: readonly NodeId[] = [],
+    silentMs = 0,
+    advice = '',
+  ) {
     const { abstentions, rejections, discards, communicationErrors } = reasons;
-    super('PAXAKOS_NO_QUORUM', effect, describeNoQuorum(reasons, voters, silentMs));
+    super('PAXAKOS_NO_QUORUM', effect, describeNoQuorum(reasons, voters, silentMs) + (advice && `; ${advice}`));
     this.abstentions = abstentions;
     this.rejections = rejections;
     this.discards = discards;

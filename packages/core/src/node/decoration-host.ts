@@ -123,6 +123,10 @@ export class CoreDecorationHost implements DecorationHost {
     return appendOnce(this.#layer.below(entry, options, payload), this.#core.applier.sessions, options);
   }
 
+  checkedAddress(node: NodeInfo): string | undefined {
+    return this.#core.options.transport?.checkedAddress?.(node) ?? node.address;
+  }
+
   commitOf(round: RoundNum): Commit<unknown> {
     return this.#core.applier.commitOf(round);
   }

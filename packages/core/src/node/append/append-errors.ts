@@ -22,6 +22,7 @@ export function appendErrorOf(
   codec: Codec,
   queuedBytesMax: number,
   silentMsOf: (nodes: readonly NodeId[]) => number,
+  adviceOn: (silent: readonly NodeId[]) => string | undefined,
 ): AppendError {
   switch (failure.code) {
     case 'converged':
@@ -41,6 +42,7 @@ export function appendErrorOf(
         },
         failure.voters,
         silentMsOf(failure.unreachable.map(({ node }) => node)),
+        adviceOn(failure.unreachable.map(({ node }) => node)),
       );
     case 'unfounded':
       return new UnfoundedError(failure.waitingFor);

@@ -19,6 +19,7 @@ import type { Driver } from '../base/driver.ts';
 import type { CheckedOptions } from '../base/node-options.ts';
 import type { StopHooks } from '../base/stop-hooks.ts';
 import { earlyFailureOf } from '../early/early-api.ts';
+import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
 
 /** The parts of a node that a health check reads. */
@@ -40,6 +41,9 @@ const ordinary: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGE
 
 /** The time for which a refusal by the voters counts as a problem if the log does not advance, in milliseconds. */
 const refusalMs = 10_000;
+
+/** A call that ends early names a new voter as its cause if this voter has been silent for so many milliseconds. */
+const absentMs = 1_000;
 
 const remedies: Readonly<Record<HealthProblemCode, string>> = {
   failed: 'remove the cause, and restart the process',
@@ -84,6 +88,7 @@ export class HealthCheck {
       options.codec,
       options.tuning.queuedBytesMax,
       (ids) => contacts.silentMsOf(ids),
+      (ids) => this.#adviceOn(ids),
     );
     if (ordinary.has(error.code)) return error;
     this.#errors.delete(error.code);
@@ -93,11 +98,19 @@ export class HealthCheck {
 
   /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round. */
   awaited(isPlaced: boolean): string {
-    const { replica } = this.#core;
+    const { contacts, replica } = this.#core;
     if (replica.waitingFor.length > 0) return `the founders ${replica.waitingFor.join(', ')}`;
+    const silent = replica.view.audience.map(({ id }) => id).filter((id) => contacts.silentMsOf([id]) >= absentMs);
+    const advice = this.#adviceOn(silent);
+    if (advice !== undefined) return `a majority: ${advice}`;
     if (!isPlaced && replica.mandate !== undefined) return 'a free round';
     const voters = [...this.#epoch.incarnations.keys()].join(', ');
     return `a majority${voters === '' ? '' : ` of ${voters}`} to ${isPlaced ? 'accept its entry' : 'elect this node'}`;
+  }
+
+  #adviceOn(silent: readonly NodeId[]): string | undefined {
+    const absent = absentVoters(this.#core.replica.view, silent);
+    return absent && `${absent.message}: ${absent.remedy}`;
   }
 
   /** The voters of the next round. */
@@ -204,8 +217,10 @@ export class HealthCheck {
       const reasons = { abstentions: [], rejections: [], discards: [], communicationErrors };
       const ids = voters.map(([id]) => id);
       const { message } = new NoQuorumError('none', reasons, ids, contacts.silentMsOf(silent));
-      const causes = [message, ...this.#obstacles(silent), this.#core.moved.remedy];
-      return problem('noMajority', causes.filter((cause) => cause !== undefined).join('; '));
+      const absent = absentVoters(replica.view, silent);
+      const causes = [message, absent?.message, ...this.#obstacles(silent), this.#core.moved.remedy];
+      const found = problem('noMajority', causes.filter((cause) => cause !== undefined).join('; '));
+      return { ...found, remedy: absent?.remedy ?? found.remedy };
     }
     // A member that has sent other messages meanwhile is only busy.
     const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs);

@@ -1,0 +1,21 @@
+import type { HealthProblem, NodeId } from '../../contracts/index.ts';
+import { escapeText } from '../../contracts/index.ts';
+import type { Replica } from '../../protocol/index.ts';
+
+/** Explains an outage that has begun because some of the `silent` members got their votes. Returns `undefined` for any other outage. */
+export function absentVoters(
+  { learner, window }: Replica['view'],
+  silent: readonly NodeId[],
+): Omit<HealthProblem, 'code'> | undefined {
+  const epoch = window.epochOf(learner.committed + 1);
+  if (epoch?.from !== learner.committed + 1) return undefined;
+  // A change governs one window after its round.
+  const round = epoch.from - window.concurrency;
+  const absent = silent.filter((id) => round > 0 && epoch.incarnations.has(id) && window.factOf(id)?.since === round);
+  if (absent.length === 0) return undefined;
+  const ids = escapeText(absent.join(', '));
+  return {
+    message: `round ${round} has given a vote to ${ids} (context.setMembers and a forced promotion do not check that a learner runs), and now even a removal needs that vote`,
+    remedy: `start ${ids}; if a disk is gone, start its node on an empty one, and use forceActive() or paxakos force-active there`,
+  };
+}
