@@ -71,11 +71,19 @@ const exitCodesByCode: ReadonlyMap<string, number> = new Map([
   ['ENOENT', exitCodes.notFound],
 ]);
 
-/** Converts an error of the library or of a system call. Any other error is a bug, so its message keeps the stack. */
+const pathProblems: Readonly<Record<string, string>> = {
+  ENOENT: 'does not exist (ENOENT): check the path',
+  ENOTDIR: 'is a file, or lies below one (ENOTDIR): name a directory',
+  EACCES: 'is closed to this user (EACCES): check its permissions',
+};
+
+/** Converts an error of the library or of a system call. Any other error is a bug. */
 export function commandErrorOf(cause: unknown): CommandError {
   if (cause instanceof CommandError) return cause;
-  const { code, message = '', stack, syscall } = Object(cause) as Partial<NodeJS.ErrnoException>;
+  const { code, message = '', path, syscall } = Object(cause) as Partial<NodeJS.ErrnoException>;
   if (typeof code !== 'string' || (!code.startsWith('PAXAKOS_') && syscall === undefined))
-    return new CommandError(stack ?? String(cause), { cause, code: 'INTERNAL' });
-  return new CommandError(message, { cause, code, exitCode: exitCodesByCode.get(code) ?? exitCodes.failed });
+    return new CommandError(String(cause), { cause, code: 'INTERNAL' });
+  const problem = pathProblems[code];
+  const text = path === undefined || problem === undefined ? message : `${path} ${problem}`;
+  return new CommandError(text, { cause, code, exitCode: exitCodesByCode.get(code) ?? exitCodes.failed });
 }

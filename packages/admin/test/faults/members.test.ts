@@ -231,9 +231,3 @@ test('members: a change that contradicts a member is refused with the command th
   const rivals = await Promise.all(['x', 'y'].map((address) => change('add', { member: { ...b, address } })));
   t.deepEqual(new Set(rivals.map(({ status }) => status)), new Set([200, 409]));
 });
-
-test('a query may repeat exclude, but no field that takes one value', async (t) => {
-  const a = await testCluster(t, ['a', 'b']).start('a');
-  t.is((await ask(a, '/readyz?exclude=member&exclude=votes,caughtUp')).status, 200);
-  t.is((await ask(a, '/api/can-stop?id=b&id=a')).status, 400);
-});

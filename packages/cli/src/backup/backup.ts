@@ -43,6 +43,7 @@ function toFile(path: string, given: BackupArguments): Promise<Written> {
     if (existsSync(path)) throw new CommandError(`${path} exists: choose a new name`, { exitCode: exitCodes.refused });
   };
   refuseExisting();
+  if (path.endsWith('/')) throw new UsageError(`${path} names a folder: add the name of the file`);
   if (!existsSync(dirname(path))) throw new UsageError(`the folder ${dirname(path)} does not exist: create it first`);
   return withDrafts([dirname(path)], async ([draft = '']) => {
     // A backup contains all values.

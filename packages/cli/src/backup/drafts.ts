@@ -25,7 +25,11 @@ export async function withDrafts<Result>(
     const result = await write(drafts);
     for (const folder of new Set(folders)) {
       const handle = await open(folder, 'r');
-      await handle.sync().finally(() => handle.close());
+      try {
+        await handle.sync();
+      } finally {
+        await handle.close();
+      }
     }
     return result;
   } finally {

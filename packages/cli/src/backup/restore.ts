@@ -57,6 +57,8 @@ function checkNamed(members: readonly Member[], { facts }: SnapshotImage): void 
     const first = members.find((member) => member.address === address);
     if (address !== undefined && first?.id !== id)
       say(`warning: --members gives ${first?.id} and ${id} the same address: over TCP or ZeroMQ, each needs its own`);
+    if (address?.includes(':') === false)
+      say(`warning: the address of ${id} is ${address}: over TCP or ZeroMQ, write tcp://host:port`);
     if (address === undefined && facts.members.every((member) => member.address !== undefined))
       say(`warning: the members of the backup have addresses, but ${id} gets none: write ${id}=ADDRESS in --members`);
   }

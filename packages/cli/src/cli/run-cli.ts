@@ -92,10 +92,11 @@ function createProgram(): Command {
   return program;
 }
 
-function refuse({ code, exitCode, isPrinted, message }: CommandError, isJson: boolean): void {
+function refuse({ cause, code, exitCode, isPrinted, message }: CommandError, isJson: boolean): void {
   // A misplaced argument may be an address with a password, or an option with a token.
   const shown = message.replace(/(?<=:\/\/).*@/s, '***@').replace(/(?<=--token=)\S+(?=: see )/, '***');
   console.error(`paxakos: ${escapeText(shown, 4_000)}`);
+  if (code === 'INTERNAL' && cause instanceof Error) console.error(cause.stack?.match(/^ +at .*/gm)?.join('\n'));
   if (isJson && !isPrinted) console.log(jsonOf({ error: { code, message: shown, exitCode } }));
   process.exitCode = exitCode;
 }

@@ -6,6 +6,8 @@ import { UsageError } from '../command-error.ts';
 import { durationMsOf } from '../duration.ts';
 import { reasonOf } from '../reason-of.ts';
 
+const dayMs = 86_400_000;
+
 /** A value, and the option or variable from which it came. */
 export interface Setting {
   readonly name: string;
@@ -57,11 +59,19 @@ export function integerOf({ name, text }: Setting, min: number, max: number = Nu
 }
 
 /** Returns a duration such as `500ms`, `30s`, `10m` or `2h` in milliseconds. By default, it may be up to a day. */
-export function millisecondsOf(name: string, text: string | undefined, min = 1, max = 86_400_000): number | undefined {
+export function millisecondsOf(
+  name: string,
+  text: string | undefined,
+  min = 1,
+  max: number = dayMs,
+): number | undefined {
   if (text === undefined) return undefined;
   const ms = Math.round(durationMsOf(text));
   if (ms >= min && ms <= max) return ms;
-  const range = max === Number.MAX_SAFE_INTEGER ? '' : `, from ${min}ms to ${max / 1_000}s`;
+  const range =
+    max === Number.MAX_SAFE_INTEGER
+      ? ''
+      : `, from ${min}ms to ${max > dayMs ? `${Math.floor(max / dayMs)}d` : `${max / 1_000}s`}`;
   throw new UsageError(`${name} is ${showText(text)}: use a time with its unit, such as 30s or 10m${range}`);
 }
 

@@ -3,6 +3,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { ErrorAnswer } from '@paxakos/admin';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
+import { fitsRoute } from './fits-route.ts';
 
 /** The options of one request. */
 export interface RequestOptions {
@@ -85,7 +86,9 @@ export class AdminClient {
       { ...fields, timeoutMs },
       { timeoutMs: timeoutMs + answerMs, signal },
     );
-    return (await this.#jsonOf(response, method === 'POST')) as Answer;
+    const answer = await this.#jsonOf(response, method === 'POST');
+    if (!fitsRoute(path, answer)) throw this.#noEndpoint(response, false);
+    return answer as Answer;
   }
 
   /** Resolves to the body of a probe, whatever its status. */

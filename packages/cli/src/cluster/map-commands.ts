@@ -6,7 +6,7 @@ import { addName, addSwitch, addText } from '../cli/options.ts';
 import { integerOf, millisecondsOf } from '../cli/settings.ts';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
-import { errorOf } from './admin-client.ts';
+import { clientCodes, errorOf } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
 import { printValue, readValue, type ValueArguments } from './map-values.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
@@ -18,6 +18,9 @@ interface MapArguments extends ConnectionArguments, ValueArguments {
   readonly ttl?: string;
   readonly after?: string;
 }
+
+/** The limit of a map: almost 25 days. */
+const ttlMsMax = 2 ** 31 - 1;
 
 /** Adds `paxakos map`. */
 export function addMapCommands(program: Command): void {
@@ -62,8 +65,8 @@ async function getKey(map: string, key: string, given: MapArguments): Promise<vo
 
 async function setKey(map: string, key: string, typed: string, given: MapArguments): Promise<void> {
   const options = {
-    if: given.if === 'absent' ? given.if : versionOf('--if', given.if),
-    ttlMs: millisecondsOf('--ttl', given.ttl, 1, Number.MAX_SAFE_INTEGER),
+    if: given.if?.toLowerCase() === 'absent' ? 'absent' : versionOf('--if', given.if),
+    ttlMs: millisecondsOf('--ttl', given.ttl, 1, ttlMsMax),
   };
   const value = await readValue(typed, given);
   const answer = await (await connect(given)).post<MapSetAnswer>('/api/map/set', { map, key, value, ...options });
@@ -72,7 +75,14 @@ async function setKey(map: string, key: string, typed: string, given: MapArgumen
 
 async function deleteKey(map: string, key: string, given: MapArguments): Promise<void> {
   const condition = versionOf('--if', given.if);
-  print(given, await (await connect(given)).post('/api/map/delete', { map, key, if: condition }), []);
+  const client = await connect(given);
+  // The answer to a deletion is empty, so only a read reveals a mistyped key or URL.
+  const before = await client.get<MapGetAnswer>('/api/map/get', { map, key }).catch((error: CommandError) => {
+    // A value that cannot be read can still be deleted.
+    if ([...Object.values(clientCodes), 'PAXAKOS_NO_QUORUM'].includes(error.code)) throw error;
+  });
+  print(given, await client.post('/api/map/delete', { map, key, if: condition }), []);
+  if (before?.item === null) say(`warning: the map ${showText(map)} had no key ${showText(key)}`);
 }
 
 async function listKeys(map: string, given: MapArguments): Promise<void> {

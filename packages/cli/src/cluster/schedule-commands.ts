@@ -1,5 +1,7 @@
 import type { SchedulesAnswer } from '@paxakos/admin';
+import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
+import { CommandError, exitCodes } from '../command-error.ts';
 import { print, tableOf } from '../terminal/output.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
 
@@ -7,12 +9,18 @@ import { addClusterCommand, type ConnectionArguments, connect } from './connecti
 export function addScheduleCommands(program: Command): void {
   const schedules = program.command('schedules').description('Lists and triggers schedules');
   addClusterCommand(schedules, 'list', 'Lists the schedules with their last runs').action(printSchedules);
-  addClusterCommand(schedules, 'trigger <NAME>', 'Requests an additional run').action(
-    async (name: string, given: ConnectionArguments) =>
-      print(given, await (await connect(given)).post('/api/schedules/trigger', { name }), [
-        `a run of ${name} is requested`,
-      ]),
-  );
+  addClusterCommand(schedules, 'trigger <NAME>', 'Requests an additional run').action(trigger);
+}
+
+async function trigger(name: string, given: ConnectionArguments): Promise<void> {
+  const client = await connect(given);
+  // The answer to a trigger is empty, so only the list reveals a mistyped URL.
+  const { schedules } = await client.get<SchedulesAnswer>('/api/schedules');
+  if (!schedules.some((schedule) => schedule.name === name)) {
+    const message = `no schedule has the name ${showText(name)}: see paxakos schedules list`;
+    throw new CommandError(message, { code: 'PAXAKOS_INVALID', exitCode: exitCodes.usage });
+  }
+  print(given, await client.post('/api/schedules/trigger', { name }), [`a run of ${name} is requested`]);
 }
 
 async function printSchedules(given: ConnectionArguments): Promise<void> {

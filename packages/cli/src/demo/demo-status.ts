@@ -50,7 +50,9 @@ async function ask({ url }: Asked): Promise<NodeStatus | undefined> {
   if (url === undefined) return undefined;
   const client = new NodeClient(url.replace(/\/$/, ''));
   try {
-    return await client.status(2_000);
+    const status = await client.status(2_000);
+    // Another server may have the port by now.
+    return Array.isArray(status.members) ? status : undefined;
   } catch {
     return undefined;
   } finally {

@@ -1,7 +1,10 @@
 // Goal: bytes pass through pipes and files exactly, or else the command fails and says why. Method: run shell lines against a real member.
 // With `ulimit -f`, the kernel cuts a write short and refuses the next one, as on a full disk.
 import { execFile, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { admin } from '@paxakos/admin';
 import { freePort } from '@paxakos/servers';
@@ -17,6 +20,7 @@ async function startMember(t: ExecutionContext, storage: string) {
     members: ['a'],
     transport: `memory:${storage}`,
     storage,
+    schedules: true,
     maps: { m: true },
     admin: admin({ port: 0, token: 'the-token' }),
     tuning: { foundingDelayMs: 1 },
@@ -125,4 +129,39 @@ test.serial('status --json: has a code if the member does not answer', async (t)
   const { sh } = await startShell(t);
   const { out } = await sh(`paxakos status --json --url http://127.0.0.1:${await freePort()}`);
   t.like(JSON.parse(out), { status: 'unreachable', error: { code: 'UNREACHABLE', exitCode: 1 } });
+});
+
+test.serial('no command succeeds with another server that says 200 to any request', async (t) => {
+  const { sh } = await startShell(t);
+  const server = createServer((_request, response) => response.end('{}')).listen(0, '127.0.0.1');
+  t.teardown(() => server.close());
+  await once(server, 'listening');
+  for (const line of [
+    'map set m k 1',
+    'map delete m k',
+    'schedules trigger x',
+    'leader transfer',
+    'members add b',
+    'status',
+  ]) {
+    const { code, err } = await sh(`paxakos ${line} --url http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+    t.is(code, line === 'status' ? 1 : 3, line);
+    t.regex(err, /not as an admin endpoint/);
+  }
+});
+
+test.serial('a slip is named in the words of the command line', async (t) => {
+  const { sh } = await startShell(t);
+  for (const [line, code, message] of [
+    ['map delete m lnog', 0, /^warning: the map "m" had no key "lnog"/],
+    ['map set m k 1 --if ABSENT --ttl 30d', 2, /--ttl is "30d".* to 24d/],
+    ['schedules trigger x', 2, /see paxakos schedules list\n/],
+    ['backup new/', 2, /add the name of the file/],
+    ['inspect absent', 5, /absent does not exist/],
+    ['backup - | paxakos restore - --to new --members a=host', 2, /address of a is host: .*tcp:/],
+  ] as const) {
+    const ended = await sh(`paxakos ${line}`);
+    t.is(ended.code, code, line);
+    t.regex(ended.err, message);
+  }
 });

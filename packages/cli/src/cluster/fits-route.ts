@@ -1,0 +1,19 @@
+/** A field that the answers of a route have in every release. */
+const fieldsByPath: Readonly<Record<string, string>> = {
+  '/api/can-stop': 'canStop',
+  '/api/cluster': 'members',
+  '/api/leader/transfer': 'leader',
+  '/api/locks': 'locks',
+  '/api/locks/revoke': 'revoked',
+  '/api/map/get': 'item',
+  '/api/map/list': 'items',
+  '/api/map/set': 'version',
+  '/api/schedules': 'schedules',
+  '/api/status': 'isVoting',
+};
+
+/** Returns false for the answer of another server. Some say 200 to any request, which must not pass for a success. */
+export function fitsRoute(path: string, answer: object): boolean {
+  const field = path.startsWith('/api/members') ? 'members' : fieldsByPath[path];
+  return field === undefined || field in answer;
+}
