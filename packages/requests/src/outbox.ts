@@ -58,6 +58,12 @@ export class Outbox<Request> {
     return this.#last;
   }
 
+  /** Returns an id that no request has, so that it can identify a poll. */
+  reserve(): number {
+    this.#last += 1;
+    return this.#last;
+  }
+
   /** Closes a request. Returns false if it was not open. */
   delete(id: number): boolean {
     return this.#open.delete(id);

@@ -60,7 +60,7 @@ export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLog
   readonly schedules: Schedules;
   /**
    * Asks the members whether they are running, and resolves to the condition of the client and its cluster. Works in every status. Waits
-   * for at most `waitMs` milliseconds, by default 1,000.
+   * for at most `waitMs` milliseconds, by default 1,000, or twice the time of a call on a slow cluster.
    */
   health(options?: { readonly waitMs?: number; readonly signal?: AbortSignal }): Promise<ClientHealth>;
   /**
@@ -138,8 +138,11 @@ export async function connect<Values extends object = object, E extends AnyLogEn
     },
     async health(healthOptions = {}) {
       checkNames('health', healthOptions, ['waitMs', 'signal']);
-      const { waitMs = 1_000, signal } = healthOptions;
-      return monitor.health(checkedMs('health.waitMs', waitMs), checkedSignal(signal));
+      const { waitMs, signal } = healthOptions;
+      return monitor.health(
+        waitMs === undefined ? undefined : checkedMs('health.waitMs', waitMs),
+        checkedSignal(signal),
+      );
     },
     on: (type, listener) => events.on(type, listener),
     stop,

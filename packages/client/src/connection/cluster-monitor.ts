@@ -25,7 +25,7 @@ const outageTicks = 16;
 const replacementTicks = 4;
 /** News of a member counts for this many milliseconds. A client in doubt asks each member at least once a second. */
 const newsMs = 2_500;
-/** An idle client waits this many milliseconds for the answer to its check. */
+/** `health` and the check of an idle client wait for this many milliseconds, unless the cluster is slow. */
 const answerMs = 1_000;
 
 /** The condition of a client and its cluster. It is plain data, so a status page can return it as JSON. */
@@ -87,6 +87,7 @@ export class ClusterMonitor {
   /** Waits for a member that serves clients. */
   async connect(signal: AbortSignal | undefined): Promise<void> {
     const { choice, sender } = this.#bus;
+    const startedAt = this.#clock.now();
     for (let ticks = 0; choice.current === undefined; ticks += 1) {
       if (this.failure !== undefined) throw this.failure;
       signal?.throwIfAborted();
@@ -97,6 +98,8 @@ export class ClusterMonitor {
     }
     if (this.failure !== undefined) throw this.failure;
     signal?.throwIfAborted();
+    // This may include the start of a member. The first calls correct that.
+    sender.pace.noteRoundTrip(startedAt);
     this.#setStatus('connected');
     this.#checkLater();
   }
@@ -122,8 +125,9 @@ export class ClusterMonitor {
     return isMajority();
   }
 
-  async health(waitMs: number, signal: AbortSignal | undefined): Promise<ClientHealth> {
+  async health(givenMs: number | undefined, signal: AbortSignal | undefined): Promise<ClientHealth> {
     const { choice, reports, sender } = this.#bus;
+    const waitMs = givenMs ?? Math.max(answerMs, sender.pace.callMs * 2);
     const since = this.#clock.now();
     let hasQuorum = false;
     if (!this.#isOver) {
@@ -197,7 +201,7 @@ export class ClusterMonitor {
       cancel = this.#clock.after(tickMs, review);
       ticks += 1;
       if (ticks >= replacementTicks) this.#checkReplacement(Math.max(since, this.#clock.now() - newsMs));
-      if (ticks < outageTicks) return;
+      if (ticks < Math.max(outageTicks, (this.#bus.sender.pace.callMs * 3) / tickMs)) return;
       this.#reportOutage();
       if (this.#bus.sender.size === 1) this.#endDoubt?.();
     };
@@ -244,7 +248,7 @@ export class ClusterMonitor {
       const isServed = (): boolean => reports.isServing(choice.current?.id ?? '', since);
       if (this.#endDoubt === undefined && choice.current !== undefined)
         this.#bus.send(choice.current, { type: 'hello' });
-      void this.#until(isServed, answerMs, undefined).then(() => {
+      void this.#until(isServed, Math.max(answerMs, this.#bus.sender.pace.roundTripMs * 2), undefined).then(() => {
         if (!isServed() || this.status !== 'connected') this.#doubt();
         this.#checkLater();
       });

@@ -6,6 +6,8 @@ const silentTicksMax = 3;
 /** A member counts as stuck if it completes no call for this many ticks. The limit doubles after each move, until a call completes. */
 const patienceTicksMin = 4;
 const patienceTicksMax = 16;
+/** On a slow cluster, the two limits are this multiple of a round trip and of a call. */
+const paceFactor = 2;
 
 /**
  * Chooses the member that a client uses. Time is counted in ticks, so a client that was paused does not blame its member. The choice only
@@ -22,9 +24,14 @@ export class MemberChoice {
   /** The number of ticks since the first probe that has no answer; `undefined` if the member has answered. */
   #silentTicks: number | undefined;
   #stuckTicks = 0;
+  #tripTicks = 0;
+  #callTicks = 0;
   #patienceTicks = patienceTicksMin;
   /** A round that a member had applied some time ago. The current member should have reached it by now. */
   #expected: RoundNum = 0;
+  /** On a slow cluster, a round is expected only after the time of a call: this round, after this many ticks. */
+  #due: RoundNum = 0;
+  #dueTicks = 0;
   #isUnfit = false;
   current: NodeInfo | undefined;
   /** The last stamp from the current member. */
@@ -53,7 +60,11 @@ export class MemberChoice {
 
   /** True if the current member has not answered for a while. */
   get isGone(): boolean {
-    return (this.#silentTicks ?? 0) >= silentTicksMax;
+    return (this.#silentTicks ?? 0) >= Math.max(silentTicksMax, this.#tripTicks * paceFactor);
+  }
+
+  get #isStuck(): boolean {
+    return this.#stuckTicks >= Math.max(this.#patienceTicks, this.#callTicks * paceFactor);
   }
 
   memberOf(id: NodeId): NodeInfo | undefined {
@@ -65,12 +76,13 @@ export class MemberChoice {
     this.current = undefined;
     this.round = 0;
     this.#expected = 0;
+    this.#due = 0;
     this.#listed = undefined;
   }
 
   /** True if the client should look for another member. */
   get isSearching(): boolean {
-    return this.current === undefined || this.#isUnfit || this.isGone || this.#stuckTicks >= this.#patienceTicks;
+    return this.current === undefined || this.#isUnfit || this.isGone || this.#isStuck;
   }
 
   get isAwaitingAnswer(): boolean {
@@ -87,14 +99,22 @@ export class MemberChoice {
   /** Returns the next member whose round is compared with that of the current member. This exposes a member that is cut off. */
   nextWitness(): NodeInfo | undefined {
     const others = this.#members.filter(({ id }) => id !== this.current?.id);
-    this.#expected = this.round;
+    const isFast = this.#callTicks < 1;
+    if (isFast || this.#dueTicks <= 0) {
+      this.#expected = isFast ? this.round : this.#due;
+      this.#due = this.round;
+      this.#dueTicks = this.#callTicks;
+    }
     this.#turn += 1;
     // The only member is asked too, because its answer names new members.
     return others[this.#turn % others.length] ?? this.current;
   }
 
   /** `hasCalls` is true if a request is open that the member should complete without waiting for a change. */
-  onTick(hasCalls: boolean): void {
+  onTick(hasCalls: boolean, tripTicks: number, callTicks: number): void {
+    this.#tripTicks = tripTicks;
+    this.#callTicks = callTicks;
+    this.#dueTicks -= 1;
     if (this.#silentTicks !== undefined) this.#silentTicks += 1;
     this.#stuckTicks = hasCalls ? this.#stuckTicks + 1 : 0;
   }
@@ -123,8 +143,7 @@ export class MemberChoice {
     const isMove =
       message.type === 'welcome' && isFit && this.isSearching && member !== undefined && sender !== this.current?.id;
     if (isMove) {
-      if (this.#stuckTicks >= this.#patienceTicks)
-        this.#patienceTicks = Math.min(this.#patienceTicks * 2, patienceTicksMax);
+      if (this.#isStuck) this.#patienceTicks = Math.min(this.#patienceTicks * 2, patienceTicksMax);
       this.current = member;
       this.#stuckTicks = 0;
     }

@@ -10,6 +10,7 @@ import {
   toggled,
 } from '../wire/client-message.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
+import { ClientPace } from './client-pace.ts';
 import { isTransient } from './is-transient.ts';
 import type { MemberChoice } from './member-choice.ts';
 
@@ -51,6 +52,7 @@ export interface OpenRequest {
 
 interface Transmission {
   readonly request: OpenRequest;
+  readonly startedAt: number;
   id: number;
   /** The number of copies that may have taken effect. */
   copies: number;
@@ -64,6 +66,7 @@ interface Transmission {
 export class RequestSender {
   /** Called at intervals while the client makes no progress. */
   onStall: () => void = () => {};
+  readonly pace: ClientPace;
   readonly #clock: Clock;
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
@@ -92,6 +95,7 @@ export class RequestSender {
     send: (member: NodeInfo, message: ClientMessage) => void,
     versionRead: () => number,
   ) {
+    this.pace = new ClientPace(clock);
     this.#clock = clock;
     this.#choice = choice;
     this.#send = send;
@@ -115,7 +119,8 @@ export class RequestSender {
 
   /** Sends a request. Returns a function that withdraws it. */
   add(request: OpenRequest): () => void {
-    const transmission = { request, id: 0, copies: 0, resendAt: 0, resendTicks: 1, cancelPause: undefined };
+    const startedAt = this.#clock.now();
+    const transmission = { request, startedAt, id: 0, copies: 0, resendAt: 0, resendTicks: 1, cancelPause: undefined };
     this.#enter(transmission);
     this.#transmit(transmission);
     const { current } = this.#choice;
@@ -151,6 +156,7 @@ export class RequestSender {
     const choice = this.#choice;
     const wasSearching = choice.isSearching;
     if (message.type === 'welcome') this.#welcomedAt = this.#clock.now();
+    if (sender === choice.current?.id && !message.isServing) this.pace.onOutage();
     if (choice.hear(sender, message))
       for (const transmission of this.#outbox.open.values()) this.#transmit(transmission);
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
@@ -168,6 +174,8 @@ export class RequestSender {
       this.#expected.digest = toggled(this.#expected.digest, id);
     if (answer.type === 'failure' && answer.error.effect === 'none') transmission.copies -= 1;
     if (answer.type === 'failure' && this.#retries(transmission, answer, sender)) return;
+    if (!transmission.request.isWaiting && answer.type !== 'failure')
+      this.pace.noteCall(transmission.request.body, transmission.startedAt);
     if (!transmission.request.isWaiting && transmission.request.isTest !== true) {
       this.#choice.onCompleted();
       this.#stalledTicks = 0;
@@ -188,6 +196,8 @@ export class RequestSender {
   }
 
   #onCheckAnswer(message: MemberMessage): void {
+    if (message.type === 'status') this.pace.onCheckAnswer(message.missing.at(-1) ?? 0);
+    if (message.type === 'digest') this.pace.onCheckAnswer(message.last);
     if (message.type === 'status') for (const id of message.missing) this.#resend(id);
     if (message.type !== 'digest' || this.#expected?.last !== message.last) return;
     if (this.#expected.digest === message.digest) this.#expected = undefined;
@@ -225,7 +235,8 @@ export class RequestSender {
     const transmission = this.#outbox.open.get(id);
     if (transmission === undefined || transmission.cancelPause !== undefined || transmission.resendAt > this.#ticks)
       return;
-    transmission.resendAt = this.#ticks + transmission.resendTicks;
+    // The checks that are on their way still find the request missing.
+    transmission.resendAt = this.#ticks + transmission.resendTicks + Math.floor(this.pace.roundTripMs / tickMs);
     transmission.resendTicks = Math.min(transmission.resendTicks * 2, resendTicksMax);
     this.#transmit(transmission);
   }
@@ -235,7 +246,7 @@ export class RequestSender {
     const isIdle = this.#outbox.open.size === 0;
     if (!isIdle) this.#outbox.pollLater();
     this.#ticks += 1;
-    choice.onTick(this.#calls > 0);
+    choice.onTick(this.#calls > 0, this.pace.roundTripMs / tickMs, this.pace.callMs / tickMs);
     const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
     this.#stalledTicks = isWaiting || (!isIdle && choice.isSearching) ? this.#stalledTicks + 1 : 0;
     const isCheck = !isIdle && this.#ticks % idleTicks === 0;
@@ -256,7 +267,10 @@ export class RequestSender {
   /** Finds out whether a request or an answer was lost. A probe follows a tally that has failed. */
   #check(): void {
     const { current } = this.#choice;
-    const { floor, last } = this.#outbox;
+    const { floor } = this.#outbox;
+    // Members of every release repeat this id: as the end of a tally, or as missing. So the answer shows the round trip.
+    const last = this.#outbox.reserve();
+    this.pace.onCheck(last);
     const withdrawn = this.#withdrawn;
     // Different sets can have the same digest, so n open requests are listed after n tallies.
     const isShorter = this.#outbox.open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
@@ -268,7 +282,7 @@ export class RequestSender {
     this.#choice.onProbe();
     if (isTally) return this.#send(current, { type: 'tally', floor, last, withdrawn });
     // A test may exceed the limit of a probe.
-    const open = [...this.#outbox.open.keys()];
+    const open = [...this.#outbox.open.keys(), last];
     const listedTo = open.length > openMax ? (open[openMax - 1] as number) : last;
     this.#send(current, { type: 'probe', floor, last: listedTo, open: open.slice(0, openMax) });
   }

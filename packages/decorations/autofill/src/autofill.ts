@@ -7,7 +7,7 @@ import { lastingRounds } from './lasting-rounds.ts';
 export interface AutofillOptions<S = unknown> {
   /**
    * A gap is filled once it has stayed open for this many milliseconds. Can be a function of the state.
-   * @defaultValue 500
+   * @defaultValue 500, or the time of two rounds if that is longer
    */
   readonly delayMs?: OfState<S>;
   /**
@@ -60,7 +60,11 @@ export function autofill<S = unknown>(options: AutofillOptions<S> = {}): Decorat
     inert: { filled: 0 },
     install(host): Autofill {
       const delay = host.setting('delayMs', delayMs, delayMsDefault, (value) => checkedMs('autofill.delayMs', value));
-      return new GapFiller(host, delay, { ...rest, delayDependsOnState: typeof delayMs === 'function' });
+      const paced = (): number => Math.max(delayMsDefault, host.pace.roundMs * 2);
+      return new GapFiller(host, options.delayMs === undefined ? paced : delay, {
+        ...rest,
+        delayDependsOnState: typeof delayMs === 'function',
+      });
     },
   });
 }

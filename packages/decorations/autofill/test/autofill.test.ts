@@ -278,3 +278,16 @@ test('lastingRounds: returns the rounds that appear in both gap lists, oldest fi
   t.deepEqual(lastingRounds([gap(1, 4), gap(6, 9)], [gap(3, 7), gap(9, 12)], 3), [3, 4, 6]);
   t.deepEqual(lastingRounds([gap(1, 9)], [gap(2, 2), gap(4, 5), gap(9, 9)], 9), [2, 4, 5, 9]);
 });
+
+test('autofill: on a slow cluster, the default delay lasts two rounds, and a given one stays', async (t) => {
+  for (const options of [{}, { delayMs: 500 }]) {
+    const nodes = await cluster(options).startAll();
+    nodes.network.setAll({ delayMs: 750 });
+    await nodes.append('a', add());
+    await place(nodes, 'a', [5]);
+    await nodes.clock.pass(3_000);
+    t.is(gapsOf(nodes, 'a'), options.delayMs === undefined ? 1 : 0);
+    await nodes.clock.until(() => gapsOf(nodes, 'a') === 0);
+    await nodes.stopAll();
+  }
+});

@@ -13,12 +13,12 @@ export interface CatchUpOptions<S = never> {
   readonly checkMs?: OfState<S>;
   /**
    * The time without progress after which a lagging node needs a snapshot, in milliseconds.
-   * @defaultValue 10,000
+   * @defaultValue 10,000, or the time of four rounds if that is longer
    */
   readonly stalledMs?: OfState<S>;
   /**
    * The time to wait for an answer from a peer, in milliseconds.
-   * @defaultValue 1,000
+   * @defaultValue 1,000, or the time of two round trips if that is longer
    */
   readonly answerMs?: OfState<S>;
   /**
@@ -60,8 +60,8 @@ export interface CatchUpOptions<S = never> {
   readonly snapshotBytesMax?: number;
 }
 
-/** The options with every default filled in. */
-export type CheckedCatchUpOptions = Required<CatchUpOptions<never>>;
+/** The options with every default filled in. `given` names those that the user has set. */
+export type CheckedCatchUpOptions = Required<CatchUpOptions<never>> & { readonly given: readonly string[] };
 
 /** The names of the duration options. */
 export type TimeName = 'checkMs' | 'stalledMs' | 'answerMs' | 'retryMs' | 'retryMsMax' | 'snapshotEveryMs' | 'holdMs';
@@ -90,7 +90,7 @@ export function checkedCatchUpOptions(options: CatchUpOptions<never>): CheckedCa
   checkedInteger('catchUp.chunkBytes', all.chunkBytes, 1_024, 1_024 ** 2 * 16);
   checkedInteger('catchUp.chunksInFlightMax', all.chunksInFlightMax, 1, 1_024);
   checkedInteger('catchUp.snapshotBytesMax', all.snapshotBytesMax, 1, Number.MAX_SAFE_INTEGER);
-  return all;
+  return { ...all, given: given.map(([name]) => name) };
 }
 
 /** Throws an `InvalidError` if a snapshot is larger than `snapshotBytesMax`. */

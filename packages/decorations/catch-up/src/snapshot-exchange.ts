@@ -28,10 +28,12 @@ export class SnapshotExchange {
     this.#host = host;
     const time = (name: TimeName): (() => number) =>
       host.setting(name, options[name], defaults[name], (value) => checkedMs(`catchUp.${name}`, value));
+    const paced = (name: TimeName, ms: () => number): (() => number) =>
+      options.given.includes(name) ? time(name) : () => Math.max(defaults[name], ms());
     const times = {
       checkMs: time('checkMs'),
-      stalledMs: time('stalledMs'),
-      answerMs: time('answerMs'),
+      stalledMs: paced('stalledMs', () => host.pace.roundMs * 4),
+      answerMs: paced('answerMs', () => this.#fetcher.roundTripMs * 2),
       retryMs: time('retryMs'),
       retryMsMax: time('retryMsMax'),
       snapshotEveryMs: time('snapshotEveryMs'),
@@ -138,6 +140,7 @@ export class SnapshotExchange {
       return;
     }
     this.#knownPeers.add(sender);
+    if (message.type === 'have' || message.type === 'none') this.#fetcher.noteAnswer(sender.id, message.nonce);
     if (message.type === 'find') this.#provider.find(sender, message);
     else if (message.type === 'open') this.#provider.open(sender, message);
     else if (message.type === 'want') this.#provider.want(sender, message);

@@ -5,6 +5,7 @@ import {
   type NodeInfo,
   type RoundNum,
 } from '@paxakos/core/contracts';
+import { Estimate } from '@paxakos/core/plugin-kit';
 import type { CatchUpMessage, SnapshotName } from './catch-up-message.ts';
 import { checkSnapshotSize } from './catch-up-options.ts';
 import { IncomingSnapshot } from './incoming-snapshot.ts';
@@ -16,6 +17,8 @@ import { sameName } from './same-name.ts';
 const silencesMax = 4;
 /** After this many `pending` answers, the node asks another peer. */
 const pendingMax = 30;
+/** The answer to a search counts as a round trip for this many milliseconds. */
+const tripMsMax = 5_000;
 
 /** The progress of a snapshot transfer. */
 export interface CatchUpProgress {
@@ -63,10 +66,28 @@ export class SnapshotFetcher {
   /** The peers that served damaged snapshots. Their offers are used only if there are no others. */
   readonly #blamed = new Set<NodeId>();
   #nonce = 0;
+  /** The recent searches. `host.pace` is not enough: the only peer with a state may be the slowest one, or no member. */
+  #searches: readonly { readonly nonce: number; readonly at: number }[] = [];
+  readonly #trip = new Estimate();
 
   constructor(parts: SnapshotFetcherParts) {
     this.#parts = parts;
     this.#nonce = Math.floor(parts.host.random() * 0x40000000);
+  }
+
+  get roundTripMs(): number {
+    const { clock, pace } = this.#parts.host;
+    return Math.max(pace.roundTripMs, this.#trip.longestMs(clock.now()));
+  }
+
+  /** Measures the answer to a search, even if it has come too late. */
+  noteAnswer(peer: NodeId, nonce: number): void {
+    const { clock, pace } = this.#parts.host;
+    const now = clock.now();
+    const search = this.#searches.find((each) => each.nonce === nonce && now - each.at <= tripMsMax);
+    if (search === undefined) return;
+    this.#trip.note(now - search.at, now);
+    pace.noteRoundTrip(peer, now - search.at);
   }
 
   /** Forgets the incomplete snapshot, and the peers that have served damaged ones. */
@@ -107,6 +128,8 @@ export class SnapshotFetcher {
     const answered = new Set<NodeId>();
     const offers: Offer[] = [];
     mailbox.clear();
+    const at = host.clock.now();
+    this.#searches = [...this.#searches.filter((each) => at - each.at <= tripMsMax), { nonce, at }];
     send(asked, { type: 'find', nonce, atLeast });
     const waitMs = answerMs();
     let until = host.clock.now() + waitMs;

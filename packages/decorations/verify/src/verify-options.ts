@@ -17,7 +17,7 @@ export interface VerifyOptions<S = never, E extends AnyLogEntry = never> {
   readonly intervalMs?: OfState<S>;
   /**
    * The time to wait for other nodes' digests before asking again, in milliseconds. Can be a function of the state.
-   * @defaultValue 1,000
+   * @defaultValue 1,000, or the time of a round and a round trip if that is longer
    */
   readonly answerMs?: OfState<S>;
   /**

@@ -73,18 +73,21 @@ export function verify<S = never, E extends AnyLogEntry = never>(
     name: 'verify',
     needs: { catchUp: optional<Vetting>() as Need<Vetting> },
     inert: { lastConfirmed: undefined, refused: 0, mayServe: undefined, onCheck: () => () => {} },
-    install: (host) => install(host as unknown as Host, checked),
+    install: (host) => install(host as unknown as Host, checked, options.answerMs === undefined),
   });
 }
 
 type Host = DecorationHost & { readonly uses: { readonly catchUp: Vetting | undefined } };
 
-function install(host: Host, options: CheckedVerifyOptions): Verify {
-  const { clock, node, poll, random, uses } = host;
+function install(host: Host, options: CheckedVerifyOptions, followsPace: boolean): Verify {
+  const { clock, node, pace, poll, random, uses } = host;
   const of = (name: keyof typeof defaults): (() => number) =>
     host.setting(name, options[name], defaults[name], (value) => checkedNumber(name, value));
   const intervalMs = of('intervalMs');
-  const verifier = new Verifier(host, options, { everyRounds: of('everyRounds'), answerMs: of('answerMs') });
+  const answerMs = followsPace
+    ? (): number => Math.max(defaults.answerMs, pace.roundMs + pace.roundTripMs)
+    : of('answerMs');
+  const verifier = new Verifier(host, options, { everyRounds: of('everyRounds'), answerMs });
   const listeners = new Set<(check: Check) => void>();
   verifier.onCheck = (check) => {
     for (const listener of listeners) {

@@ -130,3 +130,32 @@ test('verify: a copy of a confirmed state counts at once', async (t) => {
   t.is(cluster.checks('b', 'diverged').length, 1);
   await cluster.stopAll();
 });
+
+for (const [ids, down] of [
+  ['abc', ''],
+  ['abc', 'b'],
+  ['abcde', 'be'],
+] as const)
+  test(`verify and catchUp: repair a node with round trips of 1.5 s, while ${down.length} of ${ids.length} are down`, async (t) => {
+    const { cluster, crash, eject } = await started(ids.split(''));
+    for (const id of down) crash(id);
+    cluster.network.setAll({ delayMs: 750 });
+    cluster.network.cut('a', 'd');
+    await eject('c');
+    await cluster.level('a', 'c');
+    t.is(cluster.state('c').sum, 5);
+    await cluster.stopAll();
+  });
+
+test('verify: the default answerMs follows a slow network, and a given one does not', async (t) => {
+  for (const verify of [{}, { answerMs: 1_000 }]) {
+    const cluster = await new TestCluster({ verify }).startAll();
+    cluster.network.setAll({ delayMs: 750 });
+    await cluster.appendTo('a', 4);
+    cluster.network.cut('a');
+    const askedAt = cluster.clock.now;
+    t.false(await cluster.clock.run(cluster.node('a').verify.confirms()));
+    t.is(cluster.clock.now - askedAt > 5_000, verify.answerMs === undefined);
+    await cluster.stopAll();
+  }
+});

@@ -1,0 +1,69 @@
+import type { Clock } from '@paxakos/core/contracts';
+import { Estimate } from '@paxakos/core/plugin-kit';
+import type { AppendRequest, QueryRequest } from '../wire/client-message.ts';
+
+/** Longer measurements, in milliseconds, come from an outage or a pause, and do not count. */
+const tripMsMax = 4_000;
+const callMsMax = 20_000;
+/** The number of checks whose answers are recognised. */
+const checksMax = 16;
+
+/** Measures how fast the cluster answers this client. The default time limits follow it, and safety never depends on it. */
+export class ClientPace {
+  readonly #clock: Clock;
+  readonly #trip = new Estimate();
+  readonly #calls = { append: new Estimate(), query: new Estimate() };
+  /** Earlier calls are not measured, so that one delay counts once, however many calls have shared it. */
+  readonly #measuredFrom = { append: Number.NEGATIVE_INFINITY, query: Number.NEGATIVE_INFINITY };
+  /** The times of the last checks, by the id that their answers repeat. */
+  readonly #checks = new Map<number, number>();
+  /** The time until the member answers a check, in milliseconds. It does not expire, because an idle client measures nothing. */
+  roundTripMs = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** The time of a call that needs a majority, in milliseconds. */
+  get callMs(): number {
+    const now = this.#clock.now();
+    const { append, query } = this.#calls;
+    return Math.max(append.typicalMs(now), query.typicalMs(now), this.roundTripMs * 2);
+  }
+
+  onCheck(id: number): void {
+    this.#checks.set(id, this.#clock.now());
+    if (this.#checks.size > checksMax) this.#checks.delete(Math.min(...this.#checks.keys()));
+  }
+
+  onCheckAnswer(id: number): void {
+    const sentAt = this.#checks.get(id);
+    if (sentAt !== undefined) this.noteRoundTrip(sentAt);
+    this.#checks.delete(id);
+  }
+
+  noteRoundTrip(sentAt: number): void {
+    const now = this.#clock.now();
+    if (now - sentAt > tripMsMax) return;
+    this.#trip.note(now - sentAt, now);
+    this.roundTripMs = this.#trip.typicalMs(now);
+  }
+
+  noteCall(body: AppendRequest | QueryRequest, startedAt: number): void {
+    const now = this.#clock.now();
+    const ms = now - startedAt;
+    // Fast calls end before their first check.
+    if (ms < this.roundTripMs) this.noteRoundTrip(startedAt);
+    const needsMajority = body.type === 'append' || body.isLinearizable;
+    if (!needsMajority || startedAt < this.#measuredFrom[body.type] || ms > callMsMax) return;
+    this.#measuredFrom[body.type] = now;
+    this.#calls[body.type].note(ms, now);
+  }
+
+  /** The open calls wait for the end of an outage, which says nothing about the pace. */
+  onOutage(): void {
+    const now = this.#clock.now();
+    this.#measuredFrom.append = now;
+    this.#measuredFrom.query = now;
+  }
+}
