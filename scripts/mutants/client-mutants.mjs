@@ -268,6 +268,22 @@ const ofAccess = [
     ['coordination', 'client-guard'],
   ),
   ...mutantsOf(
+    `${services}/client-guard.ts`,
+    [
+      [
+        'P14 the turns of a batch are bounded only with authorize',
+        'const calls = decodeBatch',
+        'if (!caller.isRestricted) return entry; const calls = decodeBatch',
+      ],
+    ],
+    ['client', 'unused-turns'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/delegation/src/delegatee.ts',
+    [['P14 the leader appends for a removed node', 'return !isChange &&', 'return !isChange ||']],
+    ['client', 'removed-member'],
+  ),
+  ...mutantsOf(
     `${member}/client-roll.ts`,
     [['P11 two late messages of a former process end a client', 'bursts.length >= proofsMin && ', '']],
     ['client', 'client-roll'],
@@ -280,8 +296,8 @@ const ofAttempts = [
   ...mutantsOf(
     `${member}/client-attempt.ts`,
     [
-      ['H55 a member retries the append of a client', 'context.isStalled ?', 'true ?'],
-      ['H55 a stalled append gets a second copy', 'context.isStalled ?', 'false ?'],
+      ['H55 a member retries the append of a client', 'context.isStalled || isOutage ?', 'true ?'],
+      ['H55 a stalled append gets a second copy', 'context.isStalled || isOutage ?', 'false ?'],
       ['H55 a member makes one attempt for an older client', '(isAttempt && {', '({'],
       ['H60 a member encodes the entry of a client again', 'content.isIn(entry)', 'false'],
       ['P14 the log holds an entry that was not allowed', 'content.isIn(entry)', 'true'],
