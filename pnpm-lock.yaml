@@ -68,7 +68,7 @@ importers:
         version: link:../packages/decorations/metrics
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../servers
+        version: link:../tests/servers
       '@paxakos/storage-fs':
         specifier: workspace:^
         version: link:../packages/storage-fs
@@ -112,19 +112,6 @@ importers:
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
-
-  browser:
-    dependencies:
-      playwright-core:
-        specifier: 1.66.1
-        version: 1.66.1
-    devDependencies:
-      '@types/node':
-        specifier: 20.19.43
-        version: 20.19.43
       typescript:
         specifier: 7.0.2
         version: 7.0.2
@@ -239,13 +226,13 @@ importers:
         version: link:../packages/decorations/releaser
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../servers
+        version: link:../tests/servers
       '@paxakos/simulator':
         specifier: workspace:^
         version: link:../packages/simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../packages/decorations/track-leadership
@@ -270,82 +257,6 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
-
-  integration:
-    dependencies:
-      '@paxakos/cli':
-        specifier: workspace:^
-        version: link:../packages/cli
-      '@paxakos/client':
-        specifier: workspace:^
-        version: link:../packages/client
-      '@paxakos/coordination':
-        specifier: workspace:^
-        version: link:../packages/coordination
-      '@paxakos/core':
-        specifier: workspace:^
-        version: link:../packages/core
-      '@paxakos/leaser':
-        specifier: workspace:^
-        version: link:../packages/decorations/leaser
-      '@paxakos/releaser':
-        specifier: workspace:^
-        version: link:../packages/decorations/releaser
-      '@paxakos/schedules':
-        specifier: workspace:^
-        version: link:../packages/schedules
-      '@paxakos/simulator':
-        specifier: workspace:^
-        version: link:../packages/simulator
-      paxakos:
-        specifier: workspace:^
-        version: link:../packages/paxakos
-    devDependencies:
-      '@ava/typescript':
-        specifier: 6.0.0
-        version: 6.0.0
-      '@paxakos/admin':
-        specifier: workspace:^
-        version: link:../packages/admin
-      '@paxakos/catch-up':
-        specifier: workspace:^
-        version: link:../packages/decorations/catch-up
-      '@paxakos/metrics':
-        specifier: workspace:^
-        version: link:../packages/decorations/metrics
-      '@paxakos/servers':
-        specifier: workspace:^
-        version: link:../servers
-      '@paxakos/storage-fs':
-        specifier: workspace:^
-        version: link:../packages/storage-fs
-      '@paxakos/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@paxakos/transport-nats':
-        specifier: workspace:^
-        version: link:../packages/transport-nats
-      '@paxakos/transport-redis':
-        specifier: workspace:^
-        version: link:../packages/transport-redis
-      '@paxakos/transport-tcp':
-        specifier: workspace:^
-        version: link:../packages/transport-tcp
-      '@paxakos/transport-zmq':
-        specifier: workspace:^
-        version: link:../packages/transport-zmq
-      '@types/node':
-        specifier: 20.19.43
-        version: 20.19.43
-      ava:
-        specifier: 7.0.0
-        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
 
   packages/admin:
     dependencies:
@@ -373,7 +284,7 @@ importers:
         version: 6.0.0
       '@paxakos/browser':
         specifier: workspace:^
-        version: link:../../browser
+        version: link:../../tests/browser
       '@paxakos/catch-up':
         specifier: workspace:^
         version: link:../decorations/catch-up
@@ -391,10 +302,10 @@ importers:
         version: link:../decorations/heartbeats
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../testing
+        version: link:../../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../decorations/track-leadership
@@ -477,10 +388,10 @@ importers:
         version: 6.0.0
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../testing
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -532,7 +443,7 @@ importers:
         version: link:../decorations/heartbeats
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../testing
+        version: link:../../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../decorations/track-leadership
@@ -587,7 +498,7 @@ importers:
         version: link:../decorations/delegation
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../testing
+        version: link:../../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../decorations/track-leadership
@@ -635,7 +546,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -659,7 +570,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -699,7 +610,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../track-leadership
@@ -729,7 +640,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -753,7 +664,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -787,7 +698,7 @@ importers:
         version: link:../master-leases
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../track-leadership
@@ -815,7 +726,7 @@ importers:
         version: link:../../core
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -849,7 +760,7 @@ importers:
         version: link:../heartbeats
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -889,7 +800,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -935,7 +846,7 @@ importers:
         version: link:../../schedules
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@paxakos/track-leadership':
         specifier: workspace:^
         version: link:../track-leadership
@@ -965,7 +876,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -990,7 +901,7 @@ importers:
         version: link:../../core
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1032,7 +943,7 @@ importers:
         version: link:../../schedules
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1056,7 +967,7 @@ importers:
         version: link:../../simulator
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1087,7 +998,7 @@ importers:
         version: link:../../core
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../../testing
+        version: link:../../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1246,10 +1157,10 @@ importers:
         version: link:../decorations/metrics
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../testing
+        version: link:../../tests/testing
       '@paxakos/tracing':
         specifier: workspace:^
         version: link:../decorations/tracing
@@ -1285,7 +1196,7 @@ importers:
         version: link:../core
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../../testing
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1418,7 +1329,7 @@ importers:
         version: link:../core
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1455,7 +1366,7 @@ importers:
         version: link:../core
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1486,7 +1397,7 @@ importers:
         version: link:../core
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1523,7 +1434,7 @@ importers:
         version: link:../core
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../../servers
+        version: link:../../tests/servers
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1605,7 +1516,7 @@ importers:
         version: 6.0.0
       '@paxakos/browser':
         specifier: workspace:^
-        version: link:../browser
+        version: link:../tests/browser
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1641,10 +1552,10 @@ importers:
         version: link:../packages/decorations/releaser
       '@paxakos/servers':
         specifier: workspace:^
-        version: link:../servers
+        version: link:../tests/servers
       '@paxakos/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../tests/testing
       '@paxakos/transport-nats':
         specifier: workspace:^
         version: link:../packages/transport-nats
@@ -1685,19 +1596,6 @@ importers:
         specifier: npm:typescript@5.4.5
         version: typescript@5.4.5
 
-  servers:
-    dependencies:
-      selfsigned:
-        specifier: 5.5.0
-        version: 5.5.0
-    devDependencies:
-      '@types/node':
-        specifier: 20.19.43
-        version: 20.19.43
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
-
   site:
     devDependencies:
       '@mermaid-js/tiny':
@@ -1705,7 +1603,7 @@ importers:
         version: 12.4.0
       '@paxakos/browser':
         specifier: workspace:^
-        version: link:../browser
+        version: link:../tests/browser
       '@paxakos/scripts':
         specifier: workspace:^
         version: link:../scripts
@@ -1734,11 +1632,113 @@ importers:
         specifier: 3.5.48
         version: 3.5.48(typescript@6.0.3)
 
-  testing:
+  tests/browser:
+    dependencies:
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
+    devDependencies:
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  tests/integration:
+    dependencies:
+      '@paxakos/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@paxakos/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+      '@paxakos/coordination':
+        specifier: workspace:^
+        version: link:../../packages/coordination
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@paxakos/leaser':
+        specifier: workspace:^
+        version: link:../../packages/decorations/leaser
+      '@paxakos/releaser':
+        specifier: workspace:^
+        version: link:../../packages/decorations/releaser
+      '@paxakos/schedules':
+        specifier: workspace:^
+        version: link:../../packages/schedules
+      '@paxakos/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
+      paxakos:
+        specifier: workspace:^
+        version: link:../../packages/paxakos
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/admin':
+        specifier: workspace:^
+        version: link:../../packages/admin
+      '@paxakos/catch-up':
+        specifier: workspace:^
+        version: link:../../packages/decorations/catch-up
+      '@paxakos/metrics':
+        specifier: workspace:^
+        version: link:../../packages/decorations/metrics
+      '@paxakos/servers':
+        specifier: workspace:^
+        version: link:../servers
+      '@paxakos/storage-fs':
+        specifier: workspace:^
+        version: link:../../packages/storage-fs
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../testing
+      '@paxakos/transport-nats':
+        specifier: workspace:^
+        version: link:../../packages/transport-nats
+      '@paxakos/transport-redis':
+        specifier: workspace:^
+        version: link:../../packages/transport-redis
+      '@paxakos/transport-tcp':
+        specifier: workspace:^
+        version: link:../../packages/transport-tcp
+      '@paxakos/transport-zmq':
+        specifier: workspace:^
+        version: link:../../packages/transport-zmq
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  tests/servers:
+    dependencies:
+      selfsigned:
+        specifier: 5.5.0
+        version: 5.5.0
+    devDependencies:
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  tests/testing:
     dependencies:
       '@paxakos/core':
         specifier: workspace:^
-        version: link:../packages/core
+        version: link:../../packages/core
     devDependencies:
       '@types/node':
         specifier: 20.19.43

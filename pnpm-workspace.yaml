@@ -2,14 +2,11 @@ packages:
   - packages/*
   - packages/decorations/*
   - examples
-  - integration
   - scripts
   - bench
-  - browser
   - playground
-  - servers
   - site
-  - testing
+  - tests/*
 # The pinned pnpm is brought in by scripts/dev.mjs; pnpm itself must not try to switch versions.
 pmOnFail: ignore
 # Their binaries are inside their packages: no dependency runs a build script.

@@ -122,21 +122,10 @@ export async function ensurePnpm() {
 
 /** Returns the paths of all `package.json` files of a workspace, in a fixed order. */
 export function manifests(workspace = root) {
-  const folders = ['packages', 'packages/decorations'].flatMap((parent) =>
+  const folders = ['packages', 'packages/decorations', 'tests'].flatMap((parent) =>
     existsSync(join(workspace, parent)) ? readdirSync(join(workspace, parent)).map((name) => `${parent}/${name}`) : [],
   );
-  const top = [
-    '.',
-    'bench',
-    'browser',
-    'examples',
-    'integration',
-    'playground',
-    'scripts',
-    'servers',
-    'site',
-    'testing',
-  ];
+  const top = ['.', 'bench', 'examples', 'playground', 'scripts', 'site'];
   const all = [...top, ...folders].map((folder) => join(workspace, folder, 'package.json'));
   return all.filter((path) => existsSync(path)).toSorted((a, b) => (a < b ? -1 : 1));
 }

@@ -66,7 +66,9 @@ async function test(task, args) {
 }
 
 function folderOf(name) {
-  const folder = ['', 'packages', 'packages/decorations'].map((at) => join(root, at, name ?? '?')).find(existsSync);
+  const folder = ['', 'packages', 'packages/decorations', 'tests']
+    .map((at) => join(root, at, name ?? '?'))
+    .find((path) => existsSync(join(path, 'package.json')));
   if (folder === undefined)
     throw new Error('usage: npm run unit|watch -- <package folder> [test/some.test.ts ...] [AVA options]');
   return folder;
@@ -177,9 +179,9 @@ const commands = {
   start: (args) => foreground('@paxakos/cli', 'packages/cli/bin/paxakos.js', ['demo', ...args]),
   bench: (args) => foreground('@paxakos/bench', 'bench/dist/main.js', args),
   example: (args) => foreground('@paxakos/examples', 'examples/dist/launch/main.js', args),
-  simulate: (args) => foreground('@paxakos/integration', 'integration/dist/main.js', args),
-  soak: (args) => foreground('@paxakos/integration', 'integration/dist/main.js', ['soak', ...args]),
-  drill: (args) => foreground('@paxakos/integration', 'integration/dist/main.js', ['drill', ...args]),
+  simulate: (args) => foreground('@paxakos/integration', 'tests/integration/dist/main.js', args),
+  soak: (args) => foreground('@paxakos/integration', 'tests/integration/dist/main.js', ['soak', ...args]),
+  drill: (args) => foreground('@paxakos/integration', 'tests/integration/dist/main.js', ['drill', ...args]),
   explore: (args) => foreground('@paxakos/explorer', 'packages/explorer/bin/explore.js', args),
   fuzz: (args) => foreground('@paxakos/simulator', 'packages/simulator/bin/fuzz.js', args),
   mutants: (args) => foreground('@paxakos/explorer', 'scripts/mutants/main.mjs', args),

@@ -57,10 +57,15 @@ export class MutantSandbox {
     for (const name of ['package.json', 'tsconfig.base.json', 'tsconfig.test.base.json', 'ava.base.js'])
       cpSync(join(root, name), join(this.#folder, name));
     symlinkSync(join(root, 'node_modules'), join(this.#folder, 'node_modules'));
-    symlinkSync(join(root, 'browser'), join(this.#folder, 'browser'));
+    mkdirSync(join(this.#folder, 'tests'));
+    symlinkSync(join(root, 'tests/browser'), join(this.#folder, 'tests/browser'));
     mkdirSync(join(this.#folder, 'packages'));
     const filter = (path) => !scratch.has(basename(path));
-    cpSync(join(root, 'testing'), join(this.#folder, 'testing'), { recursive: true, verbatimSymlinks: true, filter });
+    cpSync(join(root, 'tests/testing'), join(this.#folder, 'tests/testing'), {
+      recursive: true,
+      verbatimSymlinks: true,
+      filter,
+    });
     for (const name of packages) {
       cpSync(join(root, 'packages', name), this.path(name), { recursive: true, verbatimSymlinks: true, filter });
     }

@@ -1,4 +1,4 @@
-// `npm run record -- COMMIT` writes the record of a released commit into the folder `releases`. It never changes an existing record.
+// `npm run record -- COMMIT` writes the record of a released commit into the folder `tests/releases`. It never changes an existing record.
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   copyFileSync,

@@ -1,10 +1,10 @@
-// Reads the records of the released commits in the folder `releases`. docs/compatibility.md describes their files.
+// Reads the records of the released commits in the folder `tests/releases`. docs/compatibility.md describes their files.
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { extract } from 'tar';
 import { publicPackagesOf, root } from '../bootstrap.mjs';
 
-export const releasesFolder = join(root, 'releases');
+export const releasesFolder = join(root, 'tests/releases');
 
 /** Returns `{ name, folder, path }` for each release whose record has this file or folder. Throws if there is none. */
 export function releasesWith(part) {

@@ -1,5 +1,5 @@
 // Goal: the working tree keeps the API and the formats of each release. Method: compare its declarations and its golden files with the
-// records in `releases`. Small pairs of declarations show that the comparison refuses breaks, and accepts additions.
+// records in `tests/releases`. Small pairs of declarations show that the comparison refuses breaks, and accepts additions.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -13,7 +13,7 @@ export function repositoryPaths(root) {
 }
 
 /** The programs of a release must stay unchanged, whatever the rules of today say. */
-const isReleased = (path) => /^releases\/[^/]+\/(programs\/|data-program\.mjs$)/.test(path);
+const isReleased = (path) => /^tests\/releases\/[^/]+\/(programs\/|data-program\.mjs$)/.test(path);
 
 /** Returns the files below `root` as a map from path to text. The text of a binary file is empty. */
 export function repositoryFiles(root) {

@@ -313,13 +313,13 @@ export const importRules = [
   }),
   importRule({
     title: 'only integration imports the command line',
-    where: (path) => isScript(path) && !['packages/cli', 'integration'].includes(packageOf(path)),
+    where: (path) => isScript(path) && !['packages/cli', 'tests/integration'].includes(packageOf(path)),
     refuses: ({ specifier }) => /^@paxakos\/cli(\/|$)/.test(specifier),
     bad: [
       ['packages/simulator/test/a.test.ts', "import { a } from '@paxakos/cli';"],
       ['bench/src/a.ts', "import type { a } from '@paxakos/cli';"],
     ],
-    good: [['integration/src/a.ts', "import { a } from '@paxakos/cli';"]],
+    good: [['tests/integration/src/a.ts', "import { a } from '@paxakos/cli';"]],
   }),
   importRule({
     title: 'a package imports another one by its name, never by a path',

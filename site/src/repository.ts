@@ -23,7 +23,8 @@ export interface Repository {
 }
 
 /** The reports in `docs/api` serve reviews; the site has typedoc's pages instead. */
-const isPage = (path: string): boolean => path.endsWith('.md') && !/^(\.|docs\/api\/|releases\/)|CHANGELOG/.test(path);
+const isPage = (path: string): boolean =>
+  path.endsWith('.md') && !/^(\.|docs\/api\/|tests\/releases\/)|CHANGELOG/.test(path);
 
 function packagesOf(): PublicPackage[] {
   return publicPackagesOf(root).map(({ folder, manifest: { exports = {}, name } }) => {

@@ -1,4 +1,4 @@
-// Goal: the programs of each release still compile and run, and its data still opens (H41). Method: copy the fixtures in `releases` next to
+// Goal: the programs of each release still compile and run, and its data still opens (H41). Method: copy the fixtures in `tests/releases` next to
 // the tarballs of the working tree, and run them there. docs/compatibility.md describes the fixtures.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,5 @@
 // Goal: the dashboard, the alert rules and the README name only metrics and labels that exist. Method: compare them with the scrape of a
-// node that has all features and a problem. `integration/test/faults/prometheus.test.ts` gives the same files to a real Prometheus.
+// node that has all features and a problem. `tests/integration/test/faults/prometheus.test.ts` gives the same files to a real Prometheus.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
 import { families } from '../src/families.ts';

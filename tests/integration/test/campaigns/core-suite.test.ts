@@ -10,7 +10,7 @@ import test from 'ava';
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const own = at('../../..'); // this package, seen from build/test/campaigns
-const core = join(own, '../packages/core');
+const core = join(own, '../../packages/core');
 const suite = join(own, 'build/core-suite');
 
 /** The tests that cannot pass with decorations, with the reasons. All others must pass. */

@@ -1,1 +1,0 @@
-export { campaigns as default } from '../ava.base.js';

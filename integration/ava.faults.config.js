@@ -1,1 +1,0 @@
-export { faults as default } from '../ava.base.js';
