@@ -79,7 +79,7 @@ const ambiguous: readonly (readonly [...Row, message: RegExp, buses: RegExp])[] 
   [
     'a list that lacks a member',
     ({ transport }) => ({ transport: transport.replace('a@', 'A@') }),
-    /node is "a": add this node, .* lists "A", "b"/,
+    /node is "a": ids are case-sensitive, so write "a" for "A"/,
     /a@/,
   ],
   [

@@ -117,6 +117,13 @@ export function readPeerAddress(address: unknown, rules: PeerAddressRules): Peer
 
 /** Returns the error for a node that the list of an address lacks. */
 export function unlistedNode(id: NodeId, nodes: ReadonlyMap<NodeId, string>): InvalidError {
+  const alike = [...nodes.keys()].find((each) => each.toLowerCase() === id.toLowerCase());
+  if (alike !== undefined)
+    return invalid(
+      'address: node',
+      id,
+      `ids are case-sensitive, so write ${showText(id)} for ${showText(alike)} in the bus address`,
+    );
   // An id with a colon may be a login that was meant for another bus.
   const listed = [...nodes.keys()].slice(0, 16).map((each) => showText(each.replace(/:.*/s, ':…')));
   const remedy = `add this node, as id@host:port, or give it an address; the bus address lists ${listed.join(', ')}`;

@@ -75,7 +75,7 @@ function endpointOf({ host = '127.0.0.1', port = 6379 }: RedisOptions): Endpoint
   return { host, port };
 }
 
-function textOf(options: RedisOptions): string {
+export function textOf(options: RedisOptions): string {
   const { host, port } = endpointOf(options);
   return hostText(host, port);
 }

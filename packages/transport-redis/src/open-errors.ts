@@ -48,8 +48,10 @@ const permanentErrors: readonly Explanation[] = [
   ],
   [
     /ERR_TLS_CERT_ALTNAME/,
-    ({ server }) =>
-      `${server} has a certificate for another name: use a name that the certificate contains, or issue one for this name or IP address`,
+    ({ server, isSharded }) =>
+      isSharded
+        ? `${server} has a certificate for another name: set tls.servername (in an address: ?servername=) to a name that the certificates of all servers contain`
+        : `${server} has a certificate for another name: use a name that the certificate contains, or issue one for this name or IP address`,
   ],
   [
     /^ERR_SSL_\w*(UNRECOGNIZED_NAME|HANDSHAKE_FAILURE|CERTIFICATE_REQUIRED|UNKNOWN_CA|BAD_CERTIFICATE)|^ERR_SSL_SSL\/TLS_ALERT/,

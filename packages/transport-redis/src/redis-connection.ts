@@ -1,5 +1,6 @@
 import { TransportError } from '@paxakos/core/contracts';
 import { Redis, type RedisOptions } from 'ioredis';
+import type { Endpoint } from './address.ts';
 import { AttemptSettings } from './attempt-settings.ts';
 import { demandsLogin } from './check-server.ts';
 import type { ConnectionTarget } from './connection-target.ts';
@@ -17,7 +18,8 @@ export interface ConnectionCallbacks {
   graceSeconds?(): number;
   /** Called when the connection becomes usable or unusable. */
   onChange(): void;
-  onError(error: unknown): void;
+  /** In a cluster, `server` is the one with which the error has occurred. */
+  onError(error: unknown, server?: Endpoint): void;
 }
 
 const probeMs = 1_000;
@@ -40,6 +42,7 @@ export class RedisConnection {
   readonly #probeTimer: NodeJS.Timeout;
   /** The last error of the current connection or attempt. */
   #failure: string | undefined;
+  #server: Endpoint | undefined;
   #wasReady = false;
   /** The number of losses and failed attempts since the connection was last usable. */
   #losses = 0;
@@ -86,7 +89,8 @@ export class RedisConnection {
     this.#credentials().then((credentials) => {
       if (!isCurrent()) return;
       clearTimeout(timer);
-      Object.assign(redis.options, this.#selector?.current);
+      this.#server = this.#selector?.current;
+      Object.assign(redis.options, this.#server);
       this.#settings.apply(credentials);
       redis.connect().catch(() => {}); // an 'error' event reports the failure
     }, fail);
@@ -148,7 +152,7 @@ export class RedisConnection {
     this.#failure = error instanceof Error && error.message !== '' ? redactArguments(error.message) : undefined;
     if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
     // An open connection can fail for other reasons than its settings.
-    if (this.#wasReady || !this.#settings.learn(error)) this.#callbacks.onError(error);
+    if (this.#wasReady || !this.#settings.learn(error)) this.#callbacks.onError(error, this.#server);
     this.followRedirect(error);
   }
 
@@ -183,7 +187,7 @@ export class RedisConnection {
   #onLost(): void {
     if (this.#failure === undefined && !this.#wasReady) {
       const error = new Error('the server closed the connection immediately');
-      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }));
+      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server);
     }
     const detail = this.#failure === undefined ? '' : `: ${this.#failure}`;
     this.#down(`no connection to the Redis server${detail}`);

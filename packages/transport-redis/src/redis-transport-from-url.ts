@@ -1,16 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { showText } from '@paxakos/settings';
+import { serverNameOf, showPath } from '@paxakos/settings';
 import { readAddress } from './address.ts';
 import { OverRedis, type RedisTransport } from './redis-transport.ts';
 import { type RedisTransportOptions, resolveOptions } from './redis-transport-options.ts';
 
 const tlsNames = ['ca', 'cert', 'key'];
-const names = ['prefix', 'protocol', ...tlsNames, 'passwordFile'];
+const names = ['prefix', 'protocol', ...tlsNames, 'passwordFile', 'servername'];
 
 /**
  * Creates a transport from an address. The address has the form of the `url` option. After `?`, it can contain `prefix=…`,
- * `protocol=2|3` and `passwordFile=/path`. With TLS, it can also name PEM files: `ca=/path`, `cert=/path` and `key=/path`. The transport
+ * `protocol=2|3` and `passwordFile=/path`. With TLS, it can also name PEM files: `ca=/path`, `cert=/path` and `key=/path`.
+ * `servername=…` is the name that each certificate must contain instead of its host. The transport
  * reads all files again before each connection attempt.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed. The message contains no credentials.
@@ -25,11 +26,17 @@ export function redisTransportFromUrl(url: string | URL): RedisTransport;
 export function redisTransportFromUrl(url: string | URL): RedisTransport {
   const address = readAddress('address', url, names);
   const { isTls, parameters } = address;
-  const { prefix, protocol, passwordFile } = parameters;
+  const { prefix, protocol, passwordFile, servername } = parameters;
   if (protocol !== undefined && protocol !== '2' && protocol !== '3') {
     throw new InvalidError('address: ?protocol', protocol, 'write 2 or 3');
   }
-  const tls: Record<string, string> = {};
+  if (servername !== undefined && (!isTls || !/^[\w.-]+$/.test(servername) || serverNameOf(servername) === undefined))
+    throw new InvalidError(
+      'address: ?servername',
+      servername,
+      'write a DNS name, and use rediss:// or rediss+cluster://',
+    );
+  const tls: Record<string, string> = servername === undefined ? {} : { servername };
   for (const name of tlsNames) {
     const file = parameters[name];
     if (file === undefined) continue;
@@ -55,7 +62,7 @@ function checkedFile(name: string, file: string): string {
       `address: ?${name}`,
       file,
       'write the path of a readable file',
-      `is ${showText(file)}, which cannot be read (${code})`,
+      `is ${showPath(file)}, which cannot be read (${code})`,
     );
   }
 }

@@ -7,8 +7,9 @@ import {
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
+import type { Endpoint } from './address.ts';
 import { Channels } from './channels.ts';
-import { type ConnectionTarget, connectionTargetOf } from './connection-target.ts';
+import { type ConnectionTarget, connectionTargetOf, textOf } from './connection-target.ts';
 import { EchoCheck, echoMessage } from './echo-check.ts';
 import { FlowControl } from './flow-control.ts';
 import { OpenAttempt } from './open-attempt.ts';
@@ -123,7 +124,11 @@ export class OverRedis implements RedisTransport {
         attempt.check();
         this.#onChange();
       },
-      onError: (error: unknown) => {
+      onError: (error: unknown, at?: Endpoint) => {
+        // A redirect is no fault. It must not hide the error of the server that it names.
+        if (error instanceof Error && error.message.startsWith('MOVED ') && context.server !== server) return;
+        if (at !== undefined)
+          context.server = `${textOf(at)}${selector?.isFollowed(at) ? ', to which the cluster redirects,' : ''}`;
         attempt.fail(error);
         const refusal = this.#isUp === false ? permanentOpenError(error, context) : undefined;
         if (refusal !== undefined) this.#trouble.disconnected(undefined, refusal.message, { isRefusal: true });

@@ -34,6 +34,11 @@ export class ServerSelector {
     return true;
   }
 
+  /** True if a redirect has named this server, and the options have not. */
+  isFollowed(server: Endpoint): boolean {
+    return !this.#known.slice(0, this.#given).some((one) => isSame(one, server));
+  }
+
   /** Selects the next known server. Called after a connection attempt has failed. */
   next(): void {
     const index = this.#known.findIndex((one) => isSame(one, this.current));

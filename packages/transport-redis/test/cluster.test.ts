@@ -1,9 +1,11 @@
 // Goal: over a Redis Cluster, frames go through the server that has the channels, even after the channels have moved to another
 // server. Method: a real cluster, in which slots are moved.
+import { rm } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { freePort, type RedisServer, redisCluster, TcpProxy } from '@paxakos/servers';
+import { certificates, freePort, type RedisServer, redisCluster, redisServer, TcpProxy } from '@paxakos/servers';
 import test from 'ava';
 import { Cluster, Redis } from 'ioredis';
+import { transportFromUrl } from '../src/index.ts';
 import { livenessMs, openNode, reach, until } from './open-node.ts';
 
 let servers: readonly RedisServer[] = [];
@@ -117,4 +119,35 @@ test.serial("client: a Cluster client's natMap also applies to the transport's c
   await reach(t, b, a);
   for (const proxy of proxies) proxy.cut();
   await until(t, 'the loss is reported', () => a.troubles.some(({ type }) => type === 'disconnected'));
+});
+
+test('Redis Cluster: a redirect to an address that the certificate lacks names that server, and servername helps', async (t) => {
+  const tls = await certificates('localhost');
+  t.teardown(() => rm(tls.folder, { recursive: true }));
+  const start = async () => {
+    const bus = `${await freePort()}`;
+    const server = await redisServer({
+      tls,
+      args: ['--cluster-enabled', 'yes', '--tls-cluster', 'yes', '--cluster-port', bus],
+    });
+    const admin = new Redis(server.port, '127.0.0.1', { tls: { ca: tls.certificate, servername: 'localhost' } });
+    t.teardown(() => server[Symbol.asyncDispose]());
+    t.teardown(() => admin.disconnect());
+    return { admin, bus, port: server.port };
+  };
+  const [first, owner] = [await start(), await start()];
+  await owner.admin.call('cluster', 'addslotsrange', 0, 16_383);
+  await first.admin.call('cluster', 'meet', '127.0.0.1', owner.port, owner.bus);
+  for (const { admin } of [first, owner]) while (!(await admin.cluster('INFO')).includes('state:ok')) await delay(50);
+  const open = async (more: string): Promise<void> => {
+    await using transport = transportFromUrl(
+      `rediss+cluster://localhost:${first.port}?ca=${tls.certificateFile}${more}`,
+    );
+    await transport.open({ id: 'a' }, () => {}, 'main');
+  };
+  await t.throwsAsync(open(''), {
+    message: new RegExp(`at 127.0.0.1:${owner.port}, to which .* redirects.*servername`),
+  });
+  await open('&servername=localhost');
+  await t.throwsAsync(open('&servername=other.test'), { message: /certificate for another name/ });
 });

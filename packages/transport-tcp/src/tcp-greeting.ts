@@ -139,6 +139,8 @@ export class TcpGreeting {
 function reasonOf(code: RefusalCode, { cluster, from, to, version }: Hello, own: string): string {
   const instead = own === '' ? 'another one' : showText(own);
   if (code === 2) return explained(code, `${showText(from)} has ${showText(cluster)}, and the listener has ${instead}`);
+  if (code === 3 && own.toLowerCase() === to.toLowerCase())
+    return `${showText(from)} expects ${showText(to)} there, but ids are case-sensitive: write ${instead}`;
   if (code === 3) return explained(code, `${showText(from)} expects ${showText(to)} there, but finds ${instead}`);
   if (code === 5)
     return explained(code, `the caller writes version ${version}, and the listener reads up to version ${Number(own)}`);

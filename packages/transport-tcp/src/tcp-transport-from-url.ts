@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { InvalidError } from '@paxakos/core/contracts';
-import { type PeerAddress, type PeerAddressRules, readPeerAddress } from '@paxakos/settings';
+import { type PeerAddress, type PeerAddressRules, readPeerAddress, showPath, showText } from '@paxakos/settings';
 import { parseEndpoint, socketPathBytesMax } from './parse-endpoint.ts';
 import { listedTcpTransport, type TcpTransport, tcpTransport } from './tcp-transport.ts';
 import type { TcpTransportOptions } from './tcp-transport-options.ts';
@@ -76,7 +76,7 @@ function readKey(path: string): string {
   try {
     return readFileSync(path, 'utf8').trim();
   } catch (error) {
-    const problem = `cannot be read (${(error as NodeJS.ErrnoException).code})`;
+    const problem = `is ${showPath(path)}, which cannot be read (${(error as NodeJS.ErrnoException).code})${path.startsWith('/') ? '' : ` in ${showText(process.cwd())}`}`;
     throw new InvalidError('address: keyFile', undefined, 'pass the path of a file that contains the key', problem);
   }
 }

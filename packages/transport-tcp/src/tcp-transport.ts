@@ -125,7 +125,7 @@ class Tcp implements TcpTransport {
       );
     await context.credentials?.refresh().catch((cause: unknown) => {
       throw new TransportError(
-        `the certificates cannot be used (${escapeText(String(cause))}): check tls.ca, tls.cert and tls.key`,
+        `the certificates cannot be used (${escapeText(String(cause))}): check tls.ca, tls.cert and tls.key (in an address: tlsCa, tlsCert and tlsKey)`,
         { cause },
       );
     });

@@ -15,6 +15,7 @@ import { jsonOf } from '../terminal/output.ts';
 import { guardStandardStreams } from '../terminal/standard-streams.ts';
 import { hasSwitch } from './options.ts';
 import { addSimulateCommand } from './simulate-command.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 const seeHelp = 'see paxakos --help';
 
@@ -93,8 +94,7 @@ function createProgram(): Command {
 }
 
 function refuse({ cause, code, exitCode, isPrinted, message }: CommandError, isJson: boolean): void {
-  // A misplaced argument may be an address with a password, or an option with a token.
-  const shown = message.replace(/(?<=:\/\/).*@/s, '***@').replace(/(?<=--token=)\S+(?=: see )/, '***');
+  const shown = withoutSecrets(message);
   console.error(`paxakos: ${escapeText(shown, 4_000)}`);
   if (code === 'INTERNAL' && cause instanceof Error) console.error(cause.stack?.match(/^ +at .*/gm)?.join('\n'));
   if (isJson && !isPrinted) console.log(jsonOf({ error: { code, message: shown, exitCode } }));

@@ -1,10 +1,9 @@
 // Settings that come from an option, or else from the environment.
 import { readFileSync } from 'node:fs';
 import type { Member } from '@paxakos/core';
-import { cleanSetting, showText } from '@paxakos/settings';
+import { cleanSetting, showPath, showText } from '@paxakos/settings';
 import { UsageError } from '../command-error.ts';
 import { durationMsOf } from '../duration.ts';
-import { reasonOf } from '../reason-of.ts';
 
 const dayMs = 86_400_000;
 
@@ -46,7 +45,10 @@ export function contentOf({ name, text }: Setting): string {
   try {
     return readFileSync(text, 'utf8');
   } catch (cause) {
-    throw new UsageError(`${name} cannot be read (${reasonOf(cause)}): name a readable file`, { cause });
+    throw new UsageError(
+      `${name} cannot be read (${(cause as NodeJS.ErrnoException).code} for ${showPath(text)}): name a readable file`,
+      { cause },
+    );
   }
 }
 

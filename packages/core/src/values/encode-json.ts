@@ -80,7 +80,7 @@ export function escaped(value: unknown, path: Path): unknown {
       throw refused(value, path, 'JSON has no such number; use null or a string');
     case 'object':
       if (value === null) return value;
-      if (path.length >= depthMax) throw refused(value, path, `it is nested deeper than ${depthMax} levels`);
+      if (path.length >= depthMax) throw tooDeep(value, path);
       if (Array.isArray(value)) return escapedArray(value, path);
       // Most objects are literals, which need none of the slower checks below.
       if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path);
@@ -96,6 +96,16 @@ export function escaped(value: unknown, path: Path): unknown {
     default:
       throw refused(value, path, 'only data can be encoded');
   }
+}
+
+/** Looks for a cycle only now, so that other values pay nothing. In a cycle, the last steps of the path lead back to the value. */
+function tooDeep(value: object, path: Path): InvalidError {
+  const problem = `nested deeper than ${depthMax} levels`;
+  const follow = (from: unknown, step: string | number): unknown => (Object(from) as Record<string, unknown>)[step];
+  const steps = path.findIndex((_, at) => path.slice(-at - 1).reduce(follow, value) === value) + 1;
+  if (steps === 0) return refused(value, [...path.slice(0, 16), '…'], `it is ${problem}`);
+  const end = path.findLastIndex((step, at) => step !== path[at - steps]) + 1;
+  return refused(value, path.slice(0, end), 'remove this reference, or use an id', `is circular, and so ${problem}`);
 }
 
 function escapedArray(array: readonly unknown[], path: Path): unknown {
@@ -196,7 +206,12 @@ export function frozenMap<M extends StateMap<unknown> | BytesMap>(map: M, path: 
   return map;
 }
 
-export function refused(value: unknown, path: readonly (string | number)[], remedy: string): InvalidError {
+export function refused(
+  value: unknown,
+  path: readonly (string | number)[],
+  remedy: string,
+  problem?: string,
+): InvalidError {
   const place = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
-  return new InvalidError(`value${place}`, value, remedy);
+  return new InvalidError(`value${place}`, value, remedy, problem);
 }

@@ -159,7 +159,7 @@ export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions): rea
     throw new InvalidError(
       'takeLease.value',
       value,
-      'pass plain data that is nested at most 32 levels deep and serialises to at most 1,024 characters of JSON',
+      'pass plain data that is not circular, is nested at most 32 levels deep and serialises to at most 1,024 characters of JSON',
     );
   if (onPlace !== undefined && typeof onPlace !== 'function')
     throw new InvalidError('takeLease.onPlace', onPlace, 'pass a function');

@@ -15,6 +15,12 @@ export function logEvents({ node, onEvent }: DecorationHost, log: ProblemLog, ha
   });
   onEvent('install', ({ round }) => log.limited('info', `installed a snapshot of round ${round}`, { code: 'install' }));
   onEvent('eject', ({ entryType, reason, round }) => {
+    if (entryType === undefined && round === 0 && isPaxakosError(reason, 'PAXAKOS_DISORIENTED')) {
+      const remedy = hasCatchUp ? fetchRemedy : 'Install a snapshot of another member';
+      const line = `the cluster began with a backup, which this node lacks. ${remedy}`;
+      log.limited(hasCatchUp ? 'info' : 'warn', line, { code: 'eject' });
+      return;
+    }
     const line =
       entryType === undefined
         ? `this node has discarded its state after round ${round}: ${textOf(reason)}. ${hasCatchUp ? fetchRemedy : 'Install a snapshot of another member'}`

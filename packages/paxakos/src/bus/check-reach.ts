@@ -1,6 +1,6 @@
 // A process that cannot reach the others would start, stay silent and commit nothing. These checks turn that into an error.
-import { InvalidError, type NodeInfo, type PaxakosNode, type Transport } from '@paxakos/core';
-import { cleanSetting, showText } from '@paxakos/settings';
+import type { NodeInfo, PaxakosNode, Transport } from '@paxakos/core';
+import { cleanSetting } from '@paxakos/settings';
 import type { TcpTransport } from '@paxakos/transport-tcp';
 import { addressPartsOf } from './connect-transport.ts';
 
@@ -13,10 +13,7 @@ export function checkFounders(
 ): void {
   const { scheme, rest } = addressPartsOf(address);
   // The TCP transport takes a process without an address for a client.
-  if (scheme === 'tcp' && (bus as TcpTransport).address === undefined) {
-    const remedy = 'add this node, as id@host:port, or set its address option';
-    throw new InvalidError('address: node', node.id, remedy, `is ${showText(node.id)}`);
-  }
+  if (scheme === 'tcp' && (bus as TcpTransport).address === undefined) bus.checkedAddress?.({ id: node.id });
   // Once the cluster is founded, it can do without a member.
   const awaited = infosOf(members).filter(({ id }) => node.waitingFor.includes(id));
   const lacking = awaited.filter((founder) => problemOf(bus, founder) !== undefined);

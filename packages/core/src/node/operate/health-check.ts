@@ -51,7 +51,7 @@ const remedies: Readonly<Record<HealthProblemCode, string>> = {
   disoriented:
     'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
   outdated: 'until then, the node votes but applies nothing',
-  notMember: 'call members.add on a member, or correct the id and members options',
+  notMember: 'call members.add on a member, because the members option only founds a cluster',
   slowStorage: 'append more slowly, or use a faster disk',
   noStorage: 'set the storage option, or pass storage: false if that is intended',
   unfounded: 'all founders must run at the same time once, with the same members and cluster options, on the same bus',
@@ -212,6 +212,10 @@ export class HealthCheck {
     const missing = voters.filter((voter) => !hasVoted(...voter)).map(([id]) => id);
     const silent = missing.filter((id) => id !== self.id);
     const spare = spareVotes(this.#epoch, hasVoted);
+    if (spare < 0 && replica.view.isMember === false && this.#obstacles(silent).length === 0) {
+      const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which is not a member`;
+      return { ...problem('notMember', message), code: 'noMajority' };
+    }
     if (spare < 0) {
       const communicationErrors = missing.map((node) => ({ node, data: undefined }));
       const reasons = { abstentions: [], rejections: [], discards: [], communicationErrors };

@@ -240,7 +240,7 @@ export class Fetcher {
     }
     const { effects, now, peers } = this.#shared;
     const reason = decidesAlone
-      ? `"${node.id}" acts as a member, but the log of this node lists no other voter, so this node ignores "${node.id}"`
+      ? `"${node.id}" acts as a member, but the log of this node lists no other voter, so this node ignores "${node.id}": if it is new, add it with members.add`
       : `no majority of the known members answers, so this node fetches the log from the unknown node "${node.id}"`;
     if (!decidesAlone || node.id !== this.#reported) effects.emit({ type: 'difference', reason });
     if (decidesAlone) this.#reported = node.id;

@@ -1,0 +1,7 @@
+import { showText } from '@paxakos/core/contracts';
+
+/** Shows the path of a secret's file in a message. Hides a text that looks like the secret itself: a bare word, base64, PEM or a login. */
+export function showPath(path: string): string {
+  const isSecret = /^[^/\\.]+$|^(?=.*[A-Z].*[A-Z])[A-Za-z\d+/ ]{22,}=*$|-----BEGIN|:\/\/.*@/.test(path);
+  return isSecret ? 'a name that may be confidential' : showText(path);
+}
