@@ -3,12 +3,14 @@ import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts
 import { answerMs, noMajority, patientMs } from '../cluster/admin-node.ts';
 import { lackingAddress, noAddress, refuseOtherMember, refuseTakenAddress } from '../cluster/member-conflicts.ts';
 import type { Survey } from '../cluster/survey.ts';
-import { Refusal } from '../http/refusal.ts';
+import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainCluster, plainStatus } from './without-values.ts';
 
 /** The time for which a follower waits until the leader has carried out a transfer, in milliseconds. */
 const transferMs = 8_000;
+/** A transfer looks for the leader this many times, and is then refused. */
+const transferAttemptsMax = 10;
 
 /** Returns the member that a field names. */
 function memberIn({ fields, node }: Call, field = 'id'): Member {
@@ -127,14 +129,28 @@ function promotionObstacle({ status }: Survey, call: Call): string | undefined {
   return isRunning || votes !== false ? undefined : `${id} does not answer, so it could not vote`;
 }
 
+/** Outlasts an election, which may also begin between the survey and the request to the leader. */
 async function transfer(call: Call): Promise<TransferAnswer> {
+  for (let attempt = 1; attempt <= transferAttemptsMax; attempt += 1) {
+    call.signal.throwIfAborted();
+    const answer = await askLeader(call).catch((error: unknown) => {
+      if (answerOf(error, true).code !== 'PAXAKOS_LOST') throw error;
+    });
+    if (answer !== undefined) return answer;
+    await new Promise<void>((resolve) => call.node.host.clock.after(answerMs, resolve));
+  }
+  throw new Refusal('PAXAKOS_TRANSFER', 'no member leads now', 'try again', 'none');
+}
+
+/** Resolves to `undefined` if no member leads. */
+async function askLeader(call: Call): Promise<TransferAnswer | undefined> {
   const { fields, node, signal } = call;
   const leadership = node.use('leadership');
   const to = fields.any('to') === undefined ? undefined : memberIn(call, 'to').id;
   const survey = await node.surveyUntil(({ status }) => status.leader !== null);
   if (!survey.health.hasQuorum) throw noMajority(survey.health);
   const leader = node.host.node.members.all.find(({ id }) => id === survey.status.leader);
-  if (leader === undefined) throw new Refusal('PAXAKOS_TRANSFER', 'no member leads now', 'try again', 'none');
+  if (leader === undefined) return undefined;
   if (leader.id === to) return { leader: to };
   if (leader.id === node.host.node.id) return { leader: await leadership.transfer(to) };
   const answer = await node.link.transfer(leader, to, transferMs, signal);

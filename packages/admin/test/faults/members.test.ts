@@ -1,5 +1,6 @@
 // Goal: one endpoint tells the truth about all members, and refuses changes that they cannot carry. Method: three nodes on a network in
 // memory, which the tests cut.
+import { LostError } from '@paxakos/core';
 import { until } from '@paxakos/testing';
 import test from 'ava';
 import type { ClusterStatus, ProbeAnswer } from '../../src/index.ts';
@@ -230,4 +231,14 @@ test('members: a change that contradicts a member is refused with the command th
   t.is((await change('set-address', { id: 'a', address: b.address, force: true })).status, 200);
   const rivals = await Promise.all(['x', 'y'].map((address) => change('add', { member: { ...b, address } })));
   t.deepEqual(new Set(rivals.map(({ status }) => status)), new Set([200, 409]));
+});
+
+test('leader transfer: asks again if the leader has lost its office since the survey', async (t) => {
+  const { a, b, c } = await startThree(t);
+  let calls = 0;
+  for (const { leadership } of [a, b, c])
+    leadership.transfer = () =>
+      ++calls === 1 ? Promise.reject(new LostError('none', undefined)) : Promise.resolve('c');
+  t.deepEqual((await ask(a, '/api/leader/transfer', {})).json, { leader: 'c' });
+  t.is(calls, 2);
 });
