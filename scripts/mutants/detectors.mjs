@@ -101,7 +101,7 @@ const ofSessions = [
 const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
-  tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'lost-directory'),
+  tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'lost-directory', 'threads'),
   tests('storage-fs', 'faults/poison', 'faults/damage'),
   tests('storage-fs', 'conformance*', 'fs-storage', 'golden'),
   tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),

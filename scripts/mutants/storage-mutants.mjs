@@ -7,7 +7,7 @@ export const storageMutants = [
   ...mutantsOf(`${src}/write-all.ts`, [['H3 records are not synced', '  await file.sync();\n', '']]),
   ...mutantsOf(`${src}/file-thread.ts`, [
     ['H3 a thread does not sync its write', 'if (syncs && value === length) fs.fdatasyncSync(args[0]);', ''],
-    ['a thread that ends closes the files of the log', 'trackUnmanagedFds: false', 'trackUnmanagedFds: true'],
+    ['H8 a thread that ends closes the files of the log', 'trackUnmanagedFds: false', 'trackUnmanagedFds: true'],
   ]),
   ...mutantsOf(`${src}/file-calls.ts`, [
     ['H3 a write in the pool is not synced', 'if (syncs && written === length) await fdatasync(descriptor);', ''],

@@ -5,7 +5,7 @@ import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, livenessMs } from '@paxakos/testing';
+import { dataFolder, livenessMs, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -29,7 +29,7 @@ async function run(t: ExecutionContext, sample: string, delayMs: number): Promis
   const options = { cwd, env, timeout: livenessMs, killSignal: 'SIGKILL' } as const;
   return await new Promise((resolve) => {
     execFile(process.execPath, ['--import=./signaller.js', `${sample}.js`], options, (error, _, stderr) =>
-      resolve({ end: error?.signal ?? error?.code ?? 0, stderr }),
+      resolve({ end: error?.signal ?? error?.code ?? 0, stderr: withoutSlowness(stderr) }),
     );
   });
 }

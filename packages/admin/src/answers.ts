@@ -20,6 +20,8 @@ export interface ErrorAnswer extends Problem {
 export interface ProbeAnswer {
   readonly isOk: boolean;
   readonly checks: readonly { readonly name: string; readonly isOk: boolean; readonly message?: string }[];
+  /** The causes of delays, if there are any. They alone fail no probe. */
+  readonly warnings?: readonly Problem[];
 }
 
 /** A node, as it sees itself. */

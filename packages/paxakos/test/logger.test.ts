@@ -1,6 +1,6 @@
 // Goal: `startNode` logs to the logger of the program, and `paxakos` exports the errors that programs catch.
 import { freePort } from '@paxakos/servers';
-import { ApplicationFolder, until } from '@paxakos/testing';
+import { ApplicationFolder, until, withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
 import { connectTransport, isPaxakosError, LeaseTimeoutError, MapConflictError, startNode } from '../src/index.ts';
 
@@ -8,7 +8,10 @@ const members = [{ id: 'a' }];
 
 test('startNode: over tcp, a missing storage is a warning and a problem, unless it is intended', async (t) => {
   const warnings: [object, string][] = [];
-  const logger = { warn: (...line: [object, string]) => void warnings.push(line), error: () => t.fail() };
+  const logger = {
+    warn: (...line: [object, string]) => void (withoutSlowness(line[1]) && warnings.push(line)),
+    error: () => t.fail(),
+  };
   const start = async (more: object) =>
     startNode({ id: 'a', members, locks: true, transport: `tcp://a@127.0.0.1:${await freePort()}`, logger, ...more });
   const quiet = [
@@ -19,7 +22,7 @@ test('startNode: over tcp, a missing storage is a warning and a problem, unless 
   for (const options of quiet) {
     await using node = await start(options);
     await node.locks.using('x', () => {});
-    t.deepEqual((await node.health()).problems, []);
+    t.deepEqual((await node.health()).problems.filter(withoutSlowness), []);
   }
   t.deepEqual(warnings, []);
   await using node = await start({ storage: process.env['PAXAKOS_TEST_UNSET'] });

@@ -1,5 +1,6 @@
 import { realTime } from '@paxakos/core/plugin-kit';
 import { type FileCall, FileThread } from './file-thread.ts';
+import { PoolProbe } from './pool-probe.ts';
 
 /** Each thread takes about 9 MB. If this many are busy, calls wait in order. */
 const threadsMax = 8;
@@ -15,6 +16,7 @@ export class FileThreads {
    * process.
    */
   usesPool: boolean = 'Deno' in globalThis || (process as { permission?: object }).permission !== undefined;
+  readonly pool: PoolProbe = new PoolProbe();
   /** The most recently used thread is last, and gets the next call. */
   #idle: FileThread[] = [];
   readonly #used = new Set<FileThread>();
@@ -27,7 +29,10 @@ export class FileThreads {
   /** Makes a call on a thread. If there can be no thread, calls `inPool` instead. */
   async run<T>(call: FileCall, inPool: () => Promise<T>): Promise<T> {
     const thread = this.usesPool ? undefined : (this.#idle.pop() ?? (await this.#next()));
-    if (thread === undefined) return await inPool();
+    if (thread === undefined) {
+      this.pool.measure();
+      return await inPool();
+    }
     try {
       if (!thread.hasEnded) return (await thread.run(call)) as T;
     } finally {

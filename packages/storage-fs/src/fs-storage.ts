@@ -1,6 +1,7 @@
 import type { Storage } from '@paxakos/core/contracts';
 import { DirectorySetting } from './directory-setting.ts';
 import { refuseEarlyFormat } from './early-format.ts';
+import { fileThreads } from './file-threads.ts';
 import { nodeFileSystem } from './node-file-system.ts';
 import { type Located, StableStorage } from './stable-storage.ts';
 import { checkedOptions, type FsStorageOptions } from './storage-options.ts';
@@ -37,5 +38,5 @@ export function fsStorage(
     await refuseEarlyFormat(nodeFileSystem, located.directory);
     return located;
   };
-  return new StableStorage(nodeFileSystem, { ...checked, directory: setting.expected, locate });
+  return new StableStorage(nodeFileSystem, { ...checked, directory: setting.expected, locate, pool: fileThreads.pool });
 }

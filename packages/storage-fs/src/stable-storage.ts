@@ -30,6 +30,7 @@ export interface StableStorageOptions {
   readonly retain: RetentionLimits;
   /** Runs before the directory is locked. May choose another directory than `directory`, or refuse it. */
   readonly locate?: () => Promise<Located>;
+  readonly pool?: { readonly waitMs: number };
 }
 
 /** The directory that a storage must open. */
@@ -77,6 +78,10 @@ export class StableStorage implements Storage {
 
   get name(): string {
     return this.#directory;
+  }
+
+  get poolWaitMs(): number {
+    return this.#options.pool?.waitMs ?? 0;
   }
 
   get retainedFrom(): RoundNum {

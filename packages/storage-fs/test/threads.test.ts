@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { closeSync, fstatSync, readdirSync, writeSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import threads, { type Worker } from 'node:worker_threads';
 import { realTime } from '@paxakos/core/plugin-kit';
 import test, { type ExecutionContext } from 'ava';
@@ -130,4 +131,20 @@ test.serial('FileThreads: ends an unused thread, and keeps its files open', asyn
   await once(started.at(-1) as Worker, 'exit');
   t.true(fstatSync(descriptor).isDirectory());
   closeSync(descriptor);
+});
+
+test.serial('fsStorage: says how long it waits for the pool, if it has no thread', async (t) => {
+  t.timeout(60_000);
+  const directory = await temporaryDirectory(t);
+  const storage = fsStorage({ directory, segmentBytes: 65_536 });
+  await storage.open();
+  const free = fillPool(await temporaryDirectory(t));
+  await withFaults({}, {}, async () => {
+    const appended = storage.append([{ parts: [bytesOf(1, 10)] }]);
+    while ((storage.poolWaitMs ?? 0) < 200) await sleep(10);
+    await free();
+    await appended;
+  });
+  t.true((storage.poolWaitMs ?? 0) >= 200);
+  await storage.close();
 });

@@ -1,10 +1,12 @@
 // Runs the first program of the main README on three processes.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
+import { withoutSlowness } from '@paxakos/testing';
 import { root } from '../../bootstrap.mjs';
 
 const livenessMs = 60_000;
@@ -24,7 +26,7 @@ export async function runJob(cwd, [command, ...args]) {
   const nodes = ids.map((id) => {
     const child = spawn(command, [...args, id], { cwd, env: { ...process.env, NODE_PATH: '' } });
     child.stdout.on('data', (text) => (output += text));
-    child.stderr.on('data', (text) => (errors += text));
+    child.stderr.on('data', (text) => (errors += withoutSlowness(String(text))));
     return { id, child, closed: once(child, 'close') };
   });
   /** Resolves to the next node that writes the report. */

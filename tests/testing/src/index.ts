@@ -3,7 +3,7 @@ export { dataFolder, type TestEnd } from './data-folder.ts';
 export { DecoratedCluster, type DecoratedClusterOptions, type DecoratedNode } from './decorated-cluster.ts';
 export { flushMicrotasks } from './flush-microtasks.ts';
 export { freshId } from './fresh-id.ts';
-export { livenessMs, until } from './liveness.ts';
+export { livenessMs, until, withoutSlowness } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
 export { seeded } from './seeded.ts';

@@ -3,6 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 /** The maximum time that a test waits for something that must happen, in ms. It is long enough for a slow machine. */
 export const livenessMs = 60_000;
 
+/** Removes the lines in which a node reports that the machine of the test is slow. */
+export function withoutSlowness(text: string): string {
+  return text.replace(
+    /^.*(the event loop (of this node was|is no longer) blocked|is slow: a |no recent (write|round trip)).*\n?/gm,
+    '',
+  );
+}
+
 /** Resolves when `isSo` returns `true`. Rejects after `livenessMs`, with `what` in the message. */
 export async function until(what: string, isSo: () => boolean): Promise<void> {
   const limit = performance.now() + livenessMs;

@@ -5,6 +5,7 @@ import type { Leadership } from '@paxakos/leadership';
 import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
+import { CatchUpCheck } from './catch-up-check.ts';
 import { lackingAddress } from './member-conflicts.ts';
 import { MemberLink } from './member-link.ts';
 import { RecentProblems } from './recent-problems.ts';
@@ -34,6 +35,7 @@ export class AdminNode {
   readonly host: AdminHost;
   readonly link: MemberLink;
   readonly recent: RecentProblems;
+  readonly caughtUp: CatchUpCheck;
   hasStarted = false;
   isStopping = false;
   /** The number of requests in progress that remove, replace or promote a member. */
@@ -50,6 +52,7 @@ export class AdminNode {
   private constructor(host: AdminHost) {
     this.host = host;
     this.recent = new RecentProblems(host.clock);
+    this.caughtUp = new CatchUpCheck(host, (waitMs, signal) => this.isCurrent(waitMs, signal));
     this.link = new MemberLink(host, {
       status: () => this.status(),
       transfer: (to) =>
@@ -78,7 +81,7 @@ export class AdminNode {
 
   async status(): Promise<NodeStatus> {
     const askedAt = this.host.clock.now();
-    return this.#statusOf(await this.host.node.health({ waitMs: answerMs }), askedAt);
+    return this.#statusOf(await this.host.node.health({ waitMs: this.#paced(answerMs) }), askedAt);
   }
 
   /** Asks all members. Callers share a survey, but only one that begins after their call, so no answer is older than its request. */
@@ -127,20 +130,25 @@ export class AdminNode {
   async demandMajority(signal: AbortSignal): Promise<void> {
     if (await this.isCurrent(2 * answerMs, signal)) return;
     signal.throwIfAborted();
-    const health = await this.host.node.health({ waitMs: patientMs - 2 * answerMs });
+    const health = await this.host.node.health({ waitMs: this.#paced(patientMs - 2 * answerMs) });
     if (!health.hasQuorum) throw noMajority(health);
+  }
+
+  /** Lengthens a wait for the other members, so that a distant member does not count as down. */
+  #paced(waitMs: number): number {
+    return waitMs + Math.round(this.host.pace.roundTripMs);
   }
 
   async #survey(waitMs: number): Promise<Survey> {
     const { node, openRounds } = this.host;
     const reports = new Map<string, NodeStatus>();
     const ask = async (peer: NodeInfo): Promise<void> => {
-      const report = await this.link.status(peer, Math.max(waitMs, 2 * answerMs));
+      const report = await this.link.status(peer, Math.max(waitMs, 2 * this.#paced(answerMs)));
       if (report !== undefined) reports.set(peer.id, report);
     };
     const asking = Promise.all(node.members.all.filter(({ id }) => id !== node.id).map(ask));
     const askedAt = this.host.clock.now();
-    const health = await node.health({ waitMs, progress: true });
+    const health = await node.health({ waitMs: this.#paced(waitMs), progress: true });
     await asking;
     const findings: Findings = {
       own: this.#statusOf(health, askedAt),

@@ -28,7 +28,9 @@ const notVoting: Problem = {
 function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly Problem[] {
   if (report === undefined) return [];
   const isJoining = isVoter && !report.isVoting && report.clusterId !== null && report.status !== 'failed';
-  return [...report.problems, ...(isJoining ? [notVoting] : []), ...(report.isStopping ? [stopping] : [])];
+  // The endpoint also names the remedy for lost disks, and earlier releases do not report this problem themselves.
+  const others = report.problems.filter(({ code }) => !isJoining || code !== notVoting.code);
+  return [...others, ...(isJoining ? [notVoting] : []), ...(report.isStopping ? [stopping] : [])];
 }
 
 /** The condition of all members at one moment, and the conclusions from it. */

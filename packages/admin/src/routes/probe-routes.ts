@@ -1,55 +1,83 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import type { ProbeAnswer } from '../answers.ts';
+import type { ProbeAnswer, Problem } from '../answers.ts';
+import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
-/** A kubelet waits for one second by default. */
-const confirmMs = 700;
+/** The texts of these problems contain nothing but durations. */
+const delays: ReadonlySet<string> = new Set(['slowDisk', 'slowNetwork', 'blockedLoop', 'busyPool']);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 
 /** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */
 type Failures = Readonly<Record<string, string | false>>;
+
+interface Findings {
+  readonly failures: Failures;
+  readonly warnings?: readonly Problem[];
+}
 
 function endOf({ installed }: Call): string | false {
   const status = installed?.host.signal.aborted ? 'stopped' : installed?.host.node.status;
   return (status === 'failed' || status === 'stopped') && `the node has ${status}`;
 }
 
-async function readiness(call: Call): Promise<Failures> {
+async function readiness(call: Call): Promise<Findings> {
   const { installed, signal } = call;
-  if (installed?.hasStarted !== true) return { started: 'the node is reading its log, or opening its bus' };
-  const { node } = installed.host;
-  const isCurrent = node.clusterId !== undefined && (await installed.isCurrent(confirmMs, signal));
+  if (installed?.hasStarted !== true)
+    return { failures: { started: 'the node is reading its log, or opening its bus' } };
+  const { node, pace } = installed.host;
+  const [isCurrent, { details }] = await Promise.all([
+    node.clusterId !== undefined && installed.caughtUp.run(signal),
+    node.health({ waitMs: Math.min(confirmMs, 250 + Math.round(pace.roundTripMs)) }),
+  ]);
+  const has = (wanted: string): boolean => details.some(({ code }) => code === wanted);
   const member = node.members.all.find(({ id }) => id === node.id);
   const unjoined =
     node.waitingFor.length > 0 ? 'the node is waiting for the other founders' : 'the node is not a member';
-  return {
+  const failures = {
     started: false,
     running: endOf(call) || (installed.isStopping && 'the node is stopping'),
     member: (node.clusterId === undefined || member === undefined) && unjoined,
     votes:
       member?.votes === false
         ? 'the node is a learner'
-        : node.participation.type !== 'active' && 'the node does not vote yet',
-    caughtUp: !isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`,
+        : (node.participation.type !== 'active' || has('notVoting')) && 'the node does not vote yet',
+    caughtUp: has('voterBehind')
+      ? 'nothing commits until a needed voter has caught up'
+      : !isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`,
   } satisfies Record<(typeof readyChecks)[number], string | false>;
+  return { failures, warnings: details.filter(({ code }) => delays.has(code)) };
 }
 
-function report({ acceptsJson, reply }: Call, failures: Failures, excluded: readonly string[] = []): void {
+function report(
+  { acceptsJson, reply }: Call,
+  { failures, warnings = [] }: Findings,
+  excluded: readonly string[] = [],
+): void {
   const checks = Object.entries(failures)
     .filter(([name]) => !excluded.includes(name))
     .map(([name, message]) => (message === false ? { name, isOk: true } : { name, isOk: false, message }));
-  const answer: ProbeAnswer = { isOk: checks.every(({ isOk }) => isOk), checks };
+  const answer: ProbeAnswer = {
+    isOk: checks.every(({ isOk }) => isOk),
+    checks,
+    ...(warnings.length > 0 && { warnings }),
+  };
   const status = answer.isOk ? 200 : 503;
   const lines = checks.map(({ name, message }) =>
     message === undefined ? `[+] ${name} ok\n` : `[-] ${name}: ${message}\n`,
   );
+  for (const { code, message } of warnings) lines.push(`[!] ${code}: ${message}\n`);
   if (acceptsJson) reply.json(status, answer);
   else reply.text(status, 'text/plain; charset=utf-8', lines.join(''));
 }
 
 export const probeRoutes: readonly Route[] = [
   // A restart does not help a node without a majority, so only a node that has ended fails this probe.
-  { method: 'GET', path: '/livez', access: 'open', answer: (call) => report(call, { running: endOf(call) }) },
+  {
+    method: 'GET',
+    path: '/livez',
+    access: 'open',
+    answer: (call) => report(call, { failures: { running: endOf(call) } }),
+  },
   {
     method: 'GET',
     path: '/metrics',

@@ -5,7 +5,7 @@ import type { Participation, Status, StorageStatus } from './status.ts';
 export interface HealthOptions {
   /**
    * The time to wait for the answers of the other members, in milliseconds.
-   * @defaultValue 250
+   * @defaultValue 250, plus two measured round trips
    */
   readonly waitMs?: number;
   /** Adds `isVoting` and `committed` to each member. */
@@ -32,7 +32,7 @@ export interface RecentError {
   readonly agoMs: number;
 }
 
-/** The kind of a problem. With `'memberDown'`, the node still serves all calls. */
+/** The kind of a problem. With `'memberDown'` and the codes after it, the node still serves all calls. */
 export type HealthProblemCode =
   | 'failed'
   | 'stopped'
@@ -46,7 +46,13 @@ export type HealthProblemCode =
   | 'occupied'
   | 'noMajority'
   | 'abstained'
-  | 'memberDown';
+  | 'notVoting'
+  | 'voterBehind'
+  | 'memberDown'
+  | 'slowDisk'
+  | 'slowNetwork'
+  | 'blockedLoop'
+  | 'busyPool';
 
 /** A problem of a node or its cluster. The code is stable, but the texts may change in any release. */
 export interface HealthProblem {
@@ -57,7 +63,7 @@ export interface HealthProblem {
 
 /** The condition of a node and its cluster. It is plain data, so a status page can return it as JSON. */
 export interface Health {
-  /** True if this node can serve appends and linearizable reads: it has no problem, apart from a minority that is down. */
+  /** True if this node can serve appends and linearizable reads: it has no problem, apart from slowness and a minority that is down. */
   readonly isHealthy: boolean;
   /** The problems of this node and its cluster, one sentence each. */
   readonly problems: readonly string[];

@@ -73,6 +73,8 @@ export interface StoredLog {
 export interface Storage {
   /** Identifies the storage in reports to an operator, for example by its directory. */
   readonly name?: string;
+  /** The longest recent wait of the storage for libuv's thread pool, in milliseconds. With it, `health()` tells a busy pool from a slow disk. */
+  readonly poolWaitMs?: number;
   /**
    * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of
    * `append` or `saveSnapshot`, and if it is closed before that, it leaves everything as it found it. The content is not known to be durable

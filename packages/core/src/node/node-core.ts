@@ -31,6 +31,7 @@ import { SessionFilter } from './apply/session-filter.ts';
 import { ChannelListeners } from './base/channel-listeners.ts';
 import { Driver } from './base/driver.ts';
 import { EventHub } from './base/event-hub.ts';
+import { LoopWatch } from './base/loop-watch.ts';
 import type { CheckedOptions } from './base/node-options.ts';
 import { PaceMeter } from './base/pace-meter.ts';
 import { SafeVoter } from './base/safe-voter.ts';
@@ -68,6 +69,7 @@ export class NodeCore {
   readonly moved: MovedNodes;
   readonly voter: SafeVoter<AnyLogEntry>;
   readonly contacts: Contacts;
+  readonly loop: LoopWatch;
   readonly pace: PaceMeter;
   readonly likelyLeader: LeaderWatch;
   readonly health: HealthCheck = new HealthCheck(this);
@@ -87,7 +89,9 @@ export class NodeCore {
   #isHung = false;
   readonly #onStarted: (() => void)[] = [];
 
-  constructor(options: CheckedOptions, communicator: Communicator, identity: NodeIdentity) {
+  constructor(given: CheckedOptions, communicator: Communicator, identity: NodeIdentity) {
+    this.loop = new LoopWatch(given.clock);
+    const options = { ...given, clock: this.loop.clock };
     this.options = options;
     this.communicator = communicator;
     const { clock, codec, storage, tuning } = options;
@@ -241,6 +245,7 @@ export class NodeCore {
 
   start(): void {
     this.#started = true;
+    this.loop.start();
     this.driver.perform(this.replica.start(this.options.clock.now()));
     this.#refreshStatus();
     this.emit({ type: 'init', status: this.#status, round: this.applier.round });
@@ -297,7 +302,7 @@ export class NodeCore {
     } else if (event.type === 'outdated') {
       this.whenStarted(() => this.emit(event));
     } else if (isTrouble(event)) {
-      this.reportTrouble(troubleOf(event, this.options.codec, this.options.storage.name));
+      this.reportTrouble(troubleOf(event, this));
     } else if (this.hub.wants(event.type)) {
       this.emit(event);
     }

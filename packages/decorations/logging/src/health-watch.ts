@@ -4,6 +4,8 @@ import { type ProblemLog, shapeOf } from './problem-log.ts';
 interface Watched {
   /** The problem is logged once it has lasted this many milliseconds. Starts and restarts cause shorter ones. */
   readonly graceMs: number;
+  /** Once logged, the problem ends only after this many milliseconds without it. A measurement near its limit comes and goes. */
+  readonly calmMs?: number;
   readonly ended: string;
 }
 
@@ -17,6 +19,12 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   abstained: { graceMs: 0, ended: 'the voters no longer abstain' },
   disoriented: { graceMs: 30_000, ended: 'this node has a state again' },
   memberDown: { graceMs: 60_000, ended: 'all members answer again' },
+  notVoting: { graceMs: 30_000, ended: 'this node votes' },
+  voterBehind: { graceMs: 4_000, ended: 'the cluster no longer waits for a voter that is behind' },
+  slowDisk: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the disk' },
+  busyPool: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the thread pool' },
+  slowNetwork: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent round trip was slow' },
+  blockedLoop: { graceMs: 0, calmMs: 20_000, ended: 'the event loop is no longer blocked' },
 };
 
 /** These problems hide whether single members are down. */
@@ -25,7 +33,10 @@ const hiding: ReadonlySet<HealthProblemCode> = new Set(['unfounded', 'unjoined',
 /** The intervals of the watch, in milliseconds. A check sends one message to each member, so it is rare while nothing seems wrong. */
 const lookMs = 500;
 const calmCheckMs = 15_000;
+const slowCheckMs = 4_000;
 const answerMs = 1_000;
+/** Checks are more frequent if a round takes this many milliseconds, or if a look is this late. */
+const slowMs = 300;
 /** A problem that lasts is logged again after this many milliseconds. */
 const remindMs = 600_000;
 /** A problem whose cause changes is logged again, but not before this many milliseconds. */
@@ -33,6 +44,7 @@ const changeMs = 3_000;
 
 interface OpenProblem {
   since: number;
+  seenAt: number;
   loggedAt: number | undefined;
   shape: string;
 }
@@ -43,6 +55,7 @@ export class HealthWatch {
   readonly #log: ProblemLog;
   readonly #open = new Map<HealthProblemCode, OpenProblem>();
   #checkedAt = Number.NEGATIVE_INFINITY;
+  #lookAt = Number.POSITIVE_INFINITY;
   #round = 0;
   #isStopping = false;
 
@@ -55,9 +68,16 @@ export class HealthWatch {
     });
     host.poll(async () => {
       if (this.#isStopping || host.node.status === 'failed') return undefined;
-      if (this.#isSuspect || host.clock.now() >= this.#checkedAt + calmCheckMs) await this.#check();
+      if (this.#isSuspect || host.clock.now() >= this.#checkedAt + this.#intervalMs) await this.#check();
+      this.#lookAt = host.clock.now() + lookMs;
       return lookMs;
     });
+  }
+
+  get #intervalMs(): number {
+    const { clock, pace } = this.#host;
+    const isSlow = Math.max(pace.roundMs, clock.now() - this.#lookAt) >= slowMs;
+    return isSlow || this.#open.has('voterBehind') ? slowCheckMs : calmCheckMs;
   }
 
   get #isSuspect(): boolean {
@@ -67,29 +87,33 @@ export class HealthWatch {
   }
 
   async #check(): Promise<void> {
-    const { clock, node } = this.#host;
+    const { clock, node, pace } = this.#host;
     this.#checkedAt = clock.now();
-    const { details, round } = await node.health({ waitMs: answerMs });
+    const { details, round } = await node.health({
+      waitMs: answerMs + Math.round(2 * (pace.roundTripMs || pace.roundMs)),
+    });
     if (this.#isStopping || node.status === 'failed') return;
     // While a node catches up, a later round may make it a member.
     const joining = this.#open.get('notMember');
     if (joining !== undefined && round !== this.#round) joining.since = this.#checkedAt;
     this.#round = round;
     const isHidden = details.some(({ code }) => hiding.has(code));
-    for (const [code, { loggedAt }] of this.#open) {
+    for (const [code, { loggedAt, seenAt }] of this.#open) {
       if (details.some((problem) => problem.code === code)) continue;
+      if (loggedAt !== undefined && clock.now() < seenAt + (watched[code]?.calmMs ?? 0)) continue;
       this.#open.delete(code);
       // A warning, so that whoever saw the problem also sees its end.
-      if (loggedAt !== undefined && !(isHidden && (code === 'memberDown' || code === 'unjoined')))
+      if (loggedAt !== undefined && !(isHidden && ['memberDown', 'unjoined', 'voterBehind'].includes(code)))
         this.#log.always('warn', watched[code]?.ended ?? '', { code: `${code}Ended` });
     }
     for (const problem of details) this.#note(problem);
   }
 
   #note({ code, message, remedy }: HealthProblem): void {
-    const open = this.#open.get(code) ?? { since: this.#checkedAt, loggedAt: undefined, shape: '' };
+    const open = this.#open.get(code) ?? { since: this.#checkedAt, seenAt: 0, loggedAt: undefined, shape: '' };
     this.#open.set(code, open);
     const now = this.#host.clock.now();
+    open.seenAt = now;
     const { loggedAt, since, shape } = open;
     if (now < since + (watched[code]?.graceMs ?? Number.POSITIVE_INFINITY)) return;
     const line = `${message}. ${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}`;

@@ -171,3 +171,54 @@ test('logging: refuses a value that is no logger, and survives a logger that thr
   };
   t.notThrows(() => new ProblemLog({ warn: fail, error: fail }, new TestClock().view(), 'a').trouble({ type: 'slow' }));
 });
+
+for (const roundTripMs of [500, 1_500]) {
+  test(`logging: a leader calls round trips of ${roundTripMs} ms a slow network, and no lost majority`, async (t) => {
+    const { cluster, start, of } = loggedCluster();
+    await Promise.all(cluster.ids.map((id) => start(id)));
+    await cluster.append('a', add());
+    cluster.network.setAll({ delayMs: roundTripMs / 2 });
+    await cluster.clock.pass(90_000);
+    const wanted = `warn a: the network is slow: a round trip takes ${roundTripMs / 1_000} s`;
+    t.deepEqual(
+      of('a').map((line) => line.split('. ')[0]),
+      [wanted],
+    );
+    await cluster.stopAll();
+  });
+}
+
+for (const [blockMs, times, wanted] of [
+  [3_000, 1, /blocked for (2\.\d|3\.0) s\. Move long work/],
+  [400, 50, /blocked most of the time, for up to 0\.[34] s at once/],
+] as const) {
+  test(`logging: names an event loop that is blocked ${times} times for ${blockMs} ms, and the end of that`, async (t) => {
+    const { cluster, start, of } = loggedCluster();
+    await Promise.all(cluster.ids.map((id) => start(id)));
+    await cluster.append('a', add());
+    await cluster.clock.pass(5_000);
+    for (let count = 0; count < times; count += 1) await cluster.clock.jump(blockMs);
+    await cluster.clock.pass(90_000);
+    t.regex(of('a')[0] ?? '', wanted);
+    t.deepEqual(of('a').slice(1), ['warn a: the event loop is no longer blocked']);
+    await cluster.stopAll();
+  });
+}
+
+test('logging: names a slow disk once', async (t) => {
+  const { cluster, start, lines } = loggedCluster();
+  const clock = cluster.clock.view();
+  const storage = new TestDisk().storage();
+  const write = storage.append.bind(storage);
+  await Promise.all([start('a'), start('b'), start('c', { storage })]);
+  await cluster.append('a', add());
+  storage.append = (records) => new Promise((resolve) => clock.after(1_500, () => resolve(write(records))));
+  for (let count = 0; count < 40; count += 1) {
+    await cluster.append('a', add());
+    await cluster.clock.pass(1_000);
+  }
+  t.deepEqual(lines, [
+    'warn c: the disk of this node is slow: a write takes 1.5 s. Append more slowly, or use a faster disk',
+  ]);
+  await cluster.stopAll();
+});

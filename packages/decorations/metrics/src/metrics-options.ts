@@ -14,7 +14,7 @@ export interface MetricsOptions {
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /**
    * The time for which a scrape waits for the other members, in milliseconds.
-   * @defaultValue 500
+   * @defaultValue 500, plus two measured round trips
    */
   readonly waitMs?: number | undefined;
   /** The storage of the node, which must come from `timedStorage`. Without it, the node has no sync times. */

@@ -55,7 +55,7 @@ export class NodeMeter {
   }
 
   async #read(): Promise<Samples> {
-    const { storage, waitMs = 500 } = this.#options;
+    const { storage, waitMs = 500 + Math.round(2 * this.#host.pace.roundTripMs) } = this.#options;
     this.#roundTrips.ping();
     const health = await this.#host.node.health({ waitMs });
     const coordination = await this.#coordination.read();

@@ -1,6 +1,7 @@
 import type { Clock, CoordNum, Message, NodeId, Pace, RoundNum, Sender } from '../../contracts/index.ts';
 import { Estimate } from '../../plugin-kit/index.ts';
 import { majorityOf, type Replica, sameCoordNum, type Tuning } from '../../protocol/index.ts';
+import type { Period } from './loop-watch.ts';
 import type { CheckedOptions } from './node-options.ts';
 
 /** An attempt may need an election and a commit, which wait for three writes in turn. */
@@ -23,6 +24,7 @@ export class PaceMeter implements Pace {
   #trip: Estimate | undefined;
   /** One write and one round are timed at a time, so that the cost does not grow with the load. */
   #timedWrite: { readonly ticket: number; readonly at: number } | undefined;
+  #lastWrite: Period = { from: 0, to: 0 };
   #timedRound: { readonly number: CoordNum; readonly round: RoundNum; readonly at: number } | undefined;
   /** This node's bids since a node last led. */
   #bids: readonly { readonly number: CoordNum; readonly at: number }[] = [];
@@ -41,6 +43,14 @@ export class PaceMeter implements Pace {
 
   get syncMs(): number {
     return this.#syncMs(this.#clock.now());
+  }
+
+  /** The last timed write, or the waiting one if that is longer. Unlike `syncMs`, `usualMs` ignores a single slow write that has ended. */
+  get latestWrite(): Period & { readonly usualMs: number } {
+    const now = this.#clock.now();
+    const from = this.#timedWrite?.at ?? now;
+    const usualMs = Math.min(this.#sync.typicalMs(now), this.#lastWrite.to - this.#lastWrite.from);
+    return now - from > usualMs ? { from, to: now, usualMs: now - from } : { ...this.#lastWrite, usualMs };
   }
 
   get roundTripMs(): number {
@@ -76,6 +86,7 @@ export class PaceMeter implements Pace {
     if (this.#timedWrite?.ticket !== ticket) return;
     const now = this.#clock.now();
     this.#sync.note(now - this.#timedWrite.at, now);
+    this.#lastWrite = { from: this.#timedWrite.at, to: now };
     this.#timedWrite = undefined;
   }
 

@@ -1,4 +1,4 @@
-import type { Clock, CommunicatorTrouble, IncarnationId, Message, NodeId, Sender } from '../../contracts/index.ts';
+import type { Clock, CommunicatorTrouble, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { type Replica, supportedAt } from '../../protocol/index.ts';
 
 /** The reason why the messages of a member, or of the whole bus, do not reach the protocol. */
@@ -23,8 +23,8 @@ export class Contacts {
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
   readonly #startedAt: number;
   #ledAt = Number.NEGATIVE_INFINITY;
-  /** Called if a member answers a challenge, and so proves that it is running under this incarnation. */
-  readonly responseListeners: Set<(node: NodeId, incarnation: IncarnationId) => void> = new Set();
+  /** Called with the messages that answer a probe. A `response` proves that the member is running under its incarnation. */
+  readonly answerListeners: Set<(node: NodeId, message: Message) => void> = new Set();
 
   constructor(clock: Clock, replica: Replica) {
     this.#clock = clock;
@@ -43,7 +43,8 @@ export class Contacts {
     if (clusterId !== undefined) this.#obstacles.delete(id);
     else if (message.type === 'rejoin') this.#obstacles.set(id, noFounder);
     if (id === leader && (message.type === 'commit' || message.type === 'lead')) this.#ledAt = now;
-    if (message.type === 'response') for (const listener of this.responseListeners) listener(id, message.incarnation);
+    if (message.type === 'response' || message.type === 'progress')
+      for (const listener of this.answerListeners) listener(id, message);
   }
 
   noteTrouble({ type, peer, reason }: CommunicatorTrouble): void {

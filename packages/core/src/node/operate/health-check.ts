@@ -3,28 +3,28 @@ import type {
   Health,
   HealthOptions,
   HealthProblem,
-  HealthProblemCode,
   IncarnationId,
+  Message,
   NodeId,
   RoundNum,
   Status,
 } from '../../contracts/index.ts';
-import { escapeText, NoQuorumError } from '../../contracts/index.ts';
+import { NoQuorumError } from '../../contracts/index.ts';
 import { checkedMs, checkNames } from '../../plugin-kit/index.ts';
 import { type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
 import type { Appends } from '../append/appends.ts';
 import type { Applier } from '../apply/applier.ts';
 import type { Driver } from '../base/driver.ts';
-import type { CheckedOptions } from '../base/node-options.ts';
 import type { StopHooks } from '../base/stop-hooks.ts';
 import { earlyFailureOf } from '../early/early-api.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
+import { problem, remedies, seconds, tolerated } from './health-problem.ts';
+import { type SlownessParts, slownessOf, writeDelayOf } from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
-export interface HealthCheckParts {
-  readonly options: CheckedOptions;
+export interface HealthCheckParts extends SlownessParts {
   readonly status: Status;
   readonly failure: unknown;
   readonly appends: Appends;
@@ -45,29 +45,6 @@ const refusalMs = 10_000;
 /** A call that ends early names a new voter as its cause if this voter has been silent for so many milliseconds. */
 const absentMs = 1_000;
 
-const remedies: Readonly<Record<HealthProblemCode, string>> = {
-  failed: 'remove the cause, and restart the process',
-  stopped: 'start a new node',
-  disoriented:
-    'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
-  outdated: 'until then, the node votes but applies nothing',
-  notMember: 'call members.add on a member, because the members option only founds a cluster',
-  slowStorage: 'append more slowly, or use a faster disk',
-  noStorage: 'set the storage option, or pass storage: false if that is intended',
-  unfounded: 'all founders must run at the same time once, with the same members and cluster options, on the same bus',
-  unjoined: 'start its members, and check the members and cluster options and the bus',
-  occupied: 'stop one of them, or give each its own id',
-  noMajority: 'start the missing members, or repair the network',
-  abstained: 'check the voter hook of these members',
-  memberDown: 'start the missing members, or replace them with members.replace',
-};
-
-const problem = (code: HealthProblemCode, message: string): HealthProblem => ({
-  code,
-  message: escapeText(message, Number.POSITIVE_INFINITY),
-  remedy: remedies[code],
-});
-
 type Answers = ReadonlyMap<NodeId, IncarnationId>;
 
 /** Describes the condition of a node: for `node.health`, and in the errors of its appends. */
@@ -75,6 +52,7 @@ export class HealthCheck {
   readonly #core: HealthCheckParts;
   /** The last error with each code, the oldest first. */
   readonly #errors = new Map<string, { readonly error: AppendError; readonly at: number; readonly round: RoundNum }>();
+  #storageRemedy = remedies.slowStorage;
 
   constructor(core: HealthCheckParts) {
     this.#core = core;
@@ -119,20 +97,47 @@ export class HealthCheck {
     return window.epochOf(learner.committed + 1) ?? window.latest ?? { from: 1, members: [], incarnations: new Map() };
   }
 
+  /** The last round that some member knows to be committed. */
+  get #greatest(): RoundNum {
+    const { audience, learner, peers } = this.#core.replica.view;
+    return Math.max(learner.greatest, ...audience.map(({ id }) => peers.get(id)?.committed ?? 0));
+  }
+
+  /** Returns the number of committed rounds that a member lacks, by its last report. */
+  #lagOf(id: NodeId): number {
+    const { learner, peers, self } = this.#core.replica.view;
+    return this.#greatest - (id === self.id ? learner.committed : (peers.get(id)?.committed ?? 0));
+  }
+
+  /** Returns true if a member lags too far to accept a new entry. */
+  #isBehind(id: NodeId): boolean {
+    return this.#lagOf(id) >= this.#core.options.tuning.acceptAheadMax;
+  }
+
   async run(given: HealthOptions = {}): Promise<Health> {
     checkNames('health', given, ['waitMs', 'progress']);
     const askedAt = this.#core.options.clock.now();
-    const answers = await this.#ask(checkedMs('health.waitMs', given.waitMs ?? 250));
-    const { appends, applier, contacts, options, replica, status } = this.#core;
-    const { audience, clusterId, leader, learner, participation, peers, writes } = replica.view;
+    const { roundMs, roundTripMs } = this.#core.pace;
+    const waitMs = checkedMs('health.waitMs', given.waitMs ?? 250 + Math.round(2 * (roundTripMs || roundMs)));
+    const { answers, reported } = await this.#ask(waitMs);
+    const { appends, applier, contacts, driver, options, replica, status } = this.#core;
+    const { audience, clusterId, leader, participation, peers, writes } = replica.view;
     const now = options.clock.now();
     const quorum = this.#quorumProblem(answers, now - askedAt);
     const hasQuorum = quorum === undefined || quorum.code === 'memberDown';
-    const all = [this.#nodeProblem(), hasQuorum ? this.#refusal(now) : undefined, quorum, this.#storageProblem()];
+    const standstill = hasQuorum ? (this.#refusal(now) ?? this.#lagProblem(answers, reported)) : undefined;
+    const all = [
+      this.#nodeProblem(),
+      standstill,
+      quorum,
+      this.#votingProblem(),
+      this.#storageProblem(),
+      ...(driver.halted ? [] : slownessOf(this.#core)),
+    ];
     const details = all.filter((each) => each !== undefined);
-    const committed = Math.max(learner.greatest, ...audience.map(({ id }) => peers.get(id)?.committed ?? 0));
+    const isWriting = now < writes.hangsAt && !writes.isBusy;
     return {
-      isHealthy: details.every(({ code }) => code === 'memberDown'),
+      isHealthy: details.every(({ code }) => tolerated.has(code) || (code === 'slowStorage' && isWriting)),
       problems: details.map(({ message }) => message),
       details,
       status,
@@ -151,7 +156,7 @@ export class HealthCheck {
         }),
       })),
       round: applier.round,
-      lagRounds: Math.max(0, committed - applier.round),
+      lagRounds: Math.max(0, this.#greatest - applier.round),
       storage: { isSlow: writes.isSlow, waitingBytes: writes.bytes },
       queuedAppends: appends.size,
       lastErrors: [...this.#errors.values()]
@@ -161,24 +166,28 @@ export class HealthCheck {
   }
 
   /** Challenges the other members. Resolves once all of them have answered, the time is up, or the node stops. */
-  #ask(waitMs: number): Promise<Answers> {
+  #ask(waitMs: number): Promise<{ readonly answers: Answers; readonly reported: ReadonlySet<NodeId> }> {
     const { contacts, driver, options, replica, stopHooks } = this.#core;
-    const { audience, clusterId } = replica.view;
+    const { audience, clusterId, self } = replica.view;
     const answers = new Map<NodeId, IncarnationId>();
-    if (driver.halted || clusterId === undefined || audience.length === 0) return Promise.resolve(answers);
+    const reported = new Set([self.id]);
+    if (driver.halted || clusterId === undefined || audience.length === 0)
+      return Promise.resolve({ answers, reported });
     return new Promise((resolve) => {
       const end = (): void => {
         cancel();
-        contacts.responseListeners.delete(onResponse);
+        contacts.answerListeners.delete(onAnswer);
         stopHooks.listeners.delete(end);
-        resolve(answers);
+        resolve({ answers, reported });
       };
-      const onResponse = (id: NodeId, incarnation: IncarnationId): void => {
-        answers.set(id, incarnation);
-        if (answers.size >= audience.length) end();
+      const onAnswer = (member: NodeId, message: Message): void => {
+        if (message.type === 'response') answers.set(member, message.incarnation);
+        else reported.add(member);
+        // A report of progress waits for the disk, so the check waits for it only if the last one is alarming.
+        if (audience.every(({ id }) => answers.has(id) && (reported.has(id) || !this.#isBehind(id)))) end();
       };
       const cancel = options.clock.after(waitMs, end);
-      contacts.responseListeners.add(onResponse);
+      contacts.answerListeners.add(onAnswer);
       stopHooks.listeners.add(end);
       for (const { id } of audience) driver.feed({ type: 'probe', node: id });
     });
@@ -193,7 +202,36 @@ export class HealthCheck {
     if (status === 'outdated')
       return problem(status, applier.outdatedError('none')?.message ?? 'this node is outdated');
     if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
-    return writes.isSlow ? problem('slowStorage', 'the storage of this node is slow') : undefined;
+    if (!writes.isSlow) return undefined;
+    return { ...problem('slowStorage', 'the storage of this node is slow'), remedy: this.#storageRemedy };
+  }
+
+  /** Records that the storage has become slow, and returns the remedy. Later writes no longer show the cause. */
+  noteSlowStorage(): string {
+    this.#storageRemedy = remedies[writeDelayOf(this.#core)];
+    return this.#storageRemedy;
+  }
+
+  #votingProblem(): HealthProblem | undefined {
+    const { isMember, isConfirmed, isDisplaced, participation, self, window } = this.#core.replica.view;
+    const isLearner = window.members.some(({ id, votes }) => id === self.id && votes === false);
+    if (this.#core.driver.halted || isMember !== true || isDisplaced || isLearner) return undefined;
+    const because = (cause: string): HealthProblem =>
+      problem('notVoting', `this node does not vote yet, because ${cause}`);
+    if (participation.type !== 'active') return because('it is new or has lost its disk');
+    if (!isConfirmed) return because('the other members have not confirmed its start');
+    return this.#isBehind(self.id) ? because(`it is ${this.#lagOf(self.id)} rounds behind`) : undefined;
+  }
+
+  /** Returns the reason why the log stands still although a majority answers: some of that majority cannot accept entries. */
+  #lagProblem(answers: Answers, reported: ReadonlySet<NodeId>): HealthProblem | undefined {
+    const { self } = this.#core.replica.view;
+    const behind = [...this.#epoch.incarnations.keys()].filter((id) => reported.has(id) && this.#isBehind(id));
+    const canVote = (id: NodeId, voter: IncarnationId): boolean =>
+      (id === self.id || answers.get(id) === voter) && !behind.includes(id);
+    if (spareVotes(this.#epoch, canVote) >= 0) return undefined;
+    const lags = behind.map((id) => `${id} is ${this.#lagOf(id)} rounds behind`).join(', ');
+    return problem('voterBehind', `nothing commits until a needed voter has caught up: ${lags}`);
   }
 
   #storageProblem(): HealthProblem | undefined {
@@ -229,9 +267,8 @@ export class HealthCheck {
     // A member that has sent other messages meanwhile is only busy.
     const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs);
     if (down.length === 0 || driver.halted) return undefined;
-    const seconds = (contacts.silentMsOf(down) / 1_000).toFixed(1);
     const margin = spare === 0 ? 'no further member may fail' : `only ${spare} more may fail`;
-    const message = `no answer from ${down.join(', ')} for ${seconds} s, so ${margin}`;
+    const message = `no answer from ${down.join(', ')} for ${seconds(contacts.silentMsOf(down))}, so ${margin}`;
     return problem('memberDown', [message, ...this.#obstacles(down)].join('; '));
   }
 

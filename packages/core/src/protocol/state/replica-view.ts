@@ -50,5 +50,5 @@ export interface ReplicaView extends Readonly<Pick<SharedState, Facts>> {
   readonly learner: Readonly<Pick<Learner, 'committed' | 'greatest' | 'hasGap' | 'missing' | 'slice'>>;
   readonly peers: { get(id: NodeId): Readonly<Peer> | undefined; all(): Iterable<Readonly<Peer>> };
   readonly window: Readonly<Pick<Window, WindowFacts>>;
-  readonly writes: Readonly<Pick<WriteQueue, 'bytes' | 'durable' | 'isSlow'>>;
+  readonly writes: Readonly<Pick<WriteQueue, 'bytes' | 'durable' | 'hangsAt' | 'isBusy' | 'isSlow'>>;
 }

@@ -1,0 +1,51 @@
+import type { DecorationHost } from '@paxakos/core/contracts';
+
+/** A kubelet waits for one second by default. */
+export const confirmMs = 700;
+/** On a slow cluster, a confirmation may take this many rounds, but at most `slowMsMax` milliseconds. */
+const slowRounds = 3;
+const slowMsMax = 15_000;
+/** The result of a slow confirmation serves the probes of this many milliseconds. A kubelet asks every 10 s by default. */
+const keptMs = 15_000;
+
+type Host = Pick<DecorationHost, 'clock' | 'pace' | 'signal'> & { readonly node: { readonly status: string } };
+type Confirm = (waitMs: number, signal: AbortSignal) => Promise<boolean>;
+
+/**
+ * Tells a probe whether the node is up to date. A slow cluster cannot confirm that before a kubelet gives up. Its confirmation therefore
+ * outlives the probe, and the next probes get the result.
+ */
+export class CatchUpCheck {
+  readonly #host: Host;
+  readonly #confirm: Confirm;
+  #slow: Promise<boolean> | undefined;
+  #last: { readonly isCurrent: boolean; readonly at: number } | undefined;
+
+  constructor(host: Host, confirm: Confirm) {
+    this.#host = host;
+    this.#confirm = confirm;
+  }
+
+  async run(signal: AbortSignal): Promise<boolean> {
+    const { clock, node, pace } = this.#host;
+    const limitMs = Math.min(slowRounds * pace.roundMs, slowMsMax);
+    const slow = limitMs > confirmMs ? this.#confirmSlowly(limitMs) : undefined;
+    if (await this.#confirm(confirmMs, signal)) return this.#keep(true);
+    if (node.status === 'cutOff') return this.#keep(false);
+    if (slow === undefined) return signal.aborted ? false : this.#keep(false);
+    return this.#last !== undefined && clock.now() < this.#last.at + keptMs ? this.#last.isCurrent : await slow;
+  }
+
+  #confirmSlowly(limitMs: number): Promise<boolean> {
+    this.#slow ??= this.#confirm(limitMs, this.#host.signal).then((isCurrent) => {
+      this.#slow = undefined;
+      return this.#keep(isCurrent);
+    });
+    return this.#slow;
+  }
+
+  #keep(isCurrent: boolean): boolean {
+    this.#last = { isCurrent, at: this.#host.clock.now() };
+    return isCurrent;
+  }
+}

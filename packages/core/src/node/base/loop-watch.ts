@@ -1,0 +1,71 @@
+import type { Clock } from '../../contracts/index.ts';
+import { hasFakeTimers } from '../../platform/real-time.ts';
+
+/** A timer counts as late from this many milliseconds on. */
+const lateMs = 50;
+/** A block is remembered for this many milliseconds, which is longer than the measurements that it has spoilt. */
+const keptMs = 90_000;
+
+/** A period on the clock of a node. */
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A clock that finds the blocks of the event loop from the lateness of its timers. It sets no timer itself, so an idle node stays idle. */
+export class LoopWatch {
+  readonly clock: Clock;
+  readonly #timers = new Set<{ readonly dueAt: number }>();
+  #blocks: readonly Period[] = [];
+  /** The time before this one is accounted for. */
+  #seenTo = Number.POSITIVE_INFINITY;
+
+  constructor(clock: Clock) {
+    this.clock = {
+      now: () => clock.now(),
+      after: (delayMs, callback) => {
+        const timer = { dueAt: clock.now() + delayMs };
+        this.#timers.add(timer);
+        const cancel = clock.after(delayMs, () => {
+          this.#timers.delete(timer);
+          this.#note(timer.dueAt);
+          callback();
+        });
+        return () => {
+          this.#timers.delete(timer);
+          cancel();
+        };
+      },
+      ...(clock.wallNow !== undefined && { wallNow: clock.wallNow.bind(clock) }),
+    };
+  }
+
+  /** Begins to watch. The replay of the log may block without harm. */
+  start(): void {
+    this.#seenTo = this.clock.now();
+  }
+
+  /** Returns the blocks that ended after `at`. A block may have begun earlier than it says, by the time between two timers. */
+  since(at: number): readonly Period[] {
+    // The caller may run before the timers that a block has delayed.
+    let dueAt = Number.POSITIVE_INFINITY;
+    for (const timer of this.#timers) dueAt = Math.min(dueAt, timer.dueAt);
+    this.#note(dueAt);
+    return this.#blocks.filter(({ to }) => to > at);
+  }
+
+  /** Returns true if the event loop was blocked for at least half of a period. */
+  explains({ from, to }: Period): boolean {
+    const overlaps = this.since(from).map((block) => Math.min(to, block.to) - Math.max(from, block.from));
+    return 2 * overlaps.reduce((sum, ms) => sum + Math.max(0, ms), 0) > to - from;
+  }
+
+  #note(dueAt: number): void {
+    const from = Math.max(dueAt, this.#seenTo);
+    const to = this.clock.now();
+    if (to - from < lateMs) return;
+    this.#seenTo = to;
+    // A test that advances fake timers makes the clock jump.
+    if (!hasFakeTimers()) this.#blocks = [...this.#blocks.filter((block) => block.to > to - keptMs), { from, to }];
+  }
+}

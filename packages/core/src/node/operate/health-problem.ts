@@ -1,0 +1,41 @@
+import { escapeText, type HealthProblem, type HealthProblemCode } from '../../contracts/index.ts';
+
+export const remedies: Readonly<Record<HealthProblemCode, string>> = {
+  failed: 'remove the cause, and restart the process',
+  stopped: 'start a new node',
+  disoriented:
+    'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
+  outdated: 'until then, the node votes but applies nothing',
+  notMember: 'call members.add on a member, because the members option only founds a cluster',
+  slowStorage: 'append more slowly, or use a faster disk',
+  noStorage: 'set the storage option, or pass storage: false if that is intended',
+  unfounded: 'all founders must run at the same time once, with the same members and cluster options, on the same bus',
+  unjoined: 'start its members, and check the members and cluster options and the bus',
+  occupied: 'stop one of them, or give each its own id',
+  noMajority: 'start the missing members, or repair the network',
+  abstained: 'check the voter hook of these members',
+  memberDown: 'start the missing members, or replace them with members.replace',
+  notVoting: 'stop no other member until it votes',
+  voterBehind: 'start the missing members, or wait for the catch-up, which may need the catchUp decoration',
+  slowDisk: 'append more slowly, or use a faster disk',
+  slowNetwork: 'check the network, the broker, and the load of the other members',
+  blockedLoop: 'move long work off the event loop, or give the process more processor time',
+  busyPool: "run fewer tasks in libuv's thread pool, raise UV_THREADPOOL_SIZE, or allow worker threads",
+};
+
+export const problem = (code: HealthProblemCode, message: string): HealthProblem => ({
+  code,
+  message: escapeText(message, Number.POSITIVE_INFINITY),
+  remedy: remedies[code],
+});
+
+/** A node with only these problems serves all calls. */
+export const tolerated: ReadonlySet<HealthProblemCode> = new Set([
+  'memberDown',
+  'slowDisk',
+  'slowNetwork',
+  'blockedLoop',
+  'busyPool',
+]);
+
+export const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;

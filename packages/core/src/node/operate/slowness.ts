@@ -1,0 +1,59 @@
+import type { HealthProblem } from '../../contracts/index.ts';
+import type { LoopWatch } from '../base/loop-watch.ts';
+import type { CheckedOptions } from '../base/node-options.ts';
+import type { PaceMeter } from '../base/pace-meter.ts';
+import { problem, seconds } from './health-problem.ts';
+
+/** The parts of a node that measure its delays. */
+export interface SlownessParts {
+  readonly options: CheckedOptions;
+  readonly loop: LoopWatch;
+  readonly pace: PaceMeter;
+}
+
+/** Writes, round trips and blocks of the event loop are problems from these durations on, in milliseconds. */
+const slowWriteMs = 300;
+const slowTripMs = 400;
+const longBlockMs = 750;
+/** A block stays a problem for this many milliseconds. */
+const blockShownMs = 30_000;
+/** Short blocks are a problem if they fill most of this many milliseconds. */
+const busyMs = 5_000;
+
+/** Returns what the latest write has mostly waited for. */
+export function writeDelayOf({ loop, options, pace }: SlownessParts): 'blockedLoop' | 'busyPool' | 'slowDisk' {
+  const { from, to } = pace.latestWrite;
+  if (loop.explains({ from, to })) return 'blockedLoop';
+  // A write passes through the pool up to six times.
+  return (options.storage.poolWaitMs ?? 0) * 12 > to - from ? 'busyPool' : 'slowDisk';
+}
+
+/** Returns the causes of delays. A blocked event loop lengthens every measurement, so the disk and the network are not blamed for it. */
+export function slownessOf(parts: SlownessParts): readonly HealthProblem[] {
+  const now = parts.options.clock.now();
+  return [loopProblem(parts, now), writeProblem(parts), networkProblem(parts, now)].filter(
+    (each) => each !== undefined,
+  );
+}
+
+function loopProblem({ loop }: SlownessParts, now: number): HealthProblem | undefined {
+  const longestMs = Math.max(0, ...loop.since(now - blockShownMs).map(({ from, to }) => to - from));
+  const blocked = 'the event loop of this node was blocked';
+  if (longestMs >= longBlockMs) return problem('blockedLoop', `${blocked} for ${seconds(longestMs)}`);
+  if (!loop.explains({ from: now - busyMs, to: now })) return undefined;
+  return problem('blockedLoop', `${blocked} most of the time, for up to ${seconds(longestMs)} at once`);
+}
+
+function writeProblem(parts: SlownessParts): HealthProblem | undefined {
+  const { usualMs } = parts.pace.latestWrite;
+  const code = usualMs < slowWriteMs ? undefined : writeDelayOf(parts);
+  if (code === undefined || code === 'blockedLoop') return undefined;
+  const cause = code === 'busyPool' ? "libuv's thread pool is busy" : 'the disk of this node is slow';
+  return problem(code, `${cause}: a write takes ${seconds(usualMs)}`);
+}
+
+function networkProblem({ loop, pace: { roundTripMs } }: SlownessParts, now: number): HealthProblem | undefined {
+  if (roundTripMs < slowTripMs || loop.since(now - busyMs).some(({ from, to }) => 3 * (to - from) > roundTripMs))
+    return undefined;
+  return problem('slowNetwork', `the network is slow: a round trip takes ${seconds(roundTripMs)}`);
+}

@@ -1,0 +1,118 @@
+// Goal: `health()` names the true cause of slow or missing commits, and no other. Method: one fault at a time, on a virtual clock.
+import test from 'ava';
+import type { Health, Storage } from '../../src/index.ts';
+import { startedCluster, TestCluster } from './test-cluster.ts';
+import { TestDisk } from './test-disk.ts';
+import { add } from './test-state.ts';
+
+const healthOf = (cluster: TestCluster, id: string): Promise<Health> => cluster.clock.run(cluster.node(id).health());
+const codesOf = ({ details }: Health): string[] => details.map(({ code }) => code);
+
+/** Starts a cluster in which each write of `a` takes `disk.writeMs`. */
+async function timedCluster() {
+  const cluster = new TestCluster();
+  const clock = cluster.clock.view();
+  const storage = new TestDisk().storage();
+  const write = storage.append.bind(storage);
+  const append: Storage['append'] = (records) =>
+    new Promise((resolve) => clock.after(disk.writeMs, () => resolve(write(records))));
+  const disk = Object.assign(storage, { append, writeMs: 1, poolWaitMs: 0 });
+  await Promise.all([cluster.start('a', { storage }), cluster.start('b'), cluster.start('c')]);
+  const work = async (): Promise<void> => {
+    for (let count = 0; count < 3; count += 1) {
+      await cluster.append('a', add());
+      await cluster.clock.pass(4_000);
+    }
+  };
+  await work();
+  return { cluster, disk, work };
+}
+
+for (const [writeMs, poolWaitMs, message] of [
+  [400, 0, 'the disk of this node is slow: a write takes 0.4 s'],
+  [1_500, 5, 'the disk of this node is slow: a write takes 1.5 s'],
+  [3_000, 700, "libuv's thread pool is busy: a write takes 3.0 s"],
+] as const) {
+  test(`health: stays healthy, and says until the recovery that ${message}`, async (t) => {
+    const { cluster, disk, work } = await timedCluster();
+    Object.assign(disk, { writeMs, poolWaitMs });
+    await work();
+    const { isHealthy, problems } = await healthOf(cluster, 'a');
+    t.deepEqual([isHealthy, problems], [true, [message]]);
+    t.deepEqual(codesOf(await healthOf(cluster, 'b')), []);
+    disk.writeMs = 1;
+    await work();
+    t.deepEqual(codesOf(await healthOf(cluster, 'a')), []);
+    await cluster.stopAll();
+  });
+}
+
+for (const blockMs of [2_000, 8_000]) {
+  test(`health: a block of ${blockMs} ms during a write is never blamed on the disk`, async (t) => {
+    const { cluster } = await timedCluster();
+    const appended = cluster.node('a').append(add());
+    await cluster.clock.pass(0);
+    cluster.clock.stall(blockMs);
+    const first = await healthOf(cluster, 'a');
+    const [, seconds] = /the event loop of this node was blocked for (\S+) s/.exec(first.problems.join()) ?? [];
+    t.is(Math.round(Number(seconds)), blockMs / 1_000);
+    await cluster.clock.run(appended);
+    const said: unknown[] = [first.details];
+    for (let count = 0; count < 25; count += 1) {
+      await cluster.clock.pass(4_000);
+      said.push((await healthOf(cluster, 'a')).details);
+    }
+    t.notRegex(JSON.stringify([said, cluster.events('a', 'trouble')]), /faster disk|network/);
+    t.deepEqual(said.at(-1), []);
+    await cluster.stopAll();
+  });
+}
+
+test('health: names a voter that is too far behind, if the majority needs it', async (t) => {
+  const cluster = await startedCluster({ disks: true, retain: 0, tuning: { acceptAheadMax: 16 } });
+  await cluster.append('a', add());
+  cluster.kill('c');
+  for (let count = 0; count < 40; count += 1) await cluster.append('a', add());
+  await cluster.level();
+  for (const id of ['a', 'b']) {
+    await cluster.clock.run(cluster.node(id).takeSnapshot());
+    await cluster.stop(id);
+  }
+  await cluster.startAll();
+  await cluster.clock.pass(10_000);
+  t.deepEqual(codesOf(await healthOf(cluster, 'a')), []);
+  t.like(await healthOf(cluster, 'c'), { isHealthy: false, details: [{ code: 'notVoting' }] });
+  cluster.kill('b');
+  const health = await healthOf(cluster, 'a');
+  t.like(health, { isHealthy: false, hasQuorum: true, details: [{ code: 'voterBehind' }] });
+  t.regex(health.problems.join(), /c is 4\d rounds behind/);
+  await cluster.stopAll();
+});
+
+test('health: a node that has lost its disk is not healthy until it votes', async (t) => {
+  const cluster = await startedCluster();
+  await cluster.append('a', add());
+  const c = await cluster.restart('c');
+  const seen = new Set<string>();
+  for (let health = await healthOf(cluster, 'c'); !health.isHealthy; health = await healthOf(cluster, 'c')) {
+    for (const code of codesOf(health)) seen.add(code);
+    await cluster.append('a', add());
+    await cluster.clock.pass(100);
+  }
+  t.is(c.participation.type, 'active');
+  t.true(seen.has('notVoting'));
+  await cluster.stopAll();
+});
+
+test('health: a slow storage makes a node unhealthy only while it confirms no write', async (t) => {
+  const cluster = await startedCluster({ disks: true });
+  await cluster.append('a', add());
+  const disk = cluster.disks.get('c') as TestDisk;
+  disk.mode = 'hangs';
+  await cluster.append('a', add());
+  await cluster.clock.pass(20_000);
+  t.like(await healthOf(cluster, 'c'), { isHealthy: false, details: [{ code: 'slowStorage' }] });
+  disk.resume();
+  t.like(await healthOf(cluster, 'c'), { isHealthy: true, details: [{ code: 'slowStorage' }] });
+  await cluster.stopAll();
+});
