@@ -1,4 +1,5 @@
 import type { AppendOptions, Commit } from './append.ts';
+import type { BidGuard, GuardedBids } from './bid-guard.ts';
 import type { Clock, Random } from './clock.ts';
 import type { Codec } from './codec.ts';
 import type { CommunicatorTrouble } from './communicator.ts';
@@ -167,7 +168,9 @@ export interface LikelyLeader {
   readonly id: NodeId | undefined;
   /** The greatest coordination number that this node has seen since it started. It is the same object until there is a greater one. */
   readonly lastBid: CoordNum | undefined;
-  /** Calls `listener` after `id` or `lastBid` has changed. */
+  /** If this node reaches the leader only through other members: these members in turn, and then the leader, which is also `id`. */
+  readonly detour?: readonly NodeId[] | undefined;
+  /** Calls `listener` after `id`, `lastBid` or `detour` has changed. */
   onChange(listener: () => void): void;
 }
 
@@ -283,6 +286,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   format(this: void, name: string, version?: number): Format;
   /** Returns true while this node has bid for leadership, and has neither won nor lost yet. */
   isBidding(this: void): boolean;
+  /**
+   * Sets the guard that decides on the bids for reads, restarts, and appends whose route has set `sparesLeader`. Any other append bids at
+   * once. A node has one guard, which is the last one that was set. `ensureLeadership` sets one.
+   */
+  guardBids(this: void, guard: BidGuard): GuardedBids;
   /** Ends this node's leadership or its bid. Appends that have no round yet fail with a `LostError`. */
   stepDown(this: void): void;
   /** Reports whether this node is cut off from a majority. While it is, its status is `cutOff` instead of `leading` or `following`. */

@@ -65,7 +65,7 @@ export type PaxakosEvent<E extends AnyLogEntry = AnyLogEntry, Change = unknown> 
    */
   | { readonly type: 'eject'; readonly reason: unknown; readonly round: RoundNum; readonly entryType?: string }
   /**
-   * This node lacks the entry of `round`, and no peer retains it any more. `retained` is the first round whose entry a peer
+   * This node lacks the entry of `round`, and no peer that answers retains it. `retained` is the first round whose entry a peer
    * retains. The node needs a snapshot.
    */
   | { readonly type: 'stranded'; readonly round: RoundNum; readonly retained: RoundNum }

@@ -1,4 +1,5 @@
 export type { AppendLeadership, AppendOptions, Commit, RetryContext, RetryPolicy } from './append.ts';
+export type { BidGuard, BidVerdict, GuardedBids } from './bid-guard.ts';
 export { cleanSetting } from './clean-setting.ts';
 export type { Clock, Random } from './clock.ts';
 export type { Codec } from './codec.ts';

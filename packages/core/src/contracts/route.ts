@@ -32,6 +32,8 @@ export interface RoutedAppend extends TravellingAppend {
   readonly lastError: AppendError | undefined;
   /** True if an earlier attempt may have taken effect, or may still do so. */
   readonly isInDoubt: boolean;
+  /** If true, the append bids only if the guard of the bids agrees. A route may set it before it passes an attempt on. */
+  sparesLeader?: boolean;
   /**
    * Must be called before the entry goes to another node. Gives the entry a ticket if it can have one, so that it may be sent again. From
    * now on, the append succeeds as soon as this node applies the entry.

@@ -2,6 +2,7 @@ import { encodeUtf8 } from '../bytes/utf8.ts';
 import type {
   AnyLogEntry,
   AppendOptions,
+  BidGuard,
   Channel,
   ClientChannel,
   Commit,
@@ -12,6 +13,7 @@ import type {
   Entry,
   EventOfType,
   Format,
+  GuardedBids,
   MandateSeen,
   NodeInfo,
   OfState,
@@ -30,6 +32,7 @@ import { AbortedError, InvalidError, StoppedError } from '../contracts/index.ts'
 import { FrozenState } from '../formats/frozen-state.ts';
 import { checkedMs, whenAborted } from '../plugin-kit/index.ts';
 import { sameBytes, supportedAt } from '../protocol/index.ts';
+import { sparingPolicies } from './append/append-call.ts';
 import { appendOnce } from './append/append-once.ts';
 import type { LayerAppend } from './append/appends.ts';
 import { callHook } from './base/call-hook.ts';
@@ -201,6 +204,41 @@ export class CoreDecorationHost implements DecorationHost {
   isBidding(): boolean {
     const { bid, mandate } = this.#core.replica;
     return bid !== undefined && mandate === undefined;
+  }
+
+  guardBids(guard: BidGuard): GuardedBids {
+    const { driver, likelyLeader } = this.#core;
+    let isWaiting = false;
+    this.#core.bidGuard = (since, hasAnswered) => {
+      try {
+        const verdict = guard(since, hasAnswered);
+        isWaiting = verdict === 'unknown';
+        return verdict;
+      } catch (error) {
+        this.reportError('guardBids', error);
+        return 'free';
+      }
+    };
+    const retry = (): undefined => undefined;
+    sparingPolicies.add(retry);
+    return {
+      appendOptions: { retry },
+      reconsider() {
+        if (!isWaiting) return;
+        isWaiting = false;
+        driver.feed({ type: 'time' });
+      },
+      onReadQuery: (listener) => {
+        this.#core.onReadQuery = (query) =>
+          callHook(
+            () => listener(query),
+            (error) => this.reportError('onReadQuery', error),
+          );
+      },
+      answerReadQuery: (query, round) => driver.feed({ type: 'readElsewhere', query, round }),
+      reportDetour: (detour) => likelyLeader.refresh(this.#core.status, { detour }),
+      shareLog: (node, from) => driver.feed({ type: 'share', node, from }),
+    };
   }
 
   stepDown(): void {

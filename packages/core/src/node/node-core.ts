@@ -3,6 +3,7 @@ import type {
   AppendEffect,
   AppendError,
   AppendOptions,
+  BidGuard,
   Commit,
   Communicator,
   CommunicatorTrouble,
@@ -80,6 +81,8 @@ export class NodeCore {
   readonly stopHooks: StopHooks = new StopHooks();
   readonly entryCodec: EntryCodec;
   storageHolders: StorageHolders | undefined;
+  bidGuard: BidGuard | undefined;
+  onReadQuery: ((query: number) => void) | undefined;
   failure: unknown;
   #status: Status = 'following';
   #started = false;
@@ -103,7 +106,9 @@ export class NodeCore {
     this.voter = new SafeVoter(options.voter, { codec, decode, onError: onHookError });
     const votesWanted = (): boolean => this.voteListeners.length > 0;
     this.pace = new PaceMeter(options, () => this.replica);
-    const settings = replicaSettings(options, identity, { voter: this.voter, votesWanted, tuning: this.pace.tuning });
+    const bidGuard: BidGuard = (since, hasAnswered) => this.bidGuard?.(since, hasAnswered) ?? 'free';
+    const hooks = { voter: this.voter, votesWanted, bidGuard, tuning: this.pace.tuning };
+    const settings = replicaSettings(options, identity, hooks);
     const retained = (): RoundNum => Math.max(storage.retainedFrom, this.driver.readableFrom);
     this.replica = new Replica(settings, retained, () => this.snapshots.isStorageWhole);
     this.contacts = new Contacts(clock, this.replica);
@@ -190,6 +195,10 @@ export class NodeCore {
       onSettle: (key, settlement) => this.appends.local.settled(key, settlement),
       onReadable: (key, failure) => this.readQueue.settled(key, failure),
       onEvent: (event) => this.#onReplicaEvent(event),
+      onSend: (message) => {
+        this.pace.noteSent(message);
+        if (message.type === 'readQuery' && message.through === 0) this.onReadQuery?.(message.query);
+      },
       channels: this.channels,
       clientChannels: this.clientChannels,
       onIdle: () => this.#onIdle(),

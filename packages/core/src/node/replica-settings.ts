@@ -21,7 +21,7 @@ export interface NodeIdentity {
 export function replicaSettings(
   { cluster, clusterId, concurrency, members, random }: CheckedOptions,
   identity: NodeIdentity,
-  hooks: Pick<ReplicaSettings, 'tuning' | 'voter' | 'votesWanted'>,
+  hooks: Pick<ReplicaSettings, 'bidGuard' | 'tuning' | 'voter' | 'votesWanted'>,
 ): ReplicaSettings {
   const { secret, snapshot } = identity;
   return {

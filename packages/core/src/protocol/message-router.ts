@@ -126,7 +126,7 @@ export class MessageRouter {
         this.#roles.fetcher.progress(sender, message);
         return this.#roles.inquiries.answered(sender, message.committed);
       case 'inquire':
-        return this.#roles.fetcher.sendProgress([sender], false);
+        return this.#roles.fetcher.sendProgress([sender], false, !this.#shared.writes.isEmpty);
       case 'meet':
         return this.#roles.founder.met(sender, message);
       case 'rejoin':

@@ -201,6 +201,9 @@ export class Replica {
       case 'read':
         this.#reads.start(input.key);
         break;
+      case 'readElsewhere':
+        this.#reads.readElsewhere(input.query, input.round);
+        break;
       case 'abandon':
         this.#admission.abandon(input.key);
         break;
@@ -213,11 +216,7 @@ export class Replica {
         this.#election.requestPromises();
         break;
       case 'installed':
-        if (this.#election.mandate !== undefined) this.#stepDown(false);
-        // This node never learns the rounds that the snapshot skips.
-        this.#election.former = undefined;
-        this.#appliedLog.installed(input.image);
-        this.#queue.skipThrough(input.image.round);
+        this.#installed(input.image);
         break;
       case 'probe':
         this.#fetcher.probe(input.node);
@@ -228,6 +227,9 @@ export class Replica {
         break;
       case 'lead':
         this.#proposer.heartbeat.send(input.to);
+        break;
+      case 'share':
+        this.#fetcher.fetch(input.node, { type: 'fetch', from: input.from, to: Number.MAX_SAFE_INTEGER });
         break;
       case 'transfer':
         this.#shared.noteTransfer(input.node);
@@ -250,6 +252,14 @@ export class Replica {
         return this.#stop();
     }
     return this.#finishStep();
+  }
+
+  #installed(image: SnapshotImage): void {
+    if (this.#election.mandate !== undefined) this.#stepDown(false);
+    // This node never learns the rounds that the snapshot skips.
+    this.#election.former = undefined;
+    this.#appliedLog.installed(image);
+    this.#queue.skipThrough(image.round);
   }
 
   #whileStopped(input: Input): readonly Effect[] {
@@ -380,18 +390,27 @@ export class Replica {
     if (this.#recovery.due()) this.#mustBid = true;
     if (this.#proposer.isBlocked) this.#mustBid = !this.#election.renew();
     const isNeeded = this.#proposer.bidThrough > this.#shared.learner.committed;
-    if (this.#election.mandate === undefined && (this.#queue.waiting > 0 || this.#mustBid || isNeeded)) {
-      this.#election.start();
-      if (this.#election.mandate !== undefined) this.#mustBid = false;
-    }
+    if (this.#election.mandate === undefined && (this.#queue.waiting > 0 || this.#mustBid || isNeeded)) this.#bid();
+    else this.#admission.preVote.end();
     const { mandate } = this.#election;
     if (mandate === undefined) return;
     if (this.#election.eligible() === false) return this.#stepDown(false);
+    // Another node has committed under a greater number. The voters that could refuse this one may all be out of reach.
+    if (mandate.established && this.#shared.leader !== this.#shared.self.id) return this.#stepDown(true);
     if (this.#election.hopeless()) return this.#giveUp();
     effects.wakeAt(writes.hangsAt);
     if (!mandate.established) return effects.wakeAt(bidEnd(this.#shared, mandate));
     this.#proposer.place(mandate);
     this.#progress.report();
+  }
+
+  #bid(): void {
+    const needed = (): RoundNum => Math.max(this.#proposer.bidThrough, this.#queue.placedThrough);
+    const isGuarded = this.#queue.deposing === 0 && this.#election.eligible() === true;
+    const verdict = isGuarded ? this.#admission.preVote.verdict(needed) : 'free';
+    if (verdict === 'led') this.#stepDown(false);
+    else if (verdict !== 'unknown') this.#election.start(verdict === 'vacant');
+    if (this.#election.mandate !== undefined) this.#mustBid = false;
   }
 
   privateFields(): object {

@@ -47,6 +47,8 @@ export interface AttemptSurroundings {
   readonly queuedBytesMax: number;
   /** Returns false if a node has recently failed to answer, or if the append cannot be sent to it. */
   reaches(peer: NodeId, append: RoutedAppend): boolean;
+  /** Returns false if this node can append the entry only by taking the leadership, even from a leader that works. */
+  sparesLeader(append: RoutedAppend): boolean;
   /** Sends an append to another node. Throws an `OverloadedError` if that would exceed `queuedBytesMax`. */
   send(destination: Destination, append: RoutedAppend, listener: ResultListener): Attempt;
   commitOf(round: number): Commit<unknown>;
@@ -152,6 +154,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     }
     this.#isLocal = true;
     router.countLocalAttempt(1);
+    this.#append.sparesLeader = this.#around.sparesLeader(this.#append);
     this.#leg = local.begin(this.#append, this);
   }
 

@@ -109,6 +109,13 @@ export class DelegateeSession {
     if (!this.#parts.isStillWanted()) this.#outbox.pollNow();
   }
 
+  /** Asks again at once, because messages take another path to the peer now. Its silence on the old path no longer counts. */
+  reroute(): void {
+    this.#goneUntil = 0;
+    this.#owesSince = undefined;
+    this.#outbox.pollNow();
+  }
+
   /** Cancels a request. `errorOf` returns the error with which the request then fails. */
   cancel(request: Request, errorOf: (effect: 'none' | 'unknown') => AppendError): void {
     if (request.phase === 'waiting') return this.#finish(request, { type: 'failed', error: errorOf('none') });

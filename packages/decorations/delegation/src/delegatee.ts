@@ -168,6 +168,7 @@ export class Delegatee {
         rounds,
         leadership: this.#leadershipOf(item),
       });
+      append.sparesLeader = mustLead;
       work.attempt = this.#local.begin(append, work);
     } catch (error) {
       work.onFailure(error);

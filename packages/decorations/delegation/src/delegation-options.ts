@@ -12,7 +12,7 @@ export interface DelegateeContext {
   readonly error: AppendError | undefined;
 }
 
-/** The options of `delegation`. All times are in milliseconds. Each of them can also be a function of the state. */
+/** The options of `delegation`. All times are in milliseconds. Each of them can also be a function of the state. The defaults grow if the cluster is slow. */
 export interface DelegationOptions<S = unknown> {
   /**
    * Returns the id of the node that must append the entry, or `undefined` for this node. Called before each attempt. If the function

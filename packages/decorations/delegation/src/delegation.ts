@@ -14,7 +14,7 @@ import { decodeDelegationMessage } from './decode-delegation-message.ts';
 import { Delegatee } from './delegatee.ts';
 import { checkedDelegation, type DelegationOptions, defaultTimes } from './delegation-options.ts';
 import { Delegator } from './delegator.ts';
-import { wireVersion } from './encode-delegation-message.ts';
+import { Relay, relayVersion } from './relay.ts';
 
 /** The API of this decoration: `node.delegation`. */
 export interface Delegation {
@@ -74,13 +74,24 @@ export function delegation<S = unknown>(
     },
     inert: { leader: undefined, inFlight: 0, inFlightBytes: 0, working: 0, remembered: 0 },
     install(host): Delegation {
+      const tripMs = (): number => host.pace.roundTripMs * (host.likelyLeader.detour?.length ?? 1);
+      const paced = {
+        answerMs: () => Math.max(tripMs() * 4, host.pace.roundMs * 2),
+        cancelMs: () => tripMs() * 2,
+        // A limit that the user has set is at least three resends, so these must not grow then.
+        resendMs: () => (options.answerMs === undefined ? tripMs() : 0),
+      };
       const ms = (name: keyof typeof defaultTimes): (() => number) =>
-        host.setting<number>(name, wanted[name], defaultTimes[name], (value) => checkedMs(`delegation.${name}`, value));
-      const channel = host.channel('requests');
+        options[name] === undefined
+          ? () => Math.max(defaultTimes[name], paced[name]())
+          : host.setting<number>(name, wanted[name], defaultTimes[name], (value) =>
+              checkedMs(`delegation.${name}`, value),
+            );
+      const format = host.format('delegation', relayVersion);
+      const channel = new Relay(host as never, format);
       const router = new AppendRouter(host as never, delegatee);
       const [answerMs, cancelMs, resendMs] = [ms('answerMs'), ms('cancelMs'), ms('resendMs')];
       const times = { answerMs: () => Math.max(answerMs(), resendMs() * 3), cancelMs, resendMs };
-      const format = host.format('delegation', wireVersion);
       // `aroundRoute` calls its argument at once.
       let delegator!: Delegator;
       host.aroundRoute((local) => {
@@ -89,7 +100,6 @@ export function delegation<S = unknown>(
       });
       const server = new Delegatee(host as never, channel, times.answerMs, router, delegator.local);
       channel.onMessage((sender, bytes) => {
-        if (!format.accepts(sender.id, bytes[0])) return;
         const message = decodeDelegationMessage(bytes);
         if (message?.type === 'hello') server.hello(sender, message.nonce);
         else if (message?.type === 'requests') server.requests(sender, message);

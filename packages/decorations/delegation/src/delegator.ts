@@ -21,6 +21,7 @@ import { type AttemptSurroundings, DelegatedAttempt, type ResultListener } from 
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
 import { changesVersion } from './encode-delegation-message.ts';
+import { relayVersion } from './relay.ts';
 import type { Request, RequestResult } from './request.ts';
 import { TicketFailures } from './ticket-failures.ts';
 
@@ -75,6 +76,7 @@ export class Delegator implements Route, AttemptSurroundings {
     host.onEvent('failure', ({ error }) => close(error));
     router.onChange(() => {
       for (const session of this.#sessions.values()) session.reconsider();
+      this.#sessions.get(host.likelyLeader.detour?.at(-1) ?? '')?.reroute();
     });
   }
 
@@ -84,8 +86,22 @@ export class Delegator implements Route, AttemptSurroundings {
   }
 
   reaches(peer: NodeId, append: RoutedAppend): boolean {
-    if (this.#isOver || this.#sessions.get(peer)?.isGone === true) return false;
-    if (append.kind === 'members') return this.#parts.format.readBy(peer) >= changesVersion;
+    return !this.#isOver && this.#sessions.get(peer)?.isGone !== true && this.#fits(peer, append);
+  }
+
+  sparesLeader(append: RoutedAppend): boolean {
+    const { hasChooser, leader } = this.router;
+    const { format, host } = this.#parts;
+    if (hasChooser || leader === undefined) return !hasChooser;
+    return (
+      (host.likelyLeader.detour !== undefined || format.readBy(leader) >= relayVersion) && this.#fits(leader, append)
+    );
+  }
+
+  #fits(peer: NodeId, append: RoutedAppend): boolean {
+    const { format, host } = this.#parts;
+    if (append.kind === 'members')
+      return format.readBy(peer) >= changesVersion || host.likelyLeader.detour?.at(-1) === peer;
     return append.entry.bytes.length <= payloadBytesMax;
   }
 

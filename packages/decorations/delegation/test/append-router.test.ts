@@ -83,6 +83,7 @@ function attemptWith(router: AppendRouter, answer: (peer: string) => RequestResu
       },
     },
     reaches: () => true,
+    sparesLeader: () => true,
     commitOf: (round) => ({ round }) as Commit<unknown>,
     send(destination, _append, listener) {
       const result = answer(destination.peer);

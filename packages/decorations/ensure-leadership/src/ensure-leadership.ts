@@ -8,7 +8,7 @@ export interface EnsureLeadershipOptions<S = unknown, E extends AnyLogEntry = ne
   /**
    * The interval at which the nodes check whether there is a leader, in milliseconds. If the leader dies, another node takes over within
    * two intervals. Can be a function of the state.
-   * @defaultValue 500
+   * @defaultValue 500, plus the time that answers need on a slow network
    */
   readonly intervalMs?: OfState<S>;
   /**
@@ -52,7 +52,13 @@ export function ensureLeadership<S = unknown, const E extends AnyLogEntry = neve
     install(host): EnsureLeadership {
       const check = (value: unknown): number => checkedMs('ensureLeadership.intervalMs', value);
       const interval = host.setting('intervalMs', intervalMs, intervalMsDefault, check);
-      return new LeaderMonitor(host, { interval, dependsOnState: typeof intervalMs === 'function', entry });
+      // An interval that the user has set bounds the time until a bid.
+      const answerMs = (): number =>
+        Math.min(
+          host.pace.roundTripMs * 1.25,
+          options.intervalMs === undefined ? Number.POSITIVE_INFINITY : interval() / 4,
+        );
+      return new LeaderMonitor(host, { interval, answerMs, dependsOnState: typeof intervalMs === 'function', entry });
     },
   });
 }

@@ -19,13 +19,13 @@ const foundBy: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED
 const missedBy: ReadonlySet<string> = new Set(['PAXAKOS_NO_QUORUM', 'PAXAKOS_ABORTED', 'PAXAKOS_OVERLOADED']);
 
 /**
- * Tries for up to `ms` milliseconds to reach a majority. If the node leads, it appends `entry`, or a no-op. Otherwise, it only
+ * Tries for up to `limitMs`, which may grow meanwhile, to reach a majority. If the node leads, it appends `entry`, or a no-op. Otherwise, it only
  * asks the other nodes for their progress. The append is not retried and starts no election. Resolves immediately if the node
  * stops.
  */
 export function findMajority(
   host: DecorationHost,
-  ms: number,
+  limitMs: () => number,
   entry: (() => AnyLogEntry) | undefined,
 ): Promise<MajorityFinding> {
   const { clock, node, signal } = host;
@@ -50,8 +50,14 @@ export function findMajority(
       else if (result === 'unclear' || isClear) end('unclear');
     };
     signal.addEventListener('abort', onStop, { once: true });
-    cancels.push(clock.after(ms, () => end('none')));
-    for (let index = 1; index < times; index += 1) cancels.push(clock.after((ms * index) / times, () => void ask()));
+    const waitFrom = (waitedMs: number): void => {
+      const ms = limitMs();
+      if (ms <= waitedMs) end('none');
+      else cancels.push(clock.after(ms - waitedMs, () => waitFrom(ms)));
+    };
+    waitFrom(0);
+    for (let index = 1; index < times; index += 1)
+      cancels.push(clock.after((limitMs() * index) / times, () => void ask()));
     void ask();
   });
 }

@@ -1,4 +1,4 @@
-import type { AnyLogEntry, DecorationHost, DueTimer, EventOfType, PaxakosEvent } from '@paxakos/core/contracts';
+import type { AnyLogEntry, DecorationHost, DueTimer, EventOfType, Pace, PaxakosEvent } from '@paxakos/core/contracts';
 import type { Connectivity } from './connectivity.ts';
 import { findMajority } from './find-majority.ts';
 
@@ -7,6 +7,8 @@ export interface HeartbeatSenderParts {
   readonly interval: () => number;
   /** The interval between a leader's heartbeats. Default: `interval`. */
   readonly ofLeader: (() => number) | undefined;
+  /** Lengthens the waits for answers. Its figures are 0 if the user has set the interval. */
+  readonly pace: Pick<Pace, 'roundTripMs' | 'roundMs'>;
   readonly dependsOnState: boolean;
   readonly entry: (() => AnyLogEntry) | undefined;
 }
@@ -106,13 +108,13 @@ export class HeartbeatSender {
   #dueAt(): number {
     if (this.#isSearching || this.#searchedAt === never) return never;
     const ms = this.#parts.interval();
-    if (this.#leads) return Math.min(this.#nextBeatAt, this.#unansweredSince + ms * answerMax);
+    if (this.#leads) return Math.min(this.#nextBeatAt, this.#unansweredSince + this.#answerMs);
     // A heartbeat does not prove that a majority can be reached, but it is a reason to search again.
     if (this.#connectivity.isCutOff && this.#ledAt > this.#searchedAt) return this.#ledAt;
     // Heartbeats that this node sent as leader prove nothing unless a majority answered them.
     const heardAt = Math.max(this.#ledAt, this.#connectivity.lastAliveAt ?? this.#appliedAt);
     const since = this.#isInDoubt ? heardAt : Math.max(this.#searchedAt, heardAt);
-    return Math.min(since + ms * silenceMax, this.#proposedAt + ms * openMax);
+    return Math.min(since + ms * silenceMax, this.#proposedAt + Math.max(ms * openMax, this.#parts.pace.roundMs * 2));
   }
 
   /**
@@ -121,6 +123,11 @@ export class HeartbeatSender {
    */
   get #leads(): boolean {
     return this.#host.node.status === 'leading' && !this.#connectivity.isCutOff;
+  }
+
+  get #answerMs(): number {
+    const { interval, pace } = this.#parts;
+    return Math.max(interval() * answerMax, (pace.roundTripMs || pace.roundMs) * 2);
   }
 
   get #nextBeatAt(): number {
@@ -155,15 +162,17 @@ export class HeartbeatSender {
       this.#unansweredSince = never;
       this.#connectivity.alive(supportedAt);
     }
-    return now < this.#unansweredSince + this.#parts.interval() * answerMax;
+    return now < this.#unansweredSince + this.#answerMs;
   }
 
   #search(wasLeading: boolean): void {
     const { clock, signal } = this.#host;
-    const { entry, interval } = this.#parts;
+    const { entry, interval, pace } = this.#parts;
     const from = clock.now();
     this.#isSearching = true;
-    void findMajority(this.#host, interval() * searchMax, entry).then((finding) => {
+    // Only the search of a leader waits for the disks.
+    const answerMs = (): number => (wasLeading ? pace.roundMs : pace.roundTripMs || pace.roundMs);
+    void findMajority(this.#host, () => Math.max(interval() * searchMax, answerMs() * 3), entry).then((finding) => {
       this.#isSearching = false;
       this.#unansweredSince = never;
       if (signal.aborted) return;

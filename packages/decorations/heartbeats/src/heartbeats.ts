@@ -9,7 +9,7 @@ export interface HeartbeatsOptions<S = unknown, E extends AnyLogEntry = never> {
   /**
    * The interval for the connection checks, in milliseconds. A node that is cut off notices this within two intervals. Can be a
    * function of the state.
-   * @defaultValue 1,000
+   * @defaultValue 1,000; the node then waits longer for the answers of a slow cluster
    */
   readonly intervalMs?: OfState<S>;
   /**
@@ -70,7 +70,8 @@ export function heartbeats<S = unknown, const E extends AnyLogEntry = never>(
       const ofLeader =
         leaderIntervalMs === undefined ? undefined : read('leaderIntervalMs', leaderIntervalMs, intervalMsDefault);
       const dependsOnState = [intervalMs, leaderIntervalMs].some((option) => typeof option === 'function');
-      new HeartbeatSender(host, connectivity, { interval, ofLeader, dependsOnState, entry }).start();
+      const pace = options.intervalMs === undefined ? host.pace : { roundTripMs: 0, roundMs: 0 };
+      new HeartbeatSender(host, connectivity, { interval, pace, ofLeader, dependsOnState, entry }).start();
       return connectivity;
     },
   });

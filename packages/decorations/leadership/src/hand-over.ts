@@ -9,14 +9,14 @@ import { waitUntil } from './wait-until.ts';
 export class HandOver {
   readonly #host: DecorationHost;
   readonly #successors: Successors;
-  readonly #stepMs: number;
+  readonly #stepMs: () => number;
   readonly #leaseMs: () => number;
   readonly #gate: AppendGate;
   /** Resolves when the current transfer has succeeded or failed; `undefined` between transfers. */
   running: Promise<void> | undefined;
 
   /** `leaseMs` returns the duration of a master lease, or 0 without master leases. */
-  constructor(host: DecorationHost, successors: Successors, stepMs: number, leaseMs: () => number) {
+  constructor(host: DecorationHost, successors: Successors, stepMs: () => number, leaseMs: () => number) {
     this.#leaseMs = leaseMs;
     this.#host = host;
     this.#successors = successors;
@@ -59,11 +59,11 @@ export class HandOver {
     if (successor === undefined) {
       const names = candidates.map(({ id }) => id).join(', ');
       throw new TransferError(
-        `no answer from ${names} within ${answerMs} ms: a successor must be running, and must have caught up`,
+        `no answer from ${names} within ${Math.round(answerMs)} ms: a successor must be running, and must have caught up`,
       );
     }
     try {
-      await this.#gate.close(this.#stepMs);
+      await this.#gate.close(this.#stepMs());
       this.#checkLeading();
       // A removed node never bids, and this one would vote for no other until the time is up.
       if (!this.#successors.voters.some(({ id }) => id === successor.id))
@@ -74,13 +74,13 @@ export class HandOver {
     }
     if (node.leader === successor.id) return successor.id;
     if (node.leader !== node.id) throw new TransferError(`"${node.leader}" was elected instead of "${successor.id}"`);
-    throw new TransferError(`"${successor.id}" was not elected within ${this.#stepMs} ms`);
+    throw new TransferError(`"${successor.id}" was not elected within ${Math.round(this.#stepMs())} ms`);
   }
 
   /** Steps down, and waits until another node leads. */
   async #appoint(successor: NodeInfo): Promise<void> {
     const { node, stepDown } = this.#host;
-    const limitMs = this.#stepMs + this.#leaseMs();
+    const limitMs = this.#stepMs() + this.#leaseMs();
     this.#successors.appointed = successor.id;
     // A leader with master leases would otherwise renew them, and the voters would never elect the successor.
     stepDown();

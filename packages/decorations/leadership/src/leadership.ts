@@ -14,7 +14,7 @@ export interface LeadershipOptions<S = unknown> {
   readonly preferred?: OfState<S, NodeId | undefined>;
   /**
    * The time limit for each step of a transfer, in milliseconds: the successor's answer, the end of this node's appends, and the election.
-   * @defaultValue 1,000
+   * @defaultValue 1,000, or four measured rounds if that is longer
    */
   readonly stepMs?: number;
 }
@@ -59,13 +59,14 @@ export function leadership<S = unknown>(
   options: LeadershipOptions<S> = {},
 ): Decoration<'leadership', Leadership, { readonly delegation: Later; readonly masterLeases: Need<Leases, true> }> {
   checkNames('leadership', options, ['preferred', 'stepMs']);
-  const stepMs = checkedMs('leadership.stepMs', options.stepMs ?? 1_000);
+  const givenMs = checkedMs('leadership.stepMs', options.stepMs ?? 1_000);
   if (typeof options.preferred !== 'function') checkedId(options.preferred);
   return defineDecoration()({
     name: 'leadership',
     needs: { delegation: later(), masterLeases: optional<Leases>() },
     install(host): Leadership {
       const preferred = host.setting('preferred', options.preferred, undefined, checkedId);
+      const stepMs = (): number => (options.stepMs === undefined ? Math.max(givenMs, host.pace.roundMs * 4) : givenMs);
       const leaseMs = (): number => host.uses.masterLeases?.leaseMs ?? 0;
       const successors = new Successors(host, preferred, stepMs, leaseMs);
       const handOver = new HandOver(host, successors, stepMs, leaseMs);
@@ -75,24 +76,27 @@ export function leadership<S = unknown>(
         await handOver.running;
         // If the transfer fails, the other nodes elect a leader as they do after a crash.
         if (host.node.status === 'leading')
-          await handOver.transfer(undefined, Math.min(stepMs, stopAnswerMs)).catch(() => {});
+          await handOver
+            .transfer(undefined, Math.min(stepMs(), Math.max(stopAnswerMs, host.pace.roundTripMs * 2)))
+            .catch(() => {});
       });
       if (options.preferred !== undefined) host.poll(() => favour(host, preferred(), successors, handOver));
-      return { transfer: (to) => handOver.transfer(to, stepMs) };
+      return { transfer: (to) => handOver.transfer(to, stepMs()) };
     },
   });
 }
 
 /** Hands the leadership over to the preferred node if that node is ready. Resolves to the delay until the next try. */
 async function favour(
-  { node }: DecorationHost,
+  { node, pace }: DecorationHost,
   preferred: NodeId | undefined,
   successors: Successors,
   handOver: HandOver,
 ): Promise<number> {
   if (node.status !== 'leading' || preferred === undefined || preferred === node.id) return lookMs;
-  if (!(await successors.wantsToLead(preferred, lookMs))) return 0;
-  return handOver.transfer(preferred, lookMs).then(
+  const answerMs = Math.max(lookMs, pace.roundTripMs * 2);
+  if (!(await successors.wantsToLead(preferred, answerMs))) return 0;
+  return handOver.transfer(preferred, answerMs).then(
     () => lookMs,
     () => afterFailureMs,
   );

@@ -21,11 +21,11 @@ export class Successors {
   /** The node that should win the current election, while this node hands over or takes over. */
   appointed: NodeId | undefined;
 
-  constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: number, leaseMs: () => number) {
+  constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: () => number, leaseMs: () => number) {
     this.#leaseMs = leaseMs;
     this.#host = host;
     this.#preferred = preferred;
-    this.#retry = backoff({ maxMs: stepMs / 20, elapsedMsMax: stepMs });
+    this.#retry = (context) => backoff({ maxMs: stepMs() / 20, elapsedMsMax: stepMs() })(context);
     this.#channel = host.channel('transfer');
     const format = host.format('leadership');
     this.#channel.onMessage((sender, bytes) => {

@@ -123,7 +123,11 @@ class Leaser implements LeaserApi {
       clock,
       holder: node.id,
       driftMax: options.driftMax,
-      majority: new MajorityWatch(clock, async (waitMs) => (await node.health({ waitMs })).hasQuorum),
+      majority: new MajorityWatch(
+        clock,
+        async (waitMs) => (await node.health({ waitMs })).hasQuorum,
+        () => host.pace.roundTripMs,
+      ),
       nextId: () => {
         this.#ids += 1;
         return `${this.#prefix}${this.#ids}`;

@@ -16,6 +16,7 @@ const probeMs = 1_500;
 export class MajorityWatch {
   readonly #clock: Clock;
   readonly #probe: MajorityProbe;
+  readonly #roundTripMs: () => number;
   /** The callbacks of the calls, and the ticks at which the calls began, in order. */
   readonly #calls = new Map<() => void, number>();
   #ticks = 0;
@@ -23,12 +24,13 @@ export class MajorityWatch {
   #cancelTick: (() => void) | undefined;
   #probing: AbortController | undefined;
 
-  constructor(clock: Clock, probe: MajorityProbe) {
+  constructor(clock: Clock, probe: MajorityProbe, roundTripMs: () => number = () => 0) {
+    this.#roundTripMs = roundTripMs;
     this.#clock = clock;
     this.#probe = probe;
   }
 
-  /** Calls `onSilence` once no majority has answered for 1.8 s. Returns a function that ends the watch. `onSilence` must call it. */
+  /** Calls `onSilence` once no majority has answered for 1.8 s, or longer on a slow network. Returns a function that ends the watch. `onSilence` must call it. */
   watch(onSilence: () => void): () => void {
     this.#calls.set(onSilence, this.#ticks);
     this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());
@@ -48,8 +50,9 @@ export class MajorityWatch {
     const onAnswer = (hasMajority: boolean): void => {
       if (hasMajority) this.#answeredAt = this.#ticks;
     };
-    this.#probe(probeMs, this.#probing.signal).then(onAnswer, () => {});
+    const stretch = Math.max(1, (this.#roundTripMs() * 3) / probeMs);
+    this.#probe(probeMs * stretch, this.#probing.signal).then(onAnswer, () => {});
     for (const [onSilence, since] of this.#calls)
-      if (this.#ticks - Math.max(since, this.#answeredAt) >= silentTicksMax) onSilence();
+      if (this.#ticks - Math.max(since, this.#answeredAt) >= silentTicksMax * stretch) onSilence();
   }
 }

@@ -49,7 +49,7 @@ const renewalsMax = 2;
 
 /**
  * Maintains one lease session. The keeper makes all of this node's claims that share a duration, and renews them with a single entry every
- * `durationMs / 3` milliseconds.
+ * `durationMs / 3` milliseconds, or more often if the cluster is slow.
  *
  * Only one entry that makes claims is in flight at a time. Calls that arrive in the meantime share the next entry. So the claims are
  * made in the order of the calls, even if appends fail, and many calls need only a few entries. A batch also carries the releases of
@@ -153,7 +153,11 @@ export class SessionKeeper implements HandleSession {
     const table = this.#parts.table();
     const found = table?.find(claim);
     const isInLine = (found !== undefined && found.token === undefined) || table?.revokedOf(this.session)?.has(claim);
-    if (isInLine && this.leftMs > 0 && this.#validity.unansweredMs < unansweredMsMax)
+    if (
+      isInLine &&
+      this.leftMs > 0 &&
+      this.#validity.unansweredMs < Math.max(unansweredMsMax, this.#validity.renewalMs * 2)
+    )
       return new LeaseTimeoutError(names, waitMs);
     return unansweredError(names, waitMs, this.#lastError);
   }
@@ -224,12 +228,12 @@ export class SessionKeeper implements HandleSession {
   }
 
   /**
-   * Appends an entry that renews the session, and schedules the next renewal after a third of the duration. Calls `onFailed` if this
+   * Appends an entry that renews the session, and schedules the next renewal. Calls `onFailed` if this
    * node cannot append or apply the entry. The result need not be awaited.
    */
   #append(entry: LeaseEntry | LeaseBatchEntry, onFailed: (error: unknown) => void): Promise<unknown> {
     this.#cancelRenewal();
-    this.#cancelRenewal = this.#parts.clock.after(this.durationMs / 3, () => this.renew());
+    this.#cancelRenewal = this.#parts.clock.after(this.#intervalMs, () => this.renew());
     this.#validity.sending(entry.id);
     const controller = new AbortController();
     const renewal: { controller: AbortController | undefined } = { controller };
@@ -250,6 +254,12 @@ export class SessionKeeper implements HandleSession {
     this.#renewals.push(renewal);
     if (this.#renewals.length > renewalsMax) this.#renewals.shift()?.controller?.abort();
     return committing;
+  }
+
+  /** A slow cluster needs about five writes to replace its leader. Earlier renewals leave time for that, at up to thrice the load. */
+  get #intervalMs(): number {
+    const { durationMs } = this;
+    return Math.min(durationMs / 3, Math.max(durationMs / 9, durationMs / 2 - this.#validity.renewalMs * 5));
   }
 
   /** Renews the session. Also resends any claims that are not in the table yet, because their entry may be too old. */

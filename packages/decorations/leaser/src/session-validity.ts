@@ -1,4 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
+import { Estimate } from '@paxakos/core/plugin-kit';
 
 /**
  * A moment on the node's clock and on the wall clock, which keeps running while the machine is suspended. Without a wall clock, both values
@@ -11,7 +12,7 @@ export interface Moment {
 
 const distantPast: Moment = { own: Number.NEGATIVE_INFINITY, wall: Number.NEGATIVE_INFINITY };
 /** The number of sent renewals to remember. Earlier renewals are too old to extend the session. */
-const sentMax = 4;
+const sentMax = 10;
 
 /**
  * The time until which the leases of a session are valid.
@@ -24,6 +25,7 @@ export class SessionValidity {
   readonly #clock: Clock;
   readonly #goodMs: number;
   readonly #sent = new Map<string, Moment>();
+  readonly #renewal = new Estimate();
   #until = distantPast;
   #unansweredSince: number | undefined;
 
@@ -49,6 +51,11 @@ export class SessionValidity {
     return this.#unansweredSince === undefined ? 0 : this.#clock.now() - this.#unansweredSince;
   }
 
+  /** The time that a renewal takes, in milliseconds. */
+  get renewalMs(): number {
+    return this.#renewal.typicalMs(this.#clock.now());
+  }
+
   #now(): Moment {
     const own = this.#clock.now();
     return { own, wall: this.#clock.wallNow?.() ?? own };
@@ -67,6 +74,8 @@ export class SessionValidity {
     const sentAt = this.#sent.get(id);
     if (sentAt === undefined) return false;
     this.#sent.delete(id);
+    const now = this.#clock.now();
+    this.#renewal.note(now - sentAt.own, now);
     this.#unansweredSince = undefined;
     this.#until = {
       own: Math.max(this.#until.own, sentAt.own + this.#goodMs),

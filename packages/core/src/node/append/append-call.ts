@@ -48,6 +48,9 @@ export interface CallSurroundings {
  */
 export const innerPolicies: WeakMap<RetryPolicy, RetryPolicy> = new WeakMap();
 
+/** The policies of calls whose bids are guarded. Unlike an option, this passes the wrappers of `aroundAppend` unseen. */
+export const sparingPolicies: WeakSet<RetryPolicy> = new WeakSet();
+
 const retryDefault: RetryPolicy = backoff();
 
 /**
@@ -63,6 +66,7 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   readonly order: number;
   ticket: SessionTicket | undefined;
   attempts = 0;
+  sparesLeader: boolean;
   lastError: AppendError | undefined;
   readonly #around: CallSurroundings;
   readonly #route: Route;
@@ -102,6 +106,7 @@ export class AppendCall implements RoutedAppend, AttemptListener {
     this.#resolve = resolve;
     this.#signal = options.signal;
     this.#retry = options.retry ?? retryDefault;
+    this.sparesLeader = options.retry !== undefined && sparingPolicies.has(options.retry);
     this.rounds = checkedRounds(options.round);
     this.leadership = options.leadership ?? 'acquire';
     this.ticket = options.session;

@@ -91,6 +91,7 @@ class LocalAttempt implements Attempt, AppendRequest {
   readonly entry: Entry;
   readonly rounds: RoundRange | undefined;
   readonly leadership: AppendLeadership;
+  readonly sparesLeader: boolean;
   readonly #route: LocalRoute;
   readonly #listener: AttemptListener;
   readonly #hasTicket: boolean;
@@ -105,6 +106,7 @@ class LocalAttempt implements Attempt, AppendRequest {
     this.entry = append.entry;
     this.rounds = append.rounds;
     this.leadership = append.leadership;
+    this.sparesLeader = append.sparesLeader === true;
     this.#hasTicket = append.ticket !== undefined;
     this.#listener = listener;
   }

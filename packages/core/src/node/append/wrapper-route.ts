@@ -9,7 +9,7 @@ import type {
   RoutedAppend,
 } from '../../contracts/index.ts';
 import { isPaxakosError } from '../../contracts/index.ts';
-import { innerPolicies } from './append-call.ts';
+import { innerPolicies, sparingPolicies } from './append-call.ts';
 
 /**
  * The route through the wrappers of `aroundAppend`. They take objects, so the entry is encoded again below them, and each attempt is a
@@ -28,6 +28,7 @@ function attemptThrough(wrapped: AppendFunction, append: RoutedAppend, listener:
   const askOuter: RetryPolicy = ({ error }) => (isDropped ? undefined : listener.onStall(error));
   const retry: RetryPolicy = (context) => (context.error.effect === 'none' ? undefined : askOuter(context));
   innerPolicies.set(retry, askOuter);
+  if (append.sparesLeader) sparingPolicies.add(retry);
   // If the caller is on this node, its own signal cancels the inner call.
   const controller = append.options === undefined ? new AbortController() : undefined;
   const { leadership, rounds, ticket, value } = append;

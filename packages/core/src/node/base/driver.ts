@@ -38,6 +38,7 @@ export interface DriverParts {
   onSettle(key: number, settlement: Settlement): void;
   onReadable(key: number, failure: AttemptFailure | undefined): void;
   onEvent(event: ReplicaEvent): void;
+  onSend(message: Message): void;
   /** Called after each batch of inputs, once all effects have been carried out. */
   onIdle(): void;
   /** Called if the storage cannot read old entries. The node must then store a new snapshot, which replaces the damaged records. */
@@ -155,7 +156,7 @@ export class Driver {
       case 'persist':
         return this.#persist(effect.ticket, effect.records, effect.then);
       case 'send':
-        this.#parts.pace.noteSent(effect.message);
+        this.#parts.onSend(effect.message);
         return this.#parts.communicator.send(effect.to, effect.message);
       case 'apply':
         return this.#parts.onApply(effect.proposals);

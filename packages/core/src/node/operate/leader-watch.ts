@@ -6,6 +6,7 @@ import { callHook } from '../base/call-hook.ts';
 export class LeaderWatch implements LikelyLeader {
   id: NodeId | undefined;
   lastBid: CoordNum | undefined;
+  detour: readonly NodeId[] | undefined;
   readonly #replica: Replica;
   readonly #onHookError: (hook: string, error: unknown) => void;
   readonly #listeners: (() => void)[] = [];
@@ -50,14 +51,15 @@ export class LeaderWatch implements LikelyLeader {
     return epochs.some(({ incarnations }) => incarnations.has(node)) || members.some(({ id }) => id === node);
   }
 
-  /** Must be called after each batch of inputs, and when the status changes. */
-  refresh(status: Status): void {
+  /** Must be called after each batch of inputs, and when the status or the detour changes. */
+  refresh(status: Status, { detour }: Pick<LikelyLeader, 'detour'> = this): void {
     const { mandate } = this.#replica;
     if (mandate?.established) this.#led(mandate.number, mandate.open.committedAt);
     const isInTouch = status === 'following' || status === 'leading' || status === 'lagging';
-    const id = isInTouch ? this.#likely(status) : undefined;
+    const id = detour?.at(-1) ?? (isInTouch ? this.#likely(status) : undefined);
     const lastBid = isInTouch ? this.#greatest : this.lastBid;
-    if (id === this.id && lastBid === this.lastBid) return;
+    if (id === this.id && lastBid === this.lastBid && detour === this.detour) return;
+    this.detour = detour;
     this.id = id;
     this.lastBid = lastBid;
     for (const listener of this.#listeners) callHook(listener, (error) => this.#onHookError('onChange', error));

@@ -3,6 +3,7 @@ import type { Fetcher } from '../follow/fetcher.ts';
 import type { Election } from '../lead/election.ts';
 import type { Mandate } from '../lead/mandate.ts';
 import { noQuorum } from '../lead/no-quorum.ts';
+import { PreVote } from '../lead/pre-vote.ts';
 import type { PendingAppend, ProposalQueue } from '../lead/proposal-queue.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import type { AttemptFailure } from '../terms/effect.ts';
@@ -18,6 +19,7 @@ export class Admission {
   readonly #fetcher: Fetcher;
   readonly inquiries: Inquiries;
   readonly offers: Offers;
+  readonly preVote: PreVote;
   /** The founders that this node has not heard from yet. */
   readonly #waitingFor: () => readonly NodeId[];
   /**
@@ -39,6 +41,7 @@ export class Admission {
     this.#election = election;
     this.inquiries = new Inquiries(shared);
     this.#fetcher = fetcher;
+    this.preVote = new PreVote(shared, fetcher);
     this.offers = new Offers(
       shared,
       (request) => this.admit(request, true),
@@ -100,12 +103,15 @@ export class Admission {
     const { placed, rejection } = item;
     if (rejection !== undefined) return rejection;
     if (mandate !== undefined && this.#waitsItsTurn(item, mandate)) return undefined;
-    if (placed === undefined) return noQuorum(this.#shared, mandate, undefined);
+    const { answered } = this.preVote;
+    if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, answered);
     const asked = [mandate, former].find((each) => each?.open.get(placed) !== undefined);
     if (asked !== undefined) return noQuorum(this.#shared, asked, placed);
     // If no other node has led since, the reason is that this node's bids get no majority.
     const isDeposed = this.#shared.leader !== this.#shared.self.id || this.#shared.outdated !== undefined;
-    return isDeposed ? this.lost('unknown') : { ...noQuorum(this.#shared, mandate, undefined), effect: 'unknown' };
+    return isDeposed
+      ? this.lost('unknown')
+      : { ...noQuorum(this.#shared, mandate, undefined, answered), effect: 'unknown' };
   }
 
   /**

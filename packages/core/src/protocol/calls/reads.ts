@@ -34,6 +34,8 @@ interface Query {
   bidAt: number | undefined;
   /** The number of bids that this query has caused. */
   bids: number;
+  /** The round that a later linearizable read of another member has seen. It is as good as the answers of a majority. */
+  seenElsewhere?: RoundNum;
 }
 
 /**
@@ -97,6 +99,10 @@ export class Reads {
     }
   }
 
+  readElsewhere(id: number, round: RoundNum): void {
+    for (const query of this.#queries) if (query.id === id) query.seenElsewhere ??= round;
+  }
+
   /** Finishes the queries whose reads can be answered, and sends new ones. Must be called at the end of each step. */
   run(): void {
     if (this.#waiting.size === 0 && this.#queries.length === 0) return;
@@ -141,7 +147,7 @@ export class Reads {
     const { effects, now, window } = this.#shared;
     for (const query of this.#queries) {
       this.#answerOwn(query);
-      const needed = this.#neededBy(query);
+      const needed = this.#neededBy(query) ?? query.seenElsewhere;
       if (needed !== undefined && needed <= window.applied) {
         for (const { key } of query.groups.items) effects.readable(key, undefined);
         query.groups.clear();

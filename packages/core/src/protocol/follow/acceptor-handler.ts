@@ -78,10 +78,12 @@ export class AcceptorHandler {
 
   /** Promises the reply's coordination number. Sends the reply once the promise is durable. */
   #promise(sender: NodeInfo, reply: PromiseMessage | SupportMessage): void {
-    const { acceptor, effects } = this.#shared;
+    const { acceptor, effects, writes } = this.#shared;
     this.#shared.hasVoted = true;
     const record = acceptor.promise(reply.number);
-    if (record === undefined) effects.sendDurably(sender, reply);
+    // Support reports no entries, so it need not wait for their writes. A slow disk must not look like a lost link.
+    if (reply.type === 'support' && sameCoordNum(writes.promised, reply.number)) effects.send([sender], reply);
+    else if (record === undefined) effects.sendDurably(sender, reply);
     else effects.persist([record], [{ type: 'send', to: [sender], message: reply }]);
     this.#onPromised(reply.number);
   }
@@ -123,7 +125,6 @@ export class AcceptorHandler {
     const { acceptor, isConfirmed, participation, writes } = this.#shared;
     if (participation.type === 'passive' || !isConfirmed) return;
     if (acceptor.refuses(number)) return this.#supplant(sender, number);
-    this.#early.keep(message);
     const fresh: Run[] = [];
     const known: Run[] = [];
     const held: Run[] = [];
@@ -137,6 +138,7 @@ export class AcceptorHandler {
       else if (!writes.isFull && this.#mayAccept(sender, { round, number, entry }, from, repeated === true))
         addToRuns(fresh, round, number, entry);
     }
+    this.#early.keep(message);
     for (const run of known) this.#converged(sender, number, run.from, endOf(run));
     for (const run of held) this.#confirm(sender, number, run.from, endOf(run));
     if (fresh.length > 0) this.#accept(sender, number, fresh);

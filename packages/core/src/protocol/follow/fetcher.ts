@@ -149,12 +149,14 @@ export class Fetcher {
     let retained = Number.POSITIVE_INFINITY;
     for (const peer of this.#shared.peers.all()) {
       if (peer.committed < round || !this.#mayServe(peer)) continue;
-      retained = Math.min(retained, peer.retained);
-      if (peer.retained > round) continue;
-      if (!this.#skipped.has(peer.info.id)) return peer;
-      second ??= peer;
+      if (peer.retained > round) retained = Math.min(retained, peer.retained);
+      else if (this.#skipped.has(peer.info.id)) second ??= peer;
+      else return peer;
     }
-    const isLacking = second === undefined && retained !== Number.POSITIVE_INFINITY && this.#stranded !== round;
+    // A peer that has left three requests in a row unanswered may be gone for good.
+    const { retransmitMs, retransmitMsMax } = this.#shared.settings.tuning;
+    const isGone = second === undefined || this.#resend.ms >= Math.min(retransmitMs * 4, retransmitMsMax);
+    const isLacking = isGone && retained !== Number.POSITIVE_INFINITY && this.#stranded !== round;
     if (isLacking && this.#hasSought(round)) {
       this.#stranded = round;
       this.#shared.effects.emit({ type: 'stranded', round, retained });
@@ -292,17 +294,20 @@ export class Fetcher {
     this.sendProgress(members, true);
   }
 
-  /** Reports this node's progress. If `reply` is true, the receivers answer with their own progress. */
-  sendProgress(to: readonly NodeInfo[], reply: boolean): void {
+  /**
+   * Reports this node's progress. If `reply` is true, the receivers answer with their own progress. An answer waits until the storage has
+   * the reported entries, unless it `isUrgent`.
+   */
+  sendProgress(to: readonly NodeInfo[], reply: boolean, isUrgent = false): void {
     const { effects, learner, peers } = this.#shared;
-    const partial = !reply && !this.#shared.isStorageWhole() && ({ partial: true } as const);
+    const partial = !reply && (isUrgent || !this.#shared.isStorageWhole()) && ({ partial: true } as const);
     const { committed } = learner;
     const progress = { type: 'progress', committed, retained: this.#retained, reply, ...partial } as const;
     // If there is only one receiver, reminds it of its last vote, in case its storage has been rolled back to before that vote.
     const [only] = to;
     const seen = to.length === 1 && only !== undefined ? peers.get(only.id)?.seen : undefined;
     const message = seen === undefined ? progress : { ...progress, seen };
-    if (reply) effects.send(to, message);
+    if (reply || isUrgent) effects.send(to, message);
     else for (const node of to) effects.sendStored(node, message);
   }
 

@@ -55,7 +55,7 @@ export class Election {
   }
 
   /** Starts a bid, unless a bid is in progress, the back-off has not elapsed, or this node may not propose. */
-  start(): void {
+  start(isUnopposed = false): void {
     const { acceptor, isConfirmed, leader, learner, settings, self, now, effects, writes } = this.#shared;
     if (this.mandate !== undefined || !isConfirmed || this.eligible() !== true) return;
     // A node whose disk hangs should let another node lead (H47).
@@ -65,6 +65,7 @@ export class Election {
     acceptor.observe(number);
     const mandate = new Mandate(number, learner.known, now);
     mandate.leaderBefore = leader;
+    mandate.isUnopposed = isUnopposed;
     mandate.awaited = this.former?.open.rejecters ?? mandate.awaited;
     this.mandate = mandate;
     this.requestPromises();
@@ -226,12 +227,13 @@ export class Election {
 
   /**
    * Adds this node's own promise, but only when it completes a majority. A bid that never gets that far therefore does not make the node
-   * refuse a healthy leader (H56).
+   * refuse a healthy leader (H56). If there is no such leader, the node writes while the others do, which saves one sync.
    */
   #askSelf(mandate: Mandate, epoch: Epoch, round: RoundNum): void {
     const { acceptor, effects, self } = this.#shared;
     if (mandate.ownPromise !== undefined || !this.#shared.mayVote(round)) return;
-    if (spareVotes(epoch, (node, voter) => node === self.id || mandate.coverage.covers(node, voter, round)) < 0) return;
+    const spare = spareVotes(epoch, (node, voter) => node === self.id || mandate.coverage.covers(node, voter, round));
+    if (spare < 0 && !mandate.isUnopposed) return;
     if (acceptor.refuses(mandate.number)) return;
     if (!mandate.ownPromised && !this.#ownVoterAgrees(mandate)) return;
     mandate.ownPromised = true;

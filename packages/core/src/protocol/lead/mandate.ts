@@ -39,6 +39,8 @@ export class Mandate {
   ownPromise: { readonly ticket: number; readonly from: RoundNum } | undefined;
   /** The node that last led before this bid, as far as this node knows. */
   leaderBefore: NodeId | undefined;
+  /** True if a majority had lost the leader when the bid began. */
+  isUnopposed = false;
   /** True once this node has promised its own number. */
   ownPromised = false;
   /** The earliest time at which this node's own voter hook is asked again after an abstention. */

@@ -26,6 +26,8 @@ interface Attempt {
 export interface PendingAppend extends QueuedItem {
   readonly key: number;
   readonly entry: Entry;
+  /** True if the append may depose a working leader. */
+  readonly deposes: boolean;
   /** The round in which the entry was proposed. The outcome is unknown until the committed entry of that round is known. */
   placed: RoundNum | undefined;
   /** The number under which the entry was first proposed. */
@@ -49,6 +51,8 @@ export class ProposalQueue {
   readonly #placed = new NumberMap<PendingAppend>();
   #queue = new RangeQueue<PendingAppend>();
   #queuedBytes = 0;
+  /** The number of appends that may depose a working leader. */
+  deposing = 0;
   /**
    * All attempts, in the order of their deadlines. An attempt that has ended stays in the list until it reaches the front, and never beyond
    * its deadline.
@@ -119,6 +123,7 @@ export class ProposalQueue {
       key: request.key,
       entry: request.entry,
       rounds: request.rounds,
+      deposes: request.leadership === 'acquire' && request.sparesLeader !== true,
       position: 0,
       placed: undefined,
       under: undefined,
@@ -126,6 +131,7 @@ export class ProposalQueue {
       rejection: undefined,
     };
     this.#items.set(item.key, item);
+    if (item.deposes) this.deposing += 1;
     this.#queue.push(item);
     this.#queuedBytes += bytesOf(item);
   }
@@ -286,7 +292,7 @@ export class ProposalQueue {
   }
 
   #forget(item: PendingAppend): void {
-    this.#items.take(item.key);
+    if (this.#items.take(item.key)?.deposes) this.deposing -= 1;
     if (item.placed !== undefined && this.#placed.get(item.placed) === item) this.#placed.take(item.placed);
   }
 

@@ -1,3 +1,4 @@
+import type { CoordNum } from '../../contracts/index.ts';
 import { Fifo } from '../collections/fifo.ts';
 import type { DurableRecord } from '../terms/durable-record.ts';
 import type { DiskReport } from '../terms/effect.ts';
@@ -20,12 +21,16 @@ interface Write {
   readonly ticket: number;
   readonly bytes: number;
   readonly at: number;
+  /** The number that the last vote among the records promises. */
+  readonly promised: CoordNum | undefined;
 }
 
 /** The writes that the storage has not confirmed yet. Their size is limited, so that a slow disk does not use up the memory (H87). */
 export class WriteQueue {
   /** The last ticket known to be durable. */
   durable = 0;
+  /** The greatest number whose promise has become durable since the start. */
+  promised: CoordNum | undefined;
   /** The memory used by all pending writes, in bytes. */
   bytes = 0;
   readonly #tuning: Pick<Tuning, 'openBytesMax' | 'persistMsMax'>;
@@ -45,10 +50,14 @@ export class WriteQueue {
   /** Adds a write with its records and the number of messages that wait for it. Returns its ticket. */
   add(records: readonly DurableRecord[], messages: number, now: number): number {
     let bytes = overheadBytes * (1 + messages);
-    for (const record of records) bytes += sizeOf(record);
+    let promised: CoordNum | undefined;
+    for (const record of records) {
+      bytes += sizeOf(record);
+      if (record.type === 'promise' || record.type === 'accept') promised = record.number;
+    }
     if (this.#writes.size === 0) this.#progressAt = now;
     this.#ticket += 1;
-    this.#writes.push({ ticket: this.#ticket, bytes, at: now });
+    this.#writes.push({ ticket: this.#ticket, bytes, at: now, promised });
     this.bytes += bytes;
     return this.#ticket;
   }
@@ -59,6 +68,7 @@ export class WriteQueue {
     this.#progressAt = now;
     for (let { first } = this.#writes; first !== undefined && first.ticket <= this.durable; { first } = this.#writes) {
       this.bytes -= first.bytes;
+      this.promised = first.promised ?? this.promised;
       this.#writes.shift();
     }
   }
@@ -102,7 +112,8 @@ export class WriteQueue {
     const { first } = this.#writes;
     const waitingMs = first === undefined ? 0 : now - first.at;
     const wasSlow = this.#slowSince !== undefined;
-    if (waitingMs >= this.#tuning.persistMsMax) {
+    // The sum is that of `reportAt`. A difference could round the other way, and the timer would fire again at once.
+    if (first !== undefined && now >= first.at + this.#tuning.persistMsMax) {
       this.#lateAt = now;
       this.#slowSince ??= now - waitingMs;
       return wasSlow ? undefined : { isSlow: true, bytes: this.bytes, ms: waitingMs };

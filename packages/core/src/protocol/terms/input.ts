@@ -17,6 +17,8 @@ export interface AppendRequest {
   readonly entry: Entry;
   readonly rounds: RoundRange | undefined;
   readonly leadership: AppendLeadership;
+  /** True if the guard of the bids decides whether this append may start one. */
+  readonly sparesLeader?: boolean;
 }
 
 /** The members and the window size that the application set while it applied the entry of `round`. */
@@ -42,6 +44,8 @@ export type Input =
   | { readonly type: 'abandon'; readonly key: number }
   /** Starts a group of linearizable reads. A `readable` effect with the same key signals when the state is recent enough. */
   | { readonly type: 'read'; readonly key: number }
+  /** Another member has begun a linearizable read after this node sent `query`, and has read the state of `round`. */
+  | { readonly type: 'readElsewhere'; readonly query: number; readonly round: RoundNum }
   /** The records of this ticket and of all earlier ones are durable. */
   | { readonly type: 'persisted'; readonly ticket: number }
   /**
@@ -64,6 +68,8 @@ export type Input =
   | { readonly type: 'moved'; readonly node: NodeInfo }
   /** Sends a heartbeat to these nodes, or to all members, if this node leads. */
   | { readonly type: 'lead'; readonly to: readonly NodeInfo[] | undefined }
+  /** Sends committed entries to a member that does not hear the leader. */
+  | { readonly type: 'share'; readonly node: NodeInfo; readonly from: RoundNum }
   /** Ends this node's bid or mandate, so that another node can lead. */
   | { readonly type: 'stepDown' }
   | { readonly type: 'ejected' }

@@ -1,4 +1,5 @@
 import type {
+  BidGuard,
   Candidacy,
   CandidateVote,
   ClusterId,
@@ -174,6 +175,8 @@ export interface ReplicaSettings {
   };
   readonly random: () => number;
   readonly voter: VoterHooks;
+  /** Must not throw. Without it, the node bids whenever it needs a leader. */
+  readonly bidGuard?: BidGuard;
   readonly entries: SystemEntries;
   /** The driver may change the delays between two steps. */
   readonly tuning: Tuning;

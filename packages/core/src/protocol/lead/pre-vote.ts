@@ -1,0 +1,49 @@
+import type { BidVerdict, NodeId, RoundNum } from '../../contracts/index.ts';
+import type { Fetcher } from '../follow/fetcher.ts';
+import type { SharedState } from '../state/shared-state.ts';
+import { Resend } from '../terms/resend.ts';
+
+/** Holds a bid back until its guard allows it (Ongaro, Consensus: Bridging Theory and Practice, section 9.6). */
+export class PreVote {
+  readonly #shared: SharedState;
+  readonly #fetcher: Fetcher;
+  #wait: { readonly since: number; readonly resend: Resend } | undefined;
+
+  constructor(shared: SharedState, fetcher: Fetcher) {
+    this.#shared = shared;
+    this.#fetcher = fetcher;
+  }
+
+  /** The members that have recently answered the waiting bid. */
+  get answered(): readonly NodeId[] {
+    const { audience, now, peers, settings } = this.#shared;
+    const since = Math.max(this.#wait?.since ?? Number.POSITIVE_INFINITY, now - settings.tuning.attemptMs);
+    return audience.map(({ id }) => id).filter((id) => (peers.get(id)?.heardAt ?? Number.NEGATIVE_INFINITY) >= since);
+  }
+
+  /** Asks the guard. `needed` returns the last round that the bid would have settled. */
+  verdict(needed: () => RoundNum): BidVerdict {
+    const { audience, effects, learner, now, settings } = this.#shared;
+    const verdict = settings.bidGuard?.(this.#wait?.since ?? now, (id) => this.answered.includes(id)) ?? 'free';
+    if (verdict === 'unknown') {
+      this.#wait ??= { since: now, resend: new Resend() };
+      // Like a `prepare`, this shows both sides who is behind, and reaches nodes that do not know this one yet.
+      if (this.#wait.resend.take(this.#shared, false)) this.#fetcher.sendProgress(audience, true);
+    } else if (verdict === 'led') {
+      this.end();
+      // An idle leader would leave these rounds open. It fills them for a read.
+      const through = needed();
+      if (through > learner.committed) effects.send(audience, { type: 'readQuery', query: 0, through });
+    }
+    return verdict;
+  }
+
+  /** Called while no bid waits. */
+  end(): void {
+    this.#wait = undefined;
+  }
+
+  privateFields(): object {
+    return [this.#wait];
+  }
+}

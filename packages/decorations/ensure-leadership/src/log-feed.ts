@@ -1,0 +1,42 @@
+import type { DecorationHost, GuardedBids, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import { realTime } from '@paxakos/core/plugin-kit';
+
+/** Passes each commit on to the members that reach the leader through this node. */
+export class LogFeed {
+  readonly #host: DecorationHost;
+  readonly #bids: GuardedBids;
+  readonly #readers = new Map<NodeId, { readonly member: NodeInfo; readonly until: number }>();
+  #sent: RoundNum = 0;
+  #isDue = false;
+
+  constructor(host: DecorationHost, bids: GuardedBids) {
+    this.#host = host;
+    this.#bids = bids;
+  }
+
+  /** Feeds a member for `forMs` milliseconds. It has the log up to the round `committed`. */
+  add(member: NodeInfo, committed: RoundNum, forMs: number): void {
+    const { clock, node } = this.#host;
+    if (!node.members.all.some(({ id }) => id === member.id)) return;
+    if (this.#readers.size === 0) this.#sent = node.committed;
+    // The entries may be on their way to a known reader. If they were lost, the last one makes it fetch the others.
+    const from = this.#readers.has(member.id) ? node.committed : committed + 1;
+    this.#readers.set(member.id, { member, until: clock.now() + forMs });
+    if (committed < node.committed) this.#bids.shareLog(member, from);
+  }
+
+  /** Sends the new entries at the end of this turn. */
+  sendSoon(): void {
+    if (this.#readers.size === 0 || this.#isDue) return;
+    this.#isDue = true;
+    realTime.queueMicrotask(() => {
+      const { clock, node } = this.#host;
+      this.#isDue = false;
+      for (const { member, until } of this.#readers.values()) {
+        if (clock.now() > until) this.#readers.delete(member.id);
+        else if (node.committed > this.#sent) this.#bids.shareLog(member, this.#sent + 1);
+      }
+      this.#sent = node.committed;
+    });
+  }
+}

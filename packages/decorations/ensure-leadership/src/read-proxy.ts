@@ -1,0 +1,48 @@
+import type { DecorationHost, GuardedBids, NodeInfo } from '@paxakos/core/contracts';
+import type { ReadMessage } from './canvass-message.ts';
+
+/** The maximum number of reads in progress for other members. Further requests are dropped, and their senders repeat them. */
+const readsMax = 256;
+
+/** Lets a node that reaches no majority read linearizably: the next member towards the leader reads, and names the round that it has seen. */
+export class ReadProxy {
+  readonly #host: DecorationHost;
+  readonly #bids: GuardedBids;
+  readonly #send: (member: NodeInfo, message: ReadMessage) => void;
+  /** The requests in progress, so that a repeated one starts no further read. */
+  readonly #reads = new Set<string>();
+  /** Only a query that is repeated needs help. */
+  #lastQuery = 0;
+
+  constructor(host: DecorationHost, bids: GuardedBids, send: (member: NodeInfo, message: ReadMessage) => void) {
+    this.#host = host;
+    this.#bids = bids;
+    this.#send = send;
+    bids.onReadQuery((query) => {
+      const via = query <= this.#lastQuery ? this.#via : undefined;
+      this.#lastQuery = Math.max(this.#lastQuery, query);
+      if (via !== undefined) send(via, { type: 'read', id: query, round: 0 });
+    });
+  }
+
+  get #via(): NodeInfo | undefined {
+    const { likelyLeader, node } = this.#host;
+    const via = likelyLeader.detour?.[0] ?? node.leader;
+    return node.members.all.find(({ id }) => id === via && id !== node.id);
+  }
+
+  receive(sender: NodeInfo, { type, id, round }: ReadMessage): void {
+    const { node } = this.#host;
+    if (type === 'seen' && sender.id === this.#via?.id) this.#bids.answerReadQuery(id, round);
+    const key = `${id}/${sender.id}`;
+    if (type === 'seen' || this.#reads.has(key) || this.#reads.size >= readsMax) return;
+    this.#reads.add(key);
+    void node
+      .read((_, at) => at, { consistency: 'linearizable' })
+      .then(
+        (seen) => this.#send(sender, { type: 'seen', id, round: seen }),
+        () => {},
+      )
+      .finally(() => this.#reads.delete(key));
+  }
+}

@@ -1,0 +1,22 @@
+// Goal: with the defaults of `startNode`, a connected majority commits and keeps its leader. Method: a fixed campaign in which only a
+// majority heals. Its seeds have slow disks and links, cut links of the leader, and majorities that need a snapshot.
+import { campaign } from '@paxakos/simulator';
+import test from 'ava';
+import { simulation } from '../../src/decorated/majority-simulation.ts';
+
+test('a connected majority commits, with at most 4 elections a minute', async (t) => {
+  t.timeout(600_000);
+  const requires = [
+    'slow syncs',
+    'slow round trips',
+    'one link of the leader is cut',
+    'another node is dead',
+    'another node flaps',
+  ].map((branch) => `majority: ${branch}`);
+  const { beyondHealing, failures, unmet } = await campaign({ ...simulation, heals: 'majority', seeds: 16, requires });
+  t.deepEqual(
+    failures.map(({ replay, violation }) => ({ replay: `${replay} --decorated`, violation })),
+    [],
+  );
+  t.deepEqual({ beyondHealing, unmet }, { beyondHealing: 0, unmet: [] });
+});
