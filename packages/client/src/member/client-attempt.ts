@@ -23,10 +23,11 @@ export async function attemptFor(
   const content = new EntryContent(sent, payload);
   const entry = await order.keep(policy.admit(sent, caller));
   let isRetryable = false;
+  let isOutage = false;
   const once: RetryPolicy = (context) => {
     // If a stalled attempt ended, the next one would add a second copy to a cluster that is slow already.
     // Without a majority, each attempt fails, and the client would send its entry again for each of them.
-    const isOutage = context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
+    isOutage ||= context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
     const delayMs = context.isStalled || isOutage ? retryDefault(context) : undefined;
     isRetryable = delayMs === undefined && context.error.isRetryable;
     return delayMs;
