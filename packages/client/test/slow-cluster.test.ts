@@ -55,3 +55,21 @@ for (const [syncMs, tripMs] of [
     await appendSome(1);
     t.true(clock.now - cutAt < 1_500);
   });
+
+test('pace: a client gets a free lock without waiting, although a round trip takes 1.5 s', async (t) => {
+  const { cluster, clock } = await slowCluster(0, 1_500);
+  const client = await cluster.connect('v', 'a', { locks: { durationMs: 30_000 } });
+  t.true((await clock.run(client.locks.take('free', { waitMs: 0 }))).isHeld);
+});
+
+for (const [syncMs, tripMs] of [
+  [1_900, 2],
+  [0, 630],
+] as const)
+  test(`pace: a client keeps a lock of the default duration with syncs of ${syncMs} ms and round trips of ${tripMs} ms`, async (t) => {
+    const { cluster, clock } = await slowCluster(syncMs, tripMs);
+    const client = await cluster.connect('v', 'c', { locks: {} });
+    const lock = await clock.run(client.locks.take('held'));
+    await clock.pass(40_000);
+    t.true(lock.isHeld);
+  });

@@ -106,6 +106,10 @@ export class ClusterConnection implements ClusterLink {
     return this.#monitor.canvass(waitMs, signal);
   }
 
+  get roundTripMs(): number {
+    return this.#bus.sender.pace.roundTripMs;
+  }
+
   formatOf(name: string): number | undefined {
     return this.#bus.formatOf(name);
   }

@@ -83,6 +83,7 @@ function remoteTable(link: ClusterLink): RemoteTable {
     report,
     append: appendServed,
     appendBatch: appendServed,
+    roundTripMs: () => link.roundTripMs ?? 0,
     hasMajority: (waitMs, signal) => hasMajority(link, waitMs, signal),
     reportTrouble: (trouble) => link.reportTrouble?.(trouble),
   };

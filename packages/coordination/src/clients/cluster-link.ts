@@ -41,6 +41,8 @@ export interface ClusterLink {
   ): Promise<{ readonly round: RoundNum; readonly value: Value }>;
   /** Resolves to true if more than half of the members say within `waitMs` that they serve clients. */
   canvass?(waitMs: number, signal: AbortSignal): Promise<boolean>;
+  /** The measured time of a round trip to the current member, in milliseconds. */
+  readonly roundTripMs?: number;
   /** Returns the highest version of a format that the current member reads; `undefined` if that is not known yet. */
   formatOf?(name: string): number | undefined;
   /** Calls `listener` if the client loses its cluster or its id, after the open calls have failed with this error. */

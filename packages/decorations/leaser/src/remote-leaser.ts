@@ -36,6 +36,7 @@ export class RemoteLeaser {
     this.#majority = new MajorityWatch(
       table.clock,
       async (waitMs, signal) => table.hasMajority?.(waitMs, signal) ?? true,
+      () => table.roundTripMs?.() ?? 0,
     );
   }
 

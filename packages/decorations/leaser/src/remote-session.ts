@@ -34,6 +34,8 @@ export interface RemoteTable {
    * only after the duration of its lease.
    */
   hasMajority?(waitMs: number, signal: AbortSignal): Promise<boolean>;
+  /** Returns the measured time of a round trip to a member, in milliseconds. The wait for a majority grows with it. */
+  roundTripMs?(): number;
   /** Receives the report of each lost lease. */
   reportTrouble?(trouble: CommunicatorTrouble): void;
 }
