@@ -44,7 +44,7 @@ export interface SessionKeeperParts {
 
 /** A renewal that has had no answer for this many milliseconds shows that the table may be outdated. */
 const unansweredMsMax = 1_000;
-/** The maximum number of renewals in flight. There can be two, so that a slow append does not delay the next one. */
+/** The maximum number of renewals in flight, at the usual interval. There can be two, so that a slow append does not delay the next one. */
 const renewalsMax = 2;
 
 /**
@@ -252,7 +252,9 @@ export class SessionKeeper implements HandleSession {
       });
     // An old append is aborted only after the next one has started, so that a bid for leadership is not interrupted.
     this.#renewals.push(renewal);
-    if (this.#renewals.length > renewalsMax) this.#renewals.shift()?.controller?.abort();
+    // Earlier renewals must not shorten the time that each one gets: a client cannot count an aborted renewal.
+    const inFlightMax = Math.round((renewalsMax * this.durationMs) / 3 / this.#intervalMs);
+    while (this.#renewals.length > inFlightMax) this.#renewals.shift()?.controller?.abort();
     return committing;
   }
 
