@@ -6,6 +6,7 @@ import { delegationMutants } from './delegation-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
+import { livenessMutants } from './liveness-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
@@ -22,6 +23,7 @@ import { verifyMutants } from './verify-mutants.mjs';
 export const allMutants = [
   ...protocolMutants,
   ...leaderMutants,
+  ...livenessMutants,
   ...claimMutants,
   ...identityMutants,
   ...restartMutants,

@@ -94,7 +94,7 @@ const ofRoutes = [
   ...of(
     'delegator',
     ['routes'],
-    ['H55 appends still go to a delegatee that does not answer', ' || this.#sessions.get(peer)?.isGone === true', ''],
+    ['H55 appends still go to a delegatee that does not answer', ' && this.#sessions.get(peer)?.isGone !== true', ''],
   ),
   ...of(
     'delegatee-session',

@@ -74,7 +74,7 @@ test('P11: a linearizable read through a peer sees a commit that has reached nei
   const { clock, cut, ids, network, nodeOf, work } = await strainedCluster(5);
   cut(both('04 14 24'));
   await work(3_000, ids.slice(0, 3));
-  for (const id of ids.slice(0, 3)) network.link(id, ids[3]).set({ delayMs: 200 });
+  for (const id of ids.slice(0, 3)) network.link(id, ids[3]).set({ delayMs: 400 });
   await clock.pass(5_000);
   await clock.run(nodeOf(ids[0]).maps.config.set('key', 'new'));
   t.like(await clock.run(nodeOf(ids[4]).maps.config.get('key', { consistency: 'linearizable' })), { value: 'new' });

@@ -130,3 +130,13 @@ test('leader: an unsuccessful bid does not change which node counts as the leade
   world.runFor(5_000);
   t.deepEqual(leaders(), ['c', 'c', 'c']);
 });
+
+test('heartbeat: a voter whose promise is durable answers while its disk is busy with entries', (t) => {
+  const world = World.led('a', { founders: 'abc' });
+  world.node('c').holdWrites = true;
+  world.append('a', 'x2');
+  world.run();
+  const answers = world.watch('c → a: support');
+  beat(world, 'a');
+  t.is(answers(), 1);
+});

@@ -321,3 +321,24 @@ test('liveness: a voter fetches missing entries if proposals are too far ahead',
   t.not(world.roundOf(key), undefined, 'nodes a and c must accept the entry');
   t.true(world.now - before <= 400);
 });
+
+test('liveness: a voter that lags by more than acceptAheadMax votes as soon as it has caught up, without a resend', (t) => {
+  const world = World.led('a', { founders: 'abc', concurrency: 64, tuning: { acceptAheadMax: 4 } });
+  world.loses = (_, to, { type }) => to === 'b' || type === 'commit';
+  const keys = world.append('a', 'y1 y2 y3 y4 y5 y6 y7 y8');
+  world.run();
+  t.true(keys.every((key) => world.roundOf(key) !== undefined));
+});
+
+test('P2: a proposal that has waited for earlier commits is refused if the voter has promised a greater number since', (t) => {
+  const world = World.led('a', { founders: 'abc', concurrency: 64, tuning: { acceptAheadMax: 4 } });
+  world.loses = (_, to, { type }) => to === 'b' || type === 'commit' || type === 'entries';
+  world.append('a', 'y1 y2 y3 y4 y5');
+  world.run();
+  world.forge('b', 'c', { type: 'prepare', number: { counter: 9, node: 'b', life: 'B1' }, from: 2 });
+  world.run();
+  world.loses = (_, to, { type }) => to === 'b' || type === 'propose';
+  world.runFor(1_000);
+  const { acceptor, learner } = world.node('c').replica.view;
+  t.deepEqual([learner.committed, acceptor.acceptedIn(6)], [5, undefined]);
+});

@@ -1,0 +1,41 @@
+// Bugs in the code that keeps a majority working on slow disks and bad links.
+import { mutantsOf } from './mutants-of.mjs';
+
+const core = 'packages/core/src';
+const monitor = 'packages/decorations/ensure-leadership/src';
+const strained = ['paxakos', 'liveness'];
+
+export const livenessMutants = [
+  ...mutantsOf(
+    `${core}/protocol/follow/acceptor-handler.ts`,
+    [
+      [
+        'P1 support does not wait for its promise',
+        'sameCoordNum(writes.promised, reply.number)',
+        'record === undefined && writes !== undefined',
+      ],
+      ['H57 an early proposal waits for its resend', 'this.#early.keep(message);', ''],
+    ],
+    ['core', 'protocol/rules-heartbeat', 'protocol/rules-proposer'],
+  ),
+  ...mutantsOf(
+    `${core}/node/base/pace-meter.ts`,
+    [['H18 a bid of a slow cluster gets no more time', 'const roundsPerAttempt = 4;', 'const roundsPerAttempt = 0;']],
+    ['paxakos', 'pace'],
+  ),
+  ...mutantsOf(
+    `${monitor}/canvass.ts`,
+    [['H56 a node that alone misses the leader bids', 'missing.length * 2 > voters.length', 'missing.length > 0']],
+    strained,
+  ),
+  ...mutantsOf(
+    `${monitor}/read-proxy.ts`,
+    [['P11 a read through a peer is stale', "consistency: 'linearizable'", "consistency: 'stale'"]],
+    strained,
+  ),
+  ...mutantsOf(
+    'packages/decorations/delegation/src/relay.ts',
+    [['P14 a relay takes an envelope from any sender', ' || this.#memberOf(path[at - 1])?.id !== sender.id', '']],
+    ['decorations/delegation', 'relay'],
+  ),
+];
