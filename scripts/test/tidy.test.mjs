@@ -4,7 +4,6 @@ import test from 'ava';
 import { root } from '../bootstrap.mjs';
 import { citationRule } from '../tidy/citations.mjs';
 import { repositoryFiles } from '../tidy/files.mjs';
-import { cycleRule } from '../tidy/import-cycles.mjs';
 import { importRules } from '../tidy/imports.mjs';
 import { linkRules } from '../tidy/links.mjs';
 import { manifestRules } from '../tidy/manifests.mjs';
@@ -18,7 +17,6 @@ const filesOf = (example) => new Map(typeof example[0] === 'string' ? [example] 
 
 const rules = [
   ...importRules,
-  cycleRule,
   ...shapeRules,
   ...repoRules,
   ...manifestRules,

@@ -1,5 +1,5 @@
 // Rules about what each module may import, and which global names it must not use. STYLE.md explains them.
-import { builtinModules } from 'node:module';
+// `biome.json` has the rules that need only a list of package names.
 import { fileRule, isScript, isSource, packageOf } from './rule.mjs';
 import { importsOf, mentionsOf, resolveRelative } from './source.mjs';
 
@@ -11,14 +11,11 @@ const isIn =
   (...modules) =>
   (path) =>
     isSource(path) && modules.includes(moduleOf(path));
-const isPlugin = (path) => isSource(path) && /^packages\/(transport|storage)-/.test(path);
 const isDecoration = (path) => isSource(path) && path.startsWith('packages/decorations/');
 const isOf = (name) => (path) => isSource(path) && path.startsWith(`packages/${name}/`);
 
-const isNode = (specifier) => specifier.startsWith('node:') || builtinModules.includes(specifier);
 const isRelative = (specifier) => specifier.startsWith('.');
 const isOurs = (specifier) => /^(@paxakos\/|paxakos(\/|$))/.test(specifier);
-const runners = /^(node:test|ava|vitest|jest|@jest\/.*|mocha|chai|tape|tap|uvu|jasmine|fast-check)(\/|$)/;
 
 /** Creates a rule about imports. `refuses({ path, specifier, isType, target })` returns true if an import is not allowed. */
 function importRule({ title, where, refuses, bad, good = [] }) {
@@ -111,15 +108,6 @@ export const importRules = [
   coreRule('node', {
     values: ['contracts', 'bytes', 'values', 'formats', 'protocol', 'communicator', 'platform', 'plugin-kit'],
   }),
-  importRule({
-    title: 'core imports no package and no module of Node.js',
-    where: isOf('core'),
-    refuses: ({ specifier }) => !isRelative(specifier),
-    bad: [
-      [`${core}index.ts`, "import { readFile } from 'node:fs';"],
-      [`${core}memory/a.ts`, "import type { Socket } from 'node:net';"],
-    ],
-  }),
   nameRule({
     title: 'core/protocol is pure: no async, Promise, Date, Math.random, timers or console',
     where: isIn('protocol'),
@@ -173,28 +161,6 @@ export const importRules = [
     good: [[`${core}a.ts`, 'export const a = (state: { process: number }) => state.process;']],
   }),
   importRule({
-    title: 'settings imports only core/contracts, and no module of Node.js',
-    where: isOf('settings'),
-    refuses: ({ specifier }) => !isRelative(specifier) && specifier !== '@paxakos/core/contracts',
-    bad: [['packages/settings/src/a.ts', "import { a } from 'node:net';"]],
-    good: [['packages/settings/src/a.ts', "import { a } from '@paxakos/core/contracts';"]],
-  }),
-  importRule({
-    title:
-      'a transport or storage imports no package of the project except core/contracts, core/plugin-kit and settings',
-    where: isPlugin,
-    refuses: ({ specifier }) => isOurs(specifier) && !pluginEntryPoints.includes(specifier),
-    bad: [
-      ['packages/transport-zmq/src/a.ts', "import { a } from '@paxakos/core';"],
-      ['packages/storage-fs/src/a.ts', "import type { a } from '@paxakos/transport-zmq';"],
-      ['packages/storage-fs/src/a.ts', "import { a } from 'paxakos';"],
-    ],
-    good: [
-      ['packages/transport-zmq/src/a.ts', "import { a } from '@paxakos/core/contracts'; import * as z from 'zeromq';"],
-      ['packages/storage-fs/src/a.ts', "import { a } from '@paxakos/core/plugin-kit';"],
-    ],
-  }),
-  importRule({
     title: 'a decoration imports only core/contracts and core/plugin-kit, and types of other decorations',
     where: isDecoration,
     refuses: ({ path, specifier, isType }) =>
@@ -237,31 +203,6 @@ export const importRules = [
     ],
     good: [['packages/client/src/a.ts', "import { a } from '@paxakos/core';"]],
   }),
-  importRule({
-    title: 'conformance imports no test runner, and no package of the project except core',
-    where: isOf('conformance'),
-    refuses: ({ specifier }) =>
-      runners.test(specifier) || (isOurs(specifier) && !specifier.startsWith('@paxakos/core')),
-    bad: [
-      ['packages/conformance/src/a.ts', "import test from 'ava';"],
-      ['packages/conformance/src/a.ts', "import test from 'node:test';"],
-      ['packages/conformance/src/a.ts', "import { a } from '@paxakos/storage-fs';"],
-    ],
-    good: [['packages/conformance/src/a.ts', "import { a } from '@paxakos/core/memory';"]],
-  }),
-  importRule({
-    title: 'the simulator imports no network module, and no project package except core and storage-fs/file-system',
-    where: isOf('simulator'),
-    refuses: ({ specifier }) =>
-      /^(node:)?(net|tls|http2?|https|dgram)$/.test(specifier) ||
-      (isOurs(specifier) && !specifier.startsWith('@paxakos/core') && specifier !== '@paxakos/storage-fs/file-system'),
-    bad: [
-      ['packages/simulator/src/a.ts', "import net from 'node:net';"],
-      ['packages/simulator/src/a.ts', "import { a } from '@paxakos/transport-zmq';"],
-      ['packages/simulator/src/a.ts', "import { fsStorage } from '@paxakos/storage-fs';"],
-    ],
-    good: [['packages/simulator/src/a.ts', "import { a } from '@paxakos/storage-fs/file-system';"]],
-  }),
   nameRule({
     title: 'the simulator uses no real time and no unseeded randomness',
     where: (path) => isOf('simulator')(path) && path !== eventLoopTurn,
@@ -283,22 +224,6 @@ export const importRules = [
     bad: [['packages/explorer/src/a.ts', 'Date.now();']],
   }),
   importRule({
-    title: 'no package imports the explorer',
-    where: isSource,
-    refuses: ({ specifier }) => /^@paxakos\/explorer(\/|$)/.test(specifier),
-    bad: [['packages/paxakos/src/a.ts', "import { a } from '@paxakos/explorer';"]],
-  }),
-  importRule({
-    title: 'paxakos imports neither the command line nor the simulator nor the conformance suites',
-    where: isOf('paxakos'),
-    refuses: ({ specifier }) => /^@paxakos\/(cli|simulator|conformance)(\/|$)/.test(specifier),
-    bad: [
-      ['packages/paxakos/src/a.ts', "import { a } from '@paxakos/cli';"],
-      ['packages/paxakos/src/a.ts', "const a = await import('@paxakos/simulator');"],
-    ],
-    good: [['packages/paxakos/src/a.ts', "import { a } from '@paxakos/leaser';"]],
-  }),
-  importRule({
     title: 'paxakos imports no transport but transport-tcp, except in the file that loads optional packages',
     where: (path) => isOf('paxakos')(path) && path !== packageLoader,
     refuses: ({ specifier }) => /^@paxakos\/transport-(?!tcp$)/.test(specifier),
@@ -310,16 +235,6 @@ export const importRules = [
       ['packages/paxakos/src/index.ts', "export { a } from '@paxakos/transport-tcp';"],
       [packageLoader, "const a = await import('@paxakos/transport-nats');"],
     ],
-  }),
-  importRule({
-    title: 'only integration imports the command line',
-    where: (path) => isScript(path) && !['packages/cli', 'tests/integration'].includes(packageOf(path)),
-    refuses: ({ specifier }) => /^@paxakos\/cli(\/|$)/.test(specifier),
-    bad: [
-      ['packages/simulator/test/a.test.ts', "import { a } from '@paxakos/cli';"],
-      ['bench/src/a.ts', "import type { a } from '@paxakos/cli';"],
-    ],
-    good: [['tests/integration/src/a.ts', "import { a } from '@paxakos/cli';"]],
   }),
   importRule({
     title: 'a package imports another one by its name, never by a path',
@@ -336,38 +251,4 @@ export const importRules = [
       ['packages/core/ava.config.js', "import base from '../../ava.base.js';"],
     ],
   }),
-  declaredRule(),
 ];
-
-/** `@scope/name/entry` → `@scope/name`. */
-const packageName = (specifier) =>
-  specifier
-    .split('/')
-    .slice(0, specifier.startsWith('@') ? 2 : 1)
-    .join('/');
-
-function undeclared(files, path, text) {
-  const manifest = JSON.parse(files.get(`${packageOf(path)}/package.json`) ?? '{}');
-  const { name, dependencies, peerDependencies, devDependencies } = manifest;
-  const declared = { [name]: '', ...dependencies, ...peerDependencies, ...(isSource(path) ? {} : devDependencies) };
-  return importsOf(path, text)
-    .filter(({ specifier }) => !isRelative(specifier) && !isNode(specifier) && !(packageName(specifier) in declared))
-    .map(({ specifier, line }) => `${path}:${line}: imports ${specifier}, which package.json doesn't name`);
-}
-
-function declaredRule() {
-  const isCode = (path) => isScript(path) && packageOf(path) !== undefined;
-  const manifest = ['packages/a/package.json', '{"name":"a","dependencies":{"b":"1"},"devDependencies":{"c":"1"}}'];
-  return {
-    title: 'package.json declares every package that a file imports, and sources import no devDependencies',
-    check: (files) => [...files].flatMap(([path, text]) => (isCode(path) ? undeclared(files, path, text) : [])),
-    bad: [
-      [manifest, ['packages/a/src/x.ts', "import 'c';"]],
-      [manifest, ['packages/a/test/x.test.ts', "import 'd/entry';"]],
-    ],
-    good: [
-      [manifest, ['packages/a/src/x.ts', "import 'b/entry'; import 'node:fs';"]],
-      [manifest, ['packages/a/test/x.test.ts', "import 'c'; import 'a';"]],
-    ],
-  };
-}

@@ -1,35 +1,9 @@
 // Rules about files and folders: their size and depth, and files that nothing imports.
 import { posix } from 'node:path';
 import { fileRule, isIndex, isOwnCode, isScript, isSource, packageOf } from './rule.mjs';
-import { exportsOf, functionsOf, importsOf, parse, resolveRelative } from './source.mjs';
-
-const linesMax = 600;
-const functionLinesMax = 70;
-const lines = (count, line) => Array.from({ length: count }, () => line).join('\n');
+import { exportsOf, importsOf, parse, resolveRelative } from './source.mjs';
 
 export const shapeRules = [
-  fileRule({
-    title: `a file has at most ${linesMax} lines`,
-    where: isOwnCode,
-    *check(_path, text) {
-      const count = text.trimEnd().split('\n').length;
-      if (count > linesMax) yield `: ${count} lines`;
-    },
-    bad: [['packages/core/src/a.ts', lines(linesMax + 1, '//')]],
-    good: [['packages/core/src/a.ts', `${lines(linesMax, '//')}\n`]],
-  }),
-  fileRule({
-    title: `a function has at most ${functionLinesMax} lines`,
-    where: isOwnCode,
-    check: (path, text) =>
-      functionsOf(path, text).flatMap((f) => (f.lines > functionLinesMax ? [`:${f.line}: ${f.lines} lines`] : [])),
-    bad: [
-      ['packages/core/src/a.ts', `function a() {\n${lines(functionLinesMax - 1, '//')}\n}`],
-      ['scripts/a.mjs', `class A {\n  b() {\n${lines(functionLinesMax, '//')}\n}\n}`],
-      ['bench/src/a.ts', `export const a = () => {\n${lines(functionLinesMax, '//')}\n}`],
-    ],
-    good: [['packages/core/src/a.ts', `function a() {\n${lines(functionLinesMax - 2, '//')}\n}`]],
-  }),
   fileRule({
     title: 'src has at most two levels of folders',
     where: isSource,
@@ -61,14 +35,6 @@ export const shapeRules = [
     check: (path, text) => exportsOf(path, text).flatMap((name) => (name === '*' ? [': has an `export *`'] : [])),
     bad: [['packages/core/src/index.ts', "export * from './a.ts';"]],
     good: [['packages/core/src/index.ts', "export { a } from './a.ts';"]],
-  }),
-  fileRule({
-    title: 'a source has no default export',
-    where: isSource,
-    check: (path, text) =>
-      exportsOf(path, text).flatMap((name) => (name === 'default' ? [': has a default export'] : [])),
-    bad: [['packages/core/src/a.ts', 'export default 1;']],
-    good: [['packages/core/src/a.ts', 'export const a = 1;']],
   }),
   reachableRule(),
   crowdedRule(),

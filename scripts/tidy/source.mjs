@@ -1,4 +1,4 @@
-// Parses source files for the rules, and finds their imports, exports, functions and identifiers.
+// Parses source files for the rules, and finds their imports, exports and identifiers.
 import { posix } from 'node:path';
 import { parseSync, visitorKeys } from 'oxc-parser';
 
@@ -63,17 +63,6 @@ export function exportsOf(path, text) {
     const own = node.declaration ? declaredNames(node.declaration) : [];
     return [...own, ...node.specifiers.map((s) => s.exported.name ?? s.exported.value)];
   });
-}
-
-/** Returns every function with its length in lines: `{ line, lines }`. */
-export function functionsOf(path, text) {
-  const found = [];
-  walk(parse(path, text), (node) => {
-    if (!/^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type) || !node.body) return;
-    const line = lineOf(text, node.start);
-    found.push({ line, lines: lineOf(text, node.end) - line + 1 });
-  });
-  return found;
 }
 
 /** Returns true if an identifier is the name of a property, and not of a variable or type. */
