@@ -1,4 +1,7 @@
 // The AVA configuration that all packages share. AVA runs the JavaScript that `tsc` compiled to `build/`.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { posix } from 'node:path';
+
 const base = {
   files: ['test/**/*.test.ts', '!test/{browser,campaigns,faults}/**'],
   typescript: { rewritePaths: { 'src/': 'build/src/', 'test/': 'build/test/' }, compile: false },
@@ -14,7 +17,45 @@ const base = {
   timeout: '10m',
 };
 
-export default base;
+/** True if AVA runs the whole first tier of a package, and not a selection. */
+const isWhole = process.argv.slice(2).every((arg) => arg === '--tap');
+
+/** Lists the sources, because `build/` keeps the output of deleted tests. */
+const firstTier = () =>
+  readdirSync('test', { recursive: true })
+    .map((path) => `test/${path.replaceAll('\\', '/')}`)
+    .filter((path) => path.endsWith('.test.ts') && !/^test\/(browser|campaigns|faults)\//.test(path))
+    .sort();
+
+const compiled = (path) => `build/${path.replace(/ts$/, 'js')}`;
+
+// In each process, AVA's support for TypeScript takes as long to load as AVA. It only serves to select tests by their sources.
+const { typescript, ...javascript } = base;
+
+/** The first tier, with a process for each file. */
+export default isWhole && existsSync('test') ? { ...javascript, files: firstTier().map(compiled) } : base;
+
+/** Hooks and changed globals would reach the tests of other files, and a count of steps misses code that is already optimised. */
+const needsOwnProcess =
+  /\btest\.(serial|before|after)|\b(process|globalThis|prototype)\.\w|node:v8|count-?steps|StepCounter/i;
+
+/**
+ * The first tier of a package whose tests run on virtual time. To load and optimise the code takes longer than most of these tests, so the
+ * files of a folder share a process, and their titles must differ.
+ */
+export function sharedProcesses() {
+  if (!isWhole) return base;
+  const files = new Set();
+  const imports = new Map();
+  for (const path of firstTier()) {
+    const isAlone = needsOwnProcess.test(readFileSync(path, 'utf8'));
+    const file = compiled(isAlone ? path : `${posix.dirname(path)}/shared-process.ts`);
+    files.add(file);
+    if (!isAlone) imports.set(file, `${imports.get(file) ?? ''}import './${posix.basename(compiled(path))}';\n`);
+  }
+  for (const [file, text] of imports) writeFileSync(file, text);
+  return { ...javascript, files: [...files], serial: true };
+}
 
 /** Scenarios in which real brokers, processes and disks fail. */
 export const faults = { ...base, files: ['test/faults/**/*.test.ts'], concurrency: 3 };
