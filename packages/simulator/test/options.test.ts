@@ -5,6 +5,7 @@ import { campaign, shrink, simulate } from '../src/index.ts';
 const invalid = [
   [{ seed: -1 }, /seed is -1: pass an integer/],
   [{ seed: 1.5 }, /seed is 1\.5: pass an integer/],
+  [{ seed: 1, appendsPerSecond: 0 }, /appendsPerSecond is 0: pass a number from 0.1 to 1,000/],
   [{ seed: 1, profile: 'wild' }, /profile is "wild": pass one of none, calm, rough, storm/],
   [{ seed: 1, sessions: true }, /sessions is true: pass one of none, lasting, expiring/],
   [{ seed: 1, heals: true }, /heals is true: pass one of all, majority/],

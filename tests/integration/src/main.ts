@@ -1,5 +1,6 @@
 // `npm run simulate` runs `paxakos simulate`. With `--decorated`, it uses the testbed, and each node has all decorations.
 // With `--decorated --majority`, each node has the defaults of `startNode`.
+// With `--workload NAME`, three decorated nodes run only this workload.
 // `npm run soak` measures a cluster with a large state. `npm run drill` measures failovers and rolling restarts.
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,9 +18,24 @@ if (process.argv[2] === 'drill') {
   process.exit();
 }
 
-const file = process.argv.some((arg) => /^--majority(=(true|yes|y|on|1))?$/i.test(arg))
+let args = process.argv.slice(2).flatMap((arg) => (arg.startsWith('--workload=') ? arg.split('=') : [arg]));
+const isMajority = args.some((arg) => /^--majority(=(true|yes|y|on|1))?$/i.test(arg));
+let file = isMajority
   ? new URL('./decorated/majority-simulation.js', import.meta.url)
   : new URL('./decorated/simulation.js', import.meta.url);
+
+if (args.includes('--workload')) {
+  const { workloadNames, writeWorkloadModule } = await import('./decorated/workload-module.ts');
+  const [, name = ''] = args.splice(args.indexOf('--workload'), 2);
+  if (isMajority || !workloadNames.includes(name)) {
+    console.error(`--workload is "${name}": use one of ${workloadNames.join(', ')}, and no --majority`);
+    process.exit(2);
+  }
+  file = writeWorkloadModule(name);
+  if (!args.includes('--decorated')) args.push('--decorated');
+  if (!args.some((arg) => /^--nodes(=|$)/.test(arg))) args.push('--nodes', '3');
+}
+
 const decorated = relative(process.cwd(), fileURLToPath(file));
-const args = process.argv.slice(2).flatMap((arg) => (arg === '--decorated' ? ['--state', decorated] : [arg]));
+args = args.flatMap((arg) => (arg === '--decorated' ? ['--state', decorated] : [arg]));
 await runCli(['simulate', ...args]);

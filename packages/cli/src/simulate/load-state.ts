@@ -12,7 +12,7 @@ export type StateOptions = Omit<
   Pick<CampaignOptions, 'requires'>;
 
 /** The type of each option. */
-const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolean' | 'string'>> = {
+const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolean' | 'string' | 'number'>> = {
   state: 'function',
   workload: 'function',
   invariant: 'function',
@@ -29,6 +29,7 @@ const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolea
   drive: 'function',
   driveClient: 'function',
   unmetCondition: 'function',
+  appendsPerSecond: 'number',
   codec: 'object',
   tuning: 'object',
   requires: 'object',

@@ -57,7 +57,7 @@ export function majorityPlanOf(seed: number, limits: PlanLimits): Plan {
     ...usual,
     ...(hasLaggard ? smallSizes : defaultSizes),
     volatile: [],
-    appendsPerSecond: hasLaggard ? 30 : 10,
+    appendsPerSecond: limits.appendsPerSecond ?? (hasLaggard ? 30 : 10),
     burstMax: 4,
     frameBytesMax: 1_048_576,
     faults: hasLaggard ? [outage, ...faults] : faults,

@@ -49,6 +49,7 @@ export interface PlanLimits extends FaultLimits {
   /** True if clients append thousands of entries. The plan then has a wide window and large queues, so that the entries commit in time. */
   readonly isFlooded?: boolean;
   readonly horizonMs: number;
+  readonly appendsPerSecond?: number;
 }
 
 const ids: readonly string[] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i'];
@@ -106,6 +107,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
     appendsPerSecond: random.pick([20, 40, 80]),
     burstMax: random.pick([1, 4, 12]),
     restores: profile !== 'none' && random.fork('restore').chance(0.1),
+    ...(limits.appendsPerSecond !== undefined && { appendsPerSecond: limits.appendsPerSecond }),
     ...(limits.isFlooded === true && flooded),
     ...(profile !== 'none' && seed % 64 === 11 && (seed % 512 === 267 ? huge : large)),
   };

@@ -79,6 +79,11 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    * @defaultValue `false`
    */
   readonly requireUnpromptedLeader?: boolean;
+  /**
+   * The rate of the entries of `workload` during the faults, from 0.1 to 1,000. A low rate makes a run cheap if `drive` does the work.
+   * @defaultValue the seed decides: 20, 40 or 80
+   */
+  readonly appendsPerSecond?: number;
   readonly codec?: Codec;
   /** The `tuning` option of the nodes. The seed decides some of the values that are not set here. */
   readonly tuning?: Partial<Tuning>;
@@ -186,6 +191,7 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
       horizonMs,
       canAdmit: changes.admit !== undefined && changes.dismiss !== undefined,
       canResize: changes.window !== undefined,
+      ...checkedRate(options),
       isFlooded: sessions === 'expiring',
     },
     nodes,
@@ -193,6 +199,15 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
     keep: options.keep,
     onLine: options.onLine,
   };
+}
+
+function checkedRate({
+  appendsPerSecond,
+}: Pick<SimulationOptions, 'appendsPerSecond'>): Pick<PlanLimits, 'appendsPerSecond'> {
+  if (appendsPerSecond === undefined) return {};
+  if (!(Number.isFinite(appendsPerSecond) && appendsPerSecond >= 0.1 && appendsPerSecond <= 1_000))
+    throw new InvalidError('appendsPerSecond', appendsPerSecond, 'pass a number from 0.1 to 1,000');
+  return { appendsPerSecond };
 }
 
 function checkedHeals({

@@ -12,7 +12,7 @@ import { RepairWatch } from './repair-watch.ts';
 import { StateWatch } from './state-watch.ts';
 import { TokenWatch } from './token-watch.ts';
 import { TransferWatch } from './transfer-watch.ts';
-import type { Participant, WorkloadRun } from './workload.ts';
+import type { Participant, Workload, WorkloadRun } from './workload.ts';
 
 const lookEveryMs = 25;
 
@@ -44,10 +44,13 @@ export class DecoratedRun {
     return `beat ${this.#ids}`;
   };
 
-  /** Called before a node starts. The first call chooses the workloads. */
-  prepare(random: WorkloadRandom): void {
+  /** Called before a node starts. The first call chooses the workloads, unless `only` is given. */
+  prepare(random: WorkloadRandom, only?: Workload): void {
     if (this.#workloads.length === 0)
-      this.#workloads = someWorkloads(random).map(({ name, create }) => ({ name, workload: create() }));
+      this.#workloads = (only === undefined ? someWorkloads(random) : [only]).map(({ name, create }) => ({
+        name,
+        workload: create(),
+      }));
   }
 
   /** Called when a node has started. */

@@ -8,12 +8,14 @@ import { DecoratedRun } from './decorated-run.ts';
 import { type DecoratedState, decoratedFactory } from './decorated-state.ts';
 import { decoratedTestbed, withDecorations } from './decorated-testbed.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';
+import type { Workload } from './workload.ts';
 
 /**
  * Resolves to the options of a simulation in which each node has all decorations, in the same order as in the package
  * `paxakos`. The nodes and two clients run the workloads, and additional checkers watch them. Only one run may be in progress at a time.
+ * With `only`, the runs are short: they have this workload, and few other appends.
  */
-export async function decoratedSimulation(): Promise<CampaignOptions> {
+export async function decoratedSimulation(only?: Workload): Promise<CampaignOptions> {
   let run = new DecoratedRun();
   const load = async (measuresDrift: boolean) => {
     const features = decoratedFeatures({
@@ -34,15 +36,15 @@ export async function decoratedSimulation(): Promise<CampaignOptions> {
     },
     invariant: (state) => run.checkState(state as DecoratedState),
     consistencies: ['linearizable', 'lease', 'laxLease'],
-    sessions: 'lasting',
+    ...(only === undefined ? { sessions: 'lasting' } : { appendsPerSecond: 2 }),
     decorate(builder, { random, worldMs }) {
       run.worldMs = worldMs;
-      run.prepare(random);
+      run.prepare(random, only);
       return withDecorations(builder, random.chance(0.5) ? measuring : trusting);
     },
     drive: (node, context) => run.begin({ node: node as unknown as FullyDecoratedNode, context }),
     driveClient: (context) => run.beginClient(context),
     unmetCondition: () => run.unmetCondition(),
-    requires: decoratedBranches,
+    requires: only?.branches ?? decoratedBranches,
   };
 }

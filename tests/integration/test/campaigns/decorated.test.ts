@@ -4,6 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { campaign } from '@paxakos/simulator';
 import test from 'ava';
+import { allWorkloads } from '../../src/decorated/all-workloads.ts';
+import { counters } from '../../src/decorated/workloads/counters.ts';
 import { decoratedBranches } from '../../src/decorated/decorated-branches.ts';
 import { decoratedSimulation } from '../../src/decorated/decorated-simulation.ts';
 
@@ -49,4 +51,27 @@ test.serial('simulate --decorated: repeats a seed exactly, and runs campaigns', 
   t.regex(many.err, /simulating dist\/decorated\/simulation\.js/);
   t.regex(many.out, new RegExp(`of ${decoratedBranches.length} branches`));
   t.like(simulateRun(...args, '--state', './x.mjs'), { code: 2, out: '' });
+});
+
+test.serial('a short simulation runs one workload, and few other appends', async (t) => {
+  const { failures, coverage, appends } = await campaign({
+    ...(await decoratedSimulation(counters)),
+    seeds: 1,
+    nodes: 3,
+  });
+  t.deepEqual(failures, []);
+  t.deepEqual(
+    allWorkloads.filter(({ branches }) => branches.some((branch) => coverage.has(branch))),
+    [counters],
+  );
+  t.true(appends < 80, `${appends} appends`);
+});
+
+test.serial('simulate --workload: runs a short simulation, and lists the workloads after a wrong name', (t) => {
+  const short = simulateRun('--workload', 'counters', '--horizon-ms', '500', '--seeds', '1', '--jobs', '1');
+  t.is(short.code, 0, short.out);
+  t.regex(short.out, new RegExp(`of ${counters.branches.length} branches`));
+  const wrong = simulateRun('--workload=count');
+  t.is(wrong.code, 2);
+  t.regex(wrong.err, /--workload is "count": use one of .*key-expiry/);
 });
