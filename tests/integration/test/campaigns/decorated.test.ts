@@ -5,9 +5,9 @@ import { resolve } from 'node:path';
 import { campaign } from '@paxakos/simulator';
 import test from 'ava';
 import { allWorkloads } from '../../src/decorated/all-workloads.ts';
-import { counters } from '../../src/decorated/workloads/counters.ts';
 import { decoratedBranches } from '../../src/decorated/decorated-branches.ts';
 import { decoratedSimulation } from '../../src/decorated/decorated-simulation.ts';
+import { counters } from '../../src/decorated/workloads/counters.ts';
 
 /** The branches that even these few seeds must reach: those of the decorations and the workloads. */
 const required = decoratedBranches.slice(decoratedBranches.indexOf('read: lease'));
