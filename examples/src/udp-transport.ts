@@ -15,7 +15,7 @@ export function udpTransport(): Transport {
   return new UdpTransport();
 }
 
-/** Called by `connectTransport('udp:')` from the `paxakos` package. */
+/** Called by `connectTransport('udp:')`. */
 export function transportFromUrl(url: string): Transport {
   // The URL contains no address, because each node has its own. The message does not repeat the URL, which may contain a password.
   if (url !== 'udp:') throw new InvalidError('address', undefined, 'write only udp:', 'has too many parts');

@@ -1,8 +1,10 @@
 // Writes the files of a tarball into a folder. The packages must be built.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { root } from '../bootstrap.mjs';
-import { bundleManifest, contentsOf } from './contents.mjs';
+import { bundleManifest, contentsOf, holdersBefore, needsPreset } from './contents.mjs';
+import { commonJsLinkOf, linkFiles, linkNameOf } from './links.mjs';
 import { commonJsCopies, mergedModules } from './scripts-of.mjs';
 import { replaceSpecifiers, specifiersOf, usesImportMeta } from './specifiers.mjs';
 
@@ -26,15 +28,21 @@ function declarationsOf({ folder, manifest }) {
   return needed;
 }
 
+/** Remembers the result for each package, because several tarballs carry it. */
+function oncePerPackage(compute) {
+  const results = new WeakMap();
+  return (each) => (results.has(each) ? results : results.set(each, compute(each))).get(each);
+}
+
 /** Returns the files of a package that its tarball needs, as paths within the package. */
-export function filesOf({ folder, manifest }) {
+export const filesOf = oncePerPackage(({ folder, manifest }) => {
   const declarations = declarationsOf({ folder, manifest });
   const isFile = (path) => statSync(join(folder, path)).isFile();
   return manifest.files
     .flatMap((path) => (isFile(path) ? [path] : pathsIn(folder, path)))
     .filter(isFile)
     .filter((path) => !path.endsWith('.d.ts') || declarations.has(path));
-}
+});
 
 /** Returns `{ specifier, file }` for each entry point of a package that is a script. */
 const entryPointsOf = ({ manifest }) =>
@@ -45,7 +53,12 @@ const entryPointsOf = ({ manifest }) =>
 /** `paxakos/bundled/*` exports only files that are called `index.js`. Returns the folder of that file for an entry point. */
 const indexFolderOf = (file) => file.replace(/(\/index)?\.js$/, '');
 
-const sharedSpecifierOf = ({ manifest }, file) => `paxakos/bundled/${shortNameOf(manifest)}/${indexFolderOf(file)}`;
+const sharedFolderOf = ({ manifest }, file) => `bundled/${shortNameOf(manifest)}/${indexFolderOf(file)}`;
+
+function relativeSpecifier(importer, file) {
+  const path = relative(dirname(importer), file).split(sep).join('/');
+  return path.startsWith('../') ? path : `./${path}`;
+}
 
 /** Writes a script and its declarations, which export everything from another module. */
 function writeReExport(path, specifier) {
@@ -70,9 +83,11 @@ const rootModulesOf = (each) => [
   ),
 ];
 
+const mergedOf = oncePerPackage((each) => mergedModules(each.folder, rootModulesOf(each)));
+
 /** Copies the files of a package to `home`. `locate(specifier, path)` returns the specifier that the file at `path` must use. */
 async function copyPackage(each, home, locate) {
-  const merged = isMovable(each) ? await mergedModules(each.folder, rootModulesOf(each)) : undefined;
+  const merged = isMovable(each) ? await mergedOf(each) : undefined;
   const copy = (file, content, mode) => {
     const to = join(home, file);
     const mayImport = /\.([cm]?js|d\.[cm]?ts)$/.test(file) && content.includes('paxakos');
@@ -94,36 +109,55 @@ function writeInnerFiles(each, home) {
   }
 }
 
+/** Writes the link from the tarball `from` to an entry point of a shared package. */
+async function writeLink(from, { each, specifier, file }, packages, target) {
+  const needed = each.manifest.name;
+  const isCarried = contentsOf(from, packages).carried.includes(each);
+  const names = isCarried ? [] : Object.keys(await import(pathToFileURL(join(each.folder, file)).href));
+  const holders = holdersBefore(from, needed, packages);
+  const link = { name: linkNameOf(specifier), needed, holders, folder: sharedFolderOf(each, file), isCarried, names };
+  for (const [path, text] of linkFiles(from, link)) write(join(target, path), text);
+}
+
+async function writeCommonJs(target) {
+  const modules = pathsIn(target, 'dist').filter(isModule).sort();
+  for (const [file, text] of await commonJsCopies(target, modules)) {
+    const required = (_call, name) => `require("${relativeSpecifier(file, commonJsLinkOf(name))}")`;
+    write(join(target, file), text.replace(/\brequire\(["`](_[\w.-]+)["`]\)/g, required));
+  }
+}
+
 /** Writes the code of the tarball of a package into `target`. The manifest must be there already. */
 export async function writeCode(own, packages, target) {
-  const { carried, shared } = contentsOf(own.manifest.name, packages);
+  const { name } = own.manifest;
+  const { carried, shared } = contentsOf(name, packages);
+  const homeOf = (each) =>
+    each === own && !shared.includes(own) ? target : join(target, 'dist/bundled', shortNameOf(each.manifest));
+  const entryPoints = [...carried, ...shared.filter(({ manifest }) => manifest.name !== 'paxakos')].flatMap((each) =>
+    entryPointsOf(each).map((entryPoint) => ({ each, ...entryPoint })),
+  );
+  const linked = new Set();
+  function locate(specifier, importer) {
+    const found = entryPoints.find((entryPoint) => entryPoint.specifier === specifier);
+    if (found === undefined) return specifier;
+    if (!shared.includes(found.each)) return relativeSpecifier(importer, join(homeOf(found.each), found.file));
+    if (needsPreset(name, packages)) return `paxakos/${sharedFolderOf(found.each, found.file)}`;
+    linked.add(found);
+    return linkNameOf(specifier);
+  }
+
   if (shared.includes(own))
-    for (const { file } of entryPointsOf(own)) writeReExport(join(target, file), sharedSpecifierOf(own, file));
-
-  const homeOf = (each) => (each === own ? target : join(target, 'dist/bundled', shortNameOf(each.manifest)));
-  const places = new Map();
-  for (const each of shared.filter(({ manifest }) => manifest.name !== 'paxakos'))
-    for (const { specifier, file } of entryPointsOf(each)) places.set(specifier, () => sharedSpecifierOf(each, file));
-  for (const each of carried)
-    for (const { specifier, file } of entryPointsOf(each))
-      places.set(specifier, (importer) => {
-        const path = relative(dirname(importer), join(homeOf(each), file))
-          .split(sep)
-          .join('/');
-        return path.startsWith('../') ? path : `./${path}`;
-      });
-
+    for (const { specifier, file } of entryPointsOf(own)) writeReExport(join(target, file), locate(specifier));
   for (const each of carried) {
-    await copyPackage(each, homeOf(each), (specifier, importer) => places.get(specifier)?.(importer) ?? specifier);
-    if (each !== own) writeInnerFiles(each, homeOf(each));
+    await copyPackage(each, homeOf(each), locate);
+    if (homeOf(each) !== target) writeInnerFiles(each, homeOf(each));
   }
 
   const fixed = carried.find((each) => !isMovable(each));
-  if (fixed !== undefined && own.manifest.name === 'paxakos')
+  if (fixed !== undefined && name === 'paxakos')
     throw new Error(`${fixed.manifest.name} uses import.meta, so paxakos would work neither in Jest nor in a bundle`);
-  if (fixed !== undefined) return;
-  const modules = pathsIn(target, 'dist').filter(isModule).sort();
-  for (const [file, text] of await commonJsCopies(target, modules)) write(join(target, file), text);
+  if (fixed === undefined) await writeCommonJs(target);
+  for (const entryPoint of linked) await writeLink(name, entryPoint, packages, target);
 }
 
 /** Writes all files of the tarball of a package into `target`. */

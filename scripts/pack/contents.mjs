@@ -1,7 +1,7 @@
 // Decides what a tarball contains, and writes its manifest. No manifest depends on a package of this project, because a package manager
 // would ask a registry for that name. See docs/decisions/0032-one-tarball-holds-the-shared-code.md.
 
-/** The entry points through which the other tarballs, and the compiler, reach the packages inside `paxakos`. */
+/** The entry points through which the other tarballs, and the compiler, reach the shared packages inside a tarball. */
 const bundledExports = {
   './bundled/*': { types: './dist/bundled/*/index.d.ts', default: './dist/bundled/*/index.js' },
 };
@@ -15,15 +15,41 @@ function closureOf(name, packages, found = new Set()) {
   return found;
 }
 
+const core = '@paxakos/core';
+/** Most plugins need these small packages, so the tarball of core carries them. */
+const besideCore = [core, '@paxakos/errors', '@paxakos/requests', '@paxakos/settings'];
+
+/** Returns true if a package cannot work without `paxakos`. Its tarball imports all shared code from there. */
+export const needsPreset = (name, packages) => name !== 'paxakos' && closureOf(name, packages).has('paxakos');
+
+/** Returns the names of the tarballs that carry a shared package. A process uses the copy in the first one that is installed. */
+function holdersOf(name, packages) {
+  if (name === 'paxakos') return [name];
+  if (besideCore.includes(name)) return ['paxakos', core];
+  const others = packages
+    .map(({ manifest }) => [manifest.name, closureOf(manifest.name, packages)])
+    .filter(([, needed]) => needed.has(name) && !needed.has('paxakos'))
+    .sort(([, a], [, b]) => a.size - b.size);
+  return ['paxakos', ...others.map(([holder]) => holder)];
+}
+
+/** Returns the names of the tarballs whose copy of the shared package `name` the tarball `from` prefers to its own. */
+export function holdersBefore(from, name, packages) {
+  if (needsPreset(from, packages)) return ['paxakos'];
+  const holders = holdersOf(name, packages);
+  return holders.includes(from) ? holders.slice(0, holders.indexOf(from)) : holders;
+}
+
 /**
- * Returns `{ carried, shared }`, two lists of packages. The tarball of `name` carries the code of the first. It imports the second from
- * `paxakos`, so that a process has only one copy of them. If `name` itself is shared, its tarball carries no code.
+ * Returns `{ carried, shared }`, two lists of packages. The tarball of `name` carries the code of the first. It looks for the second in
+ * other tarballs first, so that a process has only one copy of them.
  */
 export function contentsOf(name, packages) {
   const shared = name === 'paxakos' ? new Set() : closureOf('paxakos', packages);
   const needed = closureOf(name, packages);
+  const isCarried = (each) => (shared.has(each) ? holdersOf(each, packages).includes(name) : needed.has(each));
   return {
-    carried: packages.filter(({ manifest }) => needed.has(manifest.name) && !shared.has(manifest.name)),
+    carried: packages.filter(({ manifest }) => isCarried(manifest.name)),
     shared: packages.filter(({ manifest }) => shared.has(manifest.name)),
   };
 }
@@ -64,12 +90,15 @@ export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
   const { carried, shared } = contentsOf(manifest.name, packages);
   const isIn = (list, name) => list.some((each) => each.manifest.name === name);
   const isForeign = (name) => !isIn(packages, name);
-  const ownPeers = carried
-    .flatMap((each) => Object.keys(each.manifest.peerDependencies ?? {}))
-    .filter((name) => !isForeign(name) && !isIn([...carried, ...shared], name));
+  const peers = carried.flatMap((each) => Object.keys(each.manifest.peerDependencies ?? {}));
+  const ownPeers = peers.filter((name) => !isForeign(name) && !isIn([...carried, ...shared], name));
+  const holders = [...closureOf(manifest.name, packages), ...peers]
+    .filter((name) => isIn(shared, name))
+    .flatMap((name) => holdersBefore(manifest.name, name, packages));
+  const isHolder = manifest.name === 'paxakos' || carried.some((each) => shared.includes(each));
   // npm asks the registry even for an optional peer. It ignores a peer that only `peerDependenciesMeta` names, and pnpm links such a peer.
-  const unasked = [...(manifest.name === 'paxakos' ? [] : ['paxakos']), ...ownPeers];
-  const exports = { ...manifest.exports, ...(manifest.name === 'paxakos' && bundledExports) };
+  const unasked = [...holders, ...ownPeers];
+  const exports = { ...manifest.exports, ...(isHolder && bundledExports) };
   const offered = Object.entries(exports).map(([path, target]) => [path, hasCommonJs ? withCommonJs(target) : target]);
   return {
     ...kept,

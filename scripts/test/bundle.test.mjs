@@ -65,13 +65,17 @@ test('writeBundle: paxakos imports its packages by path, and keeps other strings
   t.is(read('dist/unused.d.ts'), undefined);
 });
 
-test('writeBundle: a package that paxakos contains only exports that copy', async (t) => {
-  t.is((await bundled(t, '@paxakos/core'))('dist/index.js'), "export * from 'paxakos/bundled/core/dist';\n");
+test('writeBundle: a package that paxakos contains prefers that copy to its own', async (t) => {
+  const read = await bundled(t, '@paxakos/core');
+  t.is(read('dist/index.js'), "export * from '_core';\n");
+  const { main } = JSON.parse(read('dist/node_modules/_core/package.json'));
+  t.is(main, '../../../../../paxakos/dist/bundled/core/dist/index.js');
+  t.is(read('dist/node_modules/_core/index.js'), "export * from '../../bundled/core/dist/index.js';\n");
 });
 
 test('writeBundle: another package carries what paxakos lacks, and inherits its dependencies on other projects', async (t) => {
   const read = await bundled(t, '@paxakos/tool');
-  t.is(read('dist/bundled/cron/dist/index.js'), 'import "paxakos/bundled/core/dist";\nexport {};\n');
+  t.is(read('dist/bundled/cron/dist/index.js'), 'import "_core";\nexport {};\n');
   t.is(read('dist/bundled/core/dist/index.js'), undefined);
   const { dependencies, peerDependencies } = JSON.parse(read('package.json'));
   t.deepEqual([dependencies, peerDependencies], [{ croner: '1' }, undefined]);

@@ -99,6 +99,7 @@ export const importRules = [
   coreRule('contracts', {}),
   coreRule('protocol', { types: ['contracts'] }),
   coreRule('memory', { values: ['contracts', 'platform', 'plugin-kit'] }),
+  coreRule('connect', { values: ['contracts', 'memory', 'plugin-kit'] }),
   coreRule('bytes', { values: ['contracts'] }),
   coreRule('values', { values: ['contracts', 'bytes'] }),
   coreRule('plugin-kit', { values: ['contracts', 'bytes', 'platform'] }),

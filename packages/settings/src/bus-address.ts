@@ -1,5 +1,6 @@
 // The grammar of all bus addresses. Its errors show only those parts of an address that cannot be a password.
 import { cleanSetting, InvalidError, type NodeId, showText } from '@paxakos/core/contracts';
+import { malformedAddress, splitAddress } from '@paxakos/core/plugin-kit';
 import { hostText, readHost } from './host.ts';
 
 /** What the addresses of one bus look like. */
@@ -53,30 +54,6 @@ export interface PeerAddressRules extends AddressRules {
 const hostRemedy = 'write host:port (port up to 65535); put an IPv6 address in brackets';
 
 /**
- * Cleans an address, and splits it at its first colon. The scheme is in lower case.
- *
- * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is neither a string nor a `URL`, or does not begin with a scheme.
- */
-export function splitAddress(
-  address: unknown,
-  { option, remedy }: Pick<AddressRules, 'option' | 'remedy'>,
-): { readonly scheme: string; readonly rest: string } {
-  const given = isUrl(address) ? address.href : address;
-  if (typeof given !== 'string') throw new InvalidError(option, given, remedy);
-  const text = cleanSetting(given);
-  const [, name = '', rest = ''] = /^([a-z][a-z0-9-]*(?:\+[a-z0-9+.-]*)?):(.*)$/is.exec(text) ?? [];
-  const scheme = name.toLowerCase();
-  // The pattern above also matches `host:port` and `user:password@host`.
-  if (scheme === 'memory' || !/^\d*\/?$|^(?!\/\/).*@/s.test(rest)) return { scheme, rest };
-  throw malformed(text, { option, remedy });
-}
-
-/** Returns true for a `URL`, even if it comes from another realm, as under Jest. */
-export function isUrl(value: unknown): value is URL {
-  return Object.prototype.toString.call(value) === '[object URL]';
-}
-
-/**
  * Reads the address of a broker. A password may contain `@`, `#` and `/` as they are.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed or ambiguous.
@@ -86,7 +63,7 @@ export function readServerAddress(address: unknown, rules: AddressRules, default
   const [login, list] = splitLogin(withoutRepeatedScheme(body, scheme), rules);
   const [, hosts = '', path = ''] = /^([^/]+)(?:\/(\d*))?$/.exec(list.replace(/\/\s*,/g, ',').trim()) ?? [];
   const parameters = readParameters(query, rules);
-  if (hosts === '') throw malformed(`${scheme}://${body}`, rules);
+  if (hosts === '') throw malformedAddress(`${scheme}://${body}`, rules);
   const servers = entriesOf(hosts).map((entry) => {
     const { host, port = defaultPort } = readHost(entry.trim()) ?? {};
     if (host !== undefined && port > 0) return { host, port };
@@ -133,7 +110,7 @@ export function unlistedNode(id: NodeId, nodes: ReadonlyMap<NodeId, string>): In
 function partsOf(address: unknown, rules: AddressRules): { scheme: string; body: string; query: string | undefined } {
   const { scheme, rest } = splitAddress(address, rules);
   const [, body, query] = /^\/\/([^?]+)(?:\?(.*))?$/s.exec(rest) ?? [];
-  if (body === undefined || !rules.schemes.includes(scheme)) throw malformed(`${scheme}:${rest}`, rules);
+  if (body === undefined || !rules.schemes.includes(scheme)) throw malformedAddress(`${scheme}:${rest}`, rules);
   return { scheme, body, query };
 }
 
@@ -247,16 +224,4 @@ function decoded(text: string, { option }: AddressRules): string {
 
 function invalid(option: string, text: string, remedy: string): InvalidError {
   return new InvalidError(option, text, remedy, `is ${showText(text)}`);
-}
-
-/** The error shows the address up to its first colon, and the rest only if it contains no place for a secret. */
-function malformed(text: string, { option, remedy }: Pick<AddressRules, 'option' | 'remedy'>): InvalidError {
-  if (!/[@?]|:(?!\/\/|\d*(\/|$))/.test(text)) return invalid(option, text, remedy);
-  const [start = ''] = /^[^:@?]*:\/\//.exec(text) ?? [];
-  return new InvalidError(
-    option,
-    undefined,
-    remedy,
-    start === '' ? 'is malformed' : `is malformed (${showText(`${start}…`)})`,
-  );
 }

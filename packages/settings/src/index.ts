@@ -1,14 +1,13 @@
 export { cleanSetting, escapeText, hasInvisible, showText } from '@paxakos/core/contracts';
+export { isUrl, splitAddress } from '@paxakos/core/plugin-kit';
 export {
   type AddressRules,
   type BusAddress,
-  isUrl,
   type PeerAddress,
   type PeerAddressRules,
   readPeerAddress,
   readServerAddress,
   type ServerAddress,
-  splitAddress,
   unlistedNode,
 } from './bus-address.ts';
 export { type Host, hostText, isLoopback, readHost, serverNameOf } from './host.ts';

@@ -23,6 +23,7 @@ export {
   receiverListBytesMax,
 } from './receiver-lists.ts';
 export { spelledFlags } from './spelled-flags.ts';
+export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
 export { TicketQueue } from './ticket-queue.ts';
 export { TroubleReporter } from './trouble-reporter.ts';

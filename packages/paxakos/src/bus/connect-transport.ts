@@ -1,16 +1,8 @@
-import { InvalidError, type Transport, TransportError } from '@paxakos/core';
+import type { Transport } from '@paxakos/core';
+import { connectTransport as connectWith } from '@paxakos/core/connect';
 import { isUrl, splitAddress } from '@paxakos/settings';
-import { transportFromUrl as tcpTransportFromUrl } from '@paxakos/transport-tcp';
-import { type LoadedPackage, loadPackage } from './load-package.ts';
-import { namedMemoryTransport } from './named-memory-transport.ts';
-
-/** The optional package for each address scheme. Other schemes belong to third-party packages. */
-const packages: Readonly<Record<string, string>> = {
-  zmq: '@paxakos/transport-zmq',
-  nats: '@paxakos/transport-nats',
-  redis: '@paxakos/transport-redis',
-  rediss: '@paxakos/transport-redis',
-};
+import { transportFromUrl } from '@paxakos/transport-tcp';
+import { loadPackage } from './load-package.ts';
 
 const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
 
@@ -36,39 +28,11 @@ export function connectTransport(address: string): Promise<Transport>;
 /** Creates the transport for a bus address in a `URL` object. */
 export function connectTransport(address: string | URL): Promise<Transport>;
 export async function connectTransport(address: string | URL): Promise<Transport> {
-  const { scheme, rest } = addressPartsOf(address);
-  if (scheme === 'memory') return namedMemoryTransport(rest);
-  // `foo+x:` needs the same package as `foo:`. The package reads the part after `+` itself.
-  const [name = ''] = scheme.split('+', 1);
-  if (name === 'tcp') return tcpTransportFromUrl(`${scheme}:${rest}`);
-  const { name: from, exports } = await packageFor(name);
-  const { transportFromUrl } = exports;
-  if (typeof transportFromUrl !== 'function') {
-    throw new TransportError(
-      `${from} does not export transportFromUrl, which creates a transport from an address: install a version that exports it`,
-    );
-  }
-  return (await transportFromUrl(`${scheme}:${rest}`)) as Transport;
+  return await connectWith(address, { load });
 }
 
-async function packageFor(scheme: string): Promise<LoadedPackage> {
-  const known = Object.hasOwn(packages, scheme) ? packages[scheme] : undefined;
-  const names = known === undefined ? [`paxakos-transport-${scheme}`, `@paxakos/transport-${scheme}`] : [known];
-  const loaded = await loadPackage(names);
-  if (loaded !== undefined) return loaded;
-  if (known !== undefined) {
-    // The packages are not on npm yet, so `npm install` with this name could fetch the package of a stranger.
-    throw new TransportError(
-      `the package for ${scheme}: addresses is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of ${known}`,
-    );
-  }
-  // The message must not name a package: anyone can publish one under the name that a mistyped scheme leads to.
-  throw new InvalidError(
-    'address',
-    scheme,
-    `${remedy}; for a third-party bus, pass its transport instead of an address`,
-    `has the unknown scheme "${scheme}"`,
-  );
+async function load(name: string): Promise<object | undefined> {
+  return name === '@paxakos/transport-tcp' ? { transportFromUrl } : (await loadPackage([name]))?.exports;
 }
 
 /** Returns true if the `transport` option is a bus address, and not a transport. */

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
 
 /** The name of a loaded package, and its exports. */
-export interface LoadedPackage {
+interface LoadedPackage {
   readonly name: string;
   readonly exports: Readonly<Record<string, unknown>>;
 }

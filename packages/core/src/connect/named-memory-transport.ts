@@ -1,5 +1,5 @@
-import { type NodeInfo, type Transport, TransportError, type TransportTrouble } from '@paxakos/core';
-import { type MemoryNetwork, memoryNetwork } from '@paxakos/core/memory';
+import { type NodeInfo, type Transport, TransportError, type TransportTrouble } from '../contracts/index.ts';
+import { type MemoryNetwork, memoryNetwork } from '../memory/index.ts';
 
 /** The networks by name. They are never deleted, so that a name always stands for the same network. */
 const networks = new Map<string, MemoryNetwork>();

@@ -1,0 +1,87 @@
+import { InvalidError, type Transport, TransportError } from '../contracts/index.ts';
+import { splitAddress } from '../plugin-kit/index.ts';
+import { namedMemoryTransport } from './named-memory-transport.ts';
+
+/** The options of `connectTransport`. */
+export interface ConnectTransportOptions {
+  /**
+   * Returns the exports of the package with this name, or `undefined` if it is not installed. The default imports the package. A bundler
+   * cannot follow that import, so a bundled program passes this function.
+   */
+  readonly load?: (name: string) => object | undefined | Promise<object | undefined>;
+}
+
+/** The package for each address scheme. Other schemes belong to third-party packages. */
+const packages: Readonly<Record<string, string>> = {
+  tcp: '@paxakos/transport-tcp',
+  zmq: '@paxakos/transport-zmq',
+  nats: '@paxakos/transport-nats',
+  redis: '@paxakos/transport-redis',
+  rediss: '@paxakos/transport-redis',
+};
+
+const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
+
+/**
+ * Creates the transport for a bus address, with the installed package of its scheme: `@paxakos/transport-tcp`, `-nats`, `-redis` or `-zmq`,
+ * or `paxakos-transport-foo` for `foo:`. `memory:NAME` is a network within this process. The node opens the transport when it starts.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is not a bus address, or if its scheme is unknown.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the package is missing or does not load.
+ */
+export async function connectTransport(
+  address: string | URL,
+  options: ConnectTransportOptions = {},
+): Promise<Transport> {
+  const load = options.load ?? importPackage;
+  if (typeof load !== 'function') throw new InvalidError('load', load, 'pass a function that imports a package');
+  const { scheme, rest } = splitAddress(address, { option: 'address', remedy });
+  if (scheme === 'memory') return namedMemoryTransport(rest);
+  // `foo+x:` needs the same package as `foo:`. The package reads the part after `+` itself.
+  const [name = ''] = scheme.split('+', 1);
+  const { name: from, exports } = await packageFor(name, load);
+  const { transportFromUrl } = exports as Readonly<Record<string, unknown>>;
+  if (typeof transportFromUrl !== 'function') {
+    throw new TransportError(
+      `${from} does not export transportFromUrl, which creates a transport from an address: install a version that exports it`,
+    );
+  }
+  return (await transportFromUrl(`${scheme}:${rest}`)) as Transport;
+}
+
+async function packageFor(
+  scheme: string,
+  load: Required<ConnectTransportOptions>['load'],
+): Promise<{ readonly name: string; readonly exports: object }> {
+  const known = Object.hasOwn(packages, scheme) ? packages[scheme] : undefined;
+  const names = known === undefined ? [`paxakos-transport-${scheme}`, `@paxakos/transport-${scheme}`] : [known];
+  for (const name of names) {
+    const exports = await load(name);
+    if (exports !== undefined) return { name, exports };
+  }
+  if (known !== undefined) {
+    // The packages are not on npm yet, so `npm install` with this name could fetch the package of a stranger.
+    throw new TransportError(
+      `the package for ${scheme}: addresses is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of ${known}`,
+    );
+  }
+  // The message must not name a package: anyone can publish one under the name that a mistyped scheme leads to.
+  throw new InvalidError(
+    'address',
+    scheme,
+    `${remedy}; for a third-party bus, pass its transport instead of an address`,
+    `has the unknown scheme "${scheme}"`,
+  );
+}
+
+async function importPackage(name: string): Promise<object | undefined> {
+  // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
+  if ('Bun' in globalThis && !name.startsWith('@paxakos/')) return undefined;
+  try {
+    return (await import(name)) as object;
+  } catch (cause) {
+    const reason = String((cause as Error | undefined)?.message ?? cause);
+    if (/ find (?:package|module) '([^']+)/.exec(reason)?.[1] === name) return undefined;
+    throw new TransportError(`${name} is installed, but does not load (${reason}): reinstall it`, { cause });
+  }
+}

@@ -1,0 +1,119 @@
+// Goal: the tarballs work without `paxakos`, and a process has one copy of each package, whichever tarballs are installed. Method: run the
+// documented install lines in empty folders, against a registry that records and refuses each request for a name of this project.
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { freePort, natsServer, redisServer } from '@paxakos/servers';
+import test from 'ava';
+import { build } from 'esbuild';
+import { binPath, root } from '../../bootstrap.mjs';
+import { writeTarballs } from '../../pack/tarballs.mjs';
+import { publicPackages } from '../workspace.mjs';
+import { localRegistry } from './local-registry.mjs';
+import { readmeCommands, UserProject, userEnvironment } from './user-project.mjs';
+
+const scratch = mkdtempSync(join(tmpdir(), 'paxakos-alone-'));
+const registry = await localRegistry();
+const env = userEnvironment(scratch, registry);
+const textOf = (path) => readFileSync(join(root, path), 'utf8');
+const install = (...names) => `npm install ${names.map((name) => `./vendor/paxakos-${name}-0.*.tgz`).join(' ')}`;
+const compile = `"${binPath('tsc')}" --strict --declaration --module nodenext --target esnext --types node --typeRoots "${root}/node_modules/@types"`;
+
+test.before('the working tree can be packed', () => writeTarballs(join(scratch, 'vendor')));
+test.after.always('clean up', () => {
+  registry.close();
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+async function projectWith(t, manager, ...lines) {
+  const project = new UserProject(mkdtempSync(join(scratch, 'project-')), { manager, env });
+  project.write('package.json', '{"private":true,"type":"module"}');
+  symlinkSync(join(scratch, 'vendor'), join(project.folder, 'vendor'));
+  await project.run(t, ...lines);
+  t.deepEqual(registry.asked, []);
+  return project;
+}
+
+/** Resolves to the output of a program, including its warnings. */
+function outputOf(t, project, program) {
+  project.write('program.js', program);
+  return project.run(t, 'node program.js');
+}
+
+test.serial('README: one program with core, storage and transports runs over each bus', async (t) => {
+  const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs'));
+  const connects = `import { connectTransport } from '@paxakos/core/connect';
+    for (const bus of ['nats://127.0.0.1:1', 'natz://127.0.0.1:1']) await connectTransport(bus).catch((error) => console.log(error.message));`;
+  t.regex(await outputOf(t, project, connects), /tarball of @paxakos\/transport-nats\n.*unknown scheme "natz"/);
+  project.write('sum.ts', `${textOf('examples/src/only-core.ts')}export { nodes };`);
+  await project.run(t, `${compile} sum.ts`, install('transport-nats', 'transport-redis', 'transport-zmq'));
+  const servers = [await natsServer(), await redisServer()];
+  for (const server of servers) t.teardown(() => server[Symbol.asyncDispose]());
+  const members = (await Promise.all(['a', 'b', 'c'].map(async (id) => `${id}@127.0.0.1:${await freePort()}`))).join();
+  for (const [at, bus] of [`tcp://${members}`, ...servers.map(({ url }) => url), `zmq+tcp://${members}`].entries())
+    t.is(await project.run(t, `PAXAKOS_BUS=${bus} node sum.js`), `the sum is ${2 * (at + 1)}\n`);
+  t.deepEqual(registry.asked, []);
+});
+
+for (const manager of ['npm', 'pnpm'])
+  test.serial(`${manager}: a third party's plugin shares one core, before and after paxakos is added`, async (t) => {
+    const guide = 'docs/guides/publish-a-plugin.md';
+    const project = await projectWith(t, manager, 'mkdir package');
+    project.write('package/package.json', /```json\n(.*?)```/s.exec(textOf(guide))[1]);
+    project.write('udp-transport.ts', textOf('examples/src/udp-transport.ts'));
+    await project.run(
+      t,
+      `${compile} --noCheck --outDir package udp-transport.ts && tar czf paxakos-transport-udp-1.0.0.tgz package`,
+      ...readmeCommands('npm install', guide),
+      install('coordination', 'client', 'leaser'),
+    );
+    for (const from of ['@paxakos/core/connect', 'paxakos']) {
+      if (from === 'paxakos') await project.run(t, readmeCommands('run pack').at(-1));
+      const names = JSON.stringify([
+        from,
+        '@paxakos/core',
+        '@paxakos/coordination',
+        '@paxakos/client',
+        '@paxakos/leaser',
+      ]);
+      const program = `const [{ connectTransport }, core] = await Promise.all(${names}.map((name) => import(name)));
+        for (const bus of ['udp://a', '?']) await connectTransport(bus).catch((error) => console.log(error instanceof core.InvalidError));
+        console.log((await connectTransport('udp:')).frameBytesMax);`;
+      t.is(await outputOf(t, project, program), 'true\ntrue\n1400\n');
+
+      // Without this feature, Node.js loads the CommonJS copies, as Jest does.
+      project.write(
+        'all.cjs',
+        `${JSON.parse(names)
+          .map((name) => `require('${name}');`)
+          .join('')}console.log(Object.keys(require.cache).join());`,
+      );
+      const required = (await project.run(t, 'node --no-experimental-require-module all.cjs')).trim().split(',');
+      const options = { bundle: true, platform: 'node', metafile: true, write: false };
+      const { metafile, warnings } = await build({ ...options, entryPoints: [join(project.folder, 'all.cjs')] });
+      t.deepEqual(warnings, []);
+      for (const files of [required, Object.keys(metafile.inputs)])
+        for (const name of ['core', 'errors', 'leaser', 'coordination']) {
+          const copies = files.flatMap((file) => file.match(`.*/bundled/${name}/`) ?? []);
+          t.is(new Set(copies).size, 1, `${name} beside ${from}`);
+        }
+    }
+    t.deepEqual(registry.asked, []);
+  });
+
+test.serial('a plugin without core names the tarball that it needs', async (t) => {
+  const project = await projectWith(t, 'npm', install('heartbeats'));
+  project.write('program.js', "import { heartbeats } from '@paxakos/heartbeats';");
+  t.regex(
+    await project.run(t, '! node program.js'),
+    /^Error: @paxakos\/core is not installed: .* install its tarball/m,
+  );
+});
+
+// `installed.test.mjs` installs `paxakos` from git, as its README says.
+for (const { folder, manifest } of publicPackages.filter((each) => each.manifest.name !== 'paxakos'))
+  test.serial(`${manifest.name}: each entry point loads after the install line of its README`, async (t) => {
+    const project = await projectWith(t, 'npm', ...readmeCommands('.tgz', join(relative(root, folder), 'README.md')));
+    const paths = Object.keys(manifest.exports).filter((path) => path !== './package.json');
+    t.is(await outputOf(t, project, paths.map((path) => `import '${manifest.name}${path.slice(1)}';`).join('')), '');
+  });
