@@ -70,7 +70,8 @@ export function apiBreaks(released, present) {
     if (now === undefined) return yield `${entryPoint}: no longer exports ${name}`;
     if (old.isValue && !now.isValue) return yield `${entryPoint}: exports ${name} only as a type`;
     if (isType(old) && !isType(now)) return yield `${entryPoint}: exports ${name} only as a value`;
-    if (isType(old)) yield* comparison.declarations(old.symbol, now.symbol, 'any');
+    const flow = old.symbol.flags & ts.SymbolFlags.Interface ? 'fake' : 'any';
+    if (isType(old)) yield* comparison.declarations(old.symbol, now.symbol, flow);
     if (!old.isValue) return;
     yield* comparison.types(
       released.checker.getTypeOfSymbol(old.symbol),

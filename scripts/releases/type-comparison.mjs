@@ -4,13 +4,14 @@
 //
 // `flow` says who creates a value: `'out'` for paxakos, `'in'` for the program, and `'any'` if that is not known. Removing or narrowing is
 // always a break. Adding is a break only if the program must now supply more, or receives a new kind of value.
+// `'fake'` is like `'any'`, but the program may also create each object that has methods.
 import ts from 'typescript-5.4';
 
 const { ModifierFlags, ObjectFlags, SignatureKind, SymbolFlags, TypeFlags } = ts;
-const opposite = { in: 'out', out: 'in', any: 'any' };
+const opposite = { in: 'out', out: 'in', any: 'any', fake: 'any' };
 
 /** Programs pass these objects on, but only paxakos creates them. So they may gain members, as classes may. */
-const handles = new Set(['DecorationHost', 'NodeBuilder', 'PaxakosNode']);
+const handles = new Set(['ClientCoordination', 'DecorationHost', 'DriveContext', 'NodeBuilder', 'PaxakosNode']);
 
 /** Two generic types of different names can unfold forever. */
 const depthMax = 60;
@@ -146,7 +147,7 @@ export class TypeComparison {
     if (has(now, TypeFlags.TypeParameter))
       return this.types(old, now.getConstraint() ?? now.getDefault() ?? this.#after.getAnyType(), flow, where);
 
-    if (flow === 'in' && partsOf(old).some(isHandle)) return this.types(old, now, 'any', where);
+    if ((flow === 'in' || flow === 'fake') && partsOf(old).some(isHandle)) return this.types(old, now, 'any', where);
 
     const [a, b] = [referenceOf(this.#before, old), referenceOf(this.#after, now)];
     if (a === undefined || b === undefined || a.symbol?.name !== b.symbol?.name)
@@ -280,8 +281,11 @@ export class TypeComparison {
       if (isOptional(symbol) && !isOptional(other)) return [`${place}: has become required`];
       return this.types(typeOf(this.#before, old, symbol), typeOf(this.#after, now, other), flow, place);
     });
+    const isMethod = (symbol) => this.#before.getTypeOfSymbol(symbol).getCallSignatures().length > 0;
+    const mayBeFaked = flow === 'fake' && [...olds.values()].some(isMethod);
     return [
       ...properties,
+      ...(mayBeFaked ? required.map(([name]) => `${where}.${name}: is new and required, but a fake lacks it`) : []),
       ...(flow === 'in'
         ? required.map(([name]) => `${where}.${name}: is new and required, but programs create this object`)
         : []),

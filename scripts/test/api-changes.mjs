@@ -112,6 +112,16 @@ export const breaks = {
     "interface B { a: 1; b: 1; c: 1 } export type A = Omit<B, 'a' | 'b'>;",
     /A\.b: is removed/,
   ],
+  'a new method that a fake lacks': [
+    'export interface A { a(): 1 }',
+    'export interface A { a(): 1; b(): 1 }',
+    /A\.b: is new and required, but a fake/,
+  ],
+  'a richer type deep inside an interface that programs fake': [
+    'interface M { a(): 1 } type Ms<V> = { [K in keyof V]: M } & { t(): 1 }; export interface A<V> { maps: Ms<V> }',
+    'interface N { a(): 1; b(): 1 } type Ns<V> = { [K in keyof V]: N } & { t(): 1 }; export interface A<V> { maps: Ns<V> }',
+    /A\.maps/,
+  ],
 };
 
 /** Changes that break no program. */
@@ -145,6 +155,10 @@ export const additions = {
   'a new type parameter with a default': [
     'export interface A { a: string }',
     'export interface A<T extends string = string> { a: T }',
+  ],
+  'a new method in a subtype that paxakos returns': [
+    'export interface A { a(): 1 } export function f(): A;',
+    'export interface A { a(): 1 } export interface B extends A { b(): 1 } export function f(): B;',
   ],
   'a deprecation': ['export const a: 1;', '/** @deprecated */ export const a: 1;'],
   'a declaration that has moved': ['export class A { #private; a: 1 }', "export { A } from './moved.js';"],

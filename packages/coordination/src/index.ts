@@ -31,6 +31,7 @@ export type {
   ManagedLocks,
   RevokeOptions,
 } from './locks/locks-api.ts';
+export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
 export type { ExpireEntry, MapCondition, MapEntry, MapOperation, MapOutcome, TransactEntry } from './maps/map-entry.ts';
 export type { TransactionMap } from './maps/map-transaction.ts';
 export {

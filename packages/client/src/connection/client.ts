@@ -1,5 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { ClusterMaps, Elections, Locks, ManagedLocks, Presence } from '@paxakos/coordination';
+import type { ClusterMaps, Elections, FakeableMaps, Locks, ManagedLocks, Presence } from '@paxakos/coordination';
 import {
   AbortedError,
   type AnyLogEntry,
@@ -30,7 +30,7 @@ export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, In
   /** The same API as `node.elections`. The members must have locks switched on. */
   readonly elections: Elections;
   /** The same API as `node.maps`. The members must have maps switched on. */
-  readonly maps: ClusterMaps<Values, Inputs>;
+  readonly maps: FakeableMaps<Values, Inputs>;
   /**
    * Appends an entry to the log. The entry takes effect at most once, even if members fail meanwhile. Resolves once a member has applied it,
    * so `applied()` does not wait.
@@ -53,6 +53,7 @@ export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, In
 export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
   extends Client<Values, E, Inputs> {
   readonly locks: ManagedLocks;
+  readonly maps: ClusterMaps<Values, Inputs>;
   /** The same API as `node.presence`. The members must have presence switched on. */
   readonly presence: Presence;
   readonly status: ClientStatus;
