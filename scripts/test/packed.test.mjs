@@ -7,6 +7,7 @@ import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/co
 import test from 'ava';
 import pLimit from 'p-limit';
 import { publint } from 'publint';
+import { list } from 'tar';
 import { binPath } from '../bootstrap.mjs';
 import { packPackages } from './pack-packages.mjs';
 import { acceptSizes, excessSizes, packageSizes, readLimits } from './package-sizes.mjs';
@@ -37,19 +38,20 @@ test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: tr
 for (const { manifest } of publicPackages) {
   const { name } = manifest;
 
-  test(`${name}: the tarball contains only the expected files`, async (t) => {
-    const listed = await succeeds(t, 'tar', ['-tzf', tarballs.get(name)]);
-    const files = listed
-      .trim()
-      .split('\n')
-      .map((path) => path.replace(/^package\//, ''));
+  test(`${name}: the tarball contains only the expected files`, (t) => {
+    const files = [];
+    list({
+      file: tarballs.get(name),
+      sync: true,
+      onReadEntry: ({ path }) => files.push(path.replace(/^package\//, '')),
+    });
     for (const file of ['package.json', 'README.md', 'LICENSE']) t.true(files.includes(file), `lacks ${file}`);
     const strays = files.filter(
       (file) => !/^(package\.json|README\.md|LICENSE|CHANGELOG\.md|(dist|src|bin|monitoring)\/.+)$/.test(file),
     );
     t.deepEqual(strays, []);
     t.false(files.some((file) => file.endsWith('.tsbuildinfo')));
-    const packed = await succeeds(t, 'tar', ['-xzOf', tarballs.get(name), 'package/package.json']);
+    const packed = readFileSync(join(consumer, 'node_modules', name, 'package.json'), 'utf8');
     t.notRegex(packed, /workspace:/);
   });
 
