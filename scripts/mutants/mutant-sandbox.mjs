@@ -1,35 +1,12 @@
 // A copy of the packages. The bugs are put into this copy, so that the working tree never contains a bug.
 import { spawn, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { root } from '../bootstrap.mjs';
 import { mutated } from './mutants-of.mjs';
 
-const decorations = [
-  ...'track-leadership delegation autofill ensure-leadership heartbeats leaser'.split(' '),
-  ...'catch-up leadership logging metrics'.split(' '),
-];
-const packages = [
-  ...'core settings errors requests storage-fs conformance simulator explorer coordination client'.split(' '),
-  'schedules',
-  'transport-tcp',
-  'admin',
-  ...decorations.map((name) => `decorations/${name}`),
-];
-/** The packages whose tests are compiled in the sandbox. */
-const tested = [
-  'core',
-  'storage-fs',
-  'simulator',
-  'requests',
-  'decorations/delegation',
-  'decorations/leaser',
-  'coordination',
-  'client',
-  'admin',
-];
 const timeoutMs = 7_200_000;
 const scratch = new Set(['reports', 'coverage', '.turbo']);
 
@@ -46,7 +23,7 @@ function compiled(source) {
 export class MutantSandbox {
   #folder = mkdtempSync(join(tmpdir(), 'paxakos-mutants-'));
   #children = new Set();
-  #uncompiled = new Set(tested);
+  #compiled = new Set();
 
   /**
    * A bug can keep a program from ending. So the program is killed after `processorSecondsMax`, which does not depend on how busy the
@@ -57,23 +34,15 @@ export class MutantSandbox {
     for (const name of ['package.json', 'tsconfig.base.json', 'tsconfig.test.base.json', 'ava.base.js'])
       cpSync(join(root, name), join(this.#folder, name));
     symlinkSync(join(root, 'node_modules'), join(this.#folder, 'node_modules'));
-    mkdirSync(join(this.#folder, 'tests'));
-    symlinkSync(join(root, 'tests/browser'), join(this.#folder, 'tests/browser'));
-    mkdirSync(join(this.#folder, 'packages'));
-    const filter = (path) => !scratch.has(basename(path));
-    cpSync(join(root, 'tests/testing'), join(this.#folder, 'tests/testing'), {
-      recursive: true,
-      verbatimSymlinks: true,
-      filter,
-    });
-    for (const name of packages) {
-      cpSync(join(root, 'packages', name), this.path(name), { recursive: true, verbatimSymlinks: true, filter });
-    }
+    const options = { recursive: true, verbatimSymlinks: true, filter: (path) => !scratch.has(basename(path)) };
+    for (const name of ['packages', 'tests/browser', 'tests/servers', 'tests/testing'])
+      cpSync(join(root, name), join(this.#folder, name), options);
   }
 
   /** Compiles the tests of a package at its first use, so that a few mutants do not wait for all packages. */
   #compile(name) {
-    if (!this.#uncompiled.delete(name)) return;
+    if (this.#compiled.has(name)) return;
+    this.#compiled.add(name);
     const { status, stdout } = spawnSync('node_modules/.bin/tsc', ['-p', 'tsconfig.test.json'], {
       cwd: this.path(name),
     });
@@ -90,8 +59,7 @@ export class MutantSandbox {
     const [, name, path] = /^packages\/(.+?)\/src\/(.*)\.ts$/.exec(mutant.file);
     this.#compile(name);
     const code = compiled(mutated(mutant, readFileSync(join(root, mutant.file), 'utf8')));
-    const folders = tested.includes(name) ? ['dist', 'build/src'] : ['dist'];
-    const places = folders.map((folder) => join(this.path(name), folder, `${path}.js`));
+    const places = ['dist', 'build/src'].map((folder) => join(this.path(name), folder, `${path}.js`));
     const before = places.map((place) => readFileSync(place));
     for (const place of places) writeFileSync(place, code);
     return () => {
