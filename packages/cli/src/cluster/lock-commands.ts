@@ -36,7 +36,7 @@ export function addLockCommands(program: Command): void {
   addText(
     run,
     '--ignore-signal <HUP>',
-    'Signals that neither paxakos nor the command obeys (Default: the inherited ones)',
+    'Signals that neither paxakos nor the command obeys (Default: inherited ones, if visible)',
   );
   locks.hook('preSubcommand', ({ args }, chosen) => {
     if (chosen === run) checkMisplacedFlags(run, args.slice(1));

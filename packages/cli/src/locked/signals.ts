@@ -13,10 +13,10 @@ export const forwardedSignals: readonly NodeJS.Signals[] = [...endingSignals, ..
 
 /**
  * Returns the signals that `--ignore-signal` names, and those that were ignored when the program started. Node.js resets them before any
- * script runs, so the first lines of `bin/paxakos.js` ask a shell.
+ * script runs, so they can only be inferred.
  */
 export function ignoredSignals(option = ''): readonly NodeJS.Signals[] {
-  const names = `${option} ${process.env.PAXAKOS_LAUNCH_IGNORED ?? ''} ${isUnderNohup() ? 'HUP' : ''}`;
+  const names = `${option} ${ignoredByParent().join(' ')} ${isUnderNohup() ? 'HUP' : ''}`;
   return (names.match(/[^\s,]+/g) ?? []).map((name) => {
     const signal = forwardedSignals.find((each) => each === name.toUpperCase().replace(/^(SIG)?/, 'SIG'));
     if (signal !== undefined) return signal;
@@ -24,7 +24,22 @@ export function ignoredSignals(option = ''): readonly NodeJS.Signals[] {
   });
 }
 
-/** Looks for the traces of `nohup`, because that shell learns nothing in `nohup node …` and `nohup npx …`. */
+/**
+ * Returns the ignored signals that the parent has passed on; none without `/proc`. Some it ignores only for itself: a shell SIGTERM and
+ * SIGQUIT, and a program that waits for its child, such as `time`, SIGINT.
+ */
+function ignoredByParent(): readonly NodeJS.Signals[] {
+  try {
+    const [, mask = '0'] = /^SigIgn:\s*(\w+)$/m.exec(readFileSync(`/proc/${process.ppid}/status`, 'latin1')) ?? [];
+    const isShell = /\/(a|ba|da|k|z)?sh$/.test(readlinkSync(`/proc/${process.ppid}/exe`));
+    const passed: NodeJS.Signals[] = isShell ? ['SIGHUP', 'SIGINT', 'SIGUSR1', 'SIGUSR2'] : ['SIGHUP'];
+    return passed.filter((signal) => (BigInt(`0x${mask}`) >> BigInt(constants.signals[signal] - 1)) % 2n === 1n);
+  } catch {
+    return [];
+  }
+}
+
+/** Looks for the traces of `nohup`, which has replaced itself by this process. */
 function isUnderNohup(): boolean {
   if (/(^|\/)nohup$/.test(process.env._ ?? '')) return true;
   try {

@@ -1,6 +1,6 @@
 // Goal: `locks run` behaves like `flock` and a good init process. Method: real shells, signals and members.
 import { spawnSync } from 'node:child_process';
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { admin } from '@paxakos/admin';
@@ -14,6 +14,8 @@ import { GuideShell } from './guide-shell.ts';
 const token = 'the-admin-token';
 
 const idle = 'echo up $$ >&2; while :; do sleep 0.1; done';
+
+const parentOf = (pid: number) => Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
 
 async function startMember(t: ExecutionContext) {
   const options = { id: 'a', members: ['a'], transport: 'tcp://127.0.0.1:0', storage: false, logger: false } as const;
@@ -81,27 +83,36 @@ test.serial('locks run: signals reach the command, and open no debugger while it
 test.serial('locks run: an ignored signal stays ignored, also in the command', async (t) => {
   const { job } = await startMember(t);
   const starts: [NodeJS.Signals, string[], string[]][] = [
-    ['SIGHUP', ['nohup'], []],
-    ['SIGINT', ['sh', '-c', 'trap "" INT; exec "$@"', 'sh'], []],
-    ['SIGHUP', ['env', '_=/usr/bin/nohup', 'nohup', process.execPath], []],
+    ['SIGHUP', ['bash', '-c', 'nohup "$@"', 'bash'], []],
     ['SIGHUP', [], ['--ignore-signal', 'hup']],
   ];
+  if (process.platform === 'linux')
+    starts.push(
+      ['SIGHUP', ['nohup', 'sh', '-c', '"$@"; exit', 'sh'], []],
+      ['SIGINT', ['sh', '-c', 'trap "" INT; "$@"; exit', 'sh'], []],
+      // The parent ignores SIGTERM only for itself, as an interactive shell does.
+      ['SIGUSR2', ['sh', '-c', 'trap "" USR2 TERM; (trap - TERM; exec "$@"); exit', 'sh'], []],
+    );
   for (const [signal, through, flags] of starts) {
-    const run = job(`trap 'exit 7' TERM; ${idle}`, { through }, flags);
-    process.kill(Number((await run.says(/up (\d+)\n/))[1]), signal);
-    run.process.kill(signal);
-    run.process.kill('SIGTERM');
+    const run = job(`trap 'exit 7' TERM; ${idle}`, { through, env: { _: '' } }, flags);
+    const command = Number((await run.says(/up (\d+)\n/))[1]);
+    const program = process.platform === 'linux' ? parentOf(parentOf(command)) : Number(run.process.pid);
+    for (const pid of [command, program]) process.kill(pid, signal);
+    process.kill(program, 'SIGTERM');
     t.is(await run.ended(), 7, through.join(' '));
   }
 });
 
 test.serial('locks run: passes every variable on, and with --hide-token none that has the token', async (t) => {
   const member = await startMember(t);
-  const options = { env: { ...member.env, COPY: token, 'log.level': 'ä=1\n2' }, through: ['nohup'] };
+  const options = {
+    env: { ...member.env, COPY: token, 'log.level': 'ä=1\n2', _: '/usr/bin/nohup' },
+    through: ['nohup'],
+  };
   t.true((await ran(t, ['locks', 'run', 'job', 'env'], options)).out.includes(`PAXAKOS_TOKEN=${token}`));
   const { out } = await ran(t, ['locks', 'run', '--hide-token', 'job', 'env'], options);
   t.true(out.includes('log.level=ä=1\n2\n'));
-  t.false(out.includes(token) || out.includes('PAXAKOS_LAUNCH'));
+  t.false(out.includes(token));
 });
 
 test.serial('locks run: each failure to start has its exit code, and frees the lock', async (t) => {

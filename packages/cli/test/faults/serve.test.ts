@@ -75,7 +75,7 @@ test('serve: a refusal of the library names the flag', async (t) => {
 
 test('serve: outlasts a hang-up under nohup, and opens no debugger on SIGUSR1', async (t) => {
   const { run, clientOf } = await served(t, undefined, {
-    through: ['nohup'],
+    through: ['bash', '-c', 'nohup "$@"', 'bash'],
     env: { NODE_OPTIONS: '--inspect-port=0' },
   });
   const client = await clientOf('x');
