@@ -416,15 +416,12 @@ importers:
       '@paxakos/errors':
         specifier: workspace:^
         version: link:../errors
-      '@paxakos/requests':
+      '@paxakos/link':
         specifier: workspace:^
-        version: link:../requests
+        version: link:../link
       '@paxakos/schedules':
         specifier: workspace:^
         version: link:../schedules
-      '@paxakos/settings':
-        specifier: workspace:^
-        version: link:../settings
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -489,16 +486,28 @@ importers:
       '@paxakos/leaser':
         specifier: workspace:^
         version: link:../decorations/leaser
+      '@paxakos/link':
+        specifier: workspace:^
+        version: link:../link
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@paxakos/autofill':
+        specifier: workspace:^
+        version: link:../decorations/autofill
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
       '@paxakos/delegation':
         specifier: workspace:^
         version: link:../decorations/delegation
+      '@paxakos/ensure-leadership':
+        specifier: workspace:^
+        version: link:../decorations/ensure-leadership
+      '@paxakos/heartbeats':
+        specifier: workspace:^
+        version: link:../decorations/heartbeats
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../../tests/testing
@@ -844,6 +853,9 @@ importers:
       '@paxakos/heartbeats':
         specifier: workspace:^
         version: link:../heartbeats
+      '@paxakos/link':
+        specifier: workspace:^
+        version: link:../../link
       '@paxakos/schedules':
         specifier: workspace:^
         version: link:../../schedules
@@ -941,6 +953,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../../core
+      '@paxakos/link':
+        specifier: workspace:^
+        version: link:../../link
       '@paxakos/schedules':
         specifier: workspace:^
         version: link:../../schedules
@@ -1048,6 +1063,37 @@ importers:
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
+  packages/link:
+    dependencies:
+      '@paxakos/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../requests
+      '@paxakos/settings':
+        specifier: workspace:^
+        version: link:../settings
+    devDependencies:
+      '@ava/typescript':
+        specifier: 6.0.0
+        version: 6.0.0
+      '@paxakos/core':
+        specifier: workspace:^
+        version: link:../core
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      ava:
+        specifier: 7.0.0
+        version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       typescript:
         specifier: 7.0.2
         version: 7.0.2
@@ -1225,9 +1271,30 @@ importers:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@paxakos/autofill':
+        specifier: workspace:^
+        version: link:../decorations/autofill
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
+      '@paxakos/delegation':
+        specifier: workspace:^
+        version: link:../decorations/delegation
+      '@paxakos/ensure-leadership':
+        specifier: workspace:^
+        version: link:../decorations/ensure-leadership
+      '@paxakos/heartbeats':
+        specifier: workspace:^
+        version: link:../decorations/heartbeats
+      '@paxakos/link':
+        specifier: workspace:^
+        version: link:../link
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
+      '@paxakos/track-leadership':
+        specifier: workspace:^
+        version: link:../decorations/track-leadership
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

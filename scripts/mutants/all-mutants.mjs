@@ -11,6 +11,7 @@ import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
+import { recipeMutants } from './recipe-mutants.mjs';
 import { requestMutants } from './request-mutants.mjs';
 import { restartMutants } from './restart-mutants.mjs';
 import { revocationMutants } from './revocation-mutants.mjs';
@@ -38,6 +39,7 @@ export const allMutants = [
   ...counterMutants,
   ...clientMutants,
   ...presenceMutants,
+  ...recipeMutants,
   ...scheduleMutants,
   ...adminMutants,
   ...storageMutants,

@@ -1,12 +1,11 @@
 // Bugs that break a guarantee of clients. Each group names the tests that must find them.
 import { mutantsOf } from './mutants-of.mjs';
 
-const connection = 'packages/client/src/connection';
-const member = 'packages/client/src/member';
-const services = 'packages/coordination/src/clients';
+const connection = 'packages/link/src/connection';
+const member = 'packages/link/src/member';
 const failover = ['client', 'failover'];
 const outages = ['client', 'outages'];
-const access = ['client', 'access'];
+const access = ['coordination', 'access'];
 const strangers = ['client', 'campaigns/strangers'];
 
 const ofCalls = [
@@ -43,7 +42,7 @@ const ofCalls = [
     ['client', 'tallies'],
   ),
   ...mutantsOf(
-    'packages/client/src/wire/client-message.ts',
+    'packages/link/src/wire/client-message.ts',
     [['P14 an id may leave a digest as it is', '>>> 13)) | 1)', '>>> 13)) | 0)']],
     ['client', 'tallies'],
   ),
@@ -59,7 +58,7 @@ const ofCalls = [
     failover,
   ),
   ...mutantsOf(
-    `${services}/remote-map-store.ts`,
+    'packages/coordination/src/maps/remote-map-store.ts',
     [
       [
         'P12 the watch of a client repeats changes',
@@ -67,7 +66,7 @@ const ofCalls = [
         'after = Math.max(after, value.version - 1);',
       ],
     ],
-    ['client', 'client-maps'],
+    ['coordination', 'client-maps'],
   ),
   ...mutantsOf(
     `${connection}/cluster-connection.ts`,
@@ -79,10 +78,10 @@ const ofCalls = [
       ],
       ['H21 the linearizable read of a client is stale', "isLinearizable || mode === 'linearizable'", 'isLinearizable'],
     ],
-    ['client', 'client-maps'],
+    ['coordination', 'client-maps'],
   ),
   ...mutantsOf(
-    `${services}/remote-map-store.ts`,
+    'packages/coordination/src/maps/remote-map-store.ts',
     [
       [
         'P14 the transaction of a client reads any number of keys',
@@ -90,7 +89,7 @@ const ofCalls = [
         'if (wanted.size >= 2 * readKeysMax) throw new Error();',
       ],
     ],
-    ['client', 'client-maps'],
+    ['coordination', 'client-maps'],
   ),
   ...mutantsOf(
     `${connection}/cluster-connection.ts`,
@@ -109,29 +108,29 @@ const ofCalls = [
     ['client', 'connect'],
   ),
   ...mutantsOf(
-    `${services}/key-fetcher.ts`,
+    'packages/coordination/src/maps/key-fetcher.ts',
     [['P14 each get of a client has a request of its own', 'this.#calls.length >= readKeysMax', 'true']],
-    ['client', 'map-changes'],
+    ['coordination', 'map-changes'],
   ),
   ...mutantsOf(
-    `${services}/waiting-watches.ts`,
+    'packages/coordination/src/maps/waiting-watches.ts',
     [['H37 the version of a quiet watch falls out of the history', '      waiting.end();', '']],
-    ['client', 'map-watches'],
+    ['coordination', 'map-watches'],
   ),
   ...mutantsOf(
-    `${services}/remote-map-store.ts`,
+    'packages/coordination/src/maps/remote-map-store.ts',
     [['H19 a client refuses a version that its member has yet to reach', 'of [false, true]', 'of [false]']],
-    ['client', 'map-watches'],
+    ['coordination', 'map-watches'],
   ),
   ...mutantsOf(
     `${member}/query-runner.ts`,
     [['H60 a lock entry wakes all queries', 'service.changedKeys === undefined', 'true']],
-    ['client', 'growth'],
+    ['coordination', 'growth'],
   ),
   ...mutantsOf(
     `${member}/query-runner.ts`,
     [['H26 the grant of a lock does not wake its client', 'wakeAll(byKey.get(key) ?? [])', 'void key']],
-    ['client', 'client-locks'],
+    ['coordination', 'client-locks'],
   ),
 ];
 
@@ -148,15 +147,15 @@ const ofOutages = [
   ...mutantsOf(
     `${connection}/member-reports.ts`,
     [
-      ['P13 a client follows a minority into another cluster', '.length * 2 > members.length', '.length > 0'],
+      ['P13 a client follows a minority into another cluster', '.length >= majorityOf(members.length)', '.length > 0'],
       ['P13 a client moves to a cluster that shares the bus', '!this.#neighbours.has(cluster)', 'true'],
     ],
     outages,
   ),
   ...mutantsOf(
-    `${services}/client-coordination.ts`,
+    'packages/coordination/src/locks/client-locks.ts',
     [['H26 a client keeps the locks of a replaced cluster', 'link.onLoss?.((error) => leaser.abandon(error));', '']],
-    outages,
+    ['client', 'outages'],
   ),
   ...mutantsOf(
     `${member}/client-server.ts`,
@@ -207,7 +206,12 @@ const ofOutages = [
 
 const ofAccess = [
   ...mutantsOf(
-    `${services}/client-guard.ts`,
+    'packages/coordination/src/maps/map-guard.ts',
+    [['P14 a refused call of a batch takes effect', "refusals[at] === undefined ? call : 'refused'", 'call']],
+    ['coordination', 'access'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/locks/lock-guard.ts',
     [
       ['H26 a client takes a lock for another holder', 'if (holder !== caller.id) throw foreignClaim();', ''],
       ['H26 a client ends the session of another process', 'await demandOwn(host, caller, [entry.session], []);', ''],
@@ -222,12 +226,11 @@ const ofAccess = [
         '    default:\n      throw',
         "    default:\n      if (type === '') throw",
       ],
-      ['P14 a refused call of a batch takes effect', "refusals[at] === undefined ? call : 'refused'", 'call'],
     ],
     access,
   ),
   ...mutantsOf(
-    `${services}/serve-maps.ts`,
+    'packages/coordination/src/maps/serve-maps.ts',
     [['P14 a client reads a key that is refused', 'refusals[at] === undefined ? key : refusedKey', 'key']],
     access,
   ),
@@ -245,7 +248,7 @@ const ofAccess = [
     access,
   ),
   ...mutantsOf(
-    `${member}/schedule-access.ts`,
+    'packages/coordination/src/state/reserved-names.ts',
     [
       [
         'P14 a prefix in the map of schedules needs the right to one schedule only',
@@ -253,10 +256,10 @@ const ofAccess = [
         'name: schedule',
       ],
     ],
-    access,
+    ['coordination', 'access'],
   ),
   ...mutantsOf(
-    `${services}/client-guard.ts`,
+    'packages/coordination/src/maps/map-guard.ts',
     [
       ['P14 a batch takes many places in the queue of writers', 'isGranted = true;', ''],
       [
@@ -268,7 +271,7 @@ const ofAccess = [
     ['coordination', 'client-guard'],
   ),
   ...mutantsOf(
-    `${services}/client-guard.ts`,
+    'packages/coordination/src/maps/map-guard.ts',
     [
       [
         'P14 the turns of a batch are bounded only with authorize',
@@ -276,17 +279,17 @@ const ofAccess = [
         'if (!caller.isRestricted) return entry; const calls = decodeBatch',
       ],
     ],
-    ['client', 'unused-turns'],
+    ['coordination', 'unused-turns'],
   ),
   ...mutantsOf(
     'packages/decorations/delegation/src/delegatee.ts',
     [['P14 the leader appends for a removed node', 'return !isChange &&', 'return !isChange ||']],
-    ['client', 'removed-member'],
+    ['coordination', 'removed-member'],
   ),
   ...mutantsOf(
     `${member}/client-roll.ts`,
     [['P11 two late messages of a former process end a client', 'bursts.length >= proofsMin && ', '']],
-    ['client', 'client-roll'],
+    ['link', 'client-roll'],
   ),
 ];
 
@@ -322,7 +325,7 @@ const ofAttempts = [
       ['P14 bytes that were changed in place count as unchanged', '? new Uint8Array(part) :', '? part :'],
       ['P14 a moved item counts as unchanged', 'parts.push(endMark);', ''],
     ],
-    ['client', 'entry-content'],
+    ['link', 'entry-content'],
   ),
   ...mutantsOf(
     `${connection}/request-sender.ts`,

@@ -2,19 +2,28 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const maps = 'packages/coordination/src/maps';
-const clients = 'packages/coordination/src/clients';
-const counters = ['client', 'map-counters'];
-const ranges = ['client', 'map-ranges'];
+const counters = ['coordination', 'map-counters'];
+const ranges = ['coordination', 'map-ranges'];
 
 const ofCounters = [
-  [`${maps}/map-table.ts`, 'P12 an increment makes an expiring key permanent', 'newTtlMs ?? item?.ttlMs', 'newTtlMs'],
   [
-    `${maps}/map-table.ts`,
+    'packages/coordination/src/state/map-table.ts',
+    'P12 an increment makes an expiring key permanent',
+    'newTtlMs ?? item?.ttlMs',
+    'newTtlMs',
+  ],
+  [
+    'packages/coordination/src/state/map-table.ts',
     'P12 an increment overwrites a value that is no number',
     'numberOfBytes(item.value)',
     'numberOfBytes(item.value) ?? 0',
   ],
-  [`${maps}/counter-bytes.ts`, 'P16 an increment overflows', ' && isCountable(current + by)', ''],
+  [
+    'packages/coordination/src/state/counter-bytes.ts',
+    'P16 an increment overflows',
+    ' && isCountable(current + by)',
+    '',
+  ],
   [`${maps}/map-format.ts`, 'P12 an increment ignores the schema', 'this.#schema === undefined && ', ''],
   [
     `${maps}/increment.ts`,
@@ -29,19 +38,19 @@ const ofCounters = [
     '',
   ],
   [
-    `${maps}/transaction-queue.ts`,
+    'packages/coordination/src/state/transaction-queue.ts',
     'P11 a transaction ignores the turns of others',
     'this.#firstOf(key) < place',
     'false',
   ],
   [
-    `${maps}/transaction-queue.ts`,
+    'packages/coordination/src/state/transaction-queue.ts',
     'P11 a transaction in a loop loses its turn with each commit',
     "wish === 'stay'",
     'false',
   ],
   [
-    `${maps}/transaction-queue.ts`,
+    'packages/coordination/src/state/transaction-queue.ts',
     'P11 a transaction waits for the turn of a dead process for ever',
     'this.#remove(skip);',
     '',
@@ -55,15 +64,20 @@ const ofCounters = [
 ];
 
 const ofRanges = [
-  [`${maps}/map-table.ts`, 'P12 a range repeats the last key of the previous page', 'if (key === after) continue;', ''],
   [
-    `${maps}/map-table.ts`,
+    'packages/coordination/src/state/map-table.ts',
+    'P12 a range repeats the last key of the previous page',
+    'if (key === after) continue;',
+    '',
+  ],
+  [
+    'packages/coordination/src/state/map-table.ts',
     'P11 a range deletion removes a key that a later call has set',
     '(upTo === 0 || version <= upTo) && ',
     '',
   ],
   [
-    `${maps}/map-table.ts`,
+    'packages/coordination/src/state/map-table.ts',
     'H37 a range deletion is hidden from watches',
     'for (const key of keys) this.#change({ map, key });',
     'for (const key of keys) this.#index(this.#remove(map, key), false);',
@@ -75,13 +89,13 @@ const ofRanges = [
     'return',
   ],
   [
-    `${clients}/remote-map-store.ts`,
+    `${maps}/remote-map-store.ts`,
     'P12 a range mixes the pages of two moments',
     '[...page.changes, ...page.items]',
     'page.items',
   ],
   [
-    `${clients}/client-guard.ts`,
+    `${maps}/map-guard.ts`,
     'P13 a range deletion or an increment passes without authorize',
     'demandCall(caller, call))',
     'demandChange(caller, call))',

@@ -122,17 +122,17 @@ export const lockMutants = [
   ...mutantsOf(
     `${leaser}/lease-handle.ts`,
     [['H26 a lock is handed over before its job has ended', 'clock.after(this.#call.graceMs, ', 'clock.after(0, ']],
-    ['client', 'lock-endings'],
+    ['coordination', 'lock-endings'],
   ),
   ...mutantsOf(
     `${leaser}/leaser.ts`,
     [['H26 a stop hands a lock over after 5 s, whatever its grace', ', 2 * graceMsMax);', ');']],
-    ['client', 'lock-endings'],
+    ['coordination', 'lock-endings'],
   ),
   ...mutantsOf(
     `${coordination}/locks/lock-options.ts`,
     [["H26 shared: 'false' shares a lock", "typeof shared !== 'boolean'", 'shared === undefined']],
-    ['client', 'lock-endings'],
+    ['coordination', 'lock-endings'],
   ),
   ...mutantsOf(
     `${coordination}/locks/reentered-lock.ts`,
@@ -153,7 +153,7 @@ export const lockMutants = [
         'this.#parts.find(() => false)',
       ],
     ],
-    ['client', 'lock-{endings,nesting}'],
+    ['coordination', 'lock-{endings,nesting}'],
   ),
   ...mutantsOf(
     `${coordination}/locks/lease-locks.ts`,
@@ -161,7 +161,7 @@ export const lockMutants = [
       ['H26 a reentrant call makes a shared lock exclusive', 'holder.limit <= limit', 'holder.limit > 0'],
       ['H26 a call reenters the lock of another node in its process', 'owner === this && ', ''],
     ],
-    ['client', 'lock-nesting'],
+    ['coordination', 'lock-nesting'],
   ),
   ...mutantsOf(
     `${coordination}/elections/elections.ts`,
@@ -172,10 +172,10 @@ export const lockMutants = [
         'if (term.isHeld)',
       ],
     ],
-    ['client', 'lock-outages'],
+    ['coordination', 'lock-outages'],
   ),
   ...mutantsOf(
-    `${coordination}/clients/client-guard.ts`,
+    `${coordination}/locks/lock-guard.ts`,
     [
       [
         'H26 a member admits any batch of locks from a client',
@@ -188,6 +188,6 @@ export const lockMutants = [
         'undefined',
       ],
     ],
-    ['client', 'lock-batches'],
+    ['coordination', 'lock-batches'],
   ),
 ];

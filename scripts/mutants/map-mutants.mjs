@@ -4,11 +4,11 @@ import { mutantsOf } from './mutants-of.mjs';
 const maps = 'packages/coordination/src/maps';
 const state = 'packages/coordination/src/state';
 const table = ['coordination', 'map-table', 'golden/golden'];
-const changes = ['client', 'map-changes'];
-const watches = ['client', 'map-watches'];
-const expiry = ['client', 'map-expiry'];
-const restore = ['client', 'restore'];
-const growth = ['client', 'growth'];
+const changes = ['coordination', 'map-changes'];
+const watches = ['coordination', 'map-watches'];
+const expiry = ['coordination', 'map-expiry'];
+const restore = ['coordination', 'restore'];
+const growth = ['coordination', 'growth'];
 
 const ofChanges = [
   ...mutantsOf(
@@ -23,7 +23,7 @@ const ofChanges = [
     ['coordination', 'exactly-once'],
   ),
   ...mutantsOf(
-    `${maps}/map-table.ts`,
+    `${state}/map-table.ts`,
     [
       [
         'P12 a change takes effect although its condition is not met',
@@ -163,7 +163,7 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${maps}/map-table.ts`,
+    `${state}/map-table.ts`,
     [
       [
         'P12 changes to other keys end a watch that was cut off',
@@ -191,7 +191,7 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${maps}/key-selection.ts`,
+    `${state}/key-selection.ts`,
     [
       ['H60 each short watch deletes its key from a large table', '> 2 * index.used', '> index.used'],
       ['H60 the keys of ended watches stay in memory', '> 2 * index.used', '< 0'],
@@ -200,7 +200,7 @@ const ofWatches = [
     ['coordination', 'key-selection'],
   ),
   ...mutantsOf(
-    `${maps}/key-selection.ts`,
+    `${state}/key-selection.ts`,
     [
       [
         'H60 a change looks at the watches of all keys',
@@ -211,7 +211,7 @@ const ofWatches = [
     growth,
   ),
   ...mutantsOf(
-    `${maps}/map-table.ts`,
+    `${state}/map-table.ts`,
     [
       [
         'H60 a new watch reads the whole map',
@@ -250,7 +250,7 @@ const ofExpiry = [
     expiry,
   ),
   ...mutantsOf(
-    `${maps}/key-lifetimes.ts`,
+    `${state}/key-lifetimes.ts`,
     [
       ['H24 a key gets the time before its change', 'to + ttlMs', 'from + ttlMs'],
       ['H12 two ticks for one period both count', 'from !== this.elapsedMs || ', ''],
@@ -289,7 +289,7 @@ const ofRestores = [
     restore,
   ),
   ...mutantsOf(
-    'packages/coordination/src/clients/client-guard.ts',
+    'packages/coordination/src/shared/guard-entries.ts',
     [
       [
         'H9 a client does not wait for the raise after a restore',
@@ -297,10 +297,10 @@ const ofRestores = [
         '',
       ],
     ],
-    restore,
+    ['coordination', 'restore'],
   ),
   ...mutantsOf(
-    `${maps}/map-table.ts`,
+    `${state}/map-table.ts`,
     [['H9 a watch continues after a version of the lost cluster', 'gap[0] < after && after < gap[1]', 'false']],
     restore,
   ),

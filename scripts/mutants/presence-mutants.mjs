@@ -2,7 +2,7 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, changes, tests = 'presence') =>
-  mutantsOf(`packages/coordination/src/${file}.ts`, changes, ['client', tests]);
+  mutantsOf(`packages/coordination/src/${file}.ts`, changes, ['coordination', tests]);
 
 export const presenceMutants = [
   ...of('presence/kept-entry', [
@@ -13,7 +13,7 @@ export const presenceMutants = [
     ['H90 an updated entry of presence keeps its former claim', '    await former.release();\n', ''],
     ['H90 a leave of presence ignores an update on its way', 'this.#hasLeft && !this.#lock.isHeld', 'this.#hasLeft'],
   ]),
-  ...of('presence/presence', [['H90 a stop does not wait for presence', '        return api.leaveAll();\n', '']]),
+  ...of('presence/presence', [['H90 a stop does not wait for presence', '() => api.leaveAll()', 'async () => {}']]),
   ...of('presence/roster', [
     [
       'H26 a late claim of presence hides a later value',
@@ -28,19 +28,29 @@ export const presenceMutants = [
     ['H26 a slow watch of presence misses forgotten changes', 'from >= 0 && ', 'since.startsWith(feed.id) && '],
     ['H88 unused presence keeps a timer', 'this.#feeds.delete(lock)', 'void lock'],
   ]),
-  ...of('presence/client-presence', [
+  ...of('presence/next-report', [
     [
       'H85 a watch of presence fails on an older member',
       "if (!isPaxakosError(error, 'PAXAKOS_INVALID'))",
       'if (isPaxakosError(error))',
     ],
   ]),
+  ...mutantsOf(
+    'packages/coordination/src/state/reserved-names.ts',
+    [
+      [
+        'P13 a client blocks a group of presence with a limit',
+        ' || limit !== Number.MAX_SAFE_INTEGER',
+        ' || limit < 0',
+      ],
+      ['P13 a client blocks a group of presence with a second lock', 'names.length > 1 || ', ''],
+    ],
+    ['coordination', 'presence'],
+  ),
   ...of('presence/presence-claim', [
     ['P13 a client replaces the presence of another process', 'id: entryIdOf(node, key)', "id: entryIdOf('a', key)"],
-    ['P13 a client blocks a group of presence with a limit', ' || limit !== Number.MAX_SAFE_INTEGER', ' || limit < 0'],
-    ['P13 a client blocks a group of presence with a second lock', 'names.length > 1 || ', ''],
   ]),
-  ...of('clients/client-guard', [
+  ...of('locks/lock-guard', [
     ['P13 a client revokes the presence of another process', 'groupOf(name) !== undefined', 'name === undefined'],
   ]),
   ...of(

@@ -3,8 +3,8 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const leaser = 'packages/decorations/leaser/src';
 const coordination = 'packages/coordination/src';
-const revocation = ['client', 'lock-revocation'];
-const status = ['client', 'lock-status'];
+const revocation = ['coordination', 'lock-revocation'];
+const status = ['coordination', 'lock-status'];
 
 export const revocationMutants = [
   ...mutantsOf(
@@ -42,9 +42,9 @@ export const revocationMutants = [
     revocation,
   ),
   ...mutantsOf(
-    `${coordination}/clients/client-guard.ts`,
+    `${coordination}/locks/lock-guard.ts`,
     [
-      ['P13 a revocation needs no right to the lock', 'name }, lockAccess(name, true)]', 'name }]'],
+      ['P13 a revocation needs no right to the lock', "{ operation: 'lock', name },", ''],
       ['P13 a client can cut the wait of a revocation short', ' ?? table.find(session)', ''],
     ],
     revocation,

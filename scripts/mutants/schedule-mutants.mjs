@@ -2,7 +2,7 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, tests, ...changes) =>
-  mutantsOf(`packages/schedules/src/${file}.ts`, changes, ['client', `campaigns/${tests}`]);
+  mutantsOf(`packages/schedules/src/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
 
 export const scheduleMutants = [
   ...of(

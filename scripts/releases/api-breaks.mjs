@@ -5,7 +5,12 @@ import { root } from '../bootstrap.mjs';
 import { TypeComparison } from './type-comparison.mjs';
 
 /** These entry points are outside the promise, as the README of core says. */
-const unpromised = new Set(['@paxakos/core/protocol', '@paxakos/core/formats', '@paxakos/simulator/browser']);
+const unpromised = new Set([
+  '@paxakos/core/protocol',
+  '@paxakos/core/formats',
+  '@paxakos/link/wire',
+  '@paxakos/simulator/browser',
+]);
 
 const options = {
   target: ts.ScriptTarget.ES2022,

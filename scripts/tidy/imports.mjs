@@ -84,7 +84,7 @@ const pluginEntryPoints = [
 const isUnderFakeTimers = (path) =>
   isSource(path) &&
   !isIn('platform')(path) &&
-  /^packages\/(core|client|coordination|decorations|requests|schedules|storage-fs|transport-tcp)\//.test(path);
+  /^packages\/(core|client|link|coordination|decorations|requests|schedules|storage-fs|transport-tcp)\//.test(path);
 
 /** The only file of `paxakos` that may import an optional package. It handles the case that the package is missing. */
 const packageLoader = 'packages/paxakos/src/bus/load-package.ts';
@@ -94,6 +94,12 @@ const sharedConfiguration = 'ava.base.js';
 
 const timers = ['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'];
 const ambient = ['Date', 'Math.random', 'performance', 'crypto', ...timers];
+
+const coordination = 'packages/coordination/src/';
+const folderOf = (path) => /^([\w-]+)\//.exec(path.slice(coordination.length))?.[1];
+/** The layers of coordination. Every other folder is a recipe, in layer 4. */
+const layers = { state: 0, shared: 1, locks: 2, maps: 2, recipe: 3, connect: 5 };
+const layerOf = (folder) => folder && (layers[folder] ?? 4);
 
 export const importRules = [
   coreRule('contracts', {}),
@@ -108,6 +114,32 @@ export const importRules = [
   coreRule('platform', { values: ['contracts'] }),
   coreRule('node', {
     values: ['contracts', 'bytes', 'values', 'formats', 'protocol', 'communicator', 'platform', 'plugin-kit'],
+  }),
+  importRule({
+    title:
+      'a folder of coordination imports only from lower layers, and a recipe only what the package exports for recipes',
+    where: (path) => isOf('coordination')(path) && folderOf(path) !== undefined,
+    refuses: ({ path, target }) => {
+      const own = folderOf(path);
+      if (target === undefined || folderOf(target) === own) return false;
+      return own in layers ? !(layerOf(folderOf(target)) < layers[own]) : target !== `${coordination}recipe/index.ts`;
+    },
+    bad: [
+      [`${coordination}state/a.ts`, "import type { B } from '../maps/b.ts';"],
+      [`${coordination}locks/a.ts`, "import { b } from '../maps/b.ts';"],
+      [`${coordination}recipe/a.ts`, "import { b } from '../presence/b.ts';"],
+      [`${coordination}presence/a.ts`, "import { b } from '../locks/b.ts';"],
+    ],
+    good: [[`${coordination}presence/a.ts`, "import { b } from '../recipe/index.ts';"]],
+  }),
+  importRule({
+    title: 'neither a decoration nor the link imports coordination, or a package that is built on it',
+    where: (path) => isDecoration(path) || isOf('link')(path),
+    refuses: ({ specifier }) => /^@paxakos\/(coordination|schedules|client)(\/|$)/.test(specifier),
+    bad: [
+      ['packages/decorations/a/src/a.ts', "import type { A } from '@paxakos/coordination';"],
+      ['packages/link/src/a.ts', "import { a } from '@paxakos/schedules';"],
+    ],
   }),
   nameRule({
     title: 'core/protocol is pure: no async, Promise, Date, Math.random, timers or console',
@@ -181,10 +213,11 @@ export const importRules = [
     ],
   }),
   importRule({
-    title: 'coordination imports only core/contracts, core/plugin-kit, leaser and releaser',
+    title: 'coordination imports only core/contracts, core/plugin-kit, link, leaser and releaser',
     where: isOf('coordination'),
     refuses: ({ specifier }) =>
-      isOurs(specifier) && ![...pluginEntryPoints, '@paxakos/leaser', '@paxakos/releaser'].includes(specifier),
+      isOurs(specifier) &&
+      ![...pluginEntryPoints, '@paxakos/leaser', '@paxakos/link', '@paxakos/releaser'].includes(specifier),
     bad: [
       ['packages/coordination/src/a.ts', "import { a } from '@paxakos/core';"],
       ['packages/coordination/src/a.ts', "import type { a } from '@paxakos/verify';"],
@@ -193,11 +226,13 @@ export const importRules = [
   }),
   importRule({
     title:
-      'client imports only core, core/contracts, core/plugin-kit, coordination and schedules, and no module of Node.js',
-    where: isOf('client'),
+      'client and link import only core, core/contracts, core/plugin-kit, link, coordination and schedules, and no module of Node.js',
+    where: (path) => isOf('client')(path) || isOf('link')(path),
     refuses: ({ specifier }) =>
       !isRelative(specifier) &&
-      ![...pluginEntryPoints, '@paxakos/core', '@paxakos/coordination', '@paxakos/schedules'].includes(specifier),
+      ![...pluginEntryPoints, '@paxakos/core', '@paxakos/coordination', '@paxakos/link', '@paxakos/schedules'].includes(
+        specifier,
+      ),
     bad: [
       ['packages/client/src/a.ts', "import { a } from 'node:crypto';"],
       ['packages/client/src/a.ts', "import { a } from '@paxakos/core/protocol';"],

@@ -21,7 +21,7 @@ function listingRule({ title, page, where, pattern, example: [path, text, name] 
   };
 }
 
-const eventFiles = ['packages/core/src/contracts/event.ts', 'packages/client/src/connection/client-events.ts'];
+const eventFiles = ['packages/core/src/contracts/event.ts', 'packages/link/src/connection/client-events.ts'];
 
 export const referenceRules = [
   listingRule({

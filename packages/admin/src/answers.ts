@@ -1,5 +1,5 @@
 // The JSON that the routes return. Later releases may add fields and kinds of lines, so a reader must ignore unknown ones.
-import type { HoldingClaim, KeyValue, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import type { HoldingClaim, KeyValue, ListedItem, LockStatus, PresenceGroup } from '@paxakos/coordination';
 import type { Member, NodeId, Status } from '@paxakos/core/contracts';
 import type { ScheduleStatus } from '@paxakos/schedules';
 
@@ -187,4 +187,14 @@ export type HoldLine =
 export interface RenewAnswer {
   /** The lock is held for this many milliseconds, counted from the moment at which the caller sent the request. */
   readonly validMs: number;
+}
+
+/** The recipes of the answering node. */
+export interface RecipesAnswer {
+  readonly recipes: readonly { readonly name: string; readonly hasListing: boolean }[];
+}
+
+/** A page of the listing of a recipe. Without the token, its items have no `value`. */
+export interface RecipeListAnswer extends Pick<LocksAnswer, 'hasMore' | 'isStale'> {
+  readonly items: readonly ListedItem[];
 }

@@ -14,9 +14,8 @@ import {
   UnacceptableError,
   UpgradeError,
 } from '@paxakos/core';
+import { encodeClientMessage, MemberBus } from '@paxakos/link/wire';
 import test from 'ava';
-import { MemberBus } from '../src/connection/member-bus.ts';
-import { encodeClientMessage } from '../src/wire/client-message.ts';
 import { type AddEntry, add, ClientCluster, collect, startedCluster } from './client-cluster.ts';
 
 /** Starts a cluster that a leads, and a client of c. At c, the attempts of the client fail with the errors in `failures`. */

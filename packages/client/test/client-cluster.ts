@@ -153,12 +153,6 @@ export async function startedCluster(seed?: number, options?: Partial<NodeOption
   return cluster;
 }
 
-/** The maps of member c, and those of a client of c, for the tests that apply to both. */
-export const mapUsers: Readonly<Record<string, (cluster: ClientCluster) => Promise<ClusterMaps<Values>>>> = {
-  member: async (cluster) => cluster.node('c').maps,
-  client: async (cluster) => (await cluster.connect('w', 'c')).maps,
-};
-
 /** Collects the types of the entries that a member applies from now on. */
 export function entryTypesAt(cluster: ClientCluster, id: string): string[] {
   const types: string[] = [];

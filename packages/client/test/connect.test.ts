@@ -159,3 +159,12 @@ test('connect: reads ids, members and the cluster as people type them', async (t
   for (const [options, message] of refused)
     await t.throwsAsync(cluster.connect('v', 'a', options), { code: 'PAXAKOS_INVALID', message });
 });
+
+test('connect: schedules need their option', async (t) => {
+  const cluster = await startedCluster();
+  await t.throwsAsync(cluster.connect('w', 'a', { schedules: 'yes' as never }), {
+    message: /schedules.*true or false/,
+  });
+  const { schedules } = await cluster.connect('w', 'a', { presence: true });
+  await t.throwsAsync(schedules.list(), { code: 'PAXAKOS_INVALID', message: /pass schedules: true/ });
+});

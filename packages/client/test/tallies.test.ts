@@ -1,10 +1,9 @@
 // Goal: a client with many open requests notices each lost message, although it does not list its requests. Method: cut one link briefly.
 import { mock } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
+import { MemberBus, toggled } from '@paxakos/link/wire';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
-import { MemberBus } from '../src/connection/member-bus.ts';
-import { toggled } from '../src/wire/client-message.ts';
 import { collect, startedCluster } from './client-cluster.ts';
 
 // The calls of an optimised function are not counted.
@@ -64,7 +63,7 @@ for (const isLost of [false, true])
 test.serial(
   'tallies: calls and withdrawals on a slow link cost no more beside 2,000 watches than beside 100',
   async (t) => {
-    const stepsOf = stepCounter(['/packages/client/build/src/']);
+    const stepsOf = stepCounter(['/packages/link/dist/']);
     const costs: number[] = [];
     for (const count of [100, 2_000]) {
       const { cluster, clock, client } = await watching(count);

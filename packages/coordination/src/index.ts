@@ -1,16 +1,23 @@
 export { MapCompactedError, MapConflictError, MapFullError } from '@paxakos/errors';
 export { LeaseLostError, LeaseTableFullError, LeaseTimeoutError, type PortableLeases } from '@paxakos/leaser';
-export { type ClientCoordination, clientCoordination } from './clients/client-coordination.ts';
 export type {
   ClientAccess,
   ClientCaller,
   ClientService,
   ClientServices,
   ClientsNeeds,
+  ClusterLink,
   EntryGuard,
+  QueryOptions,
   QueryWait,
-} from './clients/client-service.ts';
-export type { ClusterLink, QueryOptions } from './clients/cluster-link.ts';
+} from '@paxakos/link';
+export { type LimitUse, type ObservedOperation, type Observer, Probe, type ProbeReading } from '@paxakos/link';
+export { type ClientCoordination, clientCoordination } from './connect/client-coordination.ts';
+export {
+  type CoordinatedClient,
+  type CoordinatedClientOptions,
+  connectCoordinated,
+} from './connect/connect-coordinated.ts';
 export {
   type ElectionOptions,
   type Elections,
@@ -18,21 +25,17 @@ export {
   elections,
   type Term,
 } from './elections/elections.ts';
-export type { SignalOptions, TakeLockOptions } from './locks/lock-options.ts';
+export type { TakeLockOptions } from './locks/lock-options.ts';
 export { type LocksOptions, locks } from './locks/locks.ts';
 export type {
   HoldingClaim,
   ListLocksOptions,
-  Lock,
   LockClaim,
-  LockHolder,
   LockStatus,
-  Locks,
   ManagedLocks,
   RevokeOptions,
 } from './locks/locks-api.ts';
 export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
-export type { ExpireEntry, MapCondition, MapEntry, MapOperation, MapOutcome, TransactEntry } from './maps/map-entry.ts';
 export type { TransactionMap } from './maps/map-transaction.ts';
 export {
   type ClusterMaps,
@@ -59,9 +62,17 @@ export type {
   VersionedMap,
   WatchOptions,
 } from './maps/versioned-map.ts';
+export { eachGroupIn, groupsIn, type PresenceGroup } from './presence/group-listing.ts';
 export { type PresenceNeeds, presence } from './presence/presence.ts';
 export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-api.ts';
+export * from './recipe/index.ts';
 export type { OwnState } from './state/combined-state.ts';
 export { type CoordinatedState, coordinated } from './state/coordinated.ts';
-export { type LimitUse, type ObservedOperation, type Observer, Probe, type ProbeReading } from './state/probe.ts';
-export { eachGroupIn, groupsIn, locksIn, type PresenceGroup } from './state/state-listings.ts';
+export type {
+  ExpireEntry,
+  MapCondition,
+  MapEntry,
+  MapOperation,
+  MapOutcome,
+  TransactEntry,
+} from './state/map-entry.ts';

@@ -1,4 +1,5 @@
 import type { NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import { majorityOf } from '@paxakos/core/plugin-kit';
 import type { EarlySnapshot, Epoch } from './early-node.ts';
 
 /** Derives from the applied log who votes in which round, exactly as a node with the early format did. */
@@ -40,6 +41,6 @@ export class EarlyWindow {
   /** Returns the members that have ever started. Until these are a majority of `members`, the previous voters remain. */
   votersAmong(members: readonly NodeInfo[]): readonly NodeInfo[] {
     const met = members.filter(({ id }) => this.#incarnations.has(id));
-    return met.length > members.length / 2 ? met : (this.#epochs.at(-1) as Epoch).members;
+    return met.length >= majorityOf(members.length) ? met : (this.#epochs.at(-1) as Epoch).members;
   }
 }

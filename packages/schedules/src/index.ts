@@ -1,5 +1,4 @@
-export { clientSchedules } from './client-schedules.ts';
-export { type SchedulesNeeds, type SchedulesOptions, schedules } from './member-schedules.ts';
+export { clientSchedules, type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules.ts';
 export type {
   RunResult,
   RunStatus,

@@ -9,7 +9,7 @@ import {
   StoppedError,
   type UpgradeError,
 } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { majorityOf, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterTime } from './cluster-clock.ts';
 
 /** The interval at which a question is repeated, and the time after which it fails, in milliseconds. */
@@ -110,7 +110,7 @@ export class MemberClocks {
     const { clock, node } = this.#host;
     const cluster = node.clusterId;
     const ids = this.#voters.map(({ id }) => id);
-    const majority = Math.floor(ids.length / 2) + 1;
+    const majority = majorityOf(ids.length);
     answers.set(node.id, this.#wallClock());
     const timeOf = (times: readonly number[]): ClusterTime => {
       const sorted = times.map(Math.floor).sort((one, other) => one - other);
@@ -144,7 +144,7 @@ export class MemberClocks {
     const communicationErrors = silent.map((node) => ({ node, data: 'no answer' }));
     const error = new NoQuorumError('none', { abstentions: [], rejections: [], discards: [], communicationErrors });
     const cause =
-      silent.length * 2 >= this.#voters.length
+      this.#voters.length - silent.length < majorityOf(this.#voters.length)
         ? `${silent.join(', ')} do not tell their time`
         : (this.#refusal()?.message ?? 'the cluster is not founded');
     error.message = `schedules wait, because ${cause}. Check that all members are running, with schedules switched on`;

@@ -1,4 +1,4 @@
-import type { Lock, Locks, Probe } from '@paxakos/coordination';
+import type { Lock, Locks, Probe, RecipeContext } from '@paxakos/coordination';
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import type { Schedule } from './schedule.ts';
 import type { ClaimedRun, RunEnd } from './schedule-record.ts';
@@ -8,7 +8,7 @@ import { lockOf, type ScheduleStore, type Stored } from './schedule-store.ts';
 import { pause } from './waiting.ts';
 
 /** The parts of a member or a client that the runs of its schedules use. */
-export interface RunParts {
+export interface RunParts extends Pick<RecipeContext, 'record'> {
   readonly clock: Clock;
   readonly locks: Locks;
   readonly store: ScheduleStore;
@@ -95,21 +95,26 @@ export class ScheduleRuns {
   }
 
   async #call(run: ClaimedRun, lock: Lock): Promise<RunEnd> {
-    const { clock, probe, reports } = this.#parts;
+    const { clock, probe, record, reports } = this.#parts;
     const { name, job } = this.#schedule;
     const { token, attempt, isTriggered } = run;
     const { signal } = lock;
     const check = (): void => lock.check();
     const startedAt = clock.now();
-    const durationMs = (): number => Math.round(clock.now() - startedAt);
+    const endOf = (outcome: RunEnd['outcome'], error: string | null): RunEnd => {
+      const durationMs = Math.max(0, clock.now() - startedAt);
+      record('schedule_run_duration_seconds', durationMs);
+      record('schedule_runs_total', 1, outcome);
+      return { outcome, durationMs: Math.round(durationMs), error };
+    };
     try {
       const scheduledAt = new Date(run.scheduledAt);
       const given = { name, scheduledAt, attempt, isTriggered, token, signal, check };
       await probe.observe({ type: 'run', ...given }, async () => await job(given));
-      return { outcome: 'succeeded', durationMs: durationMs(), error: null };
+      return endOf('succeeded', null);
     } catch (error) {
       if (lock.isHeld || !isInterruption(error)) reports.jobFailed(this.#schedule, error);
-      return { outcome: lock.isHeld ? 'failed' : 'interrupted', durationMs: durationMs(), error: textOf(error) };
+      return endOf(lock.isHeld ? 'failed' : 'interrupted', textOf(error));
     }
   }
 

@@ -1,13 +1,13 @@
-import { type PluginMap, pluginMap, type TransactionMap } from '@paxakos/coordination';
+import { type PluginMap, reservedNames, type TransactionMap } from '@paxakos/coordination';
 import { type Consistency, InvalidError } from '@paxakos/core/contracts';
 import { isRecord, type ScheduleRecord } from './schedule-record.ts';
 
-// `schedule-access.ts` of `@paxakos/client` reads these names, to tell `authorize` what a client does.
-const mapName = 'paxakos/schedules';
+// `reservedNames` reads these keys and locks, to tell `authorize` what a client does.
+
 /** No name contains a line break, so this key is a prefix only of the keys of its own schedule. */
 const recordKeyOf = (name: string): string => `${name}\n`;
 const triggerKeyOf = (name: string): string => `${name}\ntrigger`;
-export const lockOf = (name: string, lane: number): string => `paxakos/schedule/${lane}/${name}`;
+export const lockOf = (name: string, lane: number): string => `${reservedNames.schedules.locks.prefix}${lane}/${name}`;
 
 /** What the cluster stores for one schedule. */
 export interface Stored {
@@ -25,8 +25,8 @@ export interface Change {
 export class ScheduleStore {
   readonly #data: PluginMap;
 
-  constructor(maps: object) {
-    this.#data = pluginMap(maps, mapName);
+  constructor(data: PluginMap) {
+    this.#data = data;
   }
 
   /** Calls `onChange` with the latest content, and again after each change, until `signal` is aborted. */
@@ -72,6 +72,12 @@ export class ScheduleStore {
     return items.flatMap(({ key, value }) =>
       key.endsWith('\n') && isRecord(value) ? [[key.slice(0, -1), value]] : [],
     );
+  }
+
+  /** Resolves to `undefined` while the node has no state. */
+  async missedTicks(): Promise<number | undefined> {
+    const all = await this.all(undefined, 'stale').catch(() => undefined);
+    return all?.reduce((sum, [, { counts }]) => sum + counts.missed, 0);
   }
 
   async trigger(name: string, signal: AbortSignal | undefined): Promise<void> {

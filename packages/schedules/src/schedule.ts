@@ -1,5 +1,6 @@
+import { checkedSignal } from '@paxakos/coordination';
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
+import { checkedInteger, checkedMs } from '@paxakos/core/plugin-kit';
 import type { ScheduledJob, ScheduleOptions } from './schedules-api.ts';
 import { type Timetable, timetableOf } from './timetable.ts';
 
@@ -59,15 +60,4 @@ export function checkedSchedule(
 export function checkName(call: string, name: unknown): asserts name is string {
   if (typeof name === 'string' && /^[^\p{Cc}\p{Cs}]{1,255}$/u.test(name)) return;
   throw new InvalidError(`${call}: the name`, name, 'pass a string of 1 to 255 characters, without control characters');
-}
-
-/** Returns the signal of a call. Throws an `InvalidError` if it is invalid, or if `options` has a property that `others` does not list. */
-export function checkedSignal(
-  call: string,
-  options: { readonly signal?: AbortSignal },
-  others: readonly string[] = [],
-): AbortSignal | undefined {
-  checkNames(call, options, [...others, 'signal']);
-  if (options.signal === undefined || options.signal instanceof AbortSignal) return options.signal;
-  throw new InvalidError(`${call}.signal`, options.signal, 'pass an AbortSignal');
 }

@@ -1,18 +1,13 @@
-import { Probe, type ProbeReading, type SignalOptions } from '@paxakos/coordination';
-import { type CommunicatorTrouble, InvalidError } from '@paxakos/core/contracts';
-import { checkedSchedule, checkedSignal, checkName } from './schedule.ts';
+import { checkedSignal, Probe, type ProbeReading, type RecipeContext, type SignalOptions } from '@paxakos/coordination';
+import { InvalidError } from '@paxakos/core/contracts';
+import { ClusterClock } from './cluster-clock.ts';
+import { checkedSchedule, checkName } from './schedule.ts';
 import { type ScheduleRecord, statusOf } from './schedule-record.ts';
 import { ScheduleReports } from './schedule-reports.ts';
 import { type RunnerParts, ScheduleRunner } from './schedule-runner.ts';
-import { lockOf } from './schedule-store.ts';
+import { lockOf, ScheduleStore } from './schedule-store.ts';
 import type { ScheduledJob, ScheduleOptions, ScheduleStatus, Schedules } from './schedules-api.ts';
 import { abortable, pause } from './waiting.ts';
-
-/** What differs between a member and a client. */
-export interface SchedulerParts extends Omit<RunnerParts, 'reports' | 'probe'> {
-  has(name: string, signal: AbortSignal | undefined): Promise<boolean>;
-  reportTrouble(this: void, trouble: CommunicatorTrouble): void;
-}
 
 /** The number of schedules that one process can run. A client needs an open watch for each of them. */
 const runnersMax = 12_000;
@@ -21,19 +16,25 @@ const registrationMsMax = 10_000;
 
 /** The schedules of a member or a client. */
 export class Scheduler implements Schedules {
-  readonly #parts: SchedulerParts & RunnerParts;
+  readonly #parts: RecipeContext & RunnerParts;
   readonly #runners = new Map<string, ScheduleRunner>();
 
-  constructor(parts: SchedulerParts) {
+  constructor(context: RecipeContext) {
     const probe = new Probe(() => this.#reading());
     probe.attachTo(this);
-    this.#parts = { ...parts, reports: new ScheduleReports(parts.reportTrouble), probe };
+    const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, context.stopping));
+    const reports = new ScheduleReports(context.reportTrouble);
+    this.#parts = { ...context, store: new ScheduleStore(context.data), clusterClock, reports, probe };
+  }
+
+  async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {
+    return (await this.#parts.link.query<Value>(`schedules/${service}`, request, { mode: 'stale', signal })).value;
   }
 
   async #reading(): Promise<ProbeReading> {
     const limits = { schedules: { used: this.#runners.size, max: runnersMax } };
-    const all = await this.#parts.store.all(undefined, 'stale').catch(() => undefined);
-    return { limits, ...(all && { missedTicks: all.reduce((sum, [, { counts }]) => sum + counts.missed, 0) }) };
+    const missedTicks = await this.#parts.store.missedTicks();
+    return { limits, ...(missedTicks !== undefined && { missedTicks }) };
   }
 
   async run(
@@ -84,7 +85,7 @@ export class Scheduler implements Schedules {
     checkName('trigger', name);
     const signal = checkedSignal('trigger', options);
     await this.#registered([this.#runners.get(name)], signal);
-    if (!(await this.#parts.has(name, signal)))
+    if (!(await this.#ask<boolean>('has', name, signal)))
       throw new InvalidError('trigger: the name', name, 'no such schedule exists; list() shows the names');
     await this.#parts.store.trigger(name, signal);
   }

@@ -1,4 +1,4 @@
-import type { ManagedLocks } from '@paxakos/coordination';
+import { type InstalledRecipe, type ManagedLocks, recipesOf } from '@paxakos/coordination';
 import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
@@ -36,6 +36,7 @@ export class AdminNode {
   readonly link: MemberLink;
   readonly recent: RecentProblems;
   readonly caughtUp: CatchUpCheck;
+  readonly recipes: readonly InstalledRecipe[];
   hasStarted = false;
   isStopping = false;
   /** The number of requests in progress that remove, replace or promote a member. */
@@ -51,6 +52,7 @@ export class AdminNode {
 
   private constructor(host: AdminHost) {
     this.host = host;
+    this.recipes = recipesOf(host);
     this.recent = new RecentProblems(host.clock);
     this.caughtUp = new CatchUpCheck(host, (waitMs, signal) => this.isCurrent(waitMs, signal));
     this.link = new MemberLink(host, {

@@ -1,4 +1,5 @@
 import type { Health, Member, MemberHealth, NodeId, OpenRounds } from '@paxakos/core/contracts';
+import { majorityOf } from '@paxakos/core/plugin-kit';
 import type { ClusterStatus, MemberStatus, NodeStatus, Problem } from '../answers.ts';
 import { ContactGraph } from './contact-graph.ts';
 import { noAddress } from './member-conflicts.ts';
@@ -128,7 +129,7 @@ export class Survey {
       'not all hear each other': apart,
       'no address': apart.filter((id) => this.#findings.lackingAddress.includes(id)),
     }).flatMap(([cause, ids]) => (ids.length === 0 ? [] : `${cause}: ${ids.join(', ')}`));
-    const count = `${this.#contacts.groupSize(left)} of the voters ${voters.join(', ')} would vote, but a majority is ${majorityOf(voters)}`;
+    const count = `${this.#contacts.groupSize(left)} of the voters ${voters.join(', ')} would vote, but a majority is ${majorityOf(voters.length)}`;
     return causes.length === 0 ? count : `${count} (${causes.join('; ')})`;
   }
 
@@ -138,7 +139,7 @@ export class Survey {
   }
 
   #spareOf(voters: readonly NodeId[], without?: NodeId): number {
-    return this.#contacts.groupSize(this.#survivors(voters, without)) - majorityOf(voters);
+    return this.#contacts.groupSize(this.#survivors(voters, without)) - majorityOf(voters.length);
   }
 
   get #leader(): NodeId | null {
@@ -193,5 +194,3 @@ export class Survey {
     return { code: 'unreachable', message, remedy: 'start it, repair the network, or replace it' };
   }
 }
-
-const majorityOf = (voters: readonly NodeId[]): number => Math.floor(voters.length / 2) + 1;

@@ -6,8 +6,18 @@ import { lockRoutes } from './lock-routes.ts';
 import { mapRoutes } from './map-routes.ts';
 import { memberRoutes } from './member-routes.ts';
 import { probeRoutes } from './probe-routes.ts';
+import { recipeRoutes } from './recipe-routes.ts';
 
 /** Returns the routes for one node. */
 export function allRoutes(): readonly Route[] {
-  return [pageRoute(), ...probeRoutes, ...memberRoutes, ...listingRoutes, ...lockRoutes(), ...mapRoutes, backupRoute()];
+  return [
+    pageRoute(),
+    ...probeRoutes,
+    ...memberRoutes,
+    ...listingRoutes,
+    ...recipeRoutes,
+    ...lockRoutes(),
+    ...mapRoutes,
+    backupRoute(),
+  ];
 }

@@ -1,4 +1,4 @@
-import { eachGroupIn, type LockStatus, locksIn } from '@paxakos/coordination';
+import { eachGroupIn, type LockStatus, locksIn, reservedNames } from '@paxakos/coordination';
 import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer, SchedulesAnswer } from '../answers.ts';
 import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -12,9 +12,9 @@ interface Range {
   readonly limit: number;
 }
 
-const electionPrefix = 'election/';
+const electionPrefix = reservedNames.elections.locks.prefix;
 /** The overview shows the locks with these prefixes as elections and schedules. */
-const ownedPrefixes = [electionPrefix, 'paxakos/schedule/'];
+const ownedPrefixes = [electionPrefix, reservedNames.schedules.locks.prefix];
 /** The overview has this many items of each kind. */
 const overviewRange: Range = { prefix: '', after: '', limit: 100 };
 
@@ -30,7 +30,8 @@ const stale = <Result>({ node, signal }: Call, look: (state: unknown) => Result)
   inTurn(signal, () => node.host.node.read(look, { consistency: 'stale' }));
 
 /** A list is most wanted in an outage, so it falls back to the node's own state, and says so. */
-const isStaleNow = async ({ node, signal }: Call): Promise<boolean> => !(await node.isCurrent(2 * answerMs, signal));
+export const isStaleNow = async ({ node, signal }: Call): Promise<boolean> =>
+  !(await node.isCurrent(2 * answerMs, signal));
 
 function locksOf(call: Call, range: Range, isStale: boolean): Promise<LocksAnswer> {
   return stale(call, (state) => {

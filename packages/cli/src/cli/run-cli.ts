@@ -5,6 +5,7 @@ import { addBackupCommands } from '../backup/backup-commands.ts';
 import { addLockCommands } from '../cluster/lock-commands.ts';
 import { addMapCommands } from '../cluster/map-commands.ts';
 import { addMemberCommands } from '../cluster/member-commands.ts';
+import { addRecipeCommands } from '../cluster/recipe-commands.ts';
 import { addScheduleCommands } from '../cluster/schedule-commands.ts';
 import { addStatusCommands } from '../cluster/status-command.ts';
 import { type CommandError, commandErrorOf, exitCodes, UsageError } from '../command-error.ts';
@@ -86,6 +87,7 @@ function createProgram(): Command {
     addLockCommands,
     addMapCommands,
     addScheduleCommands,
+    addRecipeCommands,
     addBackupCommands,
   ];
   for (const add of [addServeCommands, ...cluster, addDemoCommands, addSimulateCommand]) add(program);

@@ -2,10 +2,16 @@
 // Method: send hand-made messages.
 import { jsonCodec, overTransport } from '@paxakos/core';
 import { randomId, TicketIssuer } from '@paxakos/core/plugin-kit';
+import {
+  type ClientMessage,
+  decodeClientMessage,
+  decodeMemberMessage,
+  encodeClientMessage,
+  encodeMemberMessage,
+  type MemberMessage,
+} from '@paxakos/link/wire';
 import test from 'ava';
 import fc from 'fast-check';
-import { type ClientMessage, decodeClientMessage, encodeClientMessage } from '../../src/wire/client-message.ts';
-import { decodeMemberMessage, encodeMemberMessage, type MemberMessage } from '../../src/wire/member-message.ts';
 import { type ClientCluster, startedCluster } from '../client-cluster.ts';
 
 /** Opens a process that sends to member a. It names the cluster only if `isPinned` is true. */

@@ -1,19 +1,20 @@
-import {
-  type Clock,
-  type CommunicatorTrouble,
-  type Decoration,
-  defineDecoration,
-  InvalidError,
-  isPaxakosError,
-  type Need,
-  required,
-} from '@paxakos/core/contracts';
+import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { checkedSignal, checkReentrant, jobGraceMs, type SignalOptions } from '../locks/lock-options.ts';
-import { LockWatches } from '../locks/lock-watches.ts';
-import { holdersIn } from '../locks/locks.ts';
-import type { Lock, LockHolder, Locks } from '../locks/locks-api.ts';
-import { disabledWatch } from '../state/disabled-watch.ts';
+import {
+  checkedSignal,
+  checkReentrant,
+  defineRecipe,
+  disabledWatch,
+  jobGraceMs,
+  type Lock,
+  type LockHolder,
+  type Locks,
+  type Recipe,
+  type RecipeContext,
+  reservedNames,
+  type SignalOptions,
+  watchHolder,
+} from '../recipe/index.ts';
 
 /** The period for which a node is elected. Each term has a greater `token` than all earlier terms. */
 export type Term = Pick<Lock, 'token' | 'signal' | 'check'>;
@@ -78,68 +79,44 @@ export type ElectionsNeeds = { readonly locks: Need<Locks, false> };
  * await node.elections.run('cron', async (term) => runJobsUntil(term.signal));
  * ```
  */
-export function elections(): Decoration<'elections', Elections, ElectionsNeeds> {
-  return defineDecoration()({
+export function elections(): Recipe<'elections', Elections, ElectionsNeeds> {
+  const recipe = defineRecipe({
     name: 'elections',
-    needs: { locks: required<Locks>() },
+    ...reservedNames.elections,
     inert: { watch: disabledWatch('elections') },
-    install: (host): Elections => {
-      const { clock, reportTrouble, uses } = host;
-      // The locks refuse their waiting calls when the stop begins, long before the signal of the host is aborted.
-      const stopping = new AbortController();
-      host.beforeStop(() => stopping.abort());
-      whenAborted(host.signal, () => stopping.abort());
-      const watches = new LockWatches(host);
-      return new LockElections({
-        locks: uses.locks,
-        clock,
-        stopping: stopping.signal,
-        watchHolder: (lock, signal) =>
-          watches.watch(
-            lock,
-            { mark: (table) => table.holderOf(lock)?.token ?? 0, item: (table) => holdersIn(table, lock)[0] },
-            signal,
-          ),
-        reportTrouble,
-      });
+    create: (context): Elections => new LockElections(context),
+    async list({ locks }, { after, ...range }) {
+      const all = await locks.list({ prefix, after: prefix + after, ...range });
+      return all.map(({ name, holders: [leader], waiterCount }) => ({
+        name: name.slice(prefix.length),
+        summary: { leader: leader?.label ?? null, waiting: waiterCount },
+        value: leader?.value,
+      }));
     },
   });
+  // `ElectionsNeeds` lacks the optional `clients`.
+  return recipe as never;
 }
 
-/** Yields the holder of a lock, and yields again after each change. */
-export type HolderWatch = (
-  lock: string,
-  signal: AbortSignal | undefined,
-) => AsyncIterableIterator<LockHolder | undefined>;
-
+const { prefix } = reservedNames.elections.locks;
 const nameLengthMax = 1_000;
 
 /** Returns the name of the lock that the elected node holds. Throws an `InvalidError` if the name of the election is invalid. */
 function lockOf(name: unknown): string {
-  if (typeof name === 'string' && name !== '' && name.length <= nameLengthMax) return `election/${name}`;
+  if (typeof name === 'string' && name !== '' && name.length <= nameLengthMax) return prefix + name;
   throw new InvalidError('name of the election', name, 'pass a string of 1 to 1,000 characters');
-}
-
-/** The parts of a member or a client that its elections use. */
-export interface LockElectionsParts {
-  readonly locks: Locks;
-  readonly clock: Clock;
-  /** Aborted when the process begins to stop. */
-  readonly stopping: AbortSignal;
-  readonly watchHolder: HolderWatch;
-  reportTrouble(trouble: CommunicatorTrouble): void;
 }
 
 /** If a job has failed for lack of a majority, a majority must confirm its term within this many milliseconds. */
 const confirmMs = 2_000;
 
 /** The elections of a member or a client. */
-export class LockElections implements Elections {
-  readonly #parts: LockElectionsParts;
+class LockElections implements Elections {
+  readonly #parts: RecipeContext;
   /** The terms whose jobs are running, by election. */
   readonly #terms = new Map<string, { readonly term: Lock; readonly isReentrant: boolean }>();
 
-  constructor(parts: LockElectionsParts) {
+  constructor(parts: RecipeContext) {
     this.#parts = parts;
   }
 
@@ -230,7 +207,7 @@ export class LockElections implements Elections {
 
   watch(name: string, options: SignalOptions = {}): AsyncIterableIterator<LockHolder | undefined> {
     const signal = checkedSignal('watch', options);
-    return this.#parts.watchHolder(lockOf(name), signal);
+    return watchHolder(this.#parts.link, lockOf(name), signal);
   }
 }
 

@@ -1,23 +1,21 @@
 import { AbortedError, type CommunicatorTrouble, InvalidError } from '@paxakos/core/contracts';
 import { checkedLeaseNames, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
-import { Probe } from '../state/probe.ts';
+import { type ClusterLink, Probe } from '@paxakos/link';
+import { isReserved } from '../state/reserved-names.ts';
 import { type EnclosingLock, enclosingLocks, runEnclosed } from './enclosing-locks.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
+import { holdersOf } from './lock-reads.ts';
 import type { Lock, LockHolder, Locks } from './locks-api.ts';
 import { isReleased, ReenteredLock } from './reentered-lock.ts';
 
 /** The parts of a member or a client that its locks use. */
 export interface LeaseLocksParts {
   readonly leaser: Pick<LeaserApi, 'takeLease'>;
-  holdersOf(name: string, signal: AbortSignal | undefined): Promise<readonly LockHolder[]>;
-  reportTrouble(trouble: CommunicatorTrouble): void;
+  readonly link: ClusterLink;
   readonly probe?: Probe;
 }
 
 type Name = string | readonly string[];
-
-/** Matches the locks of elections, schedules and presence. Observers do not see them, because a candidate may wait for months. */
-const ownLocks = /^(election|paxakos)\//;
 
 /** The locks of a member or a client. */
 export class LeaseLocks implements Locks {
@@ -62,13 +60,14 @@ export class LeaseLocks implements Locks {
 
   async holdersOf(name: string, options: SignalOptions = {}): Promise<readonly LockHolder[]> {
     if (typeof name !== 'string') throw new InvalidError('holdersOf: name', name, 'pass the name of one lock');
-    return this.#parts.holdersOf(name, checkedSignal('holdersOf', options));
+    return holdersOf(this.#parts.link, { name }, { mode: 'linearizable', signal: checkedSignal('holdersOf', options) });
   }
 
   #observed<Result>(type: 'take' | 'using', name: Name, work: () => Promise<Result>): Promise<Result> {
     if (!this.#probe.isObserved) return work();
     const names = [name].flat().filter((each) => typeof each === 'string');
-    return ownLocks.test(names[0] ?? '') ? work() : this.#probe.observe({ type, names }, work);
+    // Observers do not see the locks of the built-in recipes, because a candidate may wait for months.
+    return isReserved(names[0] ?? '') ? work() : this.#probe.observe({ type, names }, work);
   }
 
   #take(name: Name, options: TakeLeaseOptions, isReentrant = false): Promise<Lock> {
@@ -121,7 +120,7 @@ export class LeaseLocks implements Locks {
     const blocking = held.find((holder) => holder.limit === 1 || limit === 1);
     let suspect = blocking ?? held[0];
     const report = (): void => {
-      if (suspect?.lock.isHeld) this.#parts.reportTrouble(deadlockTrouble(names, suspect.lock));
+      if (suspect?.lock.isHeld) this.#parts.link.reportTrouble?.(deadlockTrouble(names, suspect.lock));
       suspect = undefined;
     };
     if (blocking !== undefined) report();

@@ -91,6 +91,7 @@ export function leaseOptions(call: string, options: TakeLockOptions): TakeLeaseO
   return shared ? { ...others, limit: Number.MAX_SAFE_INTEGER } : others;
 }
 
+/** Throws an `InvalidError` unless this runtime supports the value of the option `reentrant`. */
 export function checkReentrant(call: string, reentrant: unknown = false): void {
   if (typeof reentrant !== 'boolean') throw new InvalidError(`${call}.reentrant`, reentrant, 'pass true or false');
   if (reentrant && !hasAsyncContext)

@@ -1,7 +1,8 @@
 import type { Clock } from '@paxakos/core/contracts';
 import type { LeaseTable } from '@paxakos/leaser';
-import { SortedKeys } from '../maps/sorted-keys.ts';
-import { groupOf } from '../presence/presence-claim.ts';
+import { combinedState } from '../state/coordinated.ts';
+import { groupOf } from '../state/reserved-names.ts';
+import { SortedKeys } from '../state/sorted-keys.ts';
 import { lockStatus } from './lock-status.ts';
 import type { LockStatus } from './locks-api.ts';
 
@@ -65,4 +66,13 @@ function newIndex(table: LeaseTable): NameIndex {
     indexes.delete(table);
   });
   return index;
+}
+
+/** Returns a page of the locks in a coordinated state, ordered by name. A page ends early once it has 1,000 holders and waiters. */
+export function locksIn(
+  state: unknown,
+  range: { readonly prefix: string; readonly after: string; readonly limit: number },
+  clock: Clock,
+): { readonly locks: readonly LockStatus[]; readonly hasMore: boolean } {
+  return lockPage(combinedState(state).leases, range, clock);
 }

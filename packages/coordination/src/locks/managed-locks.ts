@@ -1,30 +1,26 @@
-import { AbortedError, InvalidError, type Random, StoppedError } from '@paxakos/core/contracts';
+import { AbortedError, InvalidError, StoppedError } from '@paxakos/core/contracts';
 import { checkedInteger, randomId } from '@paxakos/core/plugin-kit';
 import type { RevokeEntry } from '@paxakos/leaser';
+import type { ClusterLink } from '@paxakos/link';
 import { LeaseLocks, type LeaseLocksParts } from './lease-locks.ts';
 import { checkedSignal, type SignalOptions } from './lock-options.ts';
-import type { LockPage, PageRequest } from './lock-page.ts';
+import type { LockPage } from './lock-page.ts';
+import { statusOf, watchStatus } from './lock-reads.ts';
 import type { HoldingClaim, ListLocksOptions, LockStatus, ManagedLocks, RevokeOptions } from './locks-api.ts';
 
-/** The lease table, as a member or a client reaches it. `page` and `status` are linearizable. */
-export interface LockSource {
-  readonly random: Random;
-  page(request: PageRequest, signal: AbortSignal | undefined): Promise<LockPage>;
-  status(name: string, signal: AbortSignal | undefined): Promise<LockStatus>;
-  /** The first status is not older than any earlier answer. */
-  watch(name: string, signal: AbortSignal | undefined): AsyncIterableIterator<LockStatus>;
-  append(entry: RevokeEntry, signal: AbortSignal | undefined): Promise<unknown>;
-}
+type AppendRevocation = (entry: RevokeEntry, signal: AbortSignal | undefined) => Promise<unknown>;
 
 const nameLengthMax = 1_024;
 
 /** The locks of a member or a client, with the calls that concern the locks of all processes. */
 export class ManagedLeaseLocks extends LeaseLocks implements ManagedLocks {
-  readonly #source: LockSource;
+  readonly #link: ClusterLink;
+  readonly #append: AppendRevocation;
 
-  constructor(parts: LeaseLocksParts, source: LockSource) {
+  constructor(parts: LeaseLocksParts, append: AppendRevocation) {
     super(parts);
-    this.#source = source;
+    this.#link = parts.link;
+    this.#append = append;
   }
 
   async list(options: ListLocksOptions = {}): Promise<readonly LockStatus[]> {
@@ -36,7 +32,7 @@ export class ManagedLeaseLocks extends LeaseLocks implements ManagedLocks {
     const locks: LockStatus[] = [];
     for (let hasMore = true; hasMore && locks.length < limit; ) {
       const request = { prefix, after: locks.at(-1)?.name ?? after, limit: limit - locks.length };
-      const page = await this.#source.page(request, signal);
+      const { value: page } = await this.#link.query<LockPage>('locks/list', request, { mode: 'linearizable', signal });
       locks.push(...page.locks);
       hasMore = page.hasMore;
     }
@@ -45,22 +41,21 @@ export class ManagedLeaseLocks extends LeaseLocks implements ManagedLocks {
 
   watch(name: string, options: SignalOptions = {}): AsyncIterableIterator<LockStatus> {
     checkText('watch: name', name, 1);
-    return this.#source.watch(name, checkedSignal('watch', options));
+    return watchStatus(this.#link, name, checkedSignal('watch', options));
   }
 
   async revoke(name: string, options: RevokeOptions = {}): Promise<readonly HoldingClaim[]> {
     checkText('revoke: name', name, 1);
     const signal = checkedSignal('revoke', options, ['token']);
     if (options.token !== undefined) checkedInteger('revoke.token', options.token, 1, Number.MAX_SAFE_INTEGER);
-    const source = this.#source;
-    const { holders } = await source.status(name, signal);
+    const { holders } = (await statusOf(this.#link, { name }, { mode: 'linearizable', signal })).status;
     const chosen = holders.filter(({ token }) => token === (options.token ?? token));
     if (chosen.length === 0) return [];
     const tokenMin = chosen.reduce((min, { token }) => Math.min(min, token), Number.POSITIVE_INFINITY);
     const tokenMax = chosen.reduce((max, { token }) => Math.max(max, token), 0);
-    const id = randomId(source.random);
-    await source.append({ id, type: 'lease/revoke', version: 3, name, tokenMin, tokenMax }, signal);
-    for await (const status of source.watch(name, signal))
+    const id = randomId(this.#link.random);
+    await this.#append({ id, type: 'lease/revoke', version: 3, name, tokenMin, tokenMax }, signal);
+    for await (const status of watchStatus(this.#link, name, signal))
       if (!status.holders.some(({ token }) => token >= tokenMin && token <= tokenMax))
         return chosen.map((holder) => ({ ...holder, isRevoked: true }));
     throw signal?.aborted ? new AbortedError('unknown', signal.reason) : new StoppedError('revoke');

@@ -1,9 +1,9 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { combinedState } from '../state/coordinated.ts';
-import { type KeySelection, SelectionIndex } from './key-selection.ts';
-import type { MapChange } from './map-entry.ts';
+import { type KeySelection, SelectionIndex } from '../state/key-selection.ts';
+import type { MapChange } from '../state/map-entry.ts';
+import type { MapTable } from '../state/map-table.ts';
 import type { WatchReceiver } from './map-store.ts';
-import type { MapTable } from './map-table.ts';
 
 interface Subscription {
   readonly selection: KeySelection;

@@ -1,8 +1,8 @@
 import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxakos/core/contracts';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
-import { bytesOf, entryChangesMax, excessOf } from './change-history.ts';
-import { changesOf, decodeOutcomes, encodeBatch } from './map-batch.ts';
-import { batchVersion, type CallOutcome, type MapCall, mapsVersion } from './map-entry.ts';
+import { bytesOf, entryChangesMax, excessOf } from '../state/change-history.ts';
+import { changesOf, decodeOutcomes, encodeBatch } from '../state/map-batch.ts';
+import { batchVersion, type CallOutcome, type MapCall, mapsVersion } from '../state/map-entry.ts';
 import type { ChangeContent, MapStore } from './map-store.ts';
 import { errorOf } from './outcome-errors.ts';
 import { requestFor, SharedCall } from './shared-call.ts';

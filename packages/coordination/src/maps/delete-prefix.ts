@@ -1,6 +1,6 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { entryChangesMax } from './change-history.ts';
-import type { KeyAddress } from './key-selection.ts';
+import { entryChangesMax } from '../state/change-history.ts';
+import type { KeyAddress } from '../state/key-selection.ts';
 import { commitStep, type MapParts } from './map-parts.ts';
 
 /** The pause between entries, in milliseconds. It lets watches read the changes before the history overflows. */

@@ -1,6 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { sumOf } from './counter-bytes.ts';
-import type { Increment, MapOperation, Transaction } from './map-entry.ts';
+import { sumOf } from '../state/counter-bytes.ts';
+import type { Increment, MapOperation, Transaction } from '../state/map-entry.ts';
 import type { MapFormat } from './map-format.ts';
 import { commitStep, type MapParts } from './map-parts.ts';
 import type { ItemSource } from './map-store.ts';

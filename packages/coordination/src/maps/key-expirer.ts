@@ -1,11 +1,11 @@
 import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
 import { DueQueue, never, randomId } from '@paxakos/core/plugin-kit';
+import { entryChangesMax } from '../state/change-history.ts';
 import { currentState } from '../state/coordinated.ts';
-import { entryChangesMax } from './change-history.ts';
+import type { ExpireEntry, MapCondition, TickEntry } from '../state/map-entry.ts';
+import type { MapTable } from '../state/map-table.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { MajorityClock } from './majority-clock.ts';
-import type { ExpireEntry, MapCondition, TickEntry } from './map-entry.ts';
-import type { MapTable } from './map-table.ts';
 
 /** The interval between checks, in milliseconds. */
 const checkMs = 200;

@@ -10,12 +10,12 @@ import {
 import { TicketQueue, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { combinedState, currentState } from '../state/coordinated.ts';
+import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
+import { batchVersion, type MapItem, mapsVersion } from '../state/map-entry.ts';
+import type { MapTable } from '../state/map-table.ts';
 import { type RestoreGate, restoreGateOf } from '../state/restore-gate.ts';
 import { ChangeFeed } from './change-feed.ts';
-import type { KeyAddress, KeyRange, KeySelection } from './key-selection.ts';
-import { batchVersion, type MapItem, mapsVersion } from './map-entry.ts';
 import type { ChangeContent, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from './map-store.ts';
-import type { MapTable } from './map-table.ts';
 
 /** The retry interval and the time limit for a transaction with an unknown result or an unfounded cluster, in milliseconds. */
 const repeatMs = 100;

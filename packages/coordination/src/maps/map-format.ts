@@ -1,8 +1,8 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
 import { checkedMs } from '@paxakos/core/plugin-kit';
-import { writesJsonNumbers } from './counter-bytes.ts';
-import type { MapChange, MapCondition, MapOperation } from './map-entry.ts';
-import { keyLengthMax, valueBytesMax } from './map-table.ts';
+import { writesJsonNumbers } from '../state/counter-bytes.ts';
+import type { MapChange, MapCondition, MapOperation } from '../state/map-entry.ts';
+import { keyLengthMax, valueBytesMax } from '../state/map-table.ts';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 import type { KeyChange, SetOptions } from './versioned-map.ts';
 

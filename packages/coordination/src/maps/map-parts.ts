@@ -1,7 +1,7 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { WorkPauses } from '@paxakos/core/plugin-kit';
+import type { Increment, PrefixDeletion } from '../state/map-entry.ts';
 import type { CallResult, ChangeWriter } from './change-writer.ts';
-import type { Increment, PrefixDeletion } from './map-entry.ts';
 import type { MapStore } from './map-store.ts';
 import type { TransactionRunner } from './transaction-runner.ts';
 

@@ -1,7 +1,7 @@
 import type { Clock, Consistency } from '@paxakos/core/contracts';
-import type { KeyAddress, KeyRange, KeySelection } from './key-selection.ts';
-import type { BatchEntry, MapChange, MapItem, TransactEntry } from './map-entry.ts';
-import type { MapTable } from './map-table.ts';
+import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
+import type { BatchEntry, MapChange, MapItem, TransactEntry } from '../state/map-entry.ts';
+import type { MapTable } from '../state/map-table.ts';
 
 /** The keys of all maps at one moment. */
 export type ItemSource = Pick<MapTable, 'get'>;

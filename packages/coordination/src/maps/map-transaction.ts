@@ -1,8 +1,8 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { MapConflictError } from '@paxakos/errors';
-import { idOf } from './key-selection.ts';
-import type { MapCondition, MapOperation } from './map-entry.ts';
+import { idOf } from '../state/key-selection.ts';
+import type { MapCondition, MapOperation } from '../state/map-entry.ts';
 import type { MapFormat } from './map-format.ts';
 import type { ItemSource } from './map-store.ts';
 import type { DeleteOptions, SetOptions } from './versioned-map.ts';

@@ -1,10 +1,10 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
-import { interruptible } from '../state/interruptible.ts';
-import { bytesOf, changeBytesMax, changesMax } from './change-history.ts';
-import type { KeySelection } from './key-selection.ts';
-import type { MapChange } from './map-entry.ts';
+import { interruptible } from '../shared/interruptible.ts';
+import { bytesOf, changeBytesMax, changesMax } from '../state/change-history.ts';
+import type { KeySelection } from '../state/key-selection.ts';
+import type { MapChange } from '../state/map-entry.ts';
 import type { MapFormat } from './map-format.ts';
 import type { MapStore, WatchReceiver, WatchStart } from './map-store.ts';
 import type { KeyChange, KeyValue, WatchOptions } from './versioned-map.ts';

@@ -8,19 +8,18 @@ import {
   type ReadsState,
 } from '@paxakos/core/contracts';
 import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
-import { guardClientEntries } from '../clients/client-guard.ts';
-import type { ClientServices, ClientsNeeds } from '../clients/client-service.ts';
-import { serveMaps } from '../clients/serve-maps.ts';
+import { type ClientServices, type ClientsNeeds, Probe } from '@paxakos/link';
+import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
-import { disabledCall, disabledWatch } from '../state/disabled-watch.ts';
-import { Probe } from '../state/probe.ts';
+import type { MapEntry } from '../state/map-entry.ts';
 import { ChangeWriter } from './change-writer.ts';
 import { KeyExpirer } from './key-expirer.ts';
 import { LocalMapStore } from './local-map-store.ts';
-import type { MapEntry } from './map-entry.ts';
 import { MapFormat } from './map-format.ts';
+import { guardMaps } from './map-guard.ts';
 import type { MapStore } from './map-store.ts';
 import { ReplicatedMap } from './replicated-map.ts';
+import { serveMaps } from './serve-maps.ts';
 import { type TransactionFunction, type TransactionOptions, TransactionRunner } from './transaction-runner.ts';
 import type { InputOf, InputSchema, ValueSchema } from './value-schema.ts';
 import type { ClusterMap, VersionedMap } from './versioned-map.ts';
@@ -91,7 +90,7 @@ export function maps<Values extends object, Inputs = object>(
       const store = new LocalMapStore(host);
       new KeyExpirer(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
-      guardClientEntries(host, { maps: store });
+      guardMaps(host, store);
       const probe = new Probe(async () => ({ limits: currentState(host)?.maps.limits ?? {} }));
       return probe.attachTo(mapsOver(store, schemas, host.codec));
     },
@@ -102,15 +101,23 @@ export function maps<Values extends object, Inputs = object>(
 /** The names of the maps, each with its schema. */
 export type MapSchemas = readonly (readonly [name: string, schema: ValueSchema | undefined])[];
 
-/** The store behind each `maps` API. */
-export const storesOfMaps: WeakMap<object, MapStore> = new WeakMap();
+/** Opens the maps that the options do not name. It is a property of each `maps` API, so that a second copy of this package finds it. */
+interface MapOpener {
+  further(name: string): ClusterMap;
+  /** Returns a `maps` API with only this map, and a writer of its own. */
+  separate(name: string, codec: Codec): object;
+}
 
-const furtherMaps = new WeakMap<object, (name: string) => ClusterMap>();
+const openerKey = Symbol.for('paxakos.maps');
+
+export function openerOf(maps: object): MapOpener | undefined {
+  return Reflect.get(Object(maps), openerKey);
+}
 
 /** Returns a map that the options of a member or a client do not name, without a schema. Applications do not need this function. */
 export function furtherMap(maps: object, name: string): ClusterMap {
   checkedSchemas({ [name]: true });
-  return furtherMaps.get(maps)?.(name) ?? inertMap;
+  return openerOf(maps)?.further(name) ?? inertMap;
 }
 
 /** Returns the `maps` API of a member or a client. */
@@ -126,9 +133,11 @@ export function mapsOver(store: MapStore, schemas: MapSchemas, codec: Codec): ob
     transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) =>
       transactions.run(fn, options),
   };
-  storesOfMaps.set(api, store);
-  furtherMaps.set(api, (name) => new ReplicatedMap(new MapFormat(name, codec, undefined), parts));
-  return api;
+  const opener: MapOpener = {
+    further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined), parts),
+    separate: (name, own) => mapsOver(store, [[name, undefined]], own),
+  };
+  return Object.defineProperty(api, openerKey, { value: opener });
 }
 
 export function checkedSchemas(options: object): MapSchemas {

@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError, MapConflictError, MapFullError } from '@paxakos/errors';
-import type { KeyAddress } from './key-selection.ts';
-import type { CallOutcome, MapCall, MapCondition } from './map-entry.ts';
+import type { KeyAddress } from '../state/key-selection.ts';
+import type { CallOutcome, MapCall, MapCondition } from '../state/map-entry.ts';
 
 /** Returns the error of a call that has changed nothing. */
 export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'committed' }>): Error {

@@ -1,14 +1,19 @@
 import { type Codec, type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
 import { currentState } from '../state/coordinated.ts';
 import type { TransactionMap } from './map-transaction.ts';
-import { type ClusterMaps, mapsOver, storesOfMaps } from './maps.ts';
+import { type ClusterMaps, openerOf } from './maps.ts';
 import type { TransactionOptions } from './transaction-runner.ts';
-import type { VersionedMap } from './versioned-map.ts';
+import type { ClusterMap, VersionedMap } from './versioned-map.ts';
 
 /** A map in which a plugin keeps its data. The values are JSON, whatever the codec. A value that is no JSON reads as `null`. */
 export interface PluginMap {
   readonly map: VersionedMap;
   transaction<Result>(fn: (map: TransactionMap) => Result, options?: TransactionOptions): Promise<Result>;
+}
+
+/** The map of a recipe. */
+export interface RecipeData extends PluginMap {
+  readonly map: ClusterMap;
 }
 
 const json: Codec = {
@@ -23,13 +28,13 @@ const json: Codec = {
 };
 
 /** Returns a further map of the member or the client whose API is `maps`. Applications do not need this function. */
-export function pluginMap(maps: object, name: string): PluginMap {
-  const store = storesOfMaps.get(maps);
-  if (store === undefined)
+export function pluginMap(maps: object, name: string): RecipeData {
+  const opener = openerOf(maps);
+  if (opener === undefined)
     throw new InvalidError('maps', maps, 'pass node.maps or client.maps, and do not switch maps off with a flag');
-  const own = mapsOver(store, [[name, undefined]], json) as ClusterMaps<Record<string, unknown>>;
+  const own = opener.separate(name, json) as ClusterMaps<Record<string, unknown>>;
   return {
-    map: own[name] as VersionedMap,
+    map: own[name] as ClusterMap,
     transaction: (fn, options) => own.transaction((all) => fn(all[name] as TransactionMap), options),
   };
 }

@@ -1,6 +1,6 @@
 import { whenAborted } from '@paxakos/core/plugin-kit';
+import type { Turn } from '../state/map-entry.ts';
 import type { CallResult, ChangeWriter } from './change-writer.ts';
-import type { Turn } from './map-entry.ts';
 import type { MapStore } from './map-store.ts';
 
 /** A process that has been first in the queue for this many milliseconds may be gone, and loses its place. */

@@ -1,13 +1,13 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
-import { isCountable } from './counter-bytes.ts';
+import { isCountable } from '../state/counter-bytes.ts';
+import type { MapOperation, Transaction } from '../state/map-entry.ts';
+import { keyLengthMax } from '../state/map-table.ts';
 import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';
-import type { MapOperation, Transaction } from './map-entry.ts';
 import type { MapFormat } from './map-format.ts';
 import type { MapParts } from './map-parts.ts';
 import type { StoreReadOptions } from './map-store.ts';
-import { keyLengthMax } from './map-table.ts';
 import { MapWatch } from './map-watch.ts';
 import { checkedSignal } from './shared-call.ts';
 import type {

@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames, type WorkPauses } from '@paxakos/core/plugin-kit';
+import type { Transaction, Turn } from '../state/map-entry.ts';
 import type { CallResult, ChangeWriter } from './change-writer.ts';
-import type { Transaction, Turn } from './map-entry.ts';
 import type { MapFormat } from './map-format.ts';
 import type { ItemSource, MapStore } from './map-store.ts';
 import { MapTransaction, type TransactionMap } from './map-transaction.ts';

@@ -1,7 +1,7 @@
-import { type DecorationHost, type DueTimer, isPaxakosError } from '@paxakos/core/contracts';
-import { randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import type { DecorationHost, DueTimer } from '@paxakos/core/contracts';
+import { randomId } from '@paxakos/core/plugin-kit';
 import type { LeaseClaim, LeaseTable } from '@paxakos/leaser';
-import { combinedState, currentState } from '../state/coordinated.ts';
+import { leasesIn } from '../recipe/index.ts';
 import type { GroupClaim } from './presence-claim.ts';
 import type { GroupReport } from './roster.ts';
 
@@ -61,35 +61,12 @@ export class GroupFeeds {
     const feed = this.#feeds.get(lock) ?? this.#begin(lock);
     feed.listeners.add(listener);
     return {
-      report: (state) => reportOf(feed, combinedState(state).leases, lock, cursor),
+      report: (state) => reportOf(feed, leasesIn(state), lock, cursor),
       end: () => {
         feed.listeners.delete(listener);
         feed.wasUsed = true;
       },
     };
-  }
-
-  /** Resolves to the next report for a watch of this member, or to `undefined` if the watch must ask again. */
-  async next(lock: string, cursor: string, signal: AbortSignal): Promise<GroupReport | undefined> {
-    let wake = (): void => {};
-    const woken = new Promise<void>((resolve) => {
-      wake = resolve;
-    });
-    const { report, end } = this.follow(lock, cursor, wake);
-    const unwatch = whenAborted(signal, wake);
-    try {
-      const found = await this.#host.node.read(report, { consistency: 'stale' }).catch((error: unknown) => {
-        // Without a state, there is nothing to see until a snapshot is installed.
-        if (!isPaxakosError(error, 'PAXAKOS_DISORIENTED')) throw error;
-        return undefined;
-      });
-      if (found === undefined) await woken;
-      // With a copy, a caller cannot change the state of its node.
-      return structuredClone(found);
-    } finally {
-      end();
-      unwatch();
-    }
   }
 
   #begin(lock: string): Feed {
@@ -99,7 +76,8 @@ export class GroupFeeds {
     if (this.#unlisten !== undefined) return feed;
     // Most lease entries are renewals, which change no claim.
     this.#unlisten = node.on('apply', ({ entry }) => {
-      if (entry?.type.startsWith('lease/') && entry.type !== 'lease/extend') this.#onEntry();
+      if (entry?.type.startsWith('lease/') && entry.type !== 'lease/extend')
+        node.read((state) => this.#onEntry(leasesIn(state)), { consistency: 'stale' }).catch(() => {});
     });
     this.#sweepAt = clock.now() + lingerMs;
     this.#timer.arm();
@@ -117,8 +95,8 @@ export class GroupFeeds {
     this.#unlisten = undefined;
   }
 
-  #onEntry(): void {
-    for (const claim of currentState(this.#host)?.leases.changed ?? [])
+  #onEntry(table: LeaseTable): void {
+    for (const claim of table.changed)
       for (const name of claim.names) {
         const feed = this.#feeds.get(name);
         if (feed === undefined || claim.token === undefined) continue;

@@ -1,8 +1,8 @@
 import { type Clock, type CommunicatorTrouble, InvalidError, StoppedError } from '@paxakos/core/contracts';
 import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
-import type { Lock, Locks } from '../locks/locks-api.ts';
+import { groupOf, type Lock, type Locks } from '../recipe/index.ts';
 import type { OwnPresence } from './presence-api.ts';
-import { type ClaimValue, checkedValue, claimValueOf, entryIdOf, groupOf } from './presence-claim.ts';
+import { type ClaimValue, checkedValue, claimValueOf, entryIdOf } from './presence-claim.ts';
 
 /** The parts of a member or a client that its entries use. */
 export interface KeptEntryParts {

@@ -1,27 +1,18 @@
-import { type Random, StoppedError } from '@paxakos/core/contracts';
+import { StoppedError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { followRemote } from '../clients/follow-remote.ts';
-import { checkedSignal, type SignalOptions } from '../locks/lock-options.ts';
-import type { Locks } from '../locks/locks-api.ts';
-import { KeptEntry, type KeptEntryParts } from './kept-entry.ts';
+import { checkedSignal, followRemote, type RecipeContext, type SignalOptions } from '../recipe/index.ts';
+import { KeptEntry } from './kept-entry.ts';
+import { nextReport } from './next-report.ts';
 import type { OwnPresence, Presence, PresenceEntry } from './presence-api.ts';
 import { checkedValue, claimValueOf, lockOf, randomKey } from './presence-claim.ts';
-import { type GroupReport, Roster } from './roster.ts';
-
-/** The parts of a member or a client that its presence uses. */
-export interface LockPresenceParts extends KeptEntryParts {
-  readonly locks: Pick<Locks, 'take' | 'holdersOf'>;
-  readonly random: Random;
-  /** Waits for the changes after `cursor`, which is empty at first. Resolves to `undefined` if the watch must ask again. */
-  nextReport(lock: string, cursor: string, signal: AbortSignal): Promise<GroupReport | undefined>;
-}
+import { Roster } from './roster.ts';
 
 /** The presence of a member or a client. */
 export class LockPresence implements Presence {
-  readonly #parts: LockPresenceParts;
+  readonly #parts: RecipeContext;
   readonly #entries = new Set<KeptEntry>();
 
-  constructor(parts: LockPresenceParts) {
+  constructor(parts: RecipeContext) {
     this.#parts = parts;
     whenAborted(parts.stopping, () => void this.leaveAll());
   }
@@ -56,8 +47,7 @@ export class LockPresence implements Presence {
     const roster = new Roster();
     let cursor = '';
     const fetch = async (end: AbortSignal): Promise<readonly (readonly PresenceEntry<Value>[])[]> => {
-      const report = await this.#parts.nextReport(lock, cursor, end);
-      if (report === undefined) return [];
+      const report = await nextReport(this.#parts.link, lock, cursor, end);
       const isNews = roster.apply(report) || cursor === '';
       cursor = report.cursor;
       return isNews ? [roster.entries as readonly PresenceEntry<Value>[]] : [];

@@ -1,6 +1,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { NodeId } from '@paxakos/core/contracts';
-import type { SignalOptions } from '../locks/lock-options.ts';
+import type { SignalOptions } from '../recipe/index.ts';
 
 /** An entry of a group. */
 export interface PresenceEntry<Value = unknown> {

@@ -1,6 +1,6 @@
 import { InvalidError, type Random } from '@paxakos/core/contracts';
-import { type ClaimRequest, checkedLeaseNames } from '@paxakos/leaser';
-import type { LockHolder } from '../locks/locks-api.ts';
+import { checkedLeaseNames } from '@paxakos/leaser';
+import { type LockHolder, reservedNames } from '../recipe/index.ts';
 import type { PresenceEntry } from './presence-api.ts';
 
 /**
@@ -12,7 +12,7 @@ export type ClaimValue = readonly [key: string, revision: number, value?: unknow
 /** The claim of a process, as the table shows it. */
 export type GroupClaim = Pick<LockHolder, 'node' | 'token' | 'value'>;
 
-const lockPrefix = 'paxakos/presence/';
+const lockPrefix = reservedNames.presence.locks.prefix;
 const groupLengthMax = 1_000;
 /** With the key and the revision, a value must fit into the 1,024 characters of a claim. */
 const valueTextMax = 1_000;
@@ -22,16 +22,6 @@ const keyLength = 8;
 export function lockOf(call: string, group: unknown): string {
   if (typeof group === 'string' && group !== '' && group.length <= groupLengthMax) return lockPrefix + group;
   throw new InvalidError(`${call}: group`, group, 'pass a string of 1 to 1,000 characters');
-}
-
-/** Returns the group that a lock stands for, or `undefined` for any other lock. */
-export function groupOf(lock: string): string | undefined {
-  return lock.startsWith(lockPrefix) ? lock.slice(lockPrefix.length) : undefined;
-}
-
-/** Returns true for a claim that could keep others from joining, because it limits the holders of a group or waits in its line. */
-export function blocksGroup({ names, limit }: ClaimRequest): boolean {
-  return names.some((name) => name.startsWith(lockPrefix)) && (names.length > 1 || limit !== Number.MAX_SAFE_INTEGER);
 }
 
 export function randomKey(random: Random): string {

@@ -1,12 +1,11 @@
-import { type Decoration, defineDecoration, type Need, optional, required } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
-import type { ClientServices, ClientsNeeds } from '../clients/client-service.ts';
-import type { Locks } from '../locks/locks-api.ts';
-import { disabledWatch } from '../state/disabled-watch.ts';
+import type { Need } from '@paxakos/core/contracts';
+import type { ClientsNeeds } from '@paxakos/link';
+import { defineRecipe, disabledWatch, type Locks, type Recipe, reservedNames } from '../recipe/index.ts';
 import { GroupFeeds } from './group-feeds.ts';
+import { groupsIn } from './group-listing.ts';
 import { LockPresence } from './lock-presence.ts';
 import type { Presence } from './presence-api.ts';
-import { servePresence } from './serve-presence.ts';
+import { changesService } from './serve-presence.ts';
 
 /** Presence uses locks, so `locks` must be added first. */
 export type PresenceNeeds = ClientsNeeds & { readonly locks: Need<Locks, false> };
@@ -24,30 +23,20 @@ const leaveMsMax = 1_000;
  * await node.presence.join('api', { url: 'http://10.0.0.1:8080' });
  * ```
  */
-export function presence(): Decoration<'presence', Presence, PresenceNeeds> {
-  return defineDecoration()({
+export function presence(): Recipe<'presence', Presence, PresenceNeeds> {
+  return defineRecipe({
     name: 'presence',
-    needs: { clients: optional<ClientServices>(), locks: required<Locks>() },
+    ...reservedNames.presence,
     inert: { watch: disabledWatch('presence') },
-    install: (host): Presence => {
-      const { clock, random, reportTrouble, uses } = host;
-      const stopping = new AbortController();
-      const feeds = new GroupFeeds(host);
-      if (uses.clients !== undefined) servePresence(uses.clients, feeds);
-      const api = new LockPresence({
-        locks: uses.locks,
-        clock,
-        random,
-        stopping: stopping.signal,
-        nextReport: (lock, cursor, signal) => feeds.next(lock, cursor, signal),
-        reportTrouble,
-      });
-      whenAborted(host.signal, () => stopping.abort());
-      host.beforeStop(() => {
-        stopping.abort();
-        return api.leaveAll();
-      }, leaveMsMax);
+    services: ({ host }) => ({ changes: changesService(new GroupFeeds(host)) }),
+    create(context): Presence {
+      const api = new LockPresence(context);
+      context.beforeStop(() => api.leaveAll(), leaveMsMax);
       return api;
+    },
+    async list({ host }, { after, limit }) {
+      const groups = await host.node.read((state) => groupsIn(state, after, limit), { consistency: 'stale' });
+      return groups.map(({ name, entries }) => ({ name, summary: { entries: entries.length }, value: entries }));
     },
   });
 }

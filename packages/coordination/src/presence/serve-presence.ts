@@ -1,4 +1,4 @@
-import { type ClientServices, checkRequest, type QueryWait } from '../clients/client-service.ts';
+import { type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
 import type { GroupFeeds } from './group-feeds.ts';
 import { lockOf } from './presence-claim.ts';
 
@@ -8,9 +8,9 @@ export interface ChangesRequest {
   readonly cursor: string;
 }
 
-/** Lets clients watch groups. They join and list through the services of the locks. */
-export function servePresence(clients: ClientServices, feeds: GroupFeeds): void {
-  clients.serve('presence/changes', {
+/** Lets processes watch groups. They join and list through the services of the locks. */
+export function changesService(feeds: GroupFeeds): ClientService {
+  return {
     isAffectedBy: () => false,
     authorize: async (request, caller) => {
       await caller.demand([{ operation: 'readPresence', name: checked(request).group }]);
@@ -22,7 +22,7 @@ export function servePresence(clients: ClientServices, feeds: GroupFeeds): void 
       wait.onEnd(end);
       return report;
     },
-  });
+  };
 }
 
 function checked(request: unknown): ChangesRequest {

@@ -7,7 +7,7 @@ import {
   UnknownEntryError,
 } from '@paxakos/core/contracts';
 import { type FrozenLeases, LeaseTable } from '@paxakos/leaser';
-import { type FrozenMaps, known, MapTable } from '../maps/map-table.ts';
+import { type FrozenMaps, known, MapTable } from './map-table.ts';
 
 /** The highest version of the format `coordination`. Version 2 adds `RaiseEntry`. */
 export const coordinationVersion = 2;

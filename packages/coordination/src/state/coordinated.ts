@@ -5,9 +5,9 @@ import {
   InvalidError,
   type StateFactory,
 } from '@paxakos/core/contracts';
-import { type LeaseEntry, leaseFormats } from '@paxakos/leaser';
-import { type MapEntry, mapsVersion } from '../maps/map-entry.ts';
+import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
 import { CombinedState, coordinationVersion, type FrozenCombination, type OwnState } from './combined-state.ts';
+import { type MapEntry, mapsVersion } from './map-entry.ts';
 
 /** The type of the entries that a state applies. */
 type EntryOf<S> = S extends OwnState
@@ -75,4 +75,9 @@ export function currentState({ node }: DecorationHost): CombinedState | undefine
   };
   node.read(keep, { consistency: 'stale' }).catch(() => {});
   return current;
+}
+
+/** Returns the claims of all locks in a coordinated state, for the services of a recipe. The caller must only read them. */
+export function leasesIn(state: unknown): LeaseTable {
+  return combinedState(state).leases;
 }

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { encodeKeys, encodeResults } from '../../src/clients/key-query.ts';
 import { coordinated } from '../../src/index.ts';
-import { encodeBatch } from '../../src/maps/map-batch.ts';
+import { encodeKeys, encodeResults } from '../../src/maps/key-query.ts';
+import { encodeBatch } from '../../src/state/map-batch.ts';
 
 const goldenOf = (version: number): unknown => JSON.parse(readFileSync(`test/golden/version-${version}.json`, 'utf8'));
 const hex = (bytes: unknown): string => Buffer.from(bytes as Uint8Array).toString('hex');

@@ -1,3 +1,4 @@
+import { majorityOf } from './majority.ts';
 import type { NodeId } from './numbers.ts';
 
 type Reasons = Readonly<
@@ -16,7 +17,7 @@ export function describeNoQuorum(reasons: Reasons, voters: readonly NodeId[], si
   const details = lists
     .filter(([, refusals]) => refusals.length > 0)
     .map(([what, refusals, time]) => `${what} ${refusals.map(({ node }) => node).join(', ')}${time}`);
-  const needed = Math.floor(voters.length / 2) + 1;
+  const needed = majorityOf(voters.length);
   const missing = new Set([...communicationErrors, ...abstentions, ...rejections].map(({ node }) => node));
   const hasMajority =
     voters.length === 0 ? details.length === 0 : voters.filter((id) => !missing.has(id)).length >= needed;

@@ -1,4 +1,5 @@
 import type { DecorationHost, Health, NodeId, Status } from '@paxakos/core/contracts';
+import { majorityOf } from '@paxakos/core/plugin-kit';
 import { labelled, type Samples, single } from './families.ts';
 import { Tally } from './tally.ts';
 
@@ -57,7 +58,7 @@ export class ClusterMeter {
     const { incarnations, members } = cluster;
     const isVoting = node.status !== 'failed' && incarnations.get(node.id) === node.incarnation;
     const votes = answered.filter((id) => incarnations.has(id)).length + Number(isVoting);
-    return { voters: members.length, spare: Math.max(0, votes - (Math.floor(members.length / 2) + 1)) };
+    return { voters: members.length, spare: Math.max(0, votes - majorityOf(members.length)) };
   }
 
   #noteLeader(): void {

@@ -1,6 +1,6 @@
 import { InvalidError, type PaxakosNode } from '@paxakos/core/contracts';
 import type { Metric, Registry, RegistryContentType } from 'prom-client';
-import { type FamilyName, families, type Labels, type Samples } from './families.ts';
+import { type Family, families, type Labels, type Samples } from './families.ts';
 
 /** A node whose samples a registry shows. */
 export interface Source {
@@ -18,20 +18,24 @@ const collectors = new WeakMap<AnyRegistry, Collector>();
  * Adds the series of a node to a registry. A failed node keeps them until another node takes its labels, and a stopped node has none.
  */
 export function register(registry: AnyRegistry, source: Source): void {
+  addFamilies(registry, families);
+  collectors.get(registry)?.add(source);
+}
+
+export function addFamilies(registry: AnyRegistry, added: Readonly<Record<string, Family>>): void {
   const collector = collectors.get(registry) ?? new Collector();
   collectors.set(registry, collector);
-  for (const family of Object.keys(families) as FamilyName[]) {
-    const metric = collector.metricOf(family);
+  for (const [family, declared] of Object.entries(added)) {
+    const metric = collector.metricOf(family, declared);
     // The registry ignores a metric that it has under this name. A scrape in OpenMetrics has cut `_total` off the name.
     registry.registerMetric(Object.assign(metric, { name: `paxakos_${family}` }));
   }
-  collector.add(source);
 }
 
 /** The nodes of one registry. A registry allows each name only once, so each metric serves all of them. */
 class Collector {
   readonly #sources = new Map<string, Source>();
-  readonly #metrics = new Map<FamilyName, Metric>();
+  readonly #metrics = new Map<string, Metric>();
   #reading: Promise<Reading> | undefined;
 
   add(source: Source): void {
@@ -49,8 +53,7 @@ class Collector {
     for (const [key, { node }] of this.#sources) if (node.status === 'stopped') this.#sources.delete(key);
   }
 
-  metricOf(family: FamilyName): Metric {
-    const [type, help] = families[family];
+  metricOf(family: string, [type, help]: Family): Metric {
     const name = `paxakos_${family}`;
     const fields = { name, help, type, aggregator: 'sum' };
     const metric = {
@@ -63,13 +66,13 @@ class Collector {
     return this.#metrics.get(family) as Metric;
   }
 
-  async #valuesOf(family: FamilyName): Promise<readonly object[]> {
+  async #valuesOf(family: string): Promise<readonly object[]> {
     // A registry asks all its metrics at once, so they share one reading.
     this.#reading ??= this.#read().finally(() => {
       this.#reading = undefined;
     });
     return (await this.#reading).flatMap(([common, samples]) =>
-      (samples[family] ?? []).map(({ labels, suffix, value }) => ({
+      (samples[family as keyof Samples] ?? []).map(({ labels, suffix, value }) => ({
         labels: { ...common, ...labels },
         value,
         ...(suffix && { metricName: `paxakos_${family}${suffix}` }),

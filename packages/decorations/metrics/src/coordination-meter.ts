@@ -1,29 +1,37 @@
-import type { Probe, ProbeReading } from '@paxakos/coordination';
 import type { DecorationHost } from '@paxakos/core/contracts';
+import type { InstalledRecipe, Probe, ProbeReading } from '@paxakos/link';
 import { Durations, longBounds } from './durations.ts';
 import { type Samples, single } from './families.ts';
+import { meterRecipe } from './recipe-meter.ts';
 import { Tally } from './tally.ts';
 
 const probeOf = (api: unknown): Probe | undefined =>
   (api as Readonly<Record<symbol, Probe>> | undefined)?.[Symbol.for('paxakos.probe')];
 
-/** Measures locks, maps and schedules, if the node has them. No label contains the name of a lock, a key or a schedule. */
+/** Measures locks, maps and recipes, if the node has them. No label contains the name of a lock or a key. */
 export class CoordinationMeter {
-  readonly #probes: readonly Probe[];
-  readonly #parts: readonly (() => Samples)[];
+  readonly #host: DecorationHost;
+  readonly #apis: unknown[];
+  readonly #locks: (() => Samples) | undefined;
+  readonly #recipes: (() => Promise<Samples>)[] = [];
 
   constructor(host: DecorationHost) {
-    const [locks, maps, schedules] = ['locks', 'maps', 'schedules'].map((name) => probeOf(host.uses[name]));
-    this.#probes = [locks, maps, schedules].filter((probe) => probe !== undefined);
-    const parts = [locks && meterLocks(host, locks), schedules && meterSchedules(host, schedules)];
-    this.#parts = parts.filter((part) => part !== undefined);
+    const { locks, maps } = host.uses;
+    const probe = probeOf(locks);
+    this.#host = host;
+    this.#apis = [locks, maps];
+    this.#locks = probe && meterLocks(host, probe);
+  }
+
+  addRecipe(recipe: InstalledRecipe): void {
+    this.#apis.push(recipe.api);
+    this.#recipes.push(meterRecipe(this.#host, recipe));
   }
 
   async read(): Promise<{ readonly samples: Samples; readonly limits: ProbeReading['limits'] }> {
-    const readings = await Promise.all(this.#probes.map((probe) => probe.read()));
-    const missed = readings.find(({ missedTicks }) => missedTicks !== undefined)?.missedTicks;
+    const readings = await Promise.all(this.#apis.flatMap((api) => probeOf(api)?.read() ?? []));
     return {
-      samples: Object.assign({ schedule_missed_ticks: single(missed) }, ...this.#parts.map((part) => part())),
+      samples: Object.assign({}, this.#locks?.(), ...(await Promise.all(this.#recipes.map((read) => read())))),
       limits: Object.assign({}, ...readings.map(({ limits }) => limits)),
     };
   }
@@ -59,24 +67,4 @@ function meterLocks({ clock, onEvent }: DecorationHost, probe: Probe): () => Sam
     locks_lost_total: single(lost),
     lock_holders_expired_total: single(expired),
   });
-}
-
-function meterSchedules({ clock }: DecorationHost, probe: Probe): () => Samples {
-  const durations = new Durations(longBounds);
-  const outcomes = new Tally('outcome', ['succeeded', 'failed', 'interrupted']);
-  probe.addObserver((operation, work) => {
-    if (operation.type !== 'run') return work();
-    const startedAt = clock.now();
-    const end = (outcome: string): void => {
-      durations.add(clock.now() - startedAt);
-      outcomes.add(outcome);
-    };
-    const run = work();
-    run.then(
-      () => end('succeeded'),
-      () => end(operation.signal.aborted ? 'interrupted' : 'failed'),
-    );
-    return run;
-  });
-  return () => ({ schedule_run_duration_seconds: durations.samples(), schedule_runs_total: outcomes.samples() });
 }

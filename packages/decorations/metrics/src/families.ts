@@ -27,12 +27,12 @@ export const families = {
     'counter',
     'The members and clients whose locks the cluster has freed for their silence',
   ],
-  schedule_runs_total: ['counter', 'The scheduled runs in this process, by outcome'],
-  schedule_run_duration_seconds: ['histogram', 'The duration of the scheduled runs in this process'],
-  schedule_missed_ticks: ['gauge', 'The ticks that got no run, in all schedules of the cluster'],
 } as const;
 
-export type FamilyName = keyof typeof families;
+/** The type and the help text of a metric. */
+export type Family = readonly [type: string, help: string];
+
+type FamilyName = keyof typeof families;
 
 export type Labels = Readonly<Record<string, string | number>>;
 

@@ -1,8 +1,9 @@
 import { type Decoration, defineDecoration, type Need, optional } from '@paxakos/core/contracts';
 import { Registry, type RegistryContentType } from 'prom-client';
-import { register } from './collector.ts';
+import { addFamilies, register } from './collector.ts';
 import { checkOptions, type MetricsOptions } from './metrics-options.ts';
 import { NodeMeter } from './node-meter.ts';
+import { familiesOf, recipesOf } from './recipe-meter.ts';
 
 /** The API of this decoration: `node.metrics`. */
 export interface Metrics {
@@ -10,7 +11,7 @@ export interface Metrics {
   readonly registry: Registry<RegistryContentType>;
 }
 
-/** `metrics` measures these decorations if they were added first. */
+/** `metrics` measures these decorations if they were added first. It measures recipes in any order, and no longer reads `schedules` from here. */
 export type MetricsNeeds = Readonly<
   Record<'appendMeter' | 'delegation' | 'clients' | 'locks' | 'maps' | 'schedules', Need<object, true>>
 >;
@@ -38,6 +39,16 @@ export function metrics(options: MetricsOptions = {}): Decoration<'metrics', Met
       const { node } = host;
       const meter = new NodeMeter(host, options);
       register(registry, { node, labels: { node_id: node.id, ...labels }, read: () => meter.read() });
+      // A recipe may be added after this decoration.
+      host.onEvent('init', () => {
+        for (const recipe of recipesOf(host))
+          try {
+            addFamilies(registry, familiesOf(recipe));
+            meter.coordination.addRecipe(recipe);
+          } catch (error) {
+            host.reportError('recipes', error);
+          }
+      });
       return { registry };
     },
   });

@@ -1,5 +1,5 @@
-import type { LimitUse } from '@paxakos/coordination';
 import type { DecorationHost, Health } from '@paxakos/core/contracts';
+import type { LimitUse } from '@paxakos/link';
 import { AppendMeter } from './append-meter.ts';
 import { ClusterMeter } from './cluster-meter.ts';
 import { CoordinationMeter } from './coordination-meter.ts';
@@ -25,7 +25,7 @@ export class NodeMeter {
   readonly #options: MetricsOptions;
   readonly #appends: AppendMeter;
   readonly #cluster: ClusterMeter;
-  readonly #coordination: CoordinationMeter;
+  readonly coordination: CoordinationMeter;
   readonly #roundTrips: RoundTrips;
   #hasStarted = false;
 
@@ -36,7 +36,7 @@ export class NodeMeter {
     this.#appends = appendMeter instanceof AppendMeter ? appendMeter : new AppendMeter(host);
     this.#appends.isOn = true;
     this.#cluster = new ClusterMeter(host);
-    this.#coordination = new CoordinationMeter(host);
+    this.coordination = new CoordinationMeter(host);
     this.#roundTrips = new RoundTrips(host);
     host.onEvent('init', () => {
       this.#hasStarted = true;
@@ -58,7 +58,7 @@ export class NodeMeter {
     const { storage, waitMs = 500 + Math.round(2 * this.#host.pace.roundTripMs) } = this.#options;
     this.#roundTrips.ping();
     const health = await this.#host.node.health({ waitMs });
-    const coordination = await this.#coordination.read();
+    const coordination = await this.coordination.read();
     const limits = Object.entries({ ...this.#limits(health), ...coordination.limits });
     return {
       ...this.#cluster.samples(health),

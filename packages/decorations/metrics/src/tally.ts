@@ -15,10 +15,10 @@ export class Tally {
     this.#counts = new Map(expected.map((value) => [value, 0]));
   }
 
-  add(value: string): void {
+  add(value: string, amount = 1): void {
     const key =
       this.#counts.has(value) || (this.#counts.size < valuesMax && /^\w{1,64}$/.test(value)) ? value : 'other';
-    this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1);
+    this.#counts.set(key, (this.#counts.get(key) ?? 0) + amount);
   }
 
   addError(error: unknown): void {

@@ -59,7 +59,12 @@ test('alerts: each rule uses metrics and labels that exist, and has a test', (t)
 });
 
 test('README: lists each metric, and a scrape contains each of them', (t) => {
-  for (const name of Object.keys(families)) {
+  for (const name of [
+    ...Object.keys(families),
+    'schedule_runs_total',
+    'schedule_run_duration_seconds',
+    'schedule_missed_ticks',
+  ]) {
     t.regex(read('README.md'), new RegExp(`\`${name}[\`{]`));
     t.true(labelsOf.has(`paxakos_${name}`) || labelsOf.has(`paxakos_${name}_bucket`), name);
   }

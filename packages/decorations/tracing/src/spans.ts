@@ -7,8 +7,8 @@ import {
   type TracerProvider,
   trace,
 } from '@opentelemetry/api';
-import type { Lock, Observer } from '@paxakos/coordination';
 import { type AppendFunction, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
+import type { Observer } from '@paxakos/link';
 
 interface SpanPlan<Result> {
   readonly name: string;
@@ -55,7 +55,7 @@ export class Spans {
     }
     const attributes = { 'paxakos.lock.names': [...operation.names] };
     if (operation.type === 'using') return this.#inSpan(work, { name: 'paxakos.lock', attributes, runsUserCode: true });
-    const ofResult = (lock: unknown): Attributes => ({ 'paxakos.token': (lock as Lock).token });
+    const ofResult = (lock: unknown): Attributes => ({ 'paxakos.token': (lock as { readonly token: number }).token });
     return this.#inSpan(work, { name: 'paxakos.lock.take', attributes, ofResult });
   };
 

@@ -1,5 +1,4 @@
 import { type TracerProvider, trace } from '@opentelemetry/api';
-import type { Probe } from '@paxakos/coordination';
 import {
   type Decoration,
   defineDecoration,
@@ -9,6 +8,7 @@ import {
   optional,
 } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
+import type { Probe } from '@paxakos/link';
 import { Spans } from './spans.ts';
 
 /** The options of `tracing` and `traceClient`. */

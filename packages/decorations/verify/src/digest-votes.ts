@@ -1,4 +1,5 @@
 import type { NodeId, RoundNum } from '@paxakos/core/contracts';
+import { majorityOf } from '@paxakos/core/plugin-kit';
 import type { Digest } from './digest.ts';
 
 /** The maximum number of checkpoints whose digests are kept for each node. */
@@ -91,7 +92,7 @@ export class DigestVotes {
     const own = this.#own.get(round);
     if (own === undefined) return 'open';
     const { length } = own.voters;
-    const majority = Math.floor(length / 2) + 1;
+    const majority = majorityOf(length);
     let voted = 0;
     let most = 0;
     for (const [digest, count] of this.#counts(own, round)) {
@@ -121,7 +122,8 @@ export class DigestVotes {
 
   /** Returns true if a majority of the voters has answered, with or without a state. */
   isAnswered(round: RoundNum): boolean {
-    return this.silent(round).length * 2 < (this.#own.get(round)?.voters.length ?? 0);
+    const voters = this.#own.get(round)?.voters.length ?? 0;
+    return voters - this.silent(round).length >= majorityOf(voters);
   }
 
   /** Returns the voters whose state differs from this node's state in the round `from`, or in a later one. */
@@ -137,7 +139,7 @@ export class DigestVotes {
   /** Returns true if a majority of the voters has this digest, without unconfirmed copies. */
   #hasOriginals(own: Own, round: RoundNum, digest: Digest): boolean {
     const votes = own.voters.map((id) => this.#voteOf(own, round, id));
-    return votes.filter((vote) => vote?.digest === digest && !vote.isCopy).length * 2 > votes.length;
+    return votes.filter((vote) => vote?.digest === digest && !vote.isCopy).length >= majorityOf(votes.length);
   }
 
   /** Forgets the oldest tracked non-voter. Returns false if every tracked node is a voter. */

@@ -1,5 +1,6 @@
 import type { ConnectedClient, ConnectOptions } from '@paxakos/client';
-import { type AnyLogEntry, InvalidError, systemClock, type Transport } from '@paxakos/core';
+import type { ClientRecipe, RecipeApis } from '@paxakos/coordination';
+import { type AnyLogEntry, flagsFromEnvironment, InvalidError, systemClock, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/plugin-kit';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { checkAnyMember } from '../bus/check-reach.ts';
@@ -47,6 +48,18 @@ export interface ClientOptions<Values = object, Inputs = object>
  * await client.locks.using('report', async (lock) => write(lock.token));
  * ```
  */
+export async function connect<
+  Values extends object = object,
+  E extends AnyLogEntry = AnyLogEntry,
+  Inputs = object,
+  const D extends readonly ClientRecipe[] = readonly [],
+>(
+  options: ClientOptions<Values, Inputs> & { readonly decorations?: D },
+): Promise<ConnectedClient<Values, E, Inputs> & RecipeApis<D>>;
+/** Connects a client whose recipes the compiler does not know. */
+export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
+  options: ClientOptions<Values, Inputs>,
+): Promise<ConnectedClient<Values, E, Inputs>>;
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ClientOptions<Values, Inputs>,
 ): Promise<ConnectedClient<Values, E, Inputs>> {
@@ -74,6 +87,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
     const connected = await client.connect<Values, E, Inputs>({
       ...rest,
       checkMs,
+      ...(rest.decorations && { flags: rest.flags ?? flagsFromEnvironment(process.env) }),
       onEvent: (event, id) => {
         log ??= new ProblemLog(logger, clock, id);
         logClientEvent(log, event);

@@ -1,5 +1,9 @@
-import type { CalculatorOperation, CalculatorRefusal, OperationType } from './calculator-operation.ts';
-import { operationTypes } from './calculator-operation.ts';
+import {
+  type CalculatorOperation,
+  type CalculatorRefusal,
+  type OperationType,
+  operationTypes,
+} from './calculator-operation.ts';
 
 /** An operation that took effect or was refused. */
 export interface HistoryEntry {

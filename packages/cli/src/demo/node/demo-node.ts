@@ -1,7 +1,6 @@
 import type { PaxakosNode } from '@paxakos/core';
 import { type Admin, type Features, startNode } from 'paxakos';
-import type { Calculator } from '../calculator/calculator.ts';
-import { calculators } from '../calculator/calculator.ts';
+import { type Calculator, calculators } from '../calculator/calculator.ts';
 import { calculatorCodec } from '../calculator/calculator-codec.ts';
 import type { CalculatorOperation } from '../calculator/calculator-operation.ts';
 import { type DataDirectory, nodeIds } from '../data-directory.ts';

@@ -1,0 +1,105 @@
+/// <reference lib="esnext.disposable" preserve="true" />
+
+import type {
+  ClientRecipe,
+  ClusterMaps,
+  CoordinatedClientOptions,
+  Elections,
+  FakeableMaps,
+  Locks,
+  ManagedLocks,
+  Presence,
+  RecipeApis,
+} from '@paxakos/coordination';
+import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { type ClientCalls, type LinkedClient, linkOptionNames } from '@paxakos/link';
+import type { Schedules } from '@paxakos/schedules';
+
+/** A process that uses a cluster without being a member. `Values` contains the types of its maps, and `E` is the type of the entries. */
+export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object> extends ClientCalls<E> {
+  /** The same API as `node.locks`. The members must have locks switched on. */
+  readonly locks: Locks;
+  /** The same API as `node.elections`. The members must have locks switched on. */
+  readonly elections: Elections;
+  /** The same API as `node.maps`. The members must have maps switched on. */
+  readonly maps: FakeableMaps<Values, Inputs>;
+}
+
+/** The result of `connect`. */
+export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
+  extends Client<Values, E, Inputs>,
+    LinkedClient<E> {
+  readonly locks: ManagedLocks;
+  readonly maps: ClusterMaps<Values, Inputs>;
+  /** The same API as `node.presence`. The members must have presence switched on. */
+  readonly presence: Presence;
+  /** The same API as `node.schedules`. Its calls fail unless the option `schedules` is on. */
+  readonly schedules: Schedules;
+}
+
+/** The options of `connect`. */
+export interface ConnectOptions<Values = object, Inputs = object> extends CoordinatedClientOptions<Values, Inputs> {
+  /** Has no effect, because every client has `presence`. It lets members and clients share their options. */
+  readonly presence?: boolean;
+  /**
+   * Provides `client.schedules`. The members must have schedules switched on.
+   * @defaultValue off
+   */
+  readonly schedules?: boolean;
+}
+
+/**
+ * Connects to a cluster as a client. A client has no state and no storage, and does not vote. The members need the `clients` decoration.
+ *
+ * @returns The client, as soon as a member has answered.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened, or if no member is ready within 30 s.
+ * @throws `IdentityError` (`PAXAKOS_OCCUPIED`) if a running client has the same id, and `AbortedError` (`PAXAKOS_ABORTED`) if `signal` is
+ * aborted.
+ * @example
+ * ```ts
+ * await using client = await connect({ transport, members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }] });
+ * await client.locks.using('report', async (lock) => write(lock.token));
+ * ```
+ */
+export async function connect<
+  Values extends object = object,
+  E extends AnyLogEntry = AnyLogEntry,
+  Inputs = object,
+  const D extends readonly ClientRecipe[] = readonly [],
+>(
+  options: ConnectOptions<Values, Inputs> & { readonly decorations?: D },
+): Promise<ConnectedClient<Values, E, Inputs> & RecipeApis<D>>;
+/** Connects a client whose recipes the compiler does not know. */
+export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
+  options: ConnectOptions<Values, Inputs>,
+): Promise<ConnectedClient<Values, E, Inputs>>;
+export async function connect(options: ConnectOptions): Promise<object> {
+  checkNames('connect', options, [
+    ...linkOptionNames,
+    'locks',
+    'maps',
+    'presence',
+    'schedules',
+    'decorations',
+    'flags',
+  ]);
+  const { presence, schedules = false, ...others } = options;
+  if (typeof schedules !== 'boolean') throw new InvalidError('schedules', schedules, 'pass true or false');
+  if (typeof (presence ?? true) !== 'boolean') throw new InvalidError('presence', presence, 'pass true or false');
+  // Loaded on demand, because a member without locks and maps needs only the decoration from this package.
+  const coordination = await import('@paxakos/coordination');
+  const scheduling = schedules ? (await import('@paxakos/schedules')).schedules() : withoutSchedules;
+  return coordination.connectCoordinated(others, [coordination.elections(), coordination.presence(), scheduling]);
+}
+
+const refuse = (): Promise<never> =>
+  Promise.reject(new InvalidError('schedules', false, 'pass schedules: true to connect()'));
+
+const withoutSchedules: ClientRecipe = {
+  name: 'schedules',
+  stability: 'stable',
+  inert: {},
+  onClient: (): Schedules => ({ run: refuse, list: refuse, trigger: refuse, remove: refuse }),
+};

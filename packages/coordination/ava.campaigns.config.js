@@ -1,0 +1,1 @@
+export { campaigns as default } from '../../ava.base.js';

@@ -1,0 +1,111 @@
+import { type AnyLogEntry, DecorationError, InvalidError } from '@paxakos/core/contracts';
+import { spelledFlags, WorkPauses } from '@paxakos/core/plugin-kit';
+import { type ClientFeatures, type ClusterLink, connectLink, type LinkedClient, type LinkOptions } from '@paxakos/link';
+import { clientLocks } from '../locks/client-locks.ts';
+import type { LocksOptions } from '../locks/locks.ts';
+import type { ManagedLocks } from '../locks/locks-api.ts';
+import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
+import { RemoteMapStore } from '../maps/remote-map-store.ts';
+import type { ClientRecipe, RecipeApis, RecipeBase } from '../recipe/recipe.ts';
+import { disabledCall } from '../shared/disabled-watch.ts';
+/** The options of a client with locks, maps and recipes. */
+export interface CoordinatedClientOptions<Values = object, Inputs = object> extends LinkOptions {
+  /** The options of this client's locks and elections. */
+  readonly locks?: LocksOptions;
+  /**
+   * The maps that this client uses. Each key is a map name, and each value is `true` or a schema.
+   * @defaultValue no maps
+   */
+  readonly maps?: MapsOptions<Values> & MapInputs<Inputs>;
+  /** Recipes from `defineRecipe`. Each becomes a property of the client. The members must have them too. */
+  readonly decorations?: readonly ClientRecipe[];
+  /** Switches the recipes in `decorations` on or off. Other names are ignored, so that members and clients can share their flags. */
+  readonly flags?: Readonly<Record<string, boolean>>;
+}
+
+/** The result of `connectCoordinated`, without its recipes. */
+export interface CoordinatedClient<Values = object, E extends AnyLogEntry = AnyLogEntry> extends LinkedClient<E> {
+  readonly locks: ManagedLocks;
+  readonly maps: ClusterMaps<Values>;
+}
+
+/**
+ * Connects a client that has the recipes in `builtIn`, unless `decorations` has one of the same name. Applications use `connect` from
+ * `@paxakos/client`, which lists the errors.
+ */
+export async function connectCoordinated<Values extends object, const D extends readonly ClientRecipe[]>(
+  options: CoordinatedClientOptions<Values>,
+  builtIn: D,
+): Promise<CoordinatedClient<Values> & RecipeApis<D>> {
+  const { locks = {}, maps = {}, decorations = [], flags = {}, ...others } = options;
+  const added = switched(decorations, flags);
+  const recipes = [...builtIn.filter(({ name }) => !added.some((each) => each.name === name)), ...added];
+  return (await connectLink(others, (link) => clientFeatures(link, { locks, maps }, recipes))) as never;
+}
+
+/** Builds the locks, the maps and the recipes of a client. */
+export function clientFeatures(
+  link: ClusterLink,
+  options: { readonly locks: LocksOptions; readonly maps: object },
+  recipes: readonly ClientRecipe[],
+): ClientFeatures<object> {
+  const { locks, close } = clientLocks(link, options.locks);
+  const maps = mapsOver(new RemoteMapStore(link), checkedSchemas(options.maps), link.codec);
+  const endings: (() => Promise<void>)[] = [];
+  const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => endWithin(link, fn, msMax));
+  const base = { link, locks, maps, stopping: link.signal, beforeStop };
+  return {
+    apis: { locks, maps, ...Object.fromEntries(recipes.map((recipe) => [recipe.name, recipe.onClient(base)])) },
+    async handOver() {
+      for (const end of endings) await end();
+      await close();
+    },
+  };
+}
+
+function endWithin(link: ClusterLink, fn: () => Promise<void>, msMax: number): Promise<void> {
+  const pauses = new WorkPauses(link.clock);
+  const report = (error: unknown): void =>
+    link.reportTrouble?.({ type: 'warning', reason: `a recipe has failed while the client stops (${String(error)})` });
+  void Promise.resolve()
+    .then(fn)
+    .catch(report)
+    .finally(() => pauses.end());
+  return pauses.pause(msMax);
+}
+
+/** Checks the recipes, and replaces those that are off. */
+function switched(recipes: readonly ClientRecipe[], typed: Readonly<Record<string, boolean>>): readonly ClientRecipe[] {
+  if (!Array.isArray(recipes as unknown)) throw new InvalidError('decorations', recipes, 'pass an array of recipes');
+  if (typeof typed !== 'object' || typed === null) throw new InvalidError('flags', typed, 'pass an object of booleans');
+  for (const [at, recipe] of recipes.entries())
+    if (typeof recipe?.onClient !== 'function')
+      throw new InvalidError(
+        `decorations[${at}]`,
+        recipe,
+        'pass a result of defineRecipe(); other decorations run only on members',
+      );
+  const names = recipes.map(({ name }) => name);
+  const flags = spelledFlags(typed, names);
+  return recipes.map((recipe, at) => {
+    const { name, stability } = recipe;
+    if (names.indexOf(name) < at)
+      throw new DecorationError('PAXAKOS_DECORATION_TWICE', `decoration "${name}" is added twice: remove one`);
+    const isOn = flags[name] ?? stability === 'stable';
+    if (typeof isOn !== 'boolean') throw new InvalidError(`flags.${name}`, isOn, 'pass true or false');
+    return isOn ? recipe : { ...recipe, onClient: () => inertApi(recipe) };
+  });
+}
+
+/** Behaves like the API of a decoration that is off on a node. */
+function inertApi({ name, inert }: ClientRecipe): object {
+  const refuse = (): Promise<never> => {
+    const refusal = disabledCall(name)();
+    refusal.catch(() => {});
+    return refusal;
+  };
+  return new Proxy(inert, {
+    get: (_, key) =>
+      typeof key === 'symbol' || key === 'then' ? undefined : Object.hasOwn(inert, key) ? inert[key] : refuse,
+  });
+}

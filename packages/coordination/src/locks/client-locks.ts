@@ -1,0 +1,54 @@
+import type { AnyLogEntry, Commit } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { RemoteLeaser, type RemoteTable, type SessionReport } from '@paxakos/leaser';
+import type { ClusterLink } from '@paxakos/link';
+import { defaultLabel } from './default-label.ts';
+import type { LocksOptions } from './locks.ts';
+import type { ManagedLocks } from './locks-api.ts';
+import { ManagedLeaseLocks } from './managed-locks.ts';
+/** Creates the locks of a client. `close` ends them, and waits for a limited time until the members have removed them. */
+export function clientLocks(
+  link: ClusterLink,
+  options: LocksOptions,
+): { readonly locks: ManagedLocks; close(this: void): Promise<void> } {
+  checkNames('locks', options, ['durationMs', 'label']);
+  const { durationMs, label = defaultLabel() } = options;
+  const leaser = new RemoteLeaser(remoteTable(link), link.random, durationMs, label);
+  link.onLoss?.((error) => leaser.abandon(error));
+  return { locks: new ManagedLeaseLocks({ leaser, link }, link.createAppender()), close: () => leaser.close() };
+}
+
+function remoteTable(link: ClusterLink): RemoteTable {
+  const append = link.createAppender();
+  const report: RemoteTable['report'] = (request, signal) =>
+    link.query<SessionReport>('locks/session', request, {
+      mode: request.seen === undefined ? 'stale' : 'waiting',
+      signal,
+    });
+  let isServed = false;
+  const appendServed = async (entry: AnyLogEntry, signal: AbortSignal): Promise<Commit<unknown>> => {
+    // Members with maps but without locks would apply the claim, and would never clear it. This query fails on such members.
+    if (!isServed) await report({ session: '', withPlaces: false }, signal);
+    isServed = true;
+    // With the id of the client, the id of the entry could be too long.
+    return append({ ...entry, id: entry.id.slice(link.id.length + 1) }, signal);
+  };
+  return {
+    id: link.id,
+    clock: link.clock,
+    report,
+    append: appendServed,
+    appendBatch: appendServed,
+    roundTripMs: () => link.roundTripMs ?? 0,
+    hasMajority: (waitMs, signal) => hasMajority(link, waitMs, signal),
+    reportTrouble: (trouble) => link.reportTrouble?.(trouble),
+  };
+}
+
+/** A read waits for a move to another member, and for slow disks. A canvass fails if the client reaches only some members. */
+function hasMajority(link: ClusterLink, waitMs: number, signal: AbortSignal): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    link.query('round', null, { mode: 'linearizable', signal }).then(() => resolve(true), reject);
+    link.canvass?.(waitMs, signal).then((isServed) => isServed && resolve(true), reject);
+  });
+}

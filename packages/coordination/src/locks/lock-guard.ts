@@ -1,0 +1,149 @@
+import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
+import { ForbiddenError } from '@paxakos/errors';
+import {
+  decodeLeaseBatch,
+  type LeaseBatch,
+  type LeaseBatchEntry,
+  type LeaseEntry,
+  type LeaseFormat,
+  type LeaseTable,
+  leaseFormats,
+  type RevokeEntry,
+} from '@paxakos/leaser';
+import { type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
+import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../shared/guard-entries.ts';
+import { combinedState, currentState } from '../state/coordinated.ts';
+import { blocksGroup, groupOf } from '../state/reserved-names.ts';
+
+type Host = DecorationHost<AnyLogEntry, ClientsNeeds>;
+
+/** Checks every entry of locks that a client sends. */
+export function guardLocks(host: Host, format: LeaseFormat): void {
+  guardEntries(
+    host,
+    (type) => type.startsWith('lease/'),
+    (entry, caller) => checkedEntry(host, format, entry, caller),
+    (entry) => format.stamped(entry, () => currentState(host)?.leases),
+  );
+}
+
+/** States what a client may do with each type of entry. A type that has no case here is refused. */
+async function checkedEntry(
+  host: Host,
+  format: LeaseFormat,
+  entry: LeaseEntry | LeaseBatchEntry | RevokeEntry,
+  caller: ClientCaller,
+): Promise<AnyLogEntry> {
+  switch (entry.type) {
+    case 'lease/take':
+      checkRequest(entry, Array.isArray(entry.claims) && entry.claims.every((claim) => isTexts(claim?.names)));
+      await demandClaims(host, caller, { ...entry, released: [] });
+      break;
+    case 'lease/batch':
+      await demandLeaseBatch(host, caller, format, entry);
+      break;
+    case 'lease/extend':
+    case 'lease/end':
+    case 'lease/clear':
+      await demandOwn(host, caller, [entry.session], []);
+      break;
+    case 'lease/release':
+      await demandOwn(host, caller, [], entry.claims);
+      break;
+    case 'lease/revoke':
+      return checkedRevocation(host, caller, format, entry);
+    default:
+      throw onlyMembers(entry);
+  }
+  return ofFirstVersion(entry);
+}
+
+async function demandClaims(
+  host: Host,
+  caller: ClientCaller,
+  { holder, session, released, claims }: LeaseBatch,
+): Promise<void> {
+  if (holder !== caller.id) throw foreignClaim();
+  if (claims.some(blocksGroup)) throw new ForbiddenError('lock a group of presence', 'use client.presence');
+  await demandOwn(host, caller, [session], [...released, ...claims.map(({ claim }) => claim)]);
+  if (caller.isRestricted)
+    await caller.demand(claims.flatMap(({ names }) => names.map((name) => ({ operation: 'lock', name }) as const)));
+}
+
+async function demandLeaseBatch(
+  host: Host,
+  caller: ClientCaller,
+  format: LeaseFormat,
+  { bytes }: LeaseBatchEntry,
+): Promise<void> {
+  const version = bytes instanceof Uint8Array ? (bytes[0] ?? 0) : 0;
+  if (version > leaseFormats.leases) throw tooNew(version);
+  const batch = decodeLeaseBatch(bytes);
+  checkRequest(bytes, batch !== undefined);
+  await demandClaims(host, caller, batch as LeaseBatch);
+  // A refused client falls back to the entries of version 1.
+  const refusal = format.allowsBatches(currentState(host)?.leases) ? undefined : format.refusal();
+  if (refusal !== undefined) throw refusal;
+}
+
+/** A revocation never makes two holders, so it is the one entry with which a client may act on the claims of others. */
+async function checkedRevocation(
+  host: Host,
+  caller: ClientCaller,
+  format: LeaseFormat,
+  entry: RevokeEntry,
+): Promise<AnyLogEntry> {
+  const { name, version } = entry;
+  if (version !== 3) throw tooNew(version);
+  checkRequest(entry, typeof name === 'string');
+  if (groupOf(name) !== undefined) throw new ForbiddenError('revoke entries of presence', 'let their processes leave');
+  // An `authorize` function that protects a lock from a client may not know the operation `revoke`.
+  if (caller.isRestricted)
+    await caller.demand([
+      { operation: 'revoke', name },
+      { operation: 'lock', name },
+    ]);
+  const refusal = format.revokeRefusal(currentState(host)?.leases);
+  if (refusal !== undefined) throw refusal;
+  return entry;
+}
+
+/**
+ * Rejects unless all these sessions and claims belong to the caller.
+ *
+ * An id has the form `holder/life/number`, so it names its owner before it is in the table, and however far this member lags. The clients
+ * of the first release leave the holder out. Such an id belongs to its holder in the table, and nobody else can guess it beforehand.
+ */
+async function demandOwn(
+  { node }: Host,
+  caller: ClientCaller,
+  sessions: readonly string[],
+  claims: readonly string[],
+): Promise<void> {
+  checkRequest(claims, isTexts(sessions) && isTexts(claims));
+  const ownerOf = (id: string): string | undefined => /^(.*)\/[^/]*\/[^/]*$/s.exec(id)?.[1];
+  const isForeign = (holder: string | undefined): boolean => holder !== undefined && holder !== caller.id;
+  const ids = [...sessions, ...claims];
+  if (ids.some((id) => id.length > idLengthMax || isForeign(ownerOf(id)))) throw foreignClaim();
+  if (ids.every((id) => ownerOf(id) !== undefined)) return;
+  const holdersIn = (table: LeaseTable): readonly (string | undefined)[] => [
+    // `lease/clear` also accepts the id of a revoked claim.
+    ...sessions.map((session) => (table.session(session) ?? table.find(session))?.holder),
+    ...claims.map((claim) => table.find(claim)?.holder),
+  ];
+  const read = (consistency: 'stale' | 'linearizable'): Promise<readonly (string | undefined)[]> =>
+    node.read((state) => holdersIn(combinedState(state).leases), { consistency, signal: caller.signal });
+  const known = await read('stale');
+  if ((known.includes(undefined) ? await read('linearizable') : known).some(isForeign)) throw foreignClaim();
+}
+
+/** No process makes longer ids, and the table would not accept them. */
+const idLengthMax = 1_024;
+
+function isTexts(value: unknown): boolean {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
+}
+
+function foreignClaim(): ForbiddenError {
+  return new ForbiddenError('act on the locks of another process', 'use client.locks');
+}

@@ -1,0 +1,50 @@
+import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { followRemote } from '../shared/follow-remote.ts';
+import type { LockHolder, LockStatus } from './locks-api.ts';
+import type { HoldersRequest, StatusAnswer, StatusRequest } from './serve-locks.ts';
+export async function holdersOf(
+  link: ClusterLink,
+  request: HoldersRequest,
+  options: QueryOptions,
+): Promise<readonly LockHolder[]> {
+  const answer = await link.query<readonly LockHolder[]>('locks/holders', request, options);
+  return answer.value.map(({ node, token, value }) => ({ node, token, value }));
+}
+
+/** Yields the first holder of a lock, and yields again after each change. Ends when `signal` is aborted or the process stops. */
+export function watchHolder(
+  link: ClusterLink,
+  name: string,
+  signal: AbortSignal | undefined,
+): AsyncIterableIterator<LockHolder | undefined> {
+  let seen = -1;
+  const fetch = async (end: AbortSignal): Promise<readonly (LockHolder | undefined)[]> => {
+    const [holder] = await holdersOf(link, { name, seen }, { mode: 'waiting', signal: end });
+    seen = holder?.token ?? 0;
+    return [holder];
+  };
+  return followRemote(fetch, [signal, link.signal]);
+}
+
+export async function statusOf(
+  link: ClusterLink,
+  request: StatusRequest,
+  options: QueryOptions,
+): Promise<StatusAnswer> {
+  return (await link.query<StatusAnswer>('locks/status', request, options)).value;
+}
+
+/** The first status is not older than any earlier answer. */
+export function watchStatus(
+  link: ClusterLink,
+  name: string,
+  signal: AbortSignal | undefined,
+): AsyncIterableIterator<LockStatus> {
+  let seen = '';
+  const fetch = async (end: AbortSignal): Promise<readonly LockStatus[]> => {
+    const { mark, status } = await statusOf(link, { name, seen }, { mode: 'waiting', signal: end });
+    seen = mark;
+    return [status];
+  };
+  return followRemote(fetch, [signal, link.signal]);
+}

@@ -1,0 +1,141 @@
+import type { Clock } from '@paxakos/core/contracts';
+import { type LeaseTable, type SessionFeeds, type SessionRequest, sessionReport } from '@paxakos/leaser';
+import { type ClientService, type ClientServices, checkRequest, type MemberLink, type QueryWait } from '@paxakos/link';
+import { lockPage, type PageRequest } from '../locks/lock-page.ts';
+import { lockStatus, statusMark } from '../locks/lock-status.ts';
+import type { LockStatus } from '../locks/locks-api.ts';
+import { combinedState } from '../state/coordinated.ts';
+
+/** Asks for the holders of a lock. With `seen`, the answer waits until the first holder has a different token, and lists only that holder. */
+export interface HoldersRequest {
+  readonly name: string;
+  /** 0 stands for no holder. */
+  readonly seen?: number;
+}
+
+/** Asks for the status of a lock. With `seen`, the answer waits until its `mark` differs. */
+export interface StatusRequest {
+  readonly name: string;
+  readonly seen?: string;
+}
+
+export interface StatusAnswer {
+  readonly mark: string;
+  readonly status: LockStatus;
+}
+
+/** A renewal changes no claim. Most lease entries are renewals, so the waiting queries cost little. */
+const isAffectedBy = (type: string): boolean => type.startsWith('lease/') && type !== 'lease/extend';
+
+/** The common part of the services that read one lock. */
+const aboutOneLock: Omit<ClientService, 'prepare'> = {
+  isAffectedBy,
+  changedKeys: (state) => combinedState(state).leases.changed.flatMap(({ names }) => names),
+  authorize: async (request, caller) => {
+    const { name } = (request ?? {}) as HoldersRequest;
+    checkRequest(request, typeof name === 'string');
+    await caller.demand([{ operation: 'readLock', name }]);
+    return request;
+  },
+};
+
+const holdersService: ClientService = {
+  ...aboutOneLock,
+  prepare: (request, wait: QueryWait) => {
+    const { name, seen } = (request ?? {}) as HoldersRequest;
+    checkRequest(request, typeof name === 'string' && (seen === undefined || typeof seen === 'number'));
+    wait.forKeys([name]);
+    return (state) => holders(combinedState(state).leases, name, seen);
+  },
+};
+
+/** Lets a member and its clients read the holders and waiters of locks. */
+export function serveLockReads(link: MemberLink, clients: ClientServices | undefined): void {
+  if (link.serves('locks/holders')) return;
+  link.serve('locks/holders', holdersService, clients);
+  link.serve('locks/status', statusService(link.clock), clients);
+  link.serve('locks/list', listService(link.clock), clients);
+}
+
+/** Lets clients read their claims. */
+export function serveSessions(clients: ClientServices, feeds: SessionFeeds): void {
+  clients.serve('locks/session', {
+    isAffectedBy,
+    changedKeys: (state) =>
+      combinedState(state).leases.changed.flatMap(({ session, names }) => [
+        `session/${session}`,
+        ...names.map((name) => `line/${name}`),
+      ]),
+    // The request was allowed with the claims.
+    authorize: async (request) => request,
+    prepare: (request, wait: QueryWait) => {
+      const { session, withPlaces, seen, since } = (request ?? {}) as SessionRequest;
+      checkRequest(
+        request,
+        typeof session === 'string' && [seen, since].every((each) => each === undefined || typeof each === 'string'),
+      );
+      const checked = { session, withPlaces: withPlaces === true, ...(seen !== undefined && { seen }) };
+      if (since !== undefined) {
+        wait.onEnd(feeds.onChange(session, () => wait.wake()));
+        return (state) => feeds.report(combinedState(state).leases, { ...checked, since });
+      }
+      // A client of the first release gets all its claims.
+      return (state) => {
+        const { leases } = combinedState(state);
+        const report = sessionReport(leases, checked);
+        const lines = report === undefined && checked.withPlaces ? linesOf(leases, session) : [];
+        wait.forKeys([`session/${session}`, ...lines]);
+        return report;
+      };
+    },
+  });
+}
+
+function statusService(clock: Clock): ClientService {
+  return {
+    ...aboutOneLock,
+    prepare: (request, wait: QueryWait) => {
+      const { name, seen } = (request ?? {}) as StatusRequest;
+      checkRequest(request, typeof name === 'string');
+      wait.forKeys([name]);
+      return (state): StatusAnswer | undefined => {
+        const { leases } = combinedState(state);
+        const mark = statusMark(leases, name);
+        return mark === seen ? undefined : { mark, status: lockStatus(leases, name, clock) };
+      };
+    },
+  };
+}
+
+function listService(clock: Clock): ClientService {
+  const checked = (request: unknown): PageRequest => {
+    const { prefix, after, limit } = (request ?? {}) as PageRequest;
+    checkRequest(request, typeof prefix === 'string' && typeof after === 'string' && Number.isInteger(limit));
+    return { prefix, after, limit };
+  };
+  return {
+    isAffectedBy: () => false,
+    authorize: async (request, caller) => {
+      await caller.demand([{ operation: 'listLocks', name: checked(request).prefix }]);
+      return request;
+    },
+    prepare: (request) => {
+      const page = checked(request);
+      return (state) => lockPage(combinedState(state).leases, page, clock);
+    },
+  };
+}
+
+/** Returns the keys of the lines in which the claims of a session wait. */
+function linesOf(table: LeaseTable, session: string): readonly string[] {
+  const waiting = Array.from(table.claimsOf(session), (claim) => table.find(claim)).filter(
+    (claim) => claim?.token === undefined,
+  );
+  return waiting.flatMap((claim) => claim?.names.map((name) => `line/${name}`) ?? []);
+}
+
+function holders(table: LeaseTable, name: string, seen: number | undefined): readonly object[] | undefined {
+  if ((table.holderOf(name)?.token ?? 0) === seen) return undefined;
+  const claims = seen === undefined ? table.holdersOf(name) : [table.holderOf(name) ?? []].flat();
+  return claims.map(({ holder, token, value }) => ({ node: holder, token, ...(value !== undefined && { value }) }));
+}

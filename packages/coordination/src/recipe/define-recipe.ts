@@ -1,0 +1,126 @@
+import {
+  type AnyLogEntry,
+  type DecorationDefinition,
+  type DecorationHost,
+  InvalidError,
+  type Needs,
+  optional,
+  required,
+} from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import { type InstalledRecipe, MemberLink } from '@paxakos/link';
+import type { ManagedLocks } from '../locks/locks-api.ts';
+import { serveLockReads } from '../locks/serve-locks.ts';
+import { pluginMap } from '../maps/plugin-map.ts';
+import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/reserved-names.ts';
+import { checkBeside, checkDefinition } from './check-definition.ts';
+import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds } from './recipe.ts';
+/**
+ * Defines a feature that is built on locks and maps. `startNode` and `connect` both accept the result in `decorations`.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if a field is unknown or invalid.
+ * @example
+ * ```ts
+ * const visits = defineRecipe({
+ *   name: 'visits',
+ *   map: { name: 'acme/visits' },
+ *   create: ({ data }) => ({ count: (page: string) => data.map.increment(page) }),
+ * });
+ * ```
+ */
+export function defineRecipe<
+  const Name extends string,
+  Api extends object,
+  L extends RecipeLocks | undefined,
+  M extends RecipeMapName | undefined,
+>(
+  definition: Omit<RecipeDefinition<Name, Api>, 'locks' | 'map'> & {
+    readonly locks?: L;
+    readonly map?: M;
+  } & Pick<DecorationDefinition<Name, NoInfer<Api>, Needs>, 'inert'>,
+): Recipe<Name, Api, RecipeNeeds<L, M>> {
+  checkDefinition(definition);
+  const { name, stability = 'stable', inert = {}, locks, map } = definition;
+  const needs = { clients: optional(), ...(locks && { locks: required() }), ...(map && { maps: required() }) };
+  return {
+    contract: 1,
+    name,
+    stability,
+    needs: needs as never,
+    inert: inert as never,
+    install: (host) => install(definition, host as never),
+    onClient: (base) => definition.create(contextOf(definition, base, [])),
+  };
+}
+
+/** Returns the recipes of a node, for a decoration that shows them. Call it during `install`. Later recipes join the same array. */
+export function recipesOf(host: DecorationHost): readonly InstalledRecipe[] {
+  return MemberLink.of(host).recipes;
+}
+
+function install<Api extends object>(
+  definition: RecipeDefinition<string, Api>,
+  host: DecorationHost<AnyLogEntry, RecipeNeeds>,
+): Api {
+  const { name, metrics = {} } = definition;
+  const { clients, locks, maps } = host.uses;
+  const link = MemberLink.of(host);
+  checkBeside(definition, link.recipes);
+  // The member can still read the locks of others if its own are switched off.
+  if (definition.locks !== undefined) serveLockReads(link, undefined);
+  clients?.interpret?.(meaningsOf(definition));
+  const stopping = new AbortController();
+  const recorders: InstalledRecipe['recorders'] = [];
+  const base = { link, locks, maps, stopping: stopping.signal, beforeStop: host.beforeStop };
+  const context = Object.assign(contextOf(definition, base, recorders), { host });
+  whenAborted(host.signal, () => stopping.abort());
+  for (const [service, served] of Object.entries(definition.services?.(context) ?? {}))
+    link.serve(`${name}/${service}`, served, clients);
+  const api = definition.create(context);
+  // The function that is added last runs first.
+  host.beforeStop(() => stopping.abort());
+  link.recipes.push({
+    name,
+    api,
+    metrics,
+    recorders,
+    lockPrefix: definition.locks?.prefix,
+    mapName: definition.map?.name,
+    readGauge: async (metric) => (metrics[metric]?.type === 'gauge' ? metrics[metric].read(context) : undefined),
+    list: definition.list?.bind(definition, context),
+  });
+  return api;
+}
+
+function contextOf(
+  { name, locks, map, metrics }: RecipeDefinition,
+  base: RecipeBase,
+  recorders: InstalledRecipe['recorders'],
+): RecipeContext {
+  const { link, stopping, beforeStop } = base;
+  const { id, clock, random } = link;
+  const undeclared = (field: string): never => {
+    throw new InvalidError(`${field} of the recipe ${name}`, undefined, 'declare it in defineRecipe()', 'is missing');
+  };
+  // A client has all parts. Without this check, a recipe could work there and fail on a member.
+  const standIn = (field: string): never => new Proxy({}, { get: () => undeclared(field) }) as never;
+  return {
+    id,
+    link,
+    clock,
+    random,
+    stopping,
+    beforeStop,
+    locks: locks === undefined ? standIn('locks') : (base.locks as ManagedLocks),
+    data: map === undefined ? standIn('map') : pluginMap(base.maps, map.name),
+    record(metric, amount, label) {
+      const declared = metrics?.[metric];
+      if (declared === undefined || declared.type === 'gauge') return undeclared(`the counter or histogram ${metric}`);
+      const values: readonly unknown[] = (declared.type === 'counter' && declared.label?.values) || [undefined];
+      if (!values.includes(label)) undeclared(`the label ${label} in ${metric}`);
+      if (!Number.isFinite(amount) || amount < 0) throw new InvalidError('record: amount', amount, 'pass 0 or more');
+      for (const record of recorders) record(metric, amount, label);
+    },
+    reportTrouble: (trouble) => link.reportTrouble?.(trouble),
+  };
+}

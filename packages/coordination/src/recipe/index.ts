@@ -1,0 +1,26 @@
+// All that a recipe can use. The built-in recipes import nothing else from the other folders.
+export {
+  type AsyncService,
+  checkRequest,
+  type InstalledRecipe,
+  type ListedItem,
+  type ListingRange,
+  type RecipeMetric,
+} from '@paxakos/link';
+export { checkedSignal, checkReentrant, jobGraceMs, type SignalOptions } from '../locks/lock-options.ts';
+export { locksIn } from '../locks/lock-page.ts';
+export { watchHolder } from '../locks/lock-reads.ts';
+export type { Lock, LockHolder, Locks } from '../locks/locks-api.ts';
+export type { RecipeData } from '../maps/plugin-map.ts';
+export { disabledWatch } from '../shared/disabled-watch.ts';
+export { followRemote } from '../shared/follow-remote.ts';
+export { leasesIn } from '../state/coordinated.ts';
+export {
+  groupOf,
+  type RecipeLocks,
+  type RecipeMapName,
+  type RecipeNames,
+  reservedNames,
+} from '../state/reserved-names.ts';
+export { defineRecipe, recipesOf } from './define-recipe.ts';
+export type * from './recipe.ts';

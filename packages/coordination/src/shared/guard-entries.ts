@@ -1,0 +1,42 @@
+import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
+import { ForbiddenError } from '@paxakos/errors';
+import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
+import { CombinedState } from '../state/combined-state.ts';
+import { meaningsOf, reservedNames } from '../state/reserved-names.ts';
+import { restoreGateOf } from '../state/restore-gate.ts';
+/** Passes those entries of clients to `check` that the coordinated state applies and `isOwn` selects. `finish` returns the entry for the log. */
+export function guardEntries(
+  host: DecorationHost<AnyLogEntry, ClientsNeeds>,
+  isOwn: (type: string) => boolean,
+  check: (entry: never, caller: ClientCaller) => Promise<AnyLogEntry>,
+  finish: (entry: AnyLogEntry) => AnyLogEntry = (entry) => entry,
+): void {
+  const { clients } = host.uses;
+  if (clients === undefined) return;
+  for (const names of Object.values(reservedNames)) clients.interpret?.(meaningsOf(names));
+  const gate = restoreGateOf(host);
+  const empty = new CombinedState(undefined);
+  const admit = async (entry: AnyLogEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
+    const admitted = await check(entry as never, caller);
+    if (entry.type !== 'lease/extend' && !gate.isOpen) await gate.opened(caller.signal);
+    return finish(admitted);
+  };
+  clients.guard?.((entry, caller) =>
+    isOwn(entry.type) && empty.coordinates(entry.type) ? admit(entry, caller) : undefined,
+  );
+}
+
+/** In the log, an entry that the members cannot apply would stop all of them. */
+export function ofFirstVersion(entry: AnyLogEntry & { readonly version?: unknown }): AnyLogEntry {
+  const { version = 1 } = entry;
+  if (version !== 1) throw tooNew(version);
+  return entry;
+}
+
+export function onlyMembers({ type }: AnyLogEntry): ForbiddenError {
+  return new ForbiddenError(`append an entry of type ${type}`, 'only members append it');
+}
+
+export function tooNew(version: unknown): InvalidError {
+  return new InvalidError('entry.version', version, 'upgrade the members before their clients');
+}

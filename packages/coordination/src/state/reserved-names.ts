@@ -1,0 +1,99 @@
+import type { ClaimRequest } from '@paxakos/leaser';
+import type { AccessMeanings, ClientAccess } from '@paxakos/link';
+/** The locks of a recipe. */
+export interface RecipeLocks {
+  /** The names of the locks begin with this text, such as `'acme/jobs/'`. */
+  readonly prefix: string;
+  /** Returns what it means for `authorize` if a client takes or reads a lock. `name` lacks the prefix. By default, the access itself. */
+  accessOf?(name: string, isTaking: boolean): ClientAccess | undefined;
+}
+
+/** The map of a recipe. */
+export interface RecipeMapName {
+  readonly name: string;
+  /** Returns what an access to a key, or to a prefix of keys, means for `authorize`. By default, the access itself. */
+  accessOf?(access: ClientAccess & { readonly key: string }): ClientAccess | undefined;
+}
+
+/** The locks and the map of a recipe. Their names are stored, so a later version must keep them. */
+export interface RecipeNames extends Pick<AccessMeanings, 'verbs'> {
+  readonly locks?: RecipeLocks | undefined;
+  readonly map?: RecipeMapName | undefined;
+}
+
+const groupPrefix = 'paxakos/presence/';
+const listing: ClientAccess = { operation: 'listSchedules', name: '' };
+
+/** The names of the built-in recipes. A member protects them even if it lacks these recipes. */
+export const reservedNames: {
+  readonly elections: RecipeNames & { readonly locks: RecipeLocks };
+  readonly presence: RecipeNames & { readonly locks: RecipeLocks };
+  readonly schedules: RecipeNames & { readonly locks: RecipeLocks; readonly map: RecipeMapName };
+} = {
+  elections: {
+    locks: {
+      prefix: 'election/',
+      accessOf: (name, isTaking) => ({ operation: isTaking ? 'elect' : 'readElection', name }),
+    },
+    verbs: { elect: 'take part in the election', readElection: 'read the leader of the election' },
+  },
+  presence: {
+    locks: {
+      prefix: groupPrefix,
+      accessOf: (name, isTaking) => ({ operation: isTaking ? 'join' : 'readPresence', name }),
+    },
+    verbs: { join: 'join the group', readPresence: 'list or watch the group' },
+  },
+  schedules: {
+    locks: { prefix: 'paxakos/schedule/', accessOf: laneAccess },
+    map: { name: 'paxakos/schedules', accessOf: recordAccess },
+    verbs: {
+      schedule: 'run or remove the schedule',
+      trigger: 'trigger the schedule',
+      listSchedules: 'list the schedules',
+    },
+  },
+};
+
+function laneAccess(lane: string, isTaking: boolean): ClientAccess | undefined {
+  const name = /^\d+\/(.*)/s.exec(lane)?.[1];
+  if (name === undefined) return undefined;
+  return isTaking ? { operation: 'schedule', name } : listing;
+}
+
+function recordAccess({ operation, key = '', isPrefix }: ClientAccess): ClientAccess {
+  const [schedule = '', part] = key.split('\n');
+  // Without the line break, a prefix selects several schedules.
+  if (part === undefined && isPrefix === true)
+    return operation === 'read' || operation === 'watch'
+      ? listing
+      : { operation: 'schedule', name: '', isPrefix: true };
+  return { operation: operation === 'set' && key === `${schedule}\ntrigger` ? 'trigger' : 'schedule', name: schedule };
+}
+
+export function meaningsOf({ locks, map, verbs }: RecipeNames): AccessMeanings {
+  const meaningOf = (access: ClientAccess): ClientAccess | undefined => {
+    const { operation, name, key } = access;
+    if (key !== undefined) return name === map?.name ? map.accessOf?.({ ...access, key }) : undefined;
+    if (locks === undefined || (operation !== 'lock' && operation !== 'readLock')) return undefined;
+    return name.startsWith(locks.prefix)
+      ? locks.accessOf?.(name.slice(locks.prefix.length), operation === 'lock')
+      : undefined;
+  };
+  return { meaningOf, verbs };
+}
+
+/** Returns true for a name that belongs to the library. */
+export function isReserved(name: string): boolean {
+  return name.startsWith('paxakos/') || name.startsWith(reservedNames.elections.locks.prefix);
+}
+
+/** Returns the group that a lock stands for, or `undefined` for any other lock. */
+export function groupOf(lock: string): string | undefined {
+  return lock.startsWith(groupPrefix) ? lock.slice(groupPrefix.length) : undefined;
+}
+
+/** Returns true for a claim that could keep others from joining, because it limits the holders of a group or waits in its line. */
+export function blocksGroup({ names, limit }: ClaimRequest): boolean {
+  return names.some((name) => name.startsWith(groupPrefix)) && (names.length > 1 || limit !== Number.MAX_SAFE_INTEGER);
+}

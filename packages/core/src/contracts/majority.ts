@@ -1,0 +1,4 @@
+/** Returns the least number of voters that is more than half of `voters`. */
+export function majorityOf(voters: number): number {
+  return Math.floor(voters / 2) + 1;
+}

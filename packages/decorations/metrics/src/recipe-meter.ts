@@ -1,0 +1,59 @@
+import { type DecorationHost, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
+import { WorkPauses } from '@paxakos/core/plugin-kit';
+import type { InstalledRecipe, MemberLink, RecipeMetric } from '@paxakos/link';
+import { Durations, longBounds } from './durations.ts';
+import { type Family, families, type Sample, type Samples, single } from './families.ts';
+import { Tally } from './tally.ts';
+
+/** A scrape waits this many milliseconds for the gauge of a recipe. */
+const gaugeMsMax = 1_000;
+
+/** Returns the recipes of a node, as `MemberLink.of` would find them. */
+export function recipesOf({ node }: DecorationHost): readonly InstalledRecipe[] {
+  return (Reflect.get(node.members, Symbol.for('paxakos.link')) as MemberLink | undefined)?.recipes ?? [];
+}
+
+/** Throws an `InvalidError` if a metric of the recipe has the name of a built-in one. */
+export function familiesOf({ name, metrics }: InstalledRecipe): Readonly<Record<string, Family>> {
+  const taken = Object.keys(metrics).find((metric) => Object.hasOwn(families, metric));
+  if (taken !== undefined)
+    throw new InvalidError(`a metric of the recipe ${name}`, taken, 'every node has it; choose another name');
+  return Object.fromEntries(Object.entries(metrics).map(([metric, { type, help }]) => [metric, [type, help]]));
+}
+
+interface Instrument {
+  add?(amount: number, label?: string): void;
+  samples(): readonly Sample[] | Promise<readonly Sample[]>;
+}
+
+/** Returns the function that reads the metrics which a recipe declares. */
+export function meterRecipe(host: DecorationHost, recipe: InstalledRecipe): () => Promise<Samples> {
+  const instrumentOf = (name: string, metric: RecipeMetric): Instrument => {
+    if (metric.type === 'gauge') return { samples: () => gaugeOf(host, recipe, name) };
+    if (metric.type === 'histogram') return new Durations(longBounds);
+    const { label } = metric;
+    const tally = new Tally(label?.name ?? '', label?.values ?? ['']);
+    return {
+      add: (amount, value = '') => tally.add(value, amount),
+      samples: () => (label === undefined ? single(tally.samples()[0]?.value) : tally.samples()),
+    };
+  };
+  const instruments = new Map(
+    Object.entries(recipe.metrics).map(([name, metric]) => [name, instrumentOf(name, metric)]),
+  );
+  recipe.recorders.push((name, amount, label) => instruments.get(name)?.add?.(amount, label));
+  return async () =>
+    Object.fromEntries(
+      await Promise.all(Array.from(instruments, async ([name, each]) => [name, await each.samples()])),
+    );
+}
+
+async function gaugeOf(host: DecorationHost, recipe: InstalledRecipe, name: string): Promise<readonly Sample[]> {
+  const pauses = new WorkPauses(host.clock);
+  const reading = recipe.readGauge(name).then(single, (error: unknown) => {
+    // The node reports an outage by itself.
+    if (!isPaxakosError(error) || error.code === 'PAXAKOS_INVALID') host.reportError(`the gauge ${name}`, error);
+    return [];
+  });
+  return Promise.race([reading, pauses.pause(gaugeMsMax).then(() => [])]).finally(() => pauses.end());
+}

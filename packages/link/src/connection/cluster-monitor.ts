@@ -1,0 +1,306 @@
+import { jsonCodec, systemClock } from '@paxakos/core';
+import {
+  AbortedError,
+  type Clock,
+  type ClusterId,
+  escapeText,
+  type NodeId,
+  type RoundNum,
+  TransportError,
+} from '@paxakos/core/contracts';
+import { majorityOf, realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { ClusterReplacedError } from '@paxakos/errors';
+import type { ClientEvents, ClientStatus } from './client-events.ts';
+import type { CheckedConnectOptions } from './connect-options.ts';
+import type { MemberBus } from './member-bus.ts';
+import type { ClientProblem } from './member-reports.ts';
+import { hurriedTicks, idleTicks, tickMs } from './request-sender.ts';
+
+/** The time that `connect` waits for a member, in milliseconds. */
+const connectMsMax = 30_000;
+/** An outage is reported after this many ticks of doubt. Starts, restarts and elections cause shorter ones. */
+const connectingTicks = 24;
+const outageTicks = 16;
+/** Another cluster counts as a replacement after this many ticks of doubt. */
+const replacementTicks = 4;
+/** News of a member counts for this many milliseconds. A client in doubt asks each member at least once a second. */
+const newsMs = 2_500;
+/** `health` and the check of an idle client wait for this many milliseconds, unless the cluster is slow. */
+const answerMs = 1_000;
+
+/** The condition of a client and its cluster. It is plain data, so a status page can return it as JSON. */
+export interface ClientHealth {
+  /** True if calls work: the client has no problem, apart from a minority that is down. */
+  readonly isHealthy: boolean;
+  /** The problems, one sentence each. */
+  readonly problems: readonly string[];
+  /** The same problems, with their codes and remedies. */
+  readonly details: readonly ClientProblem[];
+  readonly status: ClientStatus;
+  /** True if a majority of the voters has answered this check. */
+  readonly hasQuorum: boolean;
+  readonly clusterId: ClusterId;
+  /** The member that the client uses. */
+  readonly member: NodeId;
+  readonly members: readonly { readonly id: NodeId; readonly hasAnswered: boolean; readonly isServing: boolean }[];
+  /** The greatest round that a member has reported. */
+  readonly round: RoundNum;
+}
+
+/** Finds the cluster, and notices when it is lost, regained or replaced. While all is well, it needs no timer unless `checkMs` is set. */
+export class ClusterMonitor {
+  status: ClientStatus = 'connecting';
+  /** The error with which the client has failed permanently. */
+  failure: Error | undefined;
+  /** Called with the error that ends all open calls. */
+  onLoss: (error: Error) => void = () => {};
+  readonly #options: CheckedConnectOptions;
+  readonly #clock: Clock;
+  readonly #bus: MemberBus;
+  readonly #events: ClientEvents;
+  /** Each function is called after each message, and when the client ends. */
+  readonly #waiting = new Set<() => void>();
+  /** Exists while the cluster is in doubt. */
+  #endDoubt: (() => void) | undefined;
+  #cancelCheck: (() => void) | undefined;
+
+  constructor(options: CheckedConnectOptions, bus: MemberBus, events: ClientEvents) {
+    this.#options = options;
+    this.#clock = options.clock;
+    this.#bus = bus;
+    this.#events = events;
+    bus.sender.onStall = () => this.#doubt();
+    bus.onMessage = () => this.#wake();
+    bus.onTwin = (error) => {
+      this.failure = error;
+      this.#end('failed');
+      this.#events.emit({ type: 'failure', error });
+      this.onLoss(error);
+      bus.close().catch(() => {});
+    };
+  }
+
+  get #isOver(): boolean {
+    return this.status === 'failed' || this.status === 'stopped';
+  }
+
+  /** Waits for a member that serves clients. */
+  async connect(signal: AbortSignal | undefined): Promise<void> {
+    const { choice, sender } = this.#bus;
+    const startedAt = this.#clock.now();
+    for (let ticks = 0; choice.current === undefined; ticks += 1) {
+      if (this.failure !== undefined) throw this.failure;
+      signal?.throwIfAborted();
+      if (ticks * tickMs >= connectMsMax) throw this.#noMember();
+      if (ticks < hurriedTicks || ticks % idleTicks === 0) sender.search();
+      if (ticks >= connectingTicks) this.#reportOutage();
+      await this.#until(() => choice.current !== undefined, tickMs, signal);
+    }
+    if (this.failure !== undefined) throw this.failure;
+    signal?.throwIfAborted();
+    // This may include the start of a member. The first calls correct that.
+    sender.pace.noteRoundTrip(startedAt);
+    this.#setStatus('connected');
+    this.#checkLater();
+  }
+
+  /** Ends the timers and the events. A stop takes a while, and the members may stop at the same time. */
+  stop(): void {
+    this.#end('stopped');
+  }
+
+  /** Explains why no member completes a request. */
+  get problem(): ClientProblem {
+    return this.#bus.reports.problemOf(this.#bus.choice.memberIds, this.#clock.now() - newsMs);
+  }
+
+  /** Resolves to true once more than half of the members say that they serve clients. This needs neither a leader nor a working member. */
+  async canvass(waitMs: number, signal: AbortSignal): Promise<boolean> {
+    const { choice, reports } = this.#bus;
+    const since = this.#clock.now();
+    const isMajority = (): boolean =>
+      choice.memberIds.filter((id) => reports.isServing(id, since)).length >= majorityOf(choice.memberIds.length);
+    if (!this.#isOver) for (const member of choice.members) this.#bus.send(member, { type: 'hello' });
+    await this.#until(isMajority, waitMs, signal);
+    return isMajority();
+  }
+
+  async health(givenMs: number | undefined, signal: AbortSignal | undefined): Promise<ClientHealth> {
+    const { choice, reports, sender } = this.#bus;
+    const waitMs = givenMs ?? Math.max(answerMs, sender.pace.callMs * 2);
+    const since = this.#clock.now();
+    let hasQuorum = false;
+    if (!this.#isOver) {
+      for (const member of choice.members) this.#bus.send(member, { type: 'hello' });
+      const withdraw = this.#askMajority(() => {
+        hasQuorum = true;
+      });
+      const isComplete = (): boolean => hasQuorum && choice.memberIds.every((id) => reports.hasAnswered(id, since));
+      await this.#until(isComplete, waitMs / 2, signal);
+      // The failure of one member must not look like the loss of the majority.
+      if (!hasQuorum && !this.#isOver && !reports.isServing(choice.current?.id ?? '', since)) sender.leaveMember();
+      await this.#until(isComplete, waitMs / 2, signal);
+      withdraw();
+      if (signal?.aborted) throw new AbortedError('none', signal.reason);
+      if (hasQuorum) this.#regain();
+      else this.#doubt();
+    }
+    const details = this.#problemsOf(hasQuorum, since);
+    return {
+      isHealthy: details.every(({ code }) => code === 'memberDown'),
+      problems: details.map(({ message }) => message),
+      details,
+      status: this.status,
+      hasQuorum,
+      clusterId: this.#bus.clusterId as ClusterId,
+      member: choice.current?.id as NodeId,
+      members: choice.memberIds.map((id) => ({
+        id,
+        hasAnswered: reports.hasAnswered(id, since),
+        isServing: reports.isServing(id, since),
+      })),
+      round: choice.round,
+    };
+  }
+
+  #problemsOf(hasQuorum: boolean, since: number): readonly ClientProblem[] {
+    const { choice, reports } = this.#bus;
+    if (this.status === 'stopped')
+      return [{ code: 'stopped', message: 'this client has stopped', remedy: 'connect again' }];
+    if (this.failure !== undefined) return [{ code: 'failed', message: this.failure.message, remedy: 'connect again' }];
+    if (!hasQuorum) return [reports.problemOf(choice.memberIds, since)];
+    const message = reports.causesOf(choice.memberIds, since);
+    return message === ''
+      ? []
+      : [{ code: 'memberDown', message, remedy: 'restart or remove these members, or check the bus' }];
+  }
+
+  /** Asks for a linearizable read until a member answers. Returns a function that withdraws the request. */
+  #askMajority(onAnswer: () => void): () => void {
+    return this.#bus.sender.add({
+      body: { type: 'query', service: 'round', minRound: 0, isLinearizable: true, payload: jsonCodec.encode(null) },
+      isWaiting: false,
+      isTest: true,
+      onAnswer,
+      onFailure: () => undefined,
+    });
+  }
+
+  /** Called before each call. A call after an outage finds out whether that outage is over. */
+  onCall(): void {
+    if (this.status !== 'connected') this.#doubt();
+  }
+
+  /** Observes the cluster until a majority answers, or until an outage is reported and no call waits for its end. */
+  #doubt(): void {
+    if (this.#endDoubt !== undefined || this.#isOver) return;
+    const withdraw = this.#askMajority(() => this.#regain());
+    const since = this.#clock.now();
+    let ticks = 0;
+    const review = (): void => {
+      cancel = this.#clock.after(tickMs, review);
+      ticks += 1;
+      if (ticks >= replacementTicks) this.#checkReplacement(Math.max(since, this.#clock.now() - newsMs));
+      if (ticks < Math.max(outageTicks, (this.#bus.sender.pace.callMs * 3) / tickMs)) return;
+      this.#reportOutage();
+      if (this.#bus.sender.size === 1) this.#endDoubt?.();
+    };
+    let cancel = this.#clock.after(tickMs, review);
+    this.#endDoubt = () => {
+      this.#endDoubt = undefined;
+      withdraw();
+      cancel();
+    };
+  }
+
+  #regain(): void {
+    this.#endDoubt?.();
+    this.#setStatus('connected');
+  }
+
+  #checkReplacement(since: number): void {
+    const bus = this.#bus;
+    const found = bus.reports.replacement(bus.choice.memberIds, since);
+    if (found === undefined) return;
+    const mayMove = this.#options.clusterId === undefined;
+    const error = new ClusterReplacedError(bus.clusterId as ClusterId, found.cluster, mayMove);
+    // No request for the former cluster may reach the new one.
+    this.onLoss(error);
+    if (!mayMove) return;
+    bus.moveTo(found.cluster, found.id, found.message);
+    this.#regain();
+    this.#events.emit({ type: 'clusterChange', from: error.formerId, to: found.cluster });
+  }
+
+  #reportOutage(): void {
+    const { problem } = this;
+    if (this.status === 'connected' && this.#endDoubt === undefined) return;
+    this.#setStatus(problem.code === 'noMajority' ? 'noMajority' : 'disconnected', problem);
+  }
+
+  /** An idle client asks its member whether it still serves clients. This needs no slot there. */
+  #checkLater(): void {
+    const { checkMs } = this.#options;
+    const { choice, reports } = this.#bus;
+    if (checkMs === undefined || this.#isOver) return;
+    this.#cancelCheck = backgroundTimer(this.#clock, checkMs, () => {
+      const since = this.#clock.now();
+      const isServed = (): boolean => reports.isServing(choice.current?.id ?? '', since);
+      if (this.#endDoubt === undefined && choice.current !== undefined)
+        this.#bus.send(choice.current, { type: 'hello' });
+      void this.#until(isServed, Math.max(answerMs, this.#bus.sender.pace.roundTripMs * 2), undefined).then(() => {
+        if (!isServed() || this.status !== 'connected') this.#doubt();
+        this.#checkLater();
+      });
+    });
+  }
+
+  /** Resolves once `isSo` returns true after a message, once the client has ended, or after `ms`. */
+  async #until(isSo: () => boolean, ms: number, signal: AbortSignal | undefined): Promise<void> {
+    const pauses = new WorkPauses(this.#clock);
+    const check = (): void => {
+      if (isSo() || this.#isOver || signal?.aborted) pauses.end();
+    };
+    const unwatch = whenAborted(signal, check);
+    this.#waiting.add(check);
+    check();
+    await pauses.pause(ms);
+    this.#waiting.delete(check);
+    unwatch();
+  }
+
+  #wake(): void {
+    for (const check of this.#waiting) check();
+  }
+
+  #end(status: 'failed' | 'stopped'): void {
+    this.#endDoubt?.();
+    this.#cancelCheck?.();
+    this.#setStatus(status);
+    this.#wake();
+  }
+
+  #setStatus(to: ClientStatus, problem?: ClientProblem): void {
+    const from = this.status;
+    if (from === to || (this.#isOver && to !== 'stopped')) return;
+    this.status = to;
+    this.#events.emit({ type: 'statusChange', from, to, problem });
+  }
+
+  #noMember(): TransportError {
+    const { code, message, remedy } = this.problem;
+    const members = `the members ${this.#bus.choice.ids.join(', ')} of cluster "${this.#options.cluster}"`;
+    const outcome = code === 'noMajority' ? 'was ready for a client' : 'answered';
+    const cause = `none of ${escapeText(members)} ${outcome} within 30 s (${message})`;
+    return new TransportError(`${cause}: ${remedy}${this.#options.namesHint}`);
+  }
+}
+
+/** Like `clock.after`, but a client that nobody has stopped must not keep its process alive just to check on its member. */
+function backgroundTimer(clock: Clock, delayMs: number, callback: () => void): () => void {
+  if (clock !== systemClock) return clock.after(delayMs, callback);
+  const timer = realTime.setTimeout(callback, delayMs);
+  // Browsers have no `unref`.
+  (timer as unknown as { unref?(): void }).unref?.();
+  return () => realTime.clearTimeout(timer);
+}

@@ -1,0 +1,122 @@
+import { type AnyLogEntry, InvalidError, type Need, type NodeId } from '@paxakos/core/contracts';
+
+/** Something that a client wants to do. */
+export interface ClientAccess {
+  /**
+   * - `'read'`, `'watch'`, `'set'`, `'delete'`: `name` is a map, and `key` is set.
+   * - `'lock'`, `'readLock'`: `name` is a lock that the client wants to take, or whose holders it wants to know.
+   * - `'elect'`, `'readElection'`: the same for an election.
+   * - `'join'`, `'readPresence'`: `name` is a group that the client wants to join, or to list or watch.
+   * - `'schedule'`, `'trigger'`: `name` is a schedule that the client wants to run or remove, or to trigger.
+   * - `'listSchedules'`: `name` is empty.
+   * - `'listLocks'`: `name` is the prefix of the locks that the client wants to list.
+   * - `'revoke'`: `name` is a lock that the client wants to revoke. The client must also be allowed to take and to read it.
+   * - `'append'`: `name` is the type of an entry of the application.
+   * - `'query'`: `name` is the service of another decoration.
+   * - An operation with a dot, such as `'name.verb'`, belongs to a recipe, which defines `name`.
+   */
+  readonly operation:
+    | 'read'
+    | 'watch'
+    | 'set'
+    | 'delete'
+    | 'lock'
+    | 'readLock'
+    | 'elect'
+    | 'readElection'
+    | 'join'
+    | 'readPresence'
+    | 'schedule'
+    | 'trigger'
+    | 'listSchedules'
+    | 'listLocks'
+    | 'revoke'
+    | 'append'
+    | 'query'
+    | `${string}.${string}`;
+  readonly name: string;
+  readonly key?: string;
+  /** True if the client reads, watches or deletes all keys that begin with `key`. */
+  readonly isPrefix?: boolean;
+  /** The entry of an `'append'`. */
+  readonly entry?: AnyLogEntry;
+}
+
+/** The client that has sent a request. */
+export interface ClientCaller {
+  readonly id: NodeId;
+  /** Aborted when the client no longer waits for the request. */
+  readonly signal: AbortSignal;
+  /** False if the member allows everything, so that `demand` need not be called. */
+  readonly isRestricted: boolean;
+  /** Rejects with a `ForbiddenError` unless the member allows all of these accesses. */
+  demand(accesses: readonly ClientAccess[]): Promise<void>;
+}
+
+/** Controls when one query reads the state again, regardless of how many other queries wait. */
+export interface QueryWait {
+  /** Wakes the query whenever `changedKeys` of its service returns one of these keys. Replaces the earlier keys. */
+  forKeys(keys: Iterable<string>): void;
+  wake(): void;
+  /** Calls `end` when the query is answered or withdrawn. */
+  onEnd(end: () => void): void;
+}
+
+/** Answers one kind of query from clients. Requests and answers are values that `jsonCodec` can encode. */
+export interface ClientService {
+  /** If true, requests and answers are bytes, and are not encoded. */
+  readonly isBinary?: boolean;
+  /**
+   * Checks a request, which may come from anyone on the bus. Returns a function that reads the answer from the state. If that function
+   * returns `undefined`, the query waits for a change of the state. `clients` always passes `wait`.
+   */
+  prepare(request: unknown, wait?: QueryWait): (state: unknown) => unknown;
+  /** Returns true if an entry of this type can end the wait of a query. Without `changedKeys`, it wakes all queries of the service. */
+  isAffectedBy(entryType: string): boolean;
+  /** Called right after such an entry, if queries wait. Only those that wait for one of the returned keys are woken. */
+  changedKeys?(state: unknown): Iterable<string>;
+  /**
+   * Called before `prepare` if the caller is restricted. Resolves to the request that `prepare` gets.
+   * @defaultValue demands the operation `'query'`
+   */
+  authorize?(request: unknown, caller: ClientCaller): Promise<unknown>;
+}
+
+/** A service whose answers take time, or do not come from the state. It may run twice for one query, so it should only read. */
+export interface AsyncService extends Pick<ClientService, 'authorize'> {
+  /** An `InvalidError` reaches the caller at once. After most other errors, a client tries the next member. */
+  answer(request: unknown, signal: AbortSignal): Promise<unknown>;
+}
+
+/** Tells `authorize` what the accesses to some locks or keys stand for. */
+export interface AccessMeanings {
+  /** Returns `undefined` for an access that concerns other locks or keys. */
+  meaningOf(access: ClientAccess): ClientAccess | undefined;
+  /** The words for each operation in a refusal, such as `'join the group'`. */
+  readonly verbs?: Readonly<Record<string, string>> | undefined;
+}
+
+/**
+ * Checks an entry that a client wants to append. Resolves to the entry that the member appends, or rejects. Returns `undefined` if the
+ * entry does not belong to the guard's decoration.
+ */
+export type EntryGuard = (entry: AnyLogEntry, caller: ClientCaller) => Promise<AnyLogEntry> | undefined;
+
+/** The part of `node.clients` that other decorations use. */
+export interface ClientServices {
+  /** Lets clients send queries to a service. Call it while your decoration is installed. */
+  serve(name: string, service: ClientService | AsyncService): void;
+  /** Adds a guard for the entries of clients. Call it while your decoration is installed. */
+  guard?(guard: EntryGuard): void;
+  /** Translates accesses before `authorize` sees them. Call it while your decoration is installed. */
+  interpret?(meanings: AccessMeanings): void;
+}
+
+/** A decoration with these needs serves clients if `clients` was added first. */
+export type ClientsNeeds = { readonly clients: Need<ClientServices, true> };
+
+/** Throws an `InvalidError` unless a client's request is well-formed. */
+export function checkRequest(request: unknown, isWellFormed: boolean): void {
+  if (!isWellFormed)
+    throw new InvalidError('request', request, 'run the same release on clients and members', 'is malformed');
+}

@@ -1,0 +1,52 @@
+import type {
+  AnyLogEntry,
+  Clock,
+  Codec,
+  Commit,
+  CommunicatorTrouble,
+  NodeId,
+  Random,
+  RoundNum,
+} from '@paxakos/core/contracts';
+
+/** The options of a query. */
+export interface QueryOptions {
+  /**
+   * Every query sees all rounds that the client has seen. A `'linearizable'` query also sees every other committed entry. A `'waiting'`
+   * query has no time limit, because its service may wait for a change.
+   */
+  readonly mode: 'stale' | 'linearizable' | 'waiting';
+  /** If true, a `'waiting'` query also sees every committed entry. */
+  readonly isLinearizable?: boolean;
+  /** True if the service takes and returns bytes. Only a link that has `formatOf` supports this. */
+  readonly isBinary?: boolean;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The connection of a client to the members of a cluster, or of a member to itself. */
+export interface ClusterLink {
+  readonly id: NodeId;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly codec: Codec;
+  /** Aborted when the client begins to stop, or when the member has stopped. */
+  readonly signal: AbortSignal;
+  /** Returns a function whose appends take effect at most once. They do not wait for the appends of other such functions. */
+  createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>>;
+  /** Resolves to the answer of a service, and to the round of the state from which the answer was read. */
+  query<Value>(
+    service: string,
+    request: unknown,
+    options: QueryOptions,
+  ): Promise<{ readonly round: RoundNum; readonly value: Value }>;
+  /** Resolves to true if more than half of the members say within `waitMs` that they serve clients. */
+  canvass?(waitMs: number, signal: AbortSignal): Promise<boolean>;
+  /** The measured time of a round trip to the current member, in milliseconds. */
+  readonly roundTripMs?: number;
+  /** Returns the highest version of a format that the current member reads; `undefined` if that is not known yet. */
+  formatOf?(name: string): number | undefined;
+  /** Calls `listener` if the client loses its cluster or its id, after the open calls have failed with this error. */
+  onLoss?(listener: (error: Error) => void): void;
+  /** Emits a `trouble` event of the client. Its reason should be one sentence with the cause and the remedy. */
+  reportTrouble?(trouble: CommunicatorTrouble): void;
+}

@@ -1,0 +1,12 @@
+export { type ClientCalls, type ClientFeatures, connectLink, type LinkedClient } from './connection/client.ts';
+export type { ClientEvent, ClientStatus } from './connection/client-events.ts';
+export type { ClientHealth } from './connection/cluster-monitor.ts';
+export { type LinkOptions, linkOptionNames } from './connection/connect-options.ts';
+export type { ClientProblem } from './connection/member-reports.ts';
+export * from './contracts/client-service.ts';
+export * from './contracts/cluster-link.ts';
+export * from './contracts/installed-recipe.ts';
+export * from './contracts/probe.ts';
+export type { Authorize, ClientRequest } from './member/client-policy.ts';
+export { type Clients, type ClientsDecoration, type ClientsOptions, clients } from './member/clients-decoration.ts';
+export { MemberLink } from './member/member-link.ts';

@@ -1,0 +1,57 @@
+import type { Commit, DecorationHost, RetryPolicy } from '@paxakos/core/contracts';
+import { backoff, forwardedEntry, wireErrorOf } from '@paxakos/core/plugin-kit';
+import type { ClientCaller } from '../contracts/client-service.ts';
+import type { AppendRequest } from '../wire/client-message.ts';
+import type { Answer } from '../wire/member-message.ts';
+import type { ArrivalOrder } from './arrival-order.ts';
+import type { ClientPolicy } from './client-policy.ts';
+import { EntryContent } from './entry-content.ts';
+
+const retryDefault = backoff();
+
+/** Checks the append of a client, and makes one attempt with the client's bytes. Except in an outage, the client tries again. */
+export async function attemptFor(
+  host: DecorationHost,
+  policy: ClientPolicy,
+  order: ArrivalOrder,
+  { entryId, payload, ticket, isAttempt }: AppendRequest,
+  caller: ClientCaller,
+): Promise<Answer> {
+  const { codec } = host;
+  // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
+  const sent = forwardedEntry(entryId, payload.slice(), codec);
+  const content = new EntryContent(sent, payload);
+  const entry = await order.keep(policy.admit(sent, caller));
+  let isRetryable = false;
+  let isOutage = false;
+  const once: RetryPolicy = (context) => {
+    // If a stalled attempt ended, the next one would add a second copy to a cluster that is slow already.
+    // Without a majority, each attempt fails, and the client would send its entry again for each of them.
+    isOutage ||= context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
+    const delayMs = context.isStalled || isOutage ? retryDefault(context) : undefined;
+    isRetryable = delayMs === undefined && context.error.isRetryable;
+    return delayMs;
+  };
+  const options = { session: ticket, signal: caller.signal, ...(isAttempt && { retry: once }) };
+  const appending = content.isIn(entry)
+    ? host.appendEncoded(entry, payload, options)
+    : host.node.append(entry, options);
+  return appending.then(
+    (commit) => answerOf(commit, host),
+    (error: unknown) => {
+      if (!isRetryable) throw error;
+      return { type: 'failure', error: wireErrorOf(error, codec), isRetryable };
+    },
+  );
+}
+
+async function answerOf(commit: Commit<unknown>, { codec }: DecorationHost): Promise<Answer> {
+  const { round } = commit;
+  try {
+    const outcome = await commit.applied();
+    // Keeps a copy, because some codecs reuse their output buffer.
+    return { type: 'value', round, value: outcome === undefined ? undefined : new Uint8Array(codec.encode(outcome)) };
+  } catch (error) {
+    return { type: 'noOutcome', round, error: wireErrorOf(error, codec) };
+  }
+}

@@ -1,0 +1,101 @@
+import type {
+  AnyLogEntry,
+  Clock,
+  Codec,
+  Commit,
+  CommunicatorTrouble,
+  DecorationHost,
+  NodeId,
+  Random,
+  RoundNum,
+} from '@paxakos/core/contracts';
+import { TicketQueue } from '@paxakos/core/plugin-kit';
+import type { AsyncService, ClientService, ClientServices } from '../contracts/client-service.ts';
+import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
+import type { InstalledRecipe } from '../contracts/installed-recipe.ts';
+import { QueryRunner } from './query-runner.ts';
+/** The link of a member to its own services. Its queries skip `authorize`, need no `clients`, and resolve to copies. */
+export class MemberLink implements ClusterLink {
+  readonly id: NodeId;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly codec: Codec;
+  readonly signal: AbortSignal;
+  /** The recipes of the member, in their order. */
+  readonly recipes: InstalledRecipe[] = [];
+  readonly #host: DecorationHost;
+  readonly #queries: QueryRunner;
+  /** The greatest round of an answer. */
+  #round: RoundNum = 0;
+
+  /**
+   * Returns the link of a node. The first call must happen during an `install`. The link is a property of `node.members`, which all layers
+   * share. So a second copy of this package finds it, and so does an observer that does not load this package.
+   */
+  static of(host: DecorationHost): MemberLink {
+    const { members } = host.node;
+    const key = Symbol.for('paxakos.link');
+    if (!(key in members)) Object.defineProperty(members, key, { value: new MemberLink(host) });
+    return Reflect.get(members, key) as MemberLink;
+  }
+
+  private constructor(host: DecorationHost) {
+    this.id = host.node.id;
+    this.clock = host.clock;
+    this.random = host.random;
+    this.codec = host.codec;
+    this.signal = host.signal;
+    this.#host = host;
+    this.#queries = new QueryRunner(host);
+  }
+
+  serves(name: string): boolean {
+    return this.#queries.has(name);
+  }
+
+  /** Offers a service to the member, and to its clients if it has any. */
+  serve(name: string, service: ClientService | AsyncService, clients: ClientServices | undefined): void {
+    this.#queries.add(name, service);
+    clients?.serve(name, service);
+  }
+
+  query<Value>(
+    service: string,
+    request: unknown,
+    { mode, isLinearizable = false, signal }: QueryOptions,
+  ): Promise<{ readonly round: RoundNum; readonly value: Value }> {
+    return this.#queries.answer({
+      service,
+      request,
+      signal,
+      minRound: this.#round,
+      isLinearizable: isLinearizable || mode === 'linearizable',
+      isPatient: mode === 'waiting',
+      finish: (value, round) => {
+        this.#round = Math.max(this.#round, round);
+        return { round, value: copyOf(value) as Value };
+      },
+    });
+  }
+
+  createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>> {
+    const { node } = this.#host;
+    const tickets = new TicketQueue(this.clock, () => node.session());
+    return (entry, signal) =>
+      tickets.run((session) => node.append(entry, { session, ...(signal && { signal }) }), signal);
+  }
+
+  reportTrouble(trouble: CommunicatorTrouble): void {
+    this.#host.reportTrouble(trouble);
+  }
+}
+
+/** For plain data, this is several times as fast as `structuredClone`. */
+function copyOf(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (Object.getPrototypeOf(value) !== Object.prototype) return structuredClone(value);
+  const copy: Record<string, unknown> = { ...value };
+  for (const key of Object.keys(copy)) if (typeof copy[key] === 'object') copy[key] = copyOf(copy[key]);
+  return copy;
+}

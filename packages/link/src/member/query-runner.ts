@@ -1,0 +1,215 @@
+import { jsonCodec } from '@paxakos/core';
+import {
+  AbortedError,
+  type DecorationHost,
+  InvalidError,
+  isPaxakosError,
+  type RoundNum,
+  StoppedError,
+} from '@paxakos/core/contracts';
+import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
+import type { AsyncService, ClientCaller, ClientService } from '../contracts/client-service.ts';
+import type { QueryRequest } from '../wire/client-message.ts';
+import type { Answer } from '../wire/member-message.ts';
+import { RunningQuery, type Served } from './running-query.ts';
+
+/** A client asks this service for a recent round. Every client may do that. */
+const roundService: ClientService = {
+  prepare: () => () => null,
+  isAffectedBy: () => false,
+  authorize: async () => null,
+};
+
+/** A member pauses after this many bytes of answers, because a short query can have a long answer, and many can arrive at once. */
+const answerBytesMax = 4 * 1024 * 1024;
+const answerPauseMs = 10;
+
+/** A query of a client or of the member itself. */
+export interface Query<Result> {
+  readonly service: string;
+  readonly request: unknown;
+  readonly minRound: RoundNum;
+  readonly isLinearizable: boolean;
+  /** If true, the query waits while the node has no state, or one before `minRound`. A client rather tries another member. */
+  readonly isPatient: boolean;
+  readonly signal: AbortSignal | undefined;
+  /** Called while the state is read, so it must copy the value. */
+  finish(value: unknown, round: RoundNum): Result;
+}
+
+/** Answers queries. A query that has to wait is answered as soon as an entry or a snapshot provides its answer. */
+export class QueryRunner {
+  readonly #host: DecorationHost;
+  readonly #services = new Map<string, Served>();
+  readonly #asyncServices = new Map<string, AsyncService>();
+  /** The queries that wait for their `minRound`. */
+  readonly #early = new Set<RunningQuery>();
+  /** The queries that wait for the end of a pause. */
+  readonly #paused = new Set<RunningQuery>();
+  #running = 0;
+  #unlisten: (() => void) | undefined;
+  /** The size of the answers since the last pause. */
+  #answerBytes = 0;
+
+  constructor(host: DecorationHost) {
+    this.#host = host;
+    this.add('round', roundService);
+    for (const type of ['install', 'eject', 'outdated'] as const)
+      host.onEvent(type, () => {
+        for (const { queries } of this.#services.values()) wakeAll(queries);
+      });
+  }
+
+  has(name: string): boolean {
+    return this.#services.has(name) || this.#asyncServices.has(name);
+  }
+
+  add(name: string, service: ClientService | AsyncService): void {
+    if (this.has(name)) throw new InvalidError('serve: name', name, 'pass a name that no other service has');
+    if ('prepare' in service) this.#services.set(name, { service, queries: new Set(), byKey: new Map() });
+    else this.#asyncServices.set(name, service);
+  }
+
+  /** Answers the query of a client. */
+  async run({ service: name, payload, minRound, isLinearizable }: QueryRequest, caller: ClientCaller): Promise<Answer> {
+    const service: Partial<ClientService> = this.#asyncServices.get(name) ?? this.#servedAs(name).service;
+    let request: unknown = service.isBinary ? payload : jsonCodec.decode(payload);
+    if (caller.isRestricted && service.authorize !== undefined) request = await service.authorize(request, caller);
+    else if (caller.isRestricted) await caller.demand([{ operation: 'query', name }]);
+    const finish = (value: unknown, round: RoundNum): Answer => ({
+      type: 'value',
+      round,
+      value: value === undefined ? undefined : this.#encode(service, value),
+    });
+    return this.answer({
+      service: name,
+      request,
+      minRound,
+      isLinearizable,
+      isPatient: false,
+      signal: caller.signal,
+      finish,
+    });
+  }
+
+  /** Answers a query that is allowed. */
+  async answer<Result extends object>(asked: Query<Result>): Promise<Result> {
+    const { node } = this.#host;
+    const { service: name, request, signal } = asked;
+    const service = this.#asyncServices.get(name);
+    if (service !== undefined) {
+      if (asked.isLinearizable || node.round < asked.minRound)
+        await node.read(() => {}, { consistency: 'linearizable', ...(signal && { signal }) });
+      const value = await unlessAborted(
+        Promise.resolve(service.answer(request, signal ?? this.#host.signal)),
+        signal,
+        (reason) => new AbortedError('none', reason),
+      );
+      return asked.finish(value, node.round);
+    }
+    const served = this.#servedAs(name);
+    const query = new RunningQuery(served);
+    try {
+      return await this.#read(query, served.service.prepare(request, query), asked);
+    } finally {
+      this.#early.delete(query);
+      query.end();
+    }
+  }
+
+  #servedAs(name: string): Served {
+    const served = this.#services.get(name);
+    if (served !== undefined) return served;
+    throw new InvalidError(
+      'service',
+      name,
+      `switch ${name.split('/', 1)[0]} on for all members`,
+      `"${name}" does not exist`,
+    );
+  }
+
+  async #read<Result>(query: RunningQuery, look: (state: unknown) => unknown, asked: Query<Result>): Promise<Result> {
+    const { isLinearizable, isPatient, signal } = asked;
+    const minRound = isPatient ? 0 : asked.minRound;
+    let seenRound = asked.minRound;
+    let isListening = false;
+    // Most queries never wait, and need no listeners.
+    const wait = (among?: Set<RunningQuery>): undefined => {
+      among?.add(query);
+      if (isListening) return;
+      isListening = true;
+      query.onEnd(this.#listen());
+      for (const each of [signal, this.#host.signal]) query.onEnd(whenAborted(each, () => query.wake()));
+    };
+    const read = (state: unknown, round: RoundNum): Result | undefined => {
+      query.isSeen = true;
+      if (this.#answerBytes >= answerBytesMax) return wait(this.#paused);
+      // After an ejection, the node may install an earlier snapshot, and pass through former states again.
+      if (isPatient && round < seenRound) return wait(this.#early);
+      seenRound = round;
+      const value = look(state);
+      return value === undefined ? wait() : asked.finish(value, round);
+    };
+    for (let isStale = !isLinearizable; !signal?.aborted; ) {
+      const options = isStale
+        ? ({ consistency: 'stale', minRound, ...(signal && { signal }) } as const)
+        : ({ consistency: 'linearizable', ...(signal && { signal }) } as const);
+      query.isSeen = true;
+      try {
+        const answer = await this.#host.node.read(read, options);
+        if (answer !== undefined) return answer;
+        isStale = true;
+      } catch (error) {
+        if (!isPatient || !isPaxakosError(error, 'PAXAKOS_DISORIENTED')) throw error;
+        wait();
+      }
+      if (this.#host.signal.aborted && !signal?.aborted) throw new StoppedError('query');
+      if (query.isSeen && !signal?.aborted) await query.woken();
+    }
+    throw new AbortedError('none', signal?.reason);
+  }
+
+  /** Encodes an answer. Once the answers reach their limit, all other queries wait for a moment. */
+  #encode({ isBinary }: Partial<ClientService>, value: unknown): Uint8Array {
+    const bytes = isBinary ? (value as Uint8Array) : jsonCodec.encode(value);
+    this.#answerBytes += bytes.length;
+    if (this.#answerBytes < answerBytesMax) return bytes;
+    this.#host.clock.after(answerPauseMs, () => {
+      this.#answerBytes = 0;
+      wakeAll(this.#paused);
+      this.#paused.clear();
+    });
+    return bytes;
+  }
+
+  /** Listens to `apply` events only while queries wait, so that a node without clients pays nothing for each entry. */
+  #listen(): () => void {
+    this.#running += 1;
+    this.#unlisten ??= this.#host.node.on('apply', ({ entry }) => {
+      wakeAll(this.#early);
+      this.#early.clear();
+      if (entry) this.#onApply(entry.type);
+    });
+    return () => {
+      this.#running -= 1;
+      if (this.#running > 0) return;
+      this.#unlisten?.();
+      this.#unlisten = undefined;
+    };
+  }
+
+  #onApply(type: string): void {
+    for (const { service, queries, byKey } of this.#services.values()) {
+      if (queries.size === 0 || !service.isAffectedBy(type)) continue;
+      const wakeChanged = (state: unknown): void => {
+        for (const key of service.changedKeys?.(state) ?? []) wakeAll(byKey.get(key) ?? []);
+      };
+      if (service.changedKeys === undefined) wakeAll(queries);
+      else this.#host.node.read(wakeChanged, { consistency: 'stale' }).catch(() => wakeAll(queries));
+    }
+  }
+}
+
+function wakeAll(queries: Iterable<RunningQuery>): void {
+  for (const query of queries) query.wake();
+}

@@ -1,0 +1,103 @@
+import {
+  type AsyncService,
+  type ClientsNeeds,
+  type ClusterLink,
+  defineRecipe,
+  type Locks,
+  type MemberContext,
+  type Recipe,
+  reservedNames,
+} from '@paxakos/coordination';
+import { InvalidError, type Need } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { ClusterClock } from './cluster-clock.ts';
+import { MemberClocks } from './member-clocks.ts';
+import { checkName } from './schedule.ts';
+import { statusOf } from './schedule-record.ts';
+import { ScheduleStore } from './schedule-store.ts';
+import { Scheduler } from './scheduler.ts';
+import type { Schedules } from './schedules-api.ts';
+
+/** The options of `schedules`. */
+export interface SchedulesOptions {
+  /**
+   * Returns this member's time, in milliseconds since 1970. A test can replace it.
+   * @defaultValue `wallNow` of the node's clock, or else `Date.now`
+   */
+  readonly wallClock?: () => number;
+}
+
+/** Schedules use locks and maps, so both must be added first. */
+export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>; readonly maps: Need<object, false> };
+
+/**
+ * Creates a decoration that runs each tick of a job in one process. Add `locks` and `maps` first. `maps({})` is enough.
+ *
+ * @returns The decoration. Its API is `node.schedules`.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
+ * @example
+ * ```ts
+ * const node = await createNode({ ...options, state: coordinated() }).with(locks()).with(maps({})).with(schedules()).start();
+ * await node.schedules.run('report', '0 3 * * *', ({ scheduledAt }) => writeReport(scheduledAt));
+ * ```
+ */
+export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', Schedules, SchedulesNeeds> {
+  checkNames('schedules', options, ['wallClock']);
+  const { wallClock } = options;
+  if (wallClock !== undefined && typeof wallClock !== 'function')
+    throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
+  return defineRecipe({
+    name: 'schedules',
+    ...reservedNames.schedules,
+    create: (context): Schedules => new Scheduler(context),
+    services: (context) => servicesOf(context, wallClock ?? (() => context.clock.wallNow?.() ?? Date.now())),
+    metrics: {
+      schedule_runs_total: {
+        type: 'counter',
+        help: 'The scheduled runs in this process, by outcome',
+        label: { name: 'outcome', values: ['succeeded', 'failed', 'interrupted'] },
+      },
+      schedule_run_duration_seconds: { type: 'histogram', help: 'The duration of the scheduled runs in this process' },
+      schedule_missed_ticks: {
+        type: 'gauge',
+        help: 'The ticks that got no run, in all schedules of the cluster',
+        read: ({ data }) => new ScheduleStore(data).missedTicks(),
+      },
+    },
+    async list({ data }, { after, limit, signal }) {
+      const all = (await new ScheduleStore(data).all(signal, 'stale')).filter(([name]) => name > after);
+      return all
+        .sort(([one], [other]) => (one < other ? -1 : 1))
+        .slice(0, limit)
+        .map(([name, record]) => {
+          const { expression, nextAt, counts, last } = statusOf(name, record);
+          return { name, summary: { expression, nextAt, ...counts }, value: last };
+        });
+    },
+  });
+}
+
+/** Creates the schedules of a client. Applications use `connect` from `@paxakos/client`. */
+export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): Schedules {
+  return schedules().onClient({ link, locks, maps, stopping: link.signal, beforeStop: () => {} });
+}
+
+function servicesOf({ host, data }: MemberContext, wallClock: () => number): Record<string, AsyncService> {
+  const clocks = new MemberClocks(host, wallClock);
+  // It discards a slow answer, which a client that has only just asked would take for a fresh one.
+  const clusterClock = new ClusterClock(host.clock, () => clocks.read());
+  const store = new ScheduleStore(data);
+  const nameIn = (request: unknown): string => {
+    checkName('trigger', request);
+    return request;
+  };
+  return {
+    // Every client may ask for the time.
+    time: { answer: () => clusterClock.read(), authorize: async () => null },
+    has: {
+      answer: (request, signal) => store.has(nameIn(request), signal),
+      authorize: (request, caller) =>
+        caller.demand([{ operation: 'trigger', name: nameIn(request) }]).then(() => request),
+    },
+  };
+}
