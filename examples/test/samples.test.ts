@@ -110,3 +110,7 @@ test('udp-transport sample: accepts only the address udp:, without a host, a por
     message: /^(?!.*secret)address has too many parts: write only udp:/,
   });
 });
+
+test('queue sample: a client takes the job that a member has pushed', async (t) => {
+  t.deepEqual(await run('use-queues'), ['Hello']);
+});

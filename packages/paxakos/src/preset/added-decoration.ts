@@ -21,7 +21,7 @@ export type AddedApis<D extends readonly object[]> = {
  * the missing ones.
  */
 export type NeedsMet<D extends readonly object[], Apis> = [
-  Exclude<RequiredBy<D[number]>, keyof Apis | NamesOf<D[number]>>,
+  Exclude<RequiredBy<D[number], Apis>, keyof Apis | NamesOf<D[number]>>,
 ] extends [infer Missing extends string]
   ? [Missing] extends [never]
     ? unknown
@@ -30,8 +30,14 @@ export type NeedsMet<D extends readonly object[], Apis> = [
 
 type NamesOf<Added> = Added extends { readonly name: infer Name } ? Name : never;
 
-type RequiredBy<Added> = Added extends { readonly needs: infer N }
-  ? { [Name in keyof N]: N[Name] extends { readonly optional: false } ? Name : never }[keyof N]
+/** A node with locks provides the map of a recipe by itself. */
+type ImpliedFor<Added, Apis> = [Added, 'locks'] extends [{ readonly onClient: unknown }, keyof Apis] ? 'maps' : never;
+
+type RequiredBy<Added, Apis> = Added extends { readonly needs: infer N }
+  ? Exclude<
+      { [Name in keyof N]: N[Name] extends { readonly optional: false } ? Name : never }[keyof N],
+      ImpliedFor<Added, Apis>
+    >
   : never;
 
 type NameOf<Added> = Added extends { readonly name: infer Name extends string }

@@ -1,5 +1,5 @@
 import type { LocksOptions, MapsOptions } from '@paxakos/coordination';
-import { type AnyState, InvalidError, type StateFactory } from '@paxakos/core';
+import { type AnyState, DecorationError, InvalidError, type StateFactory } from '@paxakos/core';
 import type { FeatureDecoration } from './load-features.ts';
 
 /** The options of `startNode` that need `@paxakos/coordination`, and the state that they extend. */
@@ -9,6 +9,8 @@ export interface CoordinationOptions {
   readonly elections: boolean | undefined;
   readonly schedules: boolean | undefined;
   readonly presence: boolean | undefined;
+  /** The additional decorations. */
+  readonly added: readonly ({ readonly name: string; readonly needs: object } | undefined)[];
   readonly maps: MapsOptions<object> | undefined;
 }
 
@@ -25,6 +27,7 @@ export async function loadCoordination({
   schedules = false,
   presence = false,
   maps,
+  added,
 }: CoordinationOptions): Promise<{
   readonly state: unknown;
   readonly decorations: readonly FeatureDecoration[];
@@ -39,12 +42,20 @@ export async function loadCoordination({
   if (presence && locks === false)
     throw new InvalidError('locks', locks, 'presence needs locks; leave this option out, or disable presence too');
   const lockOptions = locks === undefined ? elections || schedules || presence : locks;
+  const recipeThatNeeds = (need: string): string | undefined =>
+    added.some((each) => each?.name === need)
+      ? undefined
+      : added.find((each) => 'onClient' in Object(each) && need in Object(each?.needs))?.name;
+  const lacking = recipeThatNeeds('locks') ?? (maps === undefined ? recipeThatNeeds('maps') : undefined);
+  if (lockOptions === false && lacking !== undefined)
+    throw new DecorationError('PAXAKOS_DECORATION_MISSING', `the recipe "${lacking}" needs the option locks: true`);
   if (lockOptions === false && maps === undefined) return { state, decorations: [] };
   const coordination = await import('@paxakos/coordination');
   const decorations: object[] = [];
   if (lockOptions !== false) decorations.push(coordination.locks(lockOptions === true ? {} : lockOptions));
   if (elections) decorations.push(coordination.elections());
-  if (maps !== undefined || schedules) decorations.push(coordination.maps(maps === undefined ? {} : maps));
+  if (maps !== undefined || schedules || recipeThatNeeds('maps'))
+    decorations.push(coordination.maps(maps === undefined ? {} : maps));
   if (schedules) decorations.push((await import('@paxakos/schedules')).schedules());
   if (presence) decorations.push(coordination.presence());
   // An invalid factory must stay unwrapped, so that `createNode` can reject it.

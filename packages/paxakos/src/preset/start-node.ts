@@ -117,7 +117,7 @@ export interface StartNodeOptions<
    * @defaultValue all decorations are on, except `masterLeases`
    */
   readonly features?: FeaturesOf<StateOf<NoInfer<S>, ImpliedLocks<L, C, P>, E, V>, F>;
-  /** Additional decorations. They are added after all others, in this order. */
+  /** Additional decorations and recipes. They are added after all others, in this order. */
   readonly decorations?: D & readonly AddedDecoration<StateOf<NoInfer<S>, ImpliedLocks<L, C, P>, E, V>>[];
   /**
    * Switches installed decorations on or off, by name. Unknown names are refused.
@@ -230,7 +230,15 @@ async function startWith(
   const { logger, schemas: byType, schedules, presence, ...more } = others;
   const { metrics: setting, tracing, ...rest } = more;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
-  const coordination = await loadCoordination({ state, locks, elections, schedules, presence, maps });
+  const coordination = await loadCoordination({
+    state,
+    locks,
+    elections,
+    schedules,
+    presence,
+    maps,
+    added: decorations,
+  });
   const store = typeof storage === 'string' || isUrl(storage) ? fsStorage({ directory: storage }) : storage;
   const isImplied = admin !== undefined && !decorations.some((each) => each?.name === 'metrics');
   const metrics = setting === undefined ? isImplied : setting;
