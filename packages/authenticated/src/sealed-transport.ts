@@ -95,6 +95,11 @@ export class SealedTransport implements AuthenticatedTransport {
     });
   }
 
+  unopened(): Transport | undefined {
+    const inner = this.#inner.unopened?.();
+    return inner && this.#createKeyring && new SealedTransport(inner, this.#createKeyring, this.#parts);
+  }
+
   checkedAddress(node: NodeInfo): string | undefined {
     return this.#inner.checkedAddress === undefined ? node.address : this.#inner.checkedAddress(node);
   }

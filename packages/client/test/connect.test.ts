@@ -1,7 +1,7 @@
 // Goal: a client appends like a member, gets the same errors, and leaves nothing behind.
 import { UnacceptableError, UnknownEntryError } from '@paxakos/core';
 import test from 'ava';
-import { add, startedCluster } from './client-cluster.ts';
+import { add, ClientCluster, startedCluster } from './client-cluster.ts';
 
 test('connect: a client appends through any member, gets the outcome, and does not become a member', async (t) => {
   const cluster = await startedCluster();
@@ -51,10 +51,21 @@ test('connect: fails after 30 s if no member of the wanted cluster answers', asy
     });
 });
 
-test('connect: names literalNames if the cluster has a name with a line end, and then reaches it', async (t) => {
+test('connect: finds a cluster that starts late, under its clean name or the typed one', async (t) => {
+  for (const name of ['prod', 'prod\n']) {
+    const cluster = new ClientCluster();
+    const connecting = cluster.connecting('w', { members: ['a'], cluster: 'prod\n' });
+    await cluster.clock.pass(9_000);
+    await cluster.startAll({ cluster: name, literalNames: true });
+    t.is((await cluster.clock.run(connecting)).clusterId, cluster.node('a').clusterId as string);
+  }
+});
+
+test('connect: names literalNames if its transport cannot try a second name, and then reaches the cluster', async (t) => {
   const options = { cluster: 'prod\r', literalNames: true };
   const cluster = await startedCluster(7, options);
-  await t.throwsAsync(cluster.connect('w', 'a', { cluster: 'prod\r' }), {
+  const transport = Object.assign(cluster.network.transport('w'), { unopened: () => undefined });
+  await t.throwsAsync(cluster.connect('w', 'a', { cluster: 'prod\r', transport }), {
     message: /if "prod\\r" is the exact name, set literalNames: true$/,
   });
   t.is((await cluster.connect('w', 'a', options)).clusterId, cluster.node('a').clusterId as string);

@@ -62,6 +62,10 @@ class Nats implements NatsTransport {
     this.#options = options;
   }
 
+  unopened(): Transport {
+    return new Nats(this.#options);
+  }
+
   get frameBytesMax(): number {
     // While the client reconnects, `info` can be undefined. The last known limit then remains valid.
     this.#payloadBytesMax = this.#bus?.info?.max_payload ?? this.#payloadBytesMax;

@@ -58,6 +58,10 @@ export class OverRedis implements RedisTransport {
     this.frameBytesMax = options.frameBytesMax;
   }
 
+  unopened(): Transport {
+    return new OverRedis(this.#options);
+  }
+
   onTrouble(listener: (trouble: TransportTrouble) => void): void {
     this.#trouble.listener = listener;
   }

@@ -87,6 +87,10 @@ class Tcp implements TcpTransport {
     this.#listed = listed;
   }
 
+  unopened(): Transport {
+    return new Tcp(this.#options, this.#listed);
+  }
+
   get address(): string | undefined {
     return this.#context?.address;
   }

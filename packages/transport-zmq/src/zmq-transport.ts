@@ -90,6 +90,10 @@ class Zmq implements ZmqTransport {
     this.frameBytesMax = options.frameBytesMax;
   }
 
+  unopened(): Transport {
+    return new Zmq(this.#options, this.#isListed);
+  }
+
   get endpoint(): string | undefined {
     return this.#listeningSocket?.endpoint;
   }

@@ -28,6 +28,10 @@ class NamedMemoryTransport implements Transport {
     this.#network = network;
   }
 
+  unopened(): Transport {
+    return new NamedMemoryTransport(this.#network);
+  }
+
   get frameBytesMax(): number {
     return this.#transport?.frameBytesMax ?? 0;
   }

@@ -59,6 +59,11 @@ export interface Transport {
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed or belongs to another bus, or if the node needs one and has none.
    */
   checkedAddress?(node: NodeInfo): string | undefined;
+  /**
+   * Returns a transport with the same options that was never opened. A client whose `cluster` has white space or quotes needs it to try
+   * both spellings, and calls it only before `open`. A wrapper returns `undefined` if its inner transport cannot do this.
+   */
+  unopened?(): Transport | undefined;
   /** Sets the listener to which the transport reports trouble, and replaces any earlier one. */
   onTrouble?(listener: (trouble: TransportTrouble) => void): void;
   /**

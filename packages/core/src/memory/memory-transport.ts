@@ -18,6 +18,10 @@ export class MemoryTransport implements Transport {
     this.#id = id;
   }
 
+  unopened(): Transport {
+    return new MemoryTransport(this.#hub, this.#id);
+  }
+
   get frameBytesMax(): number {
     return this.#hub.parts.frameBytesMax;
   }

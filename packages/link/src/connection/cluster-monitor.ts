@@ -18,6 +18,8 @@ import { hurriedTicks, idleTicks, tickMs } from './request-sender.ts';
 
 /** The time that `connect` waits for a member, in milliseconds. */
 const connectMsMax = 30_000;
+/** The ticks of `connect` at which a client tries the other spelling of its names. It begins and ends with the clean one. */
+const respellTicks = [8, 16, 32, 48, 80, 104];
 /** An outage is reported after this many ticks of doubt. Starts, restarts and elections cause shorter ones. */
 const connectingTicks = 24;
 const outageTicks = 16;
@@ -92,6 +94,7 @@ export class ClusterMonitor {
       if (this.failure !== undefined) throw this.failure;
       signal?.throwIfAborted();
       if (ticks * tickMs >= connectMsMax) throw this.#noMember();
+      if (this.#bus.mayRespell && respellTicks.includes(ticks)) await this.#bus.respell();
       if (ticks < hurriedTicks || ticks % idleTicks === 0) sender.search();
       if (ticks >= connectingTicks) this.#reportOutage();
       await this.#until(() => choice.current !== undefined, tickMs, signal);

@@ -70,7 +70,17 @@ export interface LinkOptions {
 /** The options with every default filled in. */
 export type CheckedConnectOptions = Required<Omit<LinkOptions, WithoutDefault | 'members' | 'literalNames'>> & {
   readonly [Name in WithoutDefault]: LinkOptions[Name];
-} & { readonly members: readonly NodeInfo[]; readonly namesHint: string };
+} & {
+  readonly members: readonly NodeInfo[];
+  readonly namesHint: string;
+  readonly typedNames: ClusterNames | undefined;
+};
+
+/** One spelling of the names of a cluster and its members. */
+export interface ClusterNames {
+  readonly cluster: string;
+  readonly members: readonly NodeInfo[];
+}
 
 type WithoutDefault = 'clusterId' | 'signal' | 'onEvent' | 'checkMs';
 
@@ -137,7 +147,10 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
     isId(id) && !members.some((member) => member.id === id),
     'pass a string of 1 to 255 bytes that is not the id of a member',
   );
-  const used = { namesHint: namesHint(typed, cluster, members) };
+  const hint = namesHint(typed, cluster, members);
+  const literal = { cluster: typed.cluster ?? cluster, members: cleanNames({ ...typed, literalNames: true }).members };
+  const isUsable = hint !== '' && [literal.cluster, ...literal.members.map((member) => member.id)].every(isId);
+  const used = { namesHint: hint, typedNames: isUsable ? literal : undefined };
   return { transport, members, cluster, clusterId, id, ...used, codec, clock, random, signal, onEvent, checkMs };
 }
 

@@ -16,7 +16,7 @@ import { showText } from '@paxakos/settings';
 import { type ClientMessage, channelName, encodeClientMessage, wireVersion } from '../wire/client-message.ts';
 import { decodeMemberMessage, type MemberMessage, type TwinStatement } from '../wire/member-message.ts';
 import type { ClientEvents } from './client-events.ts';
-import type { CheckedConnectOptions } from './connect-options.ts';
+import type { CheckedConnectOptions, ClusterNames } from './connect-options.ts';
 import { MemberChoice } from './member-choice.ts';
 import { MemberReports } from './member-reports.ts';
 import { RequestSender } from './request-sender.ts';
@@ -37,9 +37,14 @@ export class MemberBus {
   readonly #options: CheckedConnectOptions;
   readonly #events: ClientEvents;
   readonly #life: LifeId;
-  readonly #communicator: Communicator;
+  #names: ClusterNames;
+  /** The spelling that the client tries next, until a member has answered. */
+  #otherNames: ClusterNames | undefined;
+  /** Is never opened, and provides the transport for each change of the spelling. */
+  readonly #template: Transport | undefined;
+  #communicator!: Communicator;
   /** Sends hellos without the id of the cluster, so that members of another cluster answer them too. */
-  readonly #greeter: Communicator;
+  #greeter!: Communicator;
   readonly #formats: FormatExchange;
   #isOpen = false;
   /** The wall-clock time at which a member first served this client. Of two processes with one id, the later one gives up. */
@@ -50,9 +55,10 @@ export class MemberBus {
     this.#options = options;
     this.#events = events;
     this.#life = randomId(random);
-    this.#communicator = overTransport(transport, { cluster, clock });
-    this.#communicator.onTrouble((trouble) => this.#onTrouble(trouble));
-    this.#greeter = overTransport(sendingHalfOf(transport), { cluster });
+    this.#names = { cluster, members };
+    this.#otherNames = options.typedNames;
+    this.#template = options.typedNames && transport.unopened?.();
+    this.#attach(transport, cluster);
     this.reports = new MemberReports(clock, cluster);
     this.choice = new MemberChoice(members, random);
     this.sender = new RequestSender(
@@ -70,6 +76,42 @@ export class MemberBus {
       }),
     );
     this.#formats.declare('clients', wireVersion);
+  }
+
+  #attach(transport: Transport, cluster: string): void {
+    this.#communicator = overTransport(transport, { cluster, clock: this.#options.clock });
+    this.#communicator.onTrouble((trouble) => this.#onTrouble(trouble));
+    this.#greeter = overTransport(sendingHalfOf(transport), { cluster });
+  }
+
+  get mayRespell(): boolean {
+    return this.#otherNames !== undefined;
+  }
+
+  /** Changes between the clean names and those that were typed. An earlier release has founded its clusters with the latter. */
+  async respell(): Promise<void> {
+    const [former, names] = [this.#names, this.#otherNames];
+    if (names === undefined) return;
+    [this.#names, this.#otherNames] = [names, former];
+    this.choice.respell(names.members);
+    try {
+      if (names.cluster !== former.cluster) await this.#reopen(names.cluster);
+    } catch (error) {
+      if (names !== this.#options.typedNames) throw error;
+      // A bus may refuse such a name, or grant no rights to it.
+      await this.respell();
+    }
+  }
+
+  /** Closes the transport first, because the next one may need its port. */
+  async #reopen(cluster: string): Promise<void> {
+    const next = this.#template?.unopened?.();
+    if (next === undefined) return;
+    this.#isOpen = false;
+    await Promise.all([this.#greeter.close(), this.#communicator.close()]);
+    this.#options.signal?.throwIfAborted();
+    this.#attach(next, cluster);
+    await this.open();
   }
 
   async open(): Promise<void> {
@@ -142,6 +184,7 @@ export class MemberBus {
     if (message === undefined) return;
     if (this.clusterId === undefined && message.type === 'welcome') this.#pin(cluster);
     if (cluster === this.clusterId) {
+      this.#otherNames = undefined;
       this.#formats.note(sender);
       this.#hear(id, message);
     } else if (message.type === 'welcome') this.reports.hearForeign(id, cluster, message);

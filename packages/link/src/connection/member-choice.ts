@@ -14,7 +14,7 @@ const paceFactor = 2;
  * affects timing, because every request is safe on every member.
  */
 export class MemberChoice {
-  readonly #given: readonly NodeInfo[];
+  #given: readonly NodeInfo[];
   readonly #random: Random;
   /** The given members, and those of the latest list from a member. */
   #members: readonly NodeInfo[];
@@ -69,6 +69,12 @@ export class MemberChoice {
 
   memberOf(id: NodeId): NodeInfo | undefined {
     return this.#members.find((member) => member.id === id);
+  }
+
+  /** Replaces the given members, before any has answered. */
+  respell(members: readonly NodeInfo[]): void {
+    this.#given = members;
+    this.#members = members;
   }
 
   /** Forgets the rounds of a cluster that has been replaced. */
