@@ -153,13 +153,6 @@ export async function startedCluster(seed?: number, options?: Partial<NodeOption
   return cluster;
 }
 
-/** Collects the types of the entries that a member applies from now on. */
-export function entryTypesAt(cluster: ClientCluster, id: string): string[] {
-  const types: string[] = [];
-  cluster.node(id).on('apply', ({ entry }) => entry && types.push(entry.type));
-  return types;
-}
-
 /** Collects items until their iterator ends or throws. */
 export function collect<Item>(source: AsyncIterable<Item>): { readonly items: Item[]; readonly end: Promise<unknown> } {
   const items: Item[] = [];

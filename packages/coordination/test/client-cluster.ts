@@ -1,14 +1,7 @@
 import { autofill } from '@paxakos/autofill';
-import {
-  createNode,
-  type DecorationHost,
-  defineDecoration,
-  type LogEntry,
-  type NodeOptions,
-  type PaxakosEvent,
-} from '@paxakos/core';
+import { createNode, type LogEntry, type NodeOptions, type PaxakosEvent } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
-import { type DelegationOptions, delegation } from '@paxakos/delegation';
+import { delegation } from '@paxakos/delegation';
 import { ensureLeadership } from '@paxakos/ensure-leadership';
 import { heartbeats } from '@paxakos/heartbeats';
 import { type Clients, type ClientsOptions, clients } from '@paxakos/link';
@@ -30,7 +23,7 @@ import {
   presence,
 } from '../src/index.ts';
 
-export type AddEntry = LogEntry<'add', { readonly amount: number }, number>;
+type AddEntry = LogEntry<'add', { readonly amount: number }, number>;
 
 /** A state whose outcome is the sum of all amounts. */
 class Sum {
@@ -71,10 +64,6 @@ export class ClientCluster extends RunningCluster<State, Apis> {
   readonly #clients = new Map<TestClient, NodeClock>();
   /** Applies to the members that start from now on. */
   clientsOptions: ClientsOptions = {};
-  delegationOptions: DelegationOptions = {};
-  /** Install a layer below `delegation`, and one between `delegation` and `clients`. */
-  installFirst: (host: DecorationHost) => void = () => {};
-  installBelow: (host: DecorationHost) => void = () => {};
 
   constructor(seed = 7, ids = ['a', 'b', 'c']) {
     super({ ids, seed, scribbles: true });
@@ -86,13 +75,11 @@ export class ClientCluster extends RunningCluster<State, Apis> {
     const state = coordinated({ create: () => new Sum(), thaw: (sum: number) => new Sum(sum) });
     const { founders: members, random } = this;
     const builder = createNode({ id, members, state, transport, storage: volatileStorage(), clock, random, ...options })
-      .with(defineDecoration()({ name: 'first', install: (host) => this.installFirst(host) ?? {} }))
       .with(trackLeadership())
       .with(heartbeats())
       .with(autofill())
       .with(ensureLeadership())
-      .with(delegation(this.delegationOptions))
-      .with(defineDecoration()({ name: 'below', install: (host) => this.installBelow(host) ?? {} }))
+      .with(delegation())
       .with(clients(this.clientsOptions))
       .with(locks({ durationMs }))
       .with(elections())
@@ -134,11 +121,6 @@ export class ClientCluster extends RunningCluster<State, Apis> {
   resume(id: string): void {
     this.of(id).clock.thaw();
     this.network.resume(id);
-  }
-
-  /** Resolves to the sum of all amounts that have taken effect. */
-  sumAt(id: string): Promise<number> {
-    return this.clock.run(this.node(id).read(({ own }) => own.sum, { consistency: 'linearizable' }));
   }
 }
 
