@@ -25,6 +25,7 @@ const fieldsOf = (hold: string): Record<string, Record<string, unknown>> => ({
   '/api/locks/hold': { name: 'free' },
   '/api/locks/renew': { hold },
   '/api/locks/release': { hold },
+  '/api/recipes/list': { recipe: 'presence' },
   '/api/schedules/trigger': { name: 'nightly' },
   '/api/map/get': { map: 'config', key: 'key' },
   '/api/map/list': { map: 'config' },

@@ -8,6 +8,7 @@ import test from 'ava';
 import { build } from 'esbuild';
 import { binPath, root } from '../../bootstrap.mjs';
 import { writeTarballs } from '../../pack/tarballs.mjs';
+import { repositoryPaths } from '../../tidy/files.mjs';
 import { publicPackages } from '../workspace.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { readmeCommands, UserProject, userEnvironment } from './user-project.mjs';
@@ -100,6 +101,45 @@ for (const manager of ['npm', 'pnpm'])
     }
     t.deepEqual(registry.asked, []);
   });
+
+test.serial(
+  'the example recipe installs from its own tarball, and has a flag, operations, metrics and a listing',
+  async (t) => {
+    const sources = repositoryPaths(root).filter((path) => /^packages\/.*\/src\//.test(path));
+    t.deepEqual(
+      sources.filter((path) => /acme.queue|['"]queues\b|queue_/.test(textOf(path))),
+      [],
+    );
+    const guide = 'docs/guides/write-a-recipe.md';
+    const project = await projectWith(t, 'npm', 'mkdir package');
+    project.write('package/package.json', /```json\n(.*?)```/s.exec(textOf(guide))[1]);
+    project.write('queues.ts', textOf('examples/src/queues.ts'));
+    project.write('use.ts', textOf('examples/src/use-queues.ts').replace('./queues.ts', 'acme-queues'));
+    await project.run(
+      t,
+      `${compile} --noCheck --outDir package queues.ts && tar czf acme-queues-1.0.0.tgz package`,
+      ...readmeCommands('npm install', guide),
+      install('admin', 'cli'),
+      `${compile} --noEmit use.ts queues.ts`,
+    );
+    t.deepEqual(registry.asked, []);
+    const { table, ...seen } = JSON.parse(
+      await outputOf(t, project, textOf('scripts/test/faults/programs/queue-user.mjs')),
+    );
+    t.regex(table, /^NAME +JOBS\nmail +1\nsecret +1\n$/);
+    t.deepEqual(seen, {
+      calls: ['done', 'done', 'done', 'done', 'PAXAKOS_FORBIDDEN', 'failed', 1, 2, 1, 1],
+      operations: ['queues.push', 'queues.take', 'queues.size'],
+      metrics: ['paxakos_queue_pushes_total 2', 'paxakos_queue_jobs 2'],
+      plain: { items: [{ name: 'mail', summary: { jobs: 1 } }], hasMore: true, isStale: false },
+      withToken: { items: [{ name: 'secret', summary: { jobs: 1 }, value: 4 }], hasMore: false, isStale: false },
+      firstItems: { elections: 'cron', schedules: 'report', presence: 'api', queues: 'mail' },
+    });
+    const off = JSON.parse(await project.run(t, 'PAXAKOS_FLAG_QUEUES=false node program.js'));
+    t.deepEqual([...new Set(off.calls), ...off.metrics], ['PAXAKOS_DECORATION_DISABLED']);
+    t.like(off.plain, { code: 'PAXAKOS_ADMIN_NOT_FOUND' });
+  },
+);
 
 test.serial('a plugin without core names the tarball that it needs', async (t) => {
   const project = await projectWith(t, 'npm', install('heartbeats'));

@@ -1,3 +1,4 @@
+// For plugins that show a node's state. Call these functions inside `node.read`, which also works without a majority if the read is stale.
 import type { LeaseTable } from '@paxakos/leaser';
 import { groupOf, type LockHolder, leasesIn } from '../recipe/index.ts';
 import type { PresenceEntry } from './presence-api.ts';
