@@ -90,3 +90,20 @@ for (const [syncMs, msMax] of [
     await work(5_000);
     t.is(await clock.run(nodeOf(ids[0]).leadership.transfer(ids[2]), msMax), ids[2]);
   });
+
+test('a leader whose disk hangs still notices within 2 s that it is cut off', async (t) => {
+  const { ids, network, nodeOf, slow, work } = await strainedCluster(3);
+  slow(600_000, 0, [ids[0]]);
+  network.cut(ids[0]);
+  await work(2_000);
+  t.is(nodeOf(ids[0]).status, 'cutOff');
+});
+
+test('a node is not healthy while the disks of the other voters hang', async (t) => {
+  const { clock, ids, nodeOf, slow, work } = await strainedCluster(3);
+  slow(600_000, 0, ids.slice(1));
+  await work(15_000);
+  const { isHealthy, problems } = await clock.run(nodeOf(ids[0]).health());
+  t.false(isHealthy);
+  t.regex(problems.join(), /answer, but do not vote/);
+});

@@ -43,7 +43,8 @@ async function readiness(call: Call): Promise<Findings> {
         : (node.participation.type !== 'active' || has('notVoting')) && 'the node does not vote yet',
     caughtUp: has('voterBehind')
       ? 'nothing commits until a needed voter has caught up'
-      : !isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`,
+      : (has('noVotes') && 'needed members answer, but do not vote') ||
+        (!isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`),
   } satisfies Record<(typeof readyChecks)[number], string | false>;
   return { failures, warnings: details.filter(({ code }) => delays.has(code)) };
 }

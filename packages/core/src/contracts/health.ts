@@ -48,6 +48,8 @@ export type HealthProblemCode =
   | 'abstained'
   | 'notVoting'
   | 'voterBehind'
+  /** Needed members answer, but their votes do not arrive. */
+  | 'noVotes'
   | 'memberDown'
   | 'slowDisk'
   | 'slowNetwork'

@@ -8,7 +8,7 @@ export interface HeartbeatSenderParts {
   /** The interval between a leader's heartbeats. Default: `interval`. */
   readonly ofLeader: (() => number) | undefined;
   /** Lengthens the waits for answers. Its figures are 0 if the user has set the interval. */
-  readonly pace: Pick<Pace, 'roundTripMs' | 'roundMs'>;
+  readonly pace: Pick<Pace, 'roundTripMs' | 'roundMs' | 'syncMs'>;
   readonly dependsOnState: boolean;
   readonly entry: (() => AnyLogEntry) | undefined;
 }
@@ -125,9 +125,13 @@ export class HeartbeatSender {
     return this.#host.node.status === 'leading' && !this.#connectivity.isCutOff;
   }
 
+  get #tripMs(): number {
+    const { pace } = this.#parts;
+    return pace.roundTripMs || pace.roundMs - pace.syncMs;
+  }
+
   get #answerMs(): number {
-    const { interval, pace } = this.#parts;
-    return Math.max(interval() * answerMax, (pace.roundTripMs || pace.roundMs) * 2);
+    return Math.max(this.#parts.interval() * answerMax, this.#tripMs * 2);
   }
 
   get #nextBeatAt(): number {
@@ -170,8 +174,10 @@ export class HeartbeatSender {
     const { entry, interval, pace } = this.#parts;
     const from = clock.now();
     this.#isSearching = true;
-    // Only the search of a leader waits for the disks.
-    const answerMs = (): number => (wasLeading ? pace.roundMs : pace.roundTripMs || pace.roundMs);
+    // The entry of a leader may wait for slow disks, but only if a heartbeat shows that the network is not the cause.
+    if (pace.roundMs * 3 > interval() * searchMax) this.#host.sendHeartbeat();
+    const isSupported = (): boolean => (this.#host.mandate()?.supportedAt ?? Number.NEGATIVE_INFINITY) >= from;
+    const answerMs = (): number => (isSupported() ? pace.roundMs : this.#tripMs);
     void findMajority(this.#host, () => Math.max(interval() * searchMax, answerMs() * 3), entry).then((finding) => {
       this.#isSearching = false;
       this.#unansweredSince = never;

@@ -70,7 +70,7 @@ export function heartbeats<S = unknown, const E extends AnyLogEntry = never>(
       const ofLeader =
         leaderIntervalMs === undefined ? undefined : read('leaderIntervalMs', leaderIntervalMs, intervalMsDefault);
       const dependsOnState = [intervalMs, leaderIntervalMs].some((option) => typeof option === 'function');
-      const pace = options.intervalMs === undefined ? host.pace : { roundTripMs: 0, roundMs: 0 };
+      const pace = options.intervalMs === undefined ? host.pace : { roundTripMs: 0, roundMs: 0, syncMs: 0 };
       new HeartbeatSender(host, connectivity, { interval, pace, ofLeader, dependsOnState, entry }).start();
       return connectivity;
     },

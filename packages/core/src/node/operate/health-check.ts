@@ -52,6 +52,10 @@ export class HealthCheck {
   readonly #core: HealthCheckParts;
   /** The last error with each code, the oldest first. */
   readonly #errors = new Map<string, { readonly error: AppendError; readonly at: number; readonly round: RoundNum }>();
+  /** The attempts at one round that have failed in a row, for lack of the votes of members that were heard. */
+  #unvoted:
+    | { readonly ids: readonly NodeId[]; readonly round: RoundNum; readonly since: number; readonly at: number }
+    | undefined;
   #storageRemedy = remedies.slowStorage;
 
   constructor(core: HealthCheckParts) {
@@ -69,9 +73,33 @@ export class HealthCheck {
       (ids) => this.#adviceOn(ids),
     );
     if (ordinary.has(error.code)) return error;
+    if (failure.code === 'noQuorum') this.#noteUnvoted(failure.unreachable.map(({ node }) => node));
     this.#errors.delete(error.code);
     this.#errors.set(error.code, { error, at: options.clock.now(), round: applier.round });
     return error;
+  }
+
+  #noteUnvoted(missing: readonly NodeId[]): void {
+    const {
+      applier: { round },
+      contacts,
+      options,
+    } = this.#core;
+    const at = options.clock.now();
+    const ids = missing.filter((id) => contacts.silentMsOf([id]) < absentMs * 2);
+    const since = this.#unvoted?.round === round && at < this.#unvoted.at + refusalMs ? this.#unvoted.since : at;
+    this.#unvoted = ids.length === 0 ? undefined : { ids, round, since, at };
+  }
+
+  /** A single failure may be the last one of an outage, so the failures must have gone on for a while. */
+  #unvotedProblem(now: number): HealthProblem | undefined {
+    const last = this.#unvoted;
+    if (last?.round !== this.#core.applier.round || now > last.at + refusalMs || last.at < last.since + refusalMs / 2)
+      return undefined;
+    return problem(
+      'noVotes',
+      `nothing commits, because needed members answer, but do not vote: ${last.ids.join(', ')}`,
+    );
   }
 
   /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round. */
@@ -125,7 +153,9 @@ export class HealthCheck {
     const now = options.clock.now();
     const quorum = this.#quorumProblem(answers, now - askedAt);
     const hasQuorum = quorum === undefined || quorum.code === 'memberDown';
-    const standstill = hasQuorum ? (this.#refusal(now) ?? this.#lagProblem(answers, reported)) : undefined;
+    const standstill = hasQuorum
+      ? (this.#refusal(now) ?? this.#lagProblem(answers, reported) ?? this.#unvotedProblem(now))
+      : undefined;
     const all = [
       this.#nodeProblem(),
       standstill,

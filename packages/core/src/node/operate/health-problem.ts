@@ -16,6 +16,7 @@ export const remedies: Readonly<Record<HealthProblemCode, string>> = {
   abstained: 'check the voter hook of these members',
   memberDown: 'start the missing members, or replace them with members.replace',
   notVoting: 'stop no other member until it votes',
+  noVotes: 'read the health and the logs of these members, whose disks may hang',
   voterBehind: 'start the missing members, or wait for the catch-up, which may need the catchUp decoration',
   slowDisk: 'append more slowly, or use a faster disk',
   slowNetwork: 'check the network, the broker, and the load of the other members',

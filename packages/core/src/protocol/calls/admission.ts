@@ -103,15 +103,15 @@ export class Admission {
     const { placed, rejection } = item;
     if (rejection !== undefined) return rejection;
     if (mandate !== undefined && this.#waitsItsTurn(item, mandate)) return undefined;
-    const { answered } = this.preVote;
-    if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, answered);
+    const { blameless } = this.preVote;
+    if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, blameless);
     const asked = [mandate, former].find((each) => each?.open.get(placed) !== undefined);
     if (asked !== undefined) return noQuorum(this.#shared, asked, placed);
     // If no other node has led since, the reason is that this node's bids get no majority.
     const isDeposed = this.#shared.leader !== this.#shared.self.id || this.#shared.outdated !== undefined;
     return isDeposed
       ? this.lost('unknown')
-      : { ...noQuorum(this.#shared, mandate, undefined, answered), effect: 'unknown' };
+      : { ...noQuorum(this.#shared, mandate, undefined, blameless), effect: 'unknown' };
   }
 
   /**

@@ -1,6 +1,7 @@
 import type { BidVerdict, NodeId, RoundNum } from '../../contracts/index.ts';
 import type { Fetcher } from '../follow/fetcher.ts';
 import type { SharedState } from '../state/shared-state.ts';
+import { hasAnswers } from '../terms/quorum.ts';
 import { Resend } from '../terms/resend.ts';
 
 /** Holds a bid back until its guard allows it (Ongaro, Consensus: Bridging Theory and Practice, section 9.6). */
@@ -15,16 +16,23 @@ export class PreVote {
   }
 
   /** The members that have recently answered the waiting bid. */
-  get answered(): readonly NodeId[] {
+  get #answered(): readonly NodeId[] {
     const { audience, now, peers, settings } = this.#shared;
     const since = Math.max(this.#wait?.since ?? Number.POSITIVE_INFINITY, now - settings.tuning.attemptMs);
     return audience.map(({ id }) => id).filter((id) => (peers.get(id)?.heardAt ?? Number.NEGATIVE_INFINITY) >= since);
   }
 
+  /** The members that an error must not name as missing. If a majority answers, and still allows no bid, their votes are missing too. */
+  get blameless(): readonly NodeId[] {
+    const { self, window } = this.#shared;
+    const answered = this.#answered;
+    return hasAnswers(window.latest?.members ?? [], (id) => id === self.id || answered.includes(id)) ? [] : answered;
+  }
+
   /** Asks the guard. `needed` returns the last round that the bid would have settled. */
   verdict(needed: () => RoundNum): BidVerdict {
     const { audience, effects, learner, now, settings } = this.#shared;
-    const verdict = settings.bidGuard?.(this.#wait?.since ?? now, (id) => this.answered.includes(id)) ?? 'free';
+    const verdict = settings.bidGuard?.(this.#wait?.since ?? now, (id) => this.#answered.includes(id)) ?? 'free';
     if (verdict === 'unknown') {
       this.#wait ??= { since: now, resend: new Resend() };
       // Like a `prepare`, this shows both sides who is behind, and reaches nodes that do not know this one yet.
