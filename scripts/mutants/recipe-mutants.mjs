@@ -4,10 +4,15 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, tests, ...changes) => mutantsOf(`packages/${file}.ts`, changes, ['coordination', tests]);
 
 export const recipeMutants = [
+  ...mutantsOf(
+    'packages/link/src/member/query-runner.ts',
+    [['H26 a watch of a member shows a former holder after an ejection', 'isPatient && round < seenRound', 'false']],
+    ['link', 'member-link'],
+  ),
   ...of(
     'link/src/member/query-runner',
     'member-reads',
-    ['H26 a watch of a member shows a former holder after an ejection', 'isPatient && round < seenRound', 'false'],
+
     ['H26 a watch of a member fails after an ejection', '!isPatient || ', 'true || '],
   ),
   ...of('link/src/member/member-link', 'member-reads', [
