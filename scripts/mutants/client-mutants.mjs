@@ -125,7 +125,7 @@ const ofCalls = [
   ...mutantsOf(
     `${member}/query-runner.ts`,
     [['H60 a lock entry wakes all queries', 'service.changedKeys === undefined', 'true']],
-    ['coordination', 'growth'],
+    ['coordination', 'campaigns/growth'],
   ),
   ...mutantsOf(
     `${member}/query-runner.ts`,

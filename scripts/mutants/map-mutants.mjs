@@ -8,7 +8,7 @@ const changes = ['coordination', 'map-changes'];
 const watches = ['coordination', 'map-watches'];
 const expiry = ['coordination', 'map-expiry'];
 const restore = ['coordination', 'restore'];
-const growth = ['coordination', 'growth'];
+const growth = ['coordination', 'campaigns/growth'];
 
 const ofChanges = [
   ...mutantsOf(

@@ -3,7 +3,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
-import { collect, mapUsers, startedCluster } from './client-cluster.ts';
+import { collect, mapUsers, startedCluster } from '../client-cluster.ts';
 
 // The calls of an optimised function are not counted.
 setFlagsFromString('--no-opt');
