@@ -30,7 +30,7 @@ const firstTier = () =>
 const compiled = (path) => `build/${path.replace(/ts$/, 'js')}`;
 
 // In each process, AVA's support for TypeScript takes as long to load as AVA. It only serves to select tests by their sources.
-const { typescript, ...javascript } = base;
+const { typescript: _, ...javascript } = base;
 
 /** The first tier, with a process for each file. */
 export default isWhole && existsSync('test') ? { ...javascript, files: firstTier().map(compiled) } : base;
