@@ -69,6 +69,8 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   #leg: Attempt | undefined;
   #isLocal = false;
   #hasEnded = false;
+  /** True if the leader has answered that it stops, so that a bid need not wait. */
+  #hasLeaderStopped = false;
   #cancelError: CancelError | undefined;
   #redirects = 0;
   /** The delegatees that have named another leader, each with the last bid at that time. */
@@ -154,7 +156,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     }
     this.#isLocal = true;
     router.countLocalAttempt(1);
-    this.#append.sparesLeader = this.#around.sparesLeader(this.#append);
+    this.#append.sparesLeader = !this.#hasLeaderStopped && this.#around.sparesLeader(this.#append);
     this.#leg = local.begin(this.#append, this);
   }
 
@@ -252,6 +254,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   /** If the delegatee does not lead or cannot append, returns the next destination. Otherwise, returns the error of the attempt. */
   #redirect({ peer }: Destination, error: AppendError): Sequel {
     const { router, self } = this.#around;
+    this.#hasLeaderStopped = error.code === 'PAXAKOS_SHUT_DOWN' && peer === router.leader;
     if (unable.has(error.code)) return { destination: undefined };
     if (error.code !== 'PAXAKOS_LOST') return { error };
     const named = (error as LostError).leader;

@@ -338,8 +338,10 @@ export class DelegateeSession {
       else if (isSilent) this.#finish(request, { type: 'unreached' });
     }
     this.#ask(now);
-    if (this.isIdle) this.#owesSince = undefined;
-    else this.#outbox.pollLater();
+    if (!this.isIdle) return this.#outbox.pollLater();
+    // The next request must not go to a peer that has left the last one unanswered.
+    this.#wasSilent ||= owedMs > this.#parts.times.resendMs() * 2;
+    this.#owesSince = undefined;
   }
 
   /**
