@@ -81,12 +81,13 @@ export class MajorityPhase {
     world.note(`from now on, ${setting}`);
     const watch = new MajorityWatch(world, majority, this.#hardship.roundMs);
     world.onObservation = (observation) => watch.see(observation);
-    while ((await this.#pass()) && world.incarnations.canCommit(majority)) {
+    for (let checks = 1; (await this.#pass()) && world.incarnations.canCommit(majority); checks += 1) {
       const problem = watch.look();
       if (problem !== undefined) world.reportViolation('liveness', `${problem} (${setting})`);
       else if (watch.isOver) return watch.levelAfterMs;
-      // The other nodes append too, because an append can cause a bid.
-      for (const host of world.memberHosts) if (this.#random.chance(0.25)) void this.#appendAt(host, watch);
+      // The other nodes append too, because an append can cause a bid. By chance alone, a node could stay idle beyond its limit.
+      for (const host of world.memberHosts)
+        if (this.#random.chance(0.25) || checks % 12 === 0) void this.#appendAt(host, watch);
     }
     return undefined;
   }
