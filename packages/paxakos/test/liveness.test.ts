@@ -107,3 +107,14 @@ test('a node is not healthy while the disks of the other voters hang', async (t)
   t.false(isHealthy);
   t.regex(problems.join(), /answer, but do not vote/);
 });
+
+test('a leader stays if one write to its slow disk takes three syncs, as that of a new segment does', async (t) => {
+  const { ids, nodeOf, slow, work } = await strainedCluster(3);
+  slow(3_000, 0);
+  await work(15_000);
+  slow(9_000, 0);
+  await work(4_000);
+  slow(3_000, 0);
+  t.like(await work(20_000), { elections: 0, errors: [] });
+  t.is(nodeOf(ids[0]).status, 'leading');
+});

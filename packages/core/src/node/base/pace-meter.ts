@@ -16,7 +16,7 @@ export class PaceMeter implements Pace {
   readonly #clock: Clock;
   readonly #options: CheckedOptions;
   readonly #replica: () => Replica;
-  readonly #tuning: { -readonly [Name in keyof Tuning]: number };
+  readonly #tuning: { -readonly [Name in keyof Tuning | 'hangMs']: number };
   readonly #sync = new Estimate();
   readonly #round = new Estimate();
   readonly #trips = new Map<NodeId, Estimate>();
@@ -33,7 +33,7 @@ export class PaceMeter implements Pace {
     this.#clock = options.clock;
     this.#options = options;
     this.#replica = replica;
-    this.#tuning = { ...options.tuning };
+    this.#tuning = { ...options.tuning, hangMs: options.tuning.persistMsMax };
   }
 
   /** The limits of the protocol. They change only in `retune`, which runs between its steps. */
@@ -76,6 +76,9 @@ export class PaceMeter implements Pace {
     const resendMs = Math.min((this.#trip?.typicalMs(now) ?? 0) * 1.25, tuning.retransmitMsMax);
     this.#tuning.attemptMs = givenTuning.attemptMs ?? Math.max(tuning.attemptMs, this.#roundMs(now) * roundsPerAttempt);
     this.#tuning.retransmitMs = givenTuning.retransmitMs ?? Math.max(tuning.retransmitMs, resendMs);
+    // A write that begins a new file needs several syncs.
+    const writesMs = Math.min(this.#sync.typicalMs(now), tuning.persistMsMax) * 4;
+    this.#tuning.hangMs = givenTuning.persistMsMax ?? Math.max(tuning.persistMsMax, writesMs);
   }
 
   noteWrite(ticket: number): void {

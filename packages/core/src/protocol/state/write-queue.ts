@@ -2,7 +2,7 @@ import type { CoordNum } from '../../contracts/index.ts';
 import { Fifo } from '../collections/fifo.ts';
 import type { DurableRecord } from '../terms/durable-record.ts';
 import type { DiskReport } from '../terms/effect.ts';
-import type { Tuning } from '../terms/settings.ts';
+import type { ReplicaSettings } from '../terms/settings.ts';
 
 /** The estimated overhead of an entry, a record or a message that waits for the disk, in bytes. */
 const overheadBytes = 256;
@@ -15,6 +15,8 @@ const calmMs = 10_000;
 
 /** A deferred write begins immediately if more than this many bytes of entries wait for it. */
 const deferredBytesMax = 1024 * 1024;
+
+type Limits = Pick<ReplicaSettings['tuning'], 'openBytesMax' | 'persistMsMax' | 'hangMs'>;
 
 /** A write that the storage has not confirmed yet: records, and the messages that wait until they are durable. */
 interface Write {
@@ -33,7 +35,7 @@ export class WriteQueue {
   promised: CoordNum | undefined;
   /** The memory used by all pending writes, in bytes. */
   bytes = 0;
-  readonly #tuning: Pick<Tuning, 'openBytesMax' | 'persistMsMax'>;
+  readonly #tuning: Limits;
   #ticket = 0;
   readonly #writes = new Fifo<Write>();
   /** The time at which the storage last confirmed a write, or at which the first waiting one began. */
@@ -43,7 +45,7 @@ export class WriteQueue {
   /** The last time at which a write was late. */
   #lateAt = 0;
 
-  constructor(tuning: Pick<Tuning, 'openBytesMax' | 'persistMsMax'>) {
+  constructor(tuning: Limits) {
     this.#tuning = tuning;
   }
 
@@ -104,7 +106,8 @@ export class WriteQueue {
   get hangsAt(): number {
     const { first } = this.#writes;
     if (first === undefined) return Number.POSITIVE_INFINITY;
-    return this.#progressAt + this.#tuning.persistMsMax + Math.ceil(first.bytes / bytesPerMsMin);
+    const { persistMsMax, hangMs = persistMsMax } = this.#tuning;
+    return this.#progressAt + hangMs + Math.ceil(first.bytes / bytesPerMsMin);
   }
 
   /** Returns a report if the storage has become slow, or has been keeping up again for a while. */
