@@ -59,15 +59,10 @@ const handsOver = 'leadership: a stopping leader first waits for a successor, wh
 
 /** The tests that pass only if no decoration appends anything, and if each append stays on the node where it is made. */
 const quietOnly: ReadonlyMap<string, string> = new Map([
-  ['append-errors › exiled: a removed node cannot append', lands],
   ['append-errors › lost: a follower rejects an append that requires leadership, and names the likely leader', lands],
   [
     "append-errors › unacceptable: the appending node's voter hook rejects the entry, and nothing is proposed",
     'delegation: the voter of the leader rejects the entry, and the error names the leader',
-  ],
-  [
-    'append-errors › no quorum: the error names a promoted learner that does not vote on the round yet, but no other learners',
-    'the decorations fill the rounds on which the promoted learner does not vote yet',
   ],
   [
     "append › leadership 'check': an append fails with ConvergedError if other nodes know that its round is committed",
@@ -94,11 +89,7 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'force-active › forceActive: a forced node does not take over the incarnation of another disk',
     'the leader gives up before it proposes the rejoin entry that the test needs',
   ],
-  ['membership › H30: a minority that missed membership changes commits nothing', lands],
-  ['membership › H34: a leader that is removed under load is exiled, and the other nodes continue', lands],
-  ['membership › a membership change takes effect even without appends, because the leader adds no-ops', lands],
   ['members › add: the new member votes once it has started, and the other nodes need no restart', lands],
-  ['starting › join: a new node follows the log, and votes once the log lists it as a member', lands],
   ['health › append: an aborted append says what it waited for', lands],
   ['starting › H62: resume: a whole cluster continues from the bytes of its final snapshots', handsOver],
   ['stop › stop: the final snapshot contains all committed entries', handsOver],
@@ -113,10 +104,6 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
   [
     'slow-links › H83: a follower asks a new leader for only the missing parts of a large entry',
     'delegation: the appending node sends the whole entry to the new leader, which already has parts of it',
-  ],
-  [
-    'storage › H1, H3: an acceptor sends no vote before its disk has confirmed the record',
-    'ensureLeadership: the node whose disk hangs bids for leadership, so the append fails as lost and not for lack of a quorum',
   ],
   ["versions › append: refuses a new entry type until the node knows every member's version", lands],
 ]);
