@@ -45,10 +45,13 @@ test.serial('presence: no operation depends on the number of present processes',
         'list another group': () => presence.list('small'),
         'watch another group': () => presence.watch('small').next(),
       };
-      for (const [name, operate] of Object.entries(operations))
+      for (const [name, operate] of Object.entries(operations)) {
+        // Late reports on the last operation must not count towards this one.
+        await clock.pass(20);
         cost[`${kind}: ${name}`] = await stepsOf(async () => {
           for (let at = 0; at < 16; at += 1) await clock.run(operate(at));
         });
+      }
       await clock.run(entry.leave());
     }
     costs.push(cost);
