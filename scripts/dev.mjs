@@ -56,8 +56,6 @@ async function test(task, args) {
   const flags = ['--continue=dependencies-successful', ...args];
   const built = await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
   if (interruption.signal.aborted) return interruption.signal.reason;
-  // In the first tier, many packages use only one process, and others mostly wait.
-  if (task === 'test') process.env.TURBO_CONCURRENCY ??= '5';
   // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task. With
   // `--only`, the key ignores changes to other packages, so a cached result could hide a failure.
   const tested = await turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, '--', '--tap']);

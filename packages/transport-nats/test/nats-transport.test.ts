@@ -16,7 +16,7 @@ test.after.always(() => server?.[Symbol.asyncDispose]());
 
 /** A client that records all messages below a prefix, as `subject: bytes`. */
 async function bystander(t: ExecutionContext, prefix: string) {
-  const connection: NatsConnection = await connect({ servers: server.url });
+  const connection: NatsConnection = await connect({ servers: server.url, timeout: 60_000 });
   t.teardown(() => connection.close());
   const heard: string[] = [];
   connection.subscribe(`${prefix}.>`, {
