@@ -188,8 +188,8 @@ const ofLimits = [
     ['delegation'],
     [
       'H58 an idle session with a delegatee keeps its timer',
-      'else this.#outbox.pollLater();',
-      'this.#outbox.pollLater();',
+      'if (!this.isIdle) return this.#outbox.pollLater();',
+      'this.#outbox.pollLater(); if (!this.isIdle) return;',
     ],
   ),
   ...of(
