@@ -41,6 +41,11 @@ export interface ElectionOptions {
    * @defaultValue no limit
    */
   readonly holdMsMax?: number;
+  /**
+   * The time until a dead, cut-off or blocked process loses its term, in milliseconds.
+   * @defaultValue `locks.durationMs` of the process
+   */
+  readonly durationMs?: number;
   /** The name under which `locks.list` shows this candidate. */
   readonly label?: string;
 }
@@ -121,7 +126,7 @@ class LockElections implements Elections {
   }
 
   async run(name: string, job: (term: Term) => unknown, options: ElectionOptions = {}): Promise<void> {
-    const signal = checkedSignal('run', options, ['value', 'graceMs', 'reentrant', 'holdMsMax', 'label']);
+    const signal = checkedSignal('run', options, ['value', 'graceMs', 'reentrant', 'holdMsMax', 'durationMs', 'label']);
     const { signal: _, graceMs = jobGraceMs, reentrant = false, ...others } = options;
     checkReentrant('run', reentrant);
     if (typeof job !== 'function') throw new InvalidError('run', job, 'pass a function that receives the term');

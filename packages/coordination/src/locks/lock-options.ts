@@ -14,6 +14,12 @@ export interface TakeLockOptions {
   /** Cancels the wait. */
   readonly signal?: AbortSignal;
   /**
+   * The time until a dead, cut-off or blocked process loses this lock, in milliseconds. For work that blocks the event loop, pass twice
+   * the longest block. A reentrant call keeps the duration of the lock that it enters.
+   * @defaultValue `locks.durationMs` of the process
+   */
+  readonly durationMs?: number;
+  /**
    * Takes the lock in shared mode, like a read lock.
    * @defaultValue false: there is only one holder
    */
@@ -67,6 +73,7 @@ export interface SignalOptions {
 
 const optionNames = [
   'waitMs',
+  'durationMs',
   'signal',
   'shared',
   'limit',

@@ -34,7 +34,7 @@ import { PlaceWatch } from './place-watch.ts';
 import { type PortableLeases, portableLeases } from './portable-leases.ts';
 import { releasersTables, SessionClearer } from './session-clearer.ts';
 import { SessionHandOver } from './session-hand-over.ts';
-import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
+import { SessionKeeper, type SessionKeeperParts, windDownAll } from './session-keeper.ts';
 
 /** The API of this decoration: `node.leaser`. */
 export interface LeaserApi {
@@ -287,14 +287,9 @@ class Leaser implements LeaserApi {
     this.#places.lookAtAll(table);
   }
 
-  /** Lets the holders that have a `graceMs` end their work while the claims are still in the table. */
-  async #windDown(): Promise<void> {
+  #windDown(): Promise<void> {
     this.#isStopping = true;
-    const sessions = [...this.#sessions.values()];
-    if (!sessions.some(({ hasGrace }) => hasGrace)) return;
-    // A waiting claim could get its leases meanwhile, and would keep them from the other nodes until the stop ends.
-    for (const session of sessions) session.refuseAll(new StoppedError('takeLease'));
-    await Promise.all(sessions.map((session) => session.windDown(leaseEnds.nodeStops)));
+    return windDownAll([...this.#sessions.values()], leaseEnds.nodeStops);
   }
 
   /** Ends all leases, and then tells the other nodes, so that the next waiters get the leases immediately. */

@@ -8,6 +8,7 @@ import type { LeaseEntry } from './lease-entry.ts';
 import { checkedLeaseNames, driftMaxDefault, durationMsDefault, type TakeLeaseOptions } from './leaser-options.ts';
 import { MajorityWatch } from './majority-watch.ts';
 import { type RemoteFormat, RemoteSession, type RemoteTable } from './remote-session.ts';
+import { type SessionKeeper, windDownAll } from './session-keeper.ts';
 import { placeMark } from './session-report.ts';
 
 /** The longest time that `close` waits until the leases are handed over, in milliseconds. */
@@ -23,7 +24,8 @@ export class RemoteLeaser {
   readonly #format: RemoteFormat = { allowsBatches: false };
   /** The appends that end sessions and have no result yet. */
   readonly #ending = new Set<Promise<unknown>>();
-  #session: RemoteSession | undefined;
+  /** One session for each duration in use. */
+  readonly #sessions = new Map<number, RemoteSession>();
   #ids = 0;
   #isClosed = false;
 
@@ -40,46 +42,47 @@ export class RemoteLeaser {
     );
   }
 
-  /** Takes a lease as `node.leaser.takeLease` does. All leases have the same duration. */
-  async takeLease(
-    name: string | readonly string[],
-    options: Omit<TakeLeaseOptions, 'durationMs'> = {},
-  ): Promise<Lease> {
+  /** Takes a lease as `node.leaser.takeLease` does. */
+  async takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}): Promise<Lease> {
     const names = checkedLeaseNames(name, options);
     if (this.#isClosed) throw new StoppedError('takeLease');
     if (options.signal?.aborted) throw new AbortedError('none', options.signal.reason);
-    this.#session ??= this.#begin();
+    const { durationMs = this.#durationMs } = options;
+    const session = this.#sessions.get(durationMs) ?? this.#begin(durationMs);
     const claim = this.#nextId() + labelNote(options.label) + (options.onPlace === undefined ? '' : placeMark);
-    return this.#session.take(claimRequest(names, claim, options), options);
+    return session.take(claimRequest(names, claim, options), options);
   }
 
-  #begin(): RemoteSession {
+  #begin(durationMs: number): RemoteSession {
     const parts = {
       driftMax: driftMaxDefault,
       majority: this.#majority,
       isStopping: () => this.#isClosed,
       nextId: () => this.#nextId(),
-      onEnd: () => {
-        this.#session = undefined;
-      },
+      onEnd: () => void this.#sessions.delete(durationMs),
     };
     const id = this.#nextId() + sessionNote(this.#note, this.#table.clock);
-    return new RemoteSession(this.#table, this.#format, this.#durationMs, parts, id);
+    const session = new RemoteSession(this.#table, this.#format, durationMs, parts, id);
+    this.#sessions.set(durationMs, session);
+    return session;
+  }
+
+  get #keepers(): readonly SessionKeeper[] {
+    return Array.from(this.#sessions.values(), ({ keeper }) => keeper);
   }
 
   /** Ends all leases and waiting calls. Waits for holders with a `graceMs`, and then for up to 5 s until the claims are removed. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    if (this.#session?.keeper.hasGrace) this.#session.keeper.refuseAll(new StoppedError('takeLease'));
-    await this.#session?.keeper.windDown(leaseEnds.clientStops);
+    await windDownAll(this.#keepers, leaseEnds.clientStops);
     const limit = new AbortController();
-    const keeper = this.#session?.keeper;
-    keeper?.close(leaseEnds.clientStops, new StoppedError('takeLease'));
-    if (keeper !== undefined)
+    for (const keeper of this.#keepers) {
+      keeper.close(leaseEnds.clientStops, new StoppedError('takeLease'));
       void this.#table.append(
         { id: this.#nextId(), type: 'lease/end', version: 1, session: keeper.session },
         limit.signal,
       );
+    }
     await new Promise<void>((resolve) => {
       const cancel = this.#table.clock.after(closeMsMax, resolve);
       void Promise.allSettled(this.#ending).then(cancel).then(resolve);
@@ -91,7 +94,7 @@ export class RemoteLeaser {
   abandon(error: unknown): void {
     this.#format.allowsBatches = false;
     const end = { why: 'the client has lost its cluster', remedy: 'Take it again', cause: error };
-    this.#session?.keeper.close({ reason: 'lost', ...end }, error);
+    for (const keeper of this.#keepers) keeper.close({ reason: 'lost', ...end }, error);
   }
 
   #noted(entry: LeaseEntry, commit: Promise<Commit<unknown>>): Promise<Commit<unknown>> {

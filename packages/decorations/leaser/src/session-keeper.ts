@@ -1,5 +1,5 @@
 import type { Clock, Commit, CommunicatorTrouble, NodeId, RetryPolicy } from '@paxakos/core/contracts';
-import { AbortedError, isPaxakosError } from '@paxakos/core/contracts';
+import { AbortedError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { indefinitely, realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError, LeaseTimeoutError } from '@paxakos/errors';
 import { isPermanent, unansweredError } from './claim-failures.ts';
@@ -455,4 +455,12 @@ export class SessionKeeper implements HandleSession {
     this.#flushSoon();
     return this.#releases.add(claims);
   }
+}
+
+/** Lets the holders that have a `graceMs` end their work while the claims of a stopping process are still in the table. */
+export async function windDownAll(sessions: readonly SessionKeeper[], end: LeaseEnd): Promise<void> {
+  if (!sessions.some(({ hasGrace }) => hasGrace)) return;
+  // A waiting claim could get its leases meanwhile, and would keep them from the other nodes until the stop ends.
+  for (const session of sessions) session.refuseAll(new StoppedError('takeLease'));
+  await Promise.all(sessions.map((session) => session.windDown(end)));
 }
