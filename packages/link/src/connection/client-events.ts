@@ -11,7 +11,7 @@ import type { ClientProblem } from './member-reports.ts';
  * The status of a client.
  *
  * - `'disconnected'`: no member has answered for some seconds. `'noMajority'`: members answer, but complete no request.
- * - `'failed'`: an earlier client has the same id. This is permanent.
+ * - `'failed'`: an earlier client has the same id, or the member of a replica has failed. This is permanent.
  */
 export type ClientStatus = 'connecting' | 'connected' | 'disconnected' | 'noMajority' | 'failed' | 'stopped';
 

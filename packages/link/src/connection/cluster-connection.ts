@@ -11,6 +11,7 @@ import {
   DecorationAppendError,
   IdentityError,
   InvalidError,
+  isPaxakosError,
   LostError,
   type NodeId,
   NoQuorumError,
@@ -268,8 +269,9 @@ function inDoubt(error: Error): AppendError {
 
 function withEffect(error: Error, effect: AppendEffect): Error {
   if (effect === 'none') return error;
-  if (!(error instanceof ClusterReplacedError))
+  if (isPaxakosError(error, 'PAXAKOS_OCCUPIED'))
     return Object.assign(new IdentityError('occupied', ''), { effect, message: error.message });
+  if (!(error instanceof ClusterReplacedError)) return new ShutDownError(effect, error);
   return Object.assign(new ClusterReplacedError(error.formerId, error.clusterId, false, effect), {
     message: error.message,
   });

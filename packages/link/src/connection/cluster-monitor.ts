@@ -73,13 +73,16 @@ export class ClusterMonitor {
     this.#events = events;
     bus.sender.onStall = () => this.#doubt();
     bus.onMessage = () => this.#wake();
-    bus.onTwin = (error) => {
+    const fail = (error: Error): void => {
+      if (this.failure !== undefined) return;
       this.failure = error;
       this.#end('failed');
       this.#events.emit({ type: 'failure', error });
       this.onLoss(error);
       bus.close().catch(() => {});
     };
+    bus.onTwin = fail;
+    options.localMember?.onFailure(fail);
   }
 
   get #isOver(): boolean {
@@ -114,7 +117,12 @@ export class ClusterMonitor {
 
   /** Explains why no member completes a request. */
   get problem(): ClientProblem {
-    return this.#bus.reports.problemOf(this.#bus.choice.memberIds, this.#clock.now() - newsMs);
+    return this.#problemSince(this.#clock.now() - newsMs);
+  }
+
+  #problemSince(since: number): ClientProblem {
+    const problem = this.#bus.reports.problemOf(this.#bus.choice.memberIds, since);
+    return this.#options.localMember?.explain(problem) ?? problem;
   }
 
   /** Resolves to true once more than half of the members say that they serve clients. This needs neither a leader nor a working member. */
@@ -171,7 +179,7 @@ export class ClusterMonitor {
     if (this.status === 'stopped')
       return [{ code: 'stopped', message: 'this client has stopped', remedy: 'connect again' }];
     if (this.failure !== undefined) return [{ code: 'failed', message: this.failure.message, remedy: 'connect again' }];
-    if (!hasQuorum) return [reports.problemOf(choice.memberIds, since)];
+    if (!hasQuorum) return [this.#problemSince(since)];
     const message = reports.causesOf(choice.memberIds, since);
     return message === ''
       ? []

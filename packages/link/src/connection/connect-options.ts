@@ -12,6 +12,15 @@ import {
 } from '@paxakos/core/contracts';
 import { checkedMs, checkNames, cleanNames, randomId } from '@paxakos/core/plugin-kit';
 import type { ClientEvent } from './client-events.ts';
+import type { ClientProblem } from './member-reports.ts';
+
+/** What a process knows about the member on its own machine. */
+export interface LocalMember {
+  /** Returns the problem to report instead of the one that the client has found. */
+  explain(problem: ClientProblem): ClientProblem;
+  /** Sets the function that makes the client fail permanently. */
+  onFailure(fail: (error: Error) => void): void;
+}
 
 /** The options of `connect` that concern no feature. */
 export interface LinkOptions {
@@ -65,6 +74,8 @@ export interface LinkOptions {
    * @defaultValue never; only a call notices an outage
    */
   readonly checkMs?: number;
+  /** Makes the client use only the member in `members`, and learn of no others. Applications use `startReplica`. */
+  readonly localMember?: LocalMember;
 }
 
 /** The options with every default filled in. */
@@ -82,7 +93,7 @@ export interface ClusterNames {
   readonly members: readonly NodeInfo[];
 }
 
-type WithoutDefault = 'clusterId' | 'signal' | 'onEvent' | 'checkMs';
+type WithoutDefault = 'clusterId' | 'signal' | 'onEvent' | 'checkMs' | 'localMember';
 
 /** The names of the `LinkOptions`. */
 export const linkOptionNames: readonly string[] = [
@@ -99,6 +110,7 @@ export const linkOptionNames: readonly string[] = [
   'signal',
   'onEvent',
   'checkMs',
+  'localMember',
 ];
 
 /** Returns the options with all defaults filled in. Throws an `InvalidError` if an option is unknown or invalid. */
@@ -137,7 +149,7 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
     'pass an object with now and after',
   );
   check('random', typeof random === 'function', 'pass a function that returns a number from 0 to less than 1');
-  const { signal, onEvent, checkMs } = options;
+  const { signal, onEvent, checkMs, localMember } = options;
   check('signal', signal === undefined || typeof signal?.aborted === 'boolean', 'pass an AbortSignal');
   check('onEvent', onEvent === undefined || typeof onEvent === 'function', 'pass a function');
   if (checkMs !== undefined) checkedMs('checkMs', checkMs);
@@ -150,7 +162,7 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
   const hint = namesHint(typed, cluster, members);
   const literal = { cluster: typed.cluster ?? cluster, members: cleanNames({ ...typed, literalNames: true }).members };
   const isUsable = hint !== '' && [literal.cluster, ...literal.members.map((member) => member.id)].every(isId);
-  const used = { namesHint: hint, typedNames: isUsable ? literal : undefined };
+  const used = { namesHint: hint, typedNames: isUsable ? literal : undefined, localMember };
   return { transport, members, cluster, clusterId, id, ...used, codec, clock, random, signal, onEvent, checkMs };
 }
 

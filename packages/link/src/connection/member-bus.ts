@@ -60,7 +60,7 @@ export class MemberBus {
     this.#template = options.typedNames && transport.unopened?.();
     this.#attach(transport, cluster);
     this.reports = new MemberReports(clock, cluster);
-    this.choice = new MemberChoice(members, random);
+    this.choice = new MemberChoice(members, random, options.localMember === undefined);
     this.sender = new RequestSender(
       clock,
       random,
@@ -162,7 +162,9 @@ export class MemberBus {
     this.reports.noteTrouble(member?.id, trouble);
     this.#events.emit({ type: 'trouble', trouble });
     // A member that has restarted must learn of this client again.
-    if (trouble.type === 'reconnected' && member !== undefined && this.#isOpen) this.send(member, { type: 'hello' });
+    if (trouble.type !== 'reconnected' || member === undefined || !this.#isOpen) return;
+    this.send(member, { type: 'hello' });
+    if (member.id === this.choice.current?.id) this.sender.onReconnect();
   }
 
   #receive(sender: Sender, received: Message): void {

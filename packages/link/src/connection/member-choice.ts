@@ -16,6 +16,7 @@ const paceFactor = 2;
 export class MemberChoice {
   #given: readonly NodeInfo[];
   readonly #random: Random;
+  readonly #learns: boolean;
   /** The given members, and those of the latest list from a member. */
   #members: readonly NodeInfo[];
   /** The latest list, and the round of its sender. */
@@ -39,7 +40,8 @@ export class MemberChoice {
   /** The greatest round that any member has reported. */
   round: RoundNum = 0;
 
-  constructor(members: readonly NodeInfo[], random: Random) {
+  constructor(members: readonly NodeInfo[], random: Random, learns = true) {
+    this.#learns = learns;
     this.#given = members;
     this.#members = members;
     this.#random = random;
@@ -162,7 +164,7 @@ export class MemberChoice {
   }
 
   #learn(members: readonly NodeInfo[], round: RoundNum): void {
-    if (members.length === 0 || round < (this.#listed?.round ?? 0)) return;
+    if (!this.#learns || members.length === 0 || round < (this.#listed?.round ?? 0)) return;
     const isSame = JSON.stringify(members) === JSON.stringify(this.#listed?.members);
     this.#listed = { members, round };
     if (isSame) return;

@@ -141,6 +141,11 @@ export class RequestSender {
     if (this.#withdrawn.length > 0) this.#check();
   }
 
+  /** The current member may have lost the open requests, so they need not wait for the next tick. */
+  onReconnect(): void {
+    if (this.size > 0) this.#check();
+  }
+
   /** Asks all other members whether they serve clients. The first one that does becomes the current member. */
   search(): void {
     for (const member of this.#choice.others()) this.#send(member, { type: 'hello' });
