@@ -51,6 +51,15 @@ export async function lockDirectory(directory: string, onLost: (error: StorageEr
   }
 }
 
+/** Resolves to the process that holds a directory, or may hold it. Changes nothing. */
+export async function holderOf(
+  directory: string,
+): Promise<{ readonly pid: number; readonly hostname: string } | undefined> {
+  const rival = await rivalAmong(directory, await claimsIn(directory), await thisClaimant(directory, '', false));
+  const holder = rival?.claim?.holder;
+  return holder && { pid: holder.pid, hostname: holder.host };
+}
+
 /** Resolves to false only if it is certain that no claim names this claimant. */
 function mayHaveClaim(directory: string, id: string): Promise<boolean> {
   return claimsIn(directory).then(
@@ -68,7 +77,7 @@ async function voidClaims(directory: string, self: Claimant): Promise<readonly C
     // The rival may have released or withdrawn its claim in the meantime.
     const again = await claimsIn(directory);
     if (again.length === claims.length && again.every(({ text }, at) => text === claims[at]?.text))
-      throw new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival));
+      throw new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self));
   }
 }
 
@@ -91,8 +100,12 @@ async function endedHolder(directory: string, claims: readonly Claim[], self: Cl
   return isRefused ? await deadHolder(join(directory, holderName), claim.holder, self) : undefined;
 }
 
-function refusalOf(directory: string, { claim, liveness }: Rival): string {
-  const who = claim?.holder === undefined ? 'another process' : `process ${claim.holder.pid} on ${claim.holder.host}`;
+function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant): string {
+  const holder = claim?.holder;
+  const who = holder === undefined ? 'another process' : `process ${holder.pid} on ${holder.host}`;
+  const isSelf = (['pid', 'pidSpace', 'host', 'boot'] as const).every((field) => holder?.[field] === self[field]);
+  if (liveness === 'alive' && isSelf)
+    return `${directory} is in use by ${who}, which is this very process: stop the earlier node first, also if a module is reloaded`;
   if (liveness === 'alive')
     return `${directory} is in use by ${who}, which is running or paused: stop the other node, or use a different directory`;
   const remedy = `make sure that it has ended, and only then delete ${claim?.path}`;

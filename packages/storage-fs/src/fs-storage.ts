@@ -1,13 +1,15 @@
 import type { Storage } from '@paxakos/core/contracts';
-import { DirectorySetting } from './directory-setting.ts';
-import { refuseEarlyFormat } from './early-format.ts';
+import { checkWait, type DirectoryWait } from './directory-wait.ts';
 import { fileThreads } from './file-threads.ts';
 import { nodeFileSystem } from './node-file-system.ts';
-import { type Located, StableStorage } from './stable-storage.ts';
+import { directoryLocator } from './shared-directory.ts';
+import { StableStorage } from './stable-storage.ts';
 import { checkedOptions, type FsStorageOptions } from './storage-options.ts';
 
-/** Creates a durable storage in the directory that a path or a `file:` URL names. */
-export function fsStorage(options: Omit<FsStorageOptions, 'directory'> & { readonly directory: string | URL }): Storage;
+/** Creates a durable storage in the directory that a path or a `file:` URL names. With `wait`, it waits while the directory is in use. */
+export function fsStorage(
+  options: Omit<FsStorageOptions, 'directory'> & { readonly directory: string | URL; readonly wait?: DirectoryWait },
+): Storage;
 /**
  * Creates a durable storage that keeps its data in files. Once `append` or `saveSnapshot` has resolved, the data survives a crash
  * of the process or the machine, and a power cut. The storage does not access any file before `open` is called.
@@ -28,15 +30,11 @@ export function fsStorage(options: Omit<FsStorageOptions, 'directory'> & { reado
  */
 export function fsStorage(options: FsStorageOptions): Storage;
 export function fsStorage(
-  options: Omit<FsStorageOptions, 'directory'> & { readonly directory: string | URL },
+  options: Omit<FsStorageOptions, 'directory'> & { readonly directory: string | URL; readonly wait?: DirectoryWait },
 ): Storage {
-  const { directory } = options;
+  const { directory, wait } = options;
   const checked = checkedOptions({ ...options, directory: directory instanceof URL ? directory.href : directory });
-  const setting = new DirectorySetting(checked.directory);
-  const locate = async (): Promise<Located> => {
-    const located = await setting.locate();
-    await refuseEarlyFormat(nodeFileSystem, located.directory);
-    return located;
-  };
-  return new StableStorage(nodeFileSystem, { ...checked, directory: setting.expected, locate, pool: fileThreads.pool });
+  if (wait !== undefined) checkWait(wait);
+  const { expected, locate } = directoryLocator(checked.directory);
+  return new StableStorage(nodeFileSystem, { ...checked, directory: expected, locate, wait, pool: fileThreads.pool });
 }

@@ -1,5 +1,6 @@
-import { connect, createServer, type Server } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import { fileIdOf } from './ended-holder.ts';
 import { lstat, rename, unlink } from './file-calls.ts';
 import { codeOf, isUnsupported } from './storage-errors.ts';
@@ -12,6 +13,8 @@ export type SocketState = 'answers' | 'refuses' | 'missing' | 'unreachable';
 export const holderName = 'holder.sock';
 const candidateName = /^candidate-[0-9a-f]{16}\.(sock|new)$/;
 const attemptsMax = 5;
+/** The number of processes that the end of the holder wakes. Further ones poll. */
+const watchersMax = 256;
 
 /**
  * A Unix socket in a directory, which shows that this process is running. The kernel accepts connections even while the process is paused,
@@ -21,24 +24,30 @@ export class HolderSocket {
   readonly #directory: string;
   /** Undefined if the system or the file system has no Unix sockets. */
   readonly #server: Server | undefined;
+  readonly #watchers: ReadonlySet<Socket>;
   #name: string;
 
-  private constructor(directory: string, name: string, server: Server | undefined) {
+  private constructor(directory: string, name: string, server: Server | undefined, watchers: ReadonlySet<Socket>) {
     this.#directory = directory;
     this.#name = name;
     this.#server = server;
+    this.#watchers = watchers;
   }
 
   /** Opens the socket of a candidate, which is a process that is about to claim the directory. */
   static async open(directory: string, id: string): Promise<HolderSocket> {
     const [draft, name] = [`candidate-${id}.new`, `candidate-${id}.sock`];
+    const watchers = new Set<Socket>();
     for (let attempt = 1; ; attempt += 1) {
-      const server = process.platform === 'win32' ? undefined : await withShortPath(directory, draft, listen);
+      const server =
+        process.platform === 'win32'
+          ? undefined
+          : await withShortPath(directory, draft, (path) => listen(path, watchers));
       try {
         // Node.js deletes the original path when a thread ends. The file must remain, because only its refusal proves that end.
         if (server !== undefined) await rename(join(directory, draft), join(directory, name));
         else await unlink(join(directory, draft)).catch(() => {});
-        return new HolderSocket(directory, name, server);
+        return new HolderSocket(directory, name, server, watchers);
       } catch (error) {
         server?.close();
         // A new holder deletes the file if it finds the socket before the socket listens.
@@ -74,7 +83,9 @@ export class HolderSocket {
     const server = this.#server;
     if (server === undefined) return;
     if (!keepsFile) await this.#remove(this.#name);
-    await new Promise((resolve) => server.close(resolve));
+    const closed = new Promise((resolve) => server.close(resolve));
+    for (const watcher of this.#watchers) watcher.destroy();
+    await closed;
   }
 
   async #remove(name: string): Promise<void> {
@@ -89,6 +100,18 @@ export async function probeSocket(directory: string, id?: string): Promise<Socke
   // The names are tried in the order in which a socket has them, so a concurrent rename cannot hide the socket.
   const state = id === undefined ? 'missing' : await stateOf(directory, `candidate-${id}.sock`);
   return state === 'missing' ? await stateOf(directory, holderName) : state;
+}
+
+/** Resolves when the holder hangs up, cannot be reached, or `signal` is aborted. The holders of earlier releases hang up at once. */
+export function watchHolder(directory: string, signal: AbortSignal): Promise<void> {
+  const watch = (path: string): Promise<void> =>
+    new Promise((resolve) => {
+      if (signal.aborted) return resolve();
+      const socket = connect({ path }).on('error', () => {});
+      const unwatch = whenAborted(signal, () => socket.destroy());
+      socket.resume().on('close', () => resolve(unwatch()));
+    });
+  return withShortPath(directory, holderName, watch);
 }
 
 /** A paused holder accepts no connections, so its queue can fill up. Linux then reports EAGAIN. */
@@ -110,9 +133,14 @@ function stateOf(directory: string, name: string): Promise<SocketState> {
   return withShortPath(directory, name, probe);
 }
 
-function listen(path: string): Promise<Server | undefined> {
+function listen(path: string, watchers: Set<Socket>): Promise<Server | undefined> {
   return new Promise((resolve, reject) => {
-    const server = createServer((connection) => connection.destroy());
+    const server = createServer((watcher) => {
+      watchers.add(watcher);
+      watcher.on('error', () => {}).on('close', () => watchers.delete(watcher));
+      watcher.unref().resume();
+    });
+    server.maxConnections = watchersMax;
     // FUSE reports EIO if its file system creates an ordinary file instead of a socket.
     server.on('error', (error) =>
       isUnsupported(error) || codeOf(error) === 'EIO' ? resolve(undefined) : reject(error),

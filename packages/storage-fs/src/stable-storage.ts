@@ -10,6 +10,7 @@ import type {
   StoredSnapshot,
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
+import { type DirectoryWait, waitForLock } from './directory-wait.ts';
 import type { DirectoryLock, FileSystem } from './file-system.ts';
 import { guardedFiles, withChecks } from './guarded-files.ts';
 import { LogWriter } from './log-writer.ts';
@@ -30,6 +31,7 @@ export interface StableStorageOptions {
   readonly retain: RetentionLimits;
   /** Runs before the directory is locked. May choose another directory than `directory`, or refuse it. */
   readonly locate?: () => Promise<Located>;
+  readonly wait?: DirectoryWait | undefined;
   readonly pool?: { readonly waitMs: number };
 }
 
@@ -59,6 +61,7 @@ export class StableStorage implements Storage {
   #log: OpenLog | undefined;
   #opening: Promise<StoredLog> | undefined;
   #closing: Promise<void> | undefined;
+  readonly #closed = new AbortController();
   #retainedFrom: RoundNum = 1;
   #onFailure: ((error: StorageError) => void) | undefined;
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
@@ -165,7 +168,7 @@ export class StableStorage implements Storage {
     let lock: DirectoryLock | undefined;
     try {
       await makeDirectories(this.#files, this.#directory);
-      lock = withChecks(await this.#files.lock(this.#directory, (error) => this.#lost(error)));
+      lock = withChecks(await this.#lock());
       const files = guardedFiles(this.#files, lock);
       const recovered = await recoverLog(files, this.#directory, segmentBytes);
       const setbacks = new Setbacks(this.#directory, (trouble) => this.#report(trouble));
@@ -178,6 +181,12 @@ export class StableStorage implements Storage {
       await lock?.release().catch(() => {});
       throw storageErrors.failed(this.#directory, error);
     }
+  }
+
+  #lock(): Promise<DirectoryLock> {
+    const { wait } = this.#options;
+    const lock = (): Promise<DirectoryLock> => this.#files.lock(this.#directory, (error) => this.#lost(error));
+    return wait === undefined ? lock() : waitForLock(this.#directory, lock, wait, this.#closed.signal);
   }
 
   async #locate(): Promise<void> {
@@ -270,6 +279,7 @@ export class StableStorage implements Storage {
   }
 
   async #close(): Promise<void> {
+    this.#closed.abort(storageErrors.notOpen(this.#directory));
     await this.#opening?.catch(() => {});
     const log = this.#log;
     if (log === undefined) return;

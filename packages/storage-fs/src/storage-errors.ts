@@ -1,4 +1,4 @@
-import { StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
+import { PaxakosError, StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
 
 const repair =
   'stop the node, move the directory away, and start the node with an empty one; the node votes again once it has rejoined the cluster';
@@ -50,8 +50,8 @@ function lost(directory: string, what: string, cause?: unknown): StorageError {
 }
 
 /** Returns the error for a directory or a file that cannot be opened or read. */
-function failed(directory: string, cause: unknown): StorageError {
-  if (cause instanceof StorageError) return cause;
+function failed(directory: string, cause: unknown): PaxakosError {
+  if (cause instanceof PaxakosError) return cause;
   if (isFull(cause)) return poisoned(directory, cause);
   const message = `${directory} cannot be used (${reasonOf(cause)}): ${remedies.get(codeOf(cause) ?? '') ?? 'check the directory and its disk'}`;
   return new StorageError('PAXAKOS_STORAGE_FAILED', message, { cause });
