@@ -5,11 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 
-const program = fileURLToPath(new URL('./signalled-program.js', import.meta.url));
+const signalled = fileURLToPath(new URL('./signalled-program.js', import.meta.url));
+const draining = fileURLToPath(new URL('./draining-program.js', import.meta.url));
 const unshare = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
 const launcher = spawnSync('unshare', [...unshare, 'true']).status === 0 ? ['unshare', ...unshare] : [];
 
-function run(t: ExecutionContext, moment: string, signal: string): Promise<object> {
+function run(t: ExecutionContext, moment: string, signal: string, program = signalled): Promise<object> {
   const [command, ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
   if (launcher.length === 0) t.log('unshare is not available, so the process is not PID 1');
   return new Promise((resolve) => {
@@ -56,4 +57,19 @@ for (const signal of ['SIGTERM', 'SIGINT'])
 
 test('stopOnSignals: a program with its own listener ends the process itself, also beside signal-exit', async (t) => {
   t.like(await run(t, 'with a listener of its own, and signal-exit', 'SIGTERM'), { code: 7, error: '' });
+});
+
+for (const [title, way, end] of [
+  ['runs once, while all nodes of the process still work', 'works', { code: 0, stdout: 'drains\nstops\n', error: '' }],
+  ['an error is printed, and the node stops', 'fails', { code: 1, stdout: 'drains\nstops\n', error: 'Error: a bug' }],
+  ['is not called for a node that still waits for its directory', 'waits', { code: 0, stdout: '', error: '' }],
+] as const)
+  test(`drain: ${title}`, async (t) => {
+    t.deepEqual(await run(t, way, 'SIGTERM', draining), end);
+  });
+
+test('drain: the node stops after drainMs, and says so', async (t) => {
+  const { error, ...end } = (await run(t, 'hangs', 'SIGINT', draining)) as { error: string };
+  t.deepEqual(end, { code: 0, stdout: 'gives up\nstops\n' });
+  t.regex(error, /drain has not ended within 50 ms/);
 });

@@ -88,3 +88,4 @@ export { type FeatureDecoration, loadFeatures } from './preset/load-features.ts'
 export type { MetricsOption, MetricsRegistry, TracingOption } from './preset/load-monitoring.ts';
 export { type StartNodeOptions, startNode } from './preset/start-node.ts';
 export type { NodeShape, StartedNode } from './preset/started-node.ts';
+export type { DrainOptions } from './preset/stop-on-signals.ts';

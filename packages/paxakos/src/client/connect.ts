@@ -6,7 +6,7 @@ import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { checkAnyMember } from '../bus/check-reach.ts';
 import { addressPartsOf, connectTransport, isAddress } from '../bus/connect-transport.ts';
 import { loadTracing, type TracingOption } from '../preset/load-monitoring.ts';
-import { stopOnSignals } from '../preset/stop-on-signals.ts';
+import { type DrainOptions, stopOnSignals } from '../preset/stop-on-signals.ts';
 import { logClientEvent } from './client-log.ts';
 
 /** The options of `connect`. */
@@ -18,7 +18,7 @@ export interface ClientOptions<Values = object, Inputs = object>
    * Stops the client on SIGTERM and SIGINT, and then ends the process, like the option of `startNode`.
    * @defaultValue off
    */
-  readonly stopOnSignals?: boolean;
+  readonly stopOnSignals?: boolean | DrainOptions;
   /**
    * Receives the client's log lines, like the option of `startNode`.
    * @defaultValue warnings and errors go to standard error
@@ -65,8 +65,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
 ): Promise<ConnectedClient<Values, E, Inputs>> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with transport and members to connect()');
-  const { transport, stopOnSignals: mustStop = false, logger, checkMs = 3_000, tracing, ...rest } = options;
-  if (typeof mustStop !== 'boolean') throw new InvalidError('stopOnSignals', mustStop, 'pass true or false');
+  const { transport, stopOnSignals: onSignals, logger, checkMs = 3_000, tracing, ...rest } = options;
   if (isAddress(transport) && addressPartsOf(transport).scheme === 'zmq+tcp' && rest.id === undefined) {
     const remedy =
       'members reach a client only if their address lists it; list the client there and pass its id, or use tcp://';
@@ -98,5 +97,5 @@ export async function connect<Values extends object = object, E extends AnyLogEn
     traced?.trace(connected);
     return connected;
   };
-  return mustStop ? stopOnSignals('connect', start) : start();
+  return stopOnSignals('connect', onSignals, start);
 }

@@ -7,14 +7,14 @@ import {
   InvalidError,
   type LenientOptions,
   type NodeOptions,
+  type PaxakosNode,
   type StateFactory,
   type Storage,
   type Transport,
 } from '@paxakos/core';
 import { type LoggerOption, logging } from '@paxakos/logging';
 import { type EntrySchemas, schemas } from '@paxakos/schemas';
-import { isUrl } from '@paxakos/settings';
-import { fsStorage } from '@paxakos/storage-fs';
+import type { DirectoryWait } from '@paxakos/storage-fs';
 import { checkFounders } from '../bus/check-reach.ts';
 import { connectTransport, isAddress } from '../bus/connect-transport.ts';
 import type { AddedDecoration, NeedsMet } from './added-decoration.ts';
@@ -32,8 +32,9 @@ import { type AdminDecoration, type AdminOption, type AdminSetting, loadAdmin } 
 import { loadCoordination } from './load-coordination.ts';
 import { featureNames, loadFeatures } from './load-features.ts';
 import { loadMetrics, loadTracing, type MetricsOption, type TracingOption } from './load-monitoring.ts';
+import { storageOf, storageWait, withRemedies } from './node-storage.ts';
 import type { StartedNode } from './started-node.ts';
-import { stopOnSignals } from './stop-on-signals.ts';
+import { type DrainOptions, stopOnSignals } from './stop-on-signals.ts';
 
 /**
  * The options of `startNode`. They are the options of `createNode`, with these differences: `transport` can also be an address,
@@ -64,6 +65,12 @@ export interface StartNodeOptions<
    * The node logs that, and `health()` reports it, unless the bus is `memory:` or this option is `false`.
    */
   readonly storage?: string | URL | Storage | false | undefined;
+  /**
+   * The time for which the start waits while another node uses the directory in `storage`, in milliseconds, or `Infinity`. The node opens
+   * its ports only once it has the directory.
+   * @defaultValue 0
+   */
+  readonly storageWaitMs?: number;
   /**
    * Receives the node's log lines: a logger of pino, winston or NestJS, or `console`. `false` logs nothing.
    * @defaultValue warnings and errors go to standard error
@@ -127,9 +134,10 @@ export interface StartNodeOptions<
   /**
    * Stops the node on SIGTERM and SIGINT, even during startup, and then ends the process. From the signal on, the errors of calls that the
    * stop interrupts do not crash the process. If the program has its own listener for the signal, the program must end the process itself.
+   * With `{ drain }`, that function runs before the stop.
    * @defaultValue off
    */
-  readonly stopOnSignals?: boolean;
+  readonly stopOnSignals?: boolean | DrainOptions;
 }
 
 /**
@@ -190,12 +198,13 @@ export async function startNode<
 > {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with id, state and transport to startNode()');
-  const { stopOnSignals: mustStop = false, ...others } = options as unknown as AnyOptions;
-  if (typeof mustStop !== 'boolean') throw new InvalidError('stopOnSignals', mustStop, 'pass true or false');
-  return (await (mustStop ? stopOnSignals('startNode', () => start(others)) : start(others))) as never;
+  const { stopOnSignals: onSignals, storageWaitMs, ...others } = options as unknown as AnyOptions;
+  const start = async (signalled?: AbortSignal): Promise<PaxakosNode> =>
+    startMember(others, { wait: storageWait(storageWaitMs, others, signalled) }).catch(withRemedies);
+  return (await stopOnSignals('startNode', onSignals, start)) as never;
 }
 
-type AnyOptions = StartNodeOptions<
+export type AnyOptions = StartNodeOptions<
   AnyState,
   Features,
   boolean,
@@ -209,12 +218,18 @@ type AnyOptions = StartNodeOptions<
   AdminSetting
 >;
 
-type Started = Promise<{ stop(): Promise<unknown> }>;
+/** How a member shares its directory and its bus with the other processes of its machine. */
+interface Sharing {
+  readonly wait: DirectoryWait | undefined;
+  readonly wrapBus?: (bus: Transport | undefined) => Transport;
+}
 
-async function start({ admin: setting, flags = flagsFromEnvironment(process.env), ...options }: AnyOptions): Started {
+/** Starts a node for `startNode` or `startReplica`. */
+async function startMember(given: AnyOptions, sharing: Sharing): Promise<PaxakosNode> {
+  const { admin: setting, flags = flagsFromEnvironment(process.env), ...options } = given;
   const admin = await loadAdmin(setting);
   try {
-    return await startWith(options, flags, admin);
+    return await startWith(options, flags, admin, sharing);
   } catch (error) {
     await admin?.close();
     throw error;
@@ -225,7 +240,8 @@ async function startWith(
   options: Omit<AnyOptions, 'admin' | 'flags'>,
   flags: Readonly<Record<string, boolean>>,
   admin: AdminDecoration | undefined,
-): Started {
+  { wait, wrapBus = (bus) => bus as Transport }: Sharing,
+): Promise<PaxakosNode> {
   const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
   const { logger, schemas: byType, schedules, presence, ...more } = others;
   const { metrics: setting, tracing, ...rest } = more;
@@ -239,7 +255,9 @@ async function startWith(
     maps,
     added: decorations,
   });
-  const store = typeof storage === 'string' || isUrl(storage) ? fsStorage({ directory: storage }) : storage;
+  const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
+  // The holder of the directory may also have the port.
+  const store = storageOf(storage, wait && { ...wait, onLock: async () => [await wait.onLock?.(), await listen()] });
   const isImplied = admin !== undefined && !decorations.some((each) => each?.name === 'metrics');
   const metrics = setting === undefined ? isImplied : setting;
   const measured = await loadMetrics(
@@ -264,13 +282,14 @@ async function startWith(
   if (admin !== undefined) all.push(admin as never);
   const switches = checkedFlags(flags, all);
   // Probes must be answered while the bus connects and the log is read.
-  if (switches?.admin !== false) await admin?.listen();
+  if (wait === undefined) await listen();
   const bus = isAddress(transport) ? await connectTransport(transport) : transport;
+  const wrapped = wrapBus(bus);
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
     flags: switches,
     state: coordination.state as StateFactory<AnyState>,
-    ...(bus !== undefined && { transport: bus }),
+    ...(wrapped !== undefined && { transport: wrapped }),
     ...(measured.storage !== undefined && { storage: measured.storage }),
   });
   const node = await all.reduce((below, decoration) => below.with(decoration as never), builder).start();

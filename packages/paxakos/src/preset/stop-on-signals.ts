@@ -1,9 +1,32 @@
 import { inspect } from 'node:util';
-import { isPaxakosError, StoppedError } from '@paxakos/core';
+import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core';
+import { checkedMs, checkNames, realTime } from '@paxakos/core/plugin-kit';
+import { ofProcess } from './of-process.ts';
+
+/** The form of the option `stopOnSignals` that lets the program end its work first. */
+export interface DrainOptions {
+  /**
+   * Runs after the signal, while all calls still work, for example to end the open requests of a server. The stop waits for the promise
+   * that it returns. `signal` is aborted after `drainMs`. A signal during the start does not call this function.
+   */
+  readonly drain: (signal: AbortSignal) => unknown;
+  /**
+   * The time after which the stop begins anyway, in milliseconds.
+   * @defaultValue 10,000
+   */
+  readonly drainMs?: number;
+}
 
 /** A node or a client. */
 interface Stoppable {
+  readonly status: string;
   stop(): Promise<unknown>;
+}
+
+interface Start {
+  readonly starting: Promise<Stoppable>;
+  /** Set once the start has ended. */
+  drain?: () => Promise<void>;
 }
 
 const signals = ['SIGTERM', 'SIGINT'] as const;
@@ -15,42 +38,61 @@ const cleanupMs = 1_000;
 const stopCodes: readonly string[] = ['PAXAKOS_STOPPED', 'PAXAKOS_SHUT_DOWN', 'PAXAKOS_LEASE_LOST'];
 
 /** All nodes of the process share the listeners, so that the process exits only after the last node has stopped. */
-const starts = new Set<Promise<Stoppable>>();
-let isSignalled = false;
+const shared = () =>
+  ofProcess('signals', () => ({ starts: new Set<Start>(), signalled: new AbortController(), onSignal }));
 
 /**
- * Calls `start`. On SIGTERM or SIGINT, stops its result and ends the process. If the program has its own listener for the signal, the
- * program must end the process itself.
+ * Calls `start`. Unless `option` is off, SIGTERM or SIGINT aborts the signal of `start`, stops its result and ends the process. If the
+ * program has its own listener for the signal, the program must end the process itself.
  *
  * @throws `StoppedError` (`PAXAKOS_STOPPED`) if a signal arrives before the start has ended. Its message begins with `what`.
  */
 export async function stopOnSignals<Running extends Stoppable>(
   what: string,
-  start: () => Promise<Running>,
+  option: boolean | DrainOptions | undefined,
+  start: (signalled?: AbortSignal) => Promise<Running>,
 ): Promise<Running> {
-  if (isSignalled) throw new StoppedError(what);
+  if (option === undefined || option === false) return await start();
+  const drain = option === true ? undefined : checkedDrain(option);
+  const { starts, signalled, onSignal: listener } = shared();
+  if (signalled.signal.aborted) throw new StoppedError(what);
   // This listener runs first, so that it can count the listeners that were added with `once`.
-  if (starts.size === 0) for (const signal of signals) process.prependListener(signal, onSignal);
-  const starting = start();
-  starts.add(starting);
+  if (starts.size === 0) for (const signal of signals) process.prependListener(signal, listener);
+  const starting = start(signalled.signal);
+  const entry: Start = { starting };
+  starts.add(entry);
   const running = await starting.catch((error: unknown) => {
-    starts.delete(starting);
-    if (starts.size === 0 && !isSignalled) for (const signal of signals) process.off(signal, onSignal);
+    starts.delete(entry);
+    if (signalled.signal.aborted) throw isPaxakosError(error, 'PAXAKOS_ABORTED') ? new StoppedError(what) : error;
+    if (starts.size === 0) for (const signal of signals) process.off(signal, listener);
     throw error;
   });
-  if (!isSignalled) return running;
-  // `onSignal` reports a failure of the stop.
-  await running.stop().catch(() => {});
-  throw new StoppedError(what);
+  if (signalled.signal.aborted) {
+    // `onSignal` reports a failure of the stop.
+    await running.stop().catch(() => {});
+    throw new StoppedError(what);
+  }
+  if (drain !== undefined) entry.drain = async () => (running.status === 'stopped' ? undefined : await drained(drain));
+  return running;
+}
+
+function checkedDrain(option: DrainOptions): Required<DrainOptions> {
+  if (typeof option !== 'object' || option === null)
+    throw new InvalidError('stopOnSignals', option, 'pass true or false, or { drain } with a function');
+  checkNames('stopOnSignals', option, ['drain', 'drainMs']);
+  const { drain, drainMs = 10_000 } = option;
+  if (typeof drain !== 'function') throw new InvalidError('stopOnSignals.drain', drain, 'pass a function');
+  return { drain, drainMs: checkedMs('stopOnSignals.drainMs', drainMs) };
 }
 
 function onSignal(signal: NodeJS.Signals): void {
+  const { starts, signalled } = shared();
   // One Ctrl-C can arrive twice: from the terminal, and from a parent such as npm.
-  if (isSignalled) return;
-  isSignalled = true;
+  if (signalled.signal.aborted) return;
+  signalled.abort();
   const mustExit = process.listenerCount(signal) - signalExitListeners() === 1;
   process.on('uncaughtException', onUncaught);
-  void Promise.all([...starts].map(stop)).then(() => {
+  void stopAll([...starts]).then(() => {
     if (!mustExit) return;
     // The explicit exit avoids the exit code 13, which Node.js sets if a top-level `await` is still pending.
     process.once('beforeExit', () => process.exit());
@@ -71,15 +113,42 @@ function signalExitListeners(): number {
   return emitters.reduce((sum, emitter) => sum + (emitter?.count ?? 0), 0);
 }
 
-async function stop(starting: Promise<Stoppable>): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => resolve(undefined), startMsMax);
-  });
+async function stopAll(starts: readonly Start[]): Promise<void> {
+  // A request may use any node of the process.
+  await Promise.all(starts.map(async ({ drain }) => drain?.()));
+  await Promise.all(starts.map(stop));
+}
+
+async function drained({ drain, drainMs }: Required<DrainOptions>): Promise<void> {
+  const limit = new AbortController();
+  const work = async (): Promise<unknown> => drain(limit.signal);
+  const done = work().catch((error: unknown) => limit.signal.aborted || report(error));
+  if (
+    await within(
+      drainMs,
+      done.then(() => true),
+    )
+  )
+    return;
+  limit.abort();
+  process.stderr.write(`paxakos warn: drain has not ended within ${drainMs} ms. End it sooner, or raise drainMs\n`);
+}
+
+async function stop({ starting }: Start): Promise<void> {
   // The caller of the start receives its error.
-  const running = await Promise.race([starting.catch(() => undefined), late]);
-  clearTimeout(timer);
+  const running = await within(
+    startMsMax,
+    starting.catch(() => undefined),
+  );
   await running?.stop().catch(report);
+}
+
+/** Resolves as `work` does, or to `undefined` after `ms`. */
+function within<Value>(ms: number, work: Promise<Value>): Promise<Value | undefined> {
+  return new Promise((resolve) => {
+    const timer = realTime.setTimeout(() => resolve(undefined), ms);
+    void work.then(resolve).finally(() => realTime.clearTimeout(timer));
+  });
 }
 
 /** Keeps the process alive until the stop has ended. Calls that the stop has interrupted are no failures. */

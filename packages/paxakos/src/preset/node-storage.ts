@@ -1,0 +1,37 @@
+// The options `storage` and `storageWaitMs` of `startNode`.
+import { InvalidError, isPaxakosError, type Storage, StorageError, systemClock } from '@paxakos/core';
+import { checkedMs } from '@paxakos/core/plugin-kit';
+import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import { isUrl } from '@paxakos/settings';
+import { type DirectoryWait, fsStorage } from '@paxakos/storage-fs';
+
+type StorageOption = string | URL | Storage | false | undefined;
+
+const isDirectory = (storage: unknown): storage is string | URL => typeof storage === 'string' || isUrl(storage);
+
+export function storageOf(option: StorageOption, wait: DirectoryWait | undefined): Storage | false | undefined {
+  return isDirectory(option) ? fsStorage({ directory: option, ...(wait && { wait }) }) : option;
+}
+
+/** Returns the wait that `storageWaitMs` asks for. */
+export function storageWait(
+  msMax: number | undefined,
+  { id, logger, storage }: { readonly id: string; readonly logger?: LoggerOption; readonly storage?: StorageOption },
+  signal: AbortSignal | undefined,
+): DirectoryWait | undefined {
+  if (msMax === undefined || msMax === 0) return undefined;
+  if (msMax !== Number.POSITIVE_INFINITY) checkedMs('storageWaitMs', msMax, 0);
+  if (!isDirectory(storage))
+    throw new InvalidError('storageWaitMs', msMax, 'pass a directory as storage, or use the option wait of fsStorage');
+  const log = new ProblemLog(logger, systemClock, String(id));
+  const onWait = ({ code, message }: StorageError): void =>
+    void log.limited('warn', `this node waits for its directory: ${message}`, { code });
+  return { msMax, signal, onWait };
+}
+
+/** Throws the error of a start. If the directory is in use, the message also names the two ways to share it. */
+export function withRemedies(error: unknown): never {
+  if (!isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED')) throw error;
+  const remedies = 'If copies of one program share the directory, use startReplica. To wait for it, set storageWaitMs';
+  throw new StorageError(error.code, `${error.message}. ${remedies}`, { cause: error });
+}
