@@ -133,6 +133,17 @@ export interface MapsAnswer {
   readonly maps: readonly string[];
 }
 
+export interface MapSummary {
+  readonly name: string;
+  readonly keyCount: number;
+  /** The first five keys, or none without the token. A value of more than 256 bytes is left out. */
+  readonly first: readonly { readonly key: string; readonly valueBytes: number; readonly value?: unknown }[];
+}
+
+export interface MapSummaries extends Page {
+  readonly maps: readonly MapSummary[];
+}
+
 export interface MapGetAnswer extends Freshness {
   readonly item: KeyValue<unknown> | null;
 }
@@ -156,13 +167,17 @@ export interface RecentProblem {
 /** All that the status page shows. A part is `null` if its decoration is off, or if it cannot be read now. */
 export interface Overview {
   readonly cluster: ClusterStatus;
-  /** The names of the parts whose decorations are on. */
+  /** The `cluster` option of the node. Absent in the answer of an older release. */
+  readonly clusterName?: string;
+  /** The names of the parts whose decorations are on, except for `maps`. */
   readonly parts: readonly ('locks' | 'elections' | 'schedules' | 'presence')[];
   /** Without the locks of elections and schedules. */
   readonly locks: LocksAnswer | null;
   readonly elections: ElectionsAnswer | null;
   readonly schedules: (SchedulesAnswer & Page) | null;
   readonly presence: PresenceAnswer | null;
+  /** Absent if the decoration is off. */
+  readonly maps?: MapSummaries | null;
   /** The latest first. */
   readonly recentProblems: readonly RecentProblem[];
   /** True if the request had the token. */

@@ -22,9 +22,9 @@ import { type AdminOptions, admin } from '../src/index.ts';
 export const token = 'the-admin-token';
 export const bearer = { authorization: `Bearer ${token}` };
 
-type Options = Pick<NodeOptions<never>, 'id' | 'members' | 'transport' | 'flags'>;
+type Options = Pick<NodeOptions<never>, 'id' | 'members' | 'transport' | 'flags' | 'cluster'>;
 
-export const startMember = (options: Options, adminOptions: AdminOptions) =>
+export const startMember = (options: Options, adminOptions: AdminOptions, namesMap = true) =>
   createNode({ ...options, state: coordinated(), storage: false })
     .with(trackLeadership())
     .with(heartbeats())
@@ -34,7 +34,7 @@ export const startMember = (options: Options, adminOptions: AdminOptions) =>
     .with(delegation())
     .with(locks())
     .with(elections())
-    .with(maps({ config: true }))
+    .with(maps((namesMap ? { config: true } : {}) as { config: true }))
     .with(schedules())
     .with(presence())
     .with(metrics())

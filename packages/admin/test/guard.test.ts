@@ -112,7 +112,7 @@ test('guard: without the token, with a wrong one or from another site, no route 
   t.is((await ask(node, '/api/locks/release', { hold }, { ...bearer, origin: url })).status, 200);
   // The secrets are there, so their absence above means something.
   const shown = JSON.stringify(await answerWith(node, '/api/overview', (overview) => overview.schedules));
-  for (const kind of ['a holder', 'a waiter', 'an election', 'a group', 'a job', 'a hook'])
+  for (const kind of ['a map', 'a holder', 'a waiter', 'an election', 'a group', 'a job', 'a hook'])
     t.true(shown.includes(`SECRET of ${kind}`), kind);
 });
 

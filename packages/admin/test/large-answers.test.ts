@@ -1,7 +1,9 @@
 // Goal: no list keeps the member from its own work. Method: read large lists page by page, and count the turns of the event loop.
+import { furtherMap } from '@paxakos/coordination';
+import { memoryNetwork } from '@paxakos/core/memory';
 import test, { type ExecutionContext } from 'ava';
 import { inTurn } from '../src/http/turns.ts';
-import { type AdminMember, ask, startAlone } from './admin-cluster.ts';
+import { type AdminMember, ask, startAlone, startMember, token } from './admin-cluster.ts';
 
 const mebibyte = 1_024 * 1_024;
 const namesUpTo = (length: number) => Array.from({ length }, (_, at) => String(at).padStart(4, '0'));
@@ -33,6 +35,22 @@ test('pages: those of locks, elections and groups are bounded in bytes', async (
   t.is((await namesIn(t, node, '/api/locks?', 'locks')).length, names.length);
   t.deepEqual(await namesIn(t, node, '/api/elections?', 'elections'), names);
   t.deepEqual(await namesIn(t, node, '/api/presence?', 'groups'), names);
+});
+
+test('overview: has the first 100 maps of the application, with five keys each and no large value', async (t) => {
+  const options = { id: 'a', members: [{ id: 'a' }], transport: memoryNetwork().transport('a') };
+  const node = await startMember(options, { port: 0, token }, false);
+  t.teardown(() => node.stop());
+  const names = namesUpTo(450).map((name) => `users/${name}`);
+  await Promise.all(names.toReversed().map((name) => furtherMap(node.maps, name).set('small', 1)));
+  for (const key of namesUpTo(6)) await furtherMap(node.maps, 'users/0000').set(key, 'x'.repeat(100_000));
+  void node.schedules.run('nightly', '0 3 * * *', () => {});
+  while ((await node.schedules.list()).length === 0);
+  const { bytes, json } = await ask(node, '/api/overview');
+  const { hasMore, maps } = json.maps;
+  t.deepEqual([hasMore, maps.map(({ name }: { name: string }) => name)], [true, names.slice(0, 100)]);
+  t.deepEqual([maps[0].keyCount, maps[0].first.length, maps[1].first[0].value], [7, 5, 1]);
+  t.true(bytes.length < 20_000);
 });
 
 test.serial(

@@ -36,6 +36,7 @@ export type {
   RevokeOptions,
 } from './locks/locks-api.ts';
 export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
+export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/map-listing.ts';
 export type { TransactionMap } from './maps/map-transaction.ts';
 export {
   type ClusterMaps,

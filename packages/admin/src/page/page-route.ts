@@ -11,7 +11,7 @@ const html = `<!doctype html>
 <title>paxakos</title>
 <link rel="icon" href="data:,">
 <style>${pageStyle}</style>
-<header><h1>paxakos</h1><span id="where"></span><span id="live" class="chip" role="status">connecting</span></header>
+<header><h1 id="name">paxakos</h1><span id="where"></span><span id="live" class="chip" role="status">connecting</span></header>
 <noscript>This page needs JavaScript. The same data is at api/overview.</noscript>
 <p id="notice" role="alert" hidden></p>
 <main id="main">
@@ -22,6 +22,7 @@ const html = `<!doctype html>
 <section id="elections" hidden></section>
 <section id="schedules" hidden></section>
 <section id="presence" hidden></section>
+<section id="maps" hidden></section>
 <section id="recent" hidden></section>
 </main>
 <form id="login" hidden>

@@ -58,7 +58,7 @@ function table(labels, rows) {
 `;
 
 const views = String.raw`
-function showSummary({ canLose, clusterId, hasMajority, leader, members, node }) {
+function showSummary({ canLose, clusterId, hasMajority, leader, members, node }, clusterName) {
   const voters = members.filter(({ role }) => role !== 'learner');
   const isWhole = members.every(({ isCaughtUp, isVoting, role }) => isCaughtUp && (isVoting || role === 'learner'));
   const margin = 'Can lose ' + canLose + ' more member' + (canLose === 1 ? '' : 's');
@@ -75,8 +75,9 @@ function showSummary({ canLose, clusterId, hasMajority, leader, members, node })
     figure('Voting', voters.filter(({ isVoting }) => isVoting).length + ' of ' + voters.length),
     figure('Round', number(own?.appliedRound ?? null)),
   ));
-  fill('where', 'soft', 'as seen by ' + node, clusterId && ' · cluster ' + clusterId.slice(0, 12));
-  document.title = visible(title + ' · ' + node + ' · paxakos');
+  fill('name', '', soft('Cluster '), clusterName);
+  fill('where', 'soft', 'as seen by ' + node, clusterId && ' · id ' + clusterId.slice(0, 12));
+  document.title = visible(title + ' · ' + node + ' · ' + clusterName);
 }
 function stateOf({ isCaughtUp, isReachable, isVoting, role, silentMs, status }) {
   if (!isReachable) return chip('unreachable for ' + span(silentMs), 'bad');
@@ -125,15 +126,18 @@ const scheduleRow = ({ counts, expression, last, name, nextAt, running, timeZone
   Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || soft('none'),
 ];
 const groupRow = ({ entries, name }) => [name, entries.length, some(entries, entries.length, ({ node, value }) => [node, valueOf(value)])];
+const mapItem = ({ key, value, valueBytes }) => [key, valueOf(value) || soft(' ' + number(valueBytes) + '\u00a0bytes')];
+const mapRow = ({ first, keyCount, name }) => [name, number(keyCount), keyCount > 0 && first.length === 0 ? h('span.none', 'needs the token') : some(first, keyCount, mapItem)];
 const parts = {
   locks: ['locks', ['Lock', 'Holders', 'Waiters'], lockRow, 'No lock is held.'],
   elections: ['elections', ['Election', 'Elected', 'Candidates'], lockRow, 'No election has a candidate.'],
   schedules: ['schedules', ['Schedule', 'When', 'Next', 'Last run', 'Runs'], scheduleRow, 'No schedule exists.'],
   presence: ['groups', ['Group', 'Live', 'Processes'], groupRow, 'No group has a process.'],
+  maps: ['maps', ['Map', 'Keys', 'Content'], mapRow, 'No map has a key.'],
 };
 const lastOf = {};
 function showPart(name, overview) {
-  if (!overview.parts.includes(name)) return fill(name, '');
+  if (!overview.parts.includes(name) && !(name === 'maps' && name in overview)) return fill(name, '');
   const [key, labels, rowOf, empty] = parts[name];
   const part = (lastOf[name] = overview[name] ?? (lastOf[name] && { ...lastOf[name], isStale: true }));
   const items = part?.[key] ?? [];
@@ -166,7 +170,7 @@ function show(status, answer) {
   fill('notice', '');
   byId('main').className = '';
   byId('login').hidden = answer.showsValues;
-  showSummary(answer.cluster);
+  showSummary(answer.cluster, answer.clusterName ?? 'paxakos');
   showMembers(answer.cluster);
   showProblems(answer);
   for (const name of Object.keys(parts)) showPart(name, answer);

@@ -23,6 +23,7 @@ body {
 h1, h2, p { margin: 0; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 12px; margin-bottom: 16px; }
 h1 { font-size: 20px; letter-spacing: -0.02em; }
+h1 .soft { font-weight: 400; }
 #live { margin-left: auto; }
 .soft, .none, .empty, th, dt { color: var(--soft); }
 .good { --tone: var(--good); --back: var(--good-back); }
@@ -56,7 +57,7 @@ th:first-child { width: 24%; }
 #members th:nth-child(3) { width: 28%; }
 #members th:nth-child(4) { width: 12%; }
 #schedules th:nth-child(4) { width: 22%; }
-#presence th:nth-child(2) { width: 20%; }
+#presence th:nth-child(2), #maps th:nth-child(2) { width: 20%; }
 th, td { padding: 8px 9px; text-align: left; vertical-align: baseline; }
 th { padding-block: 0 6px; white-space: nowrap; }
 td, .problem { border-top: 1px solid var(--line); }

@@ -4,6 +4,7 @@ import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
+import { mapSummaries } from './map-summaries.ts';
 import { plainCluster, plainGroup, plainLock, plainProblem, plainSchedule } from './without-values.ts';
 
 interface Range {
@@ -88,6 +89,7 @@ async function overview(call: Call): Promise<Overview> {
   const { limit } = overviewRange;
   return {
     cluster: hasToken ? status : plainCluster(status),
+    clusterName: node.host.clusterName,
     parts,
     locks: await partOf('locks', () => ownLocksOf(call, isStale)),
     elections: await partOf('elections', () => electionsOf(call, overviewRange, isStale)),
@@ -97,6 +99,7 @@ async function overview(call: Call): Promise<Overview> {
       isStale: false,
     },
     presence: await partOf('presence', () => presenceOf(call, overviewRange, isStale)),
+    ...(node.host.uses.maps && { maps: await mapSummaries(call, limit, isStale).catch(() => null) }),
     recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),
     showsValues: hasToken,
   };

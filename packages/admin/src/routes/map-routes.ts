@@ -1,24 +1,14 @@
-import { type ClusterMap, deferredMap, furtherMap, type KeyValue } from '@paxakos/coordination';
-import { type Consistency, InvalidError, showText } from '@paxakos/core/contracts';
+import { type ClusterMap, deferredMap, type KeyValue } from '@paxakos/coordination';
+import { type Consistency, InvalidError } from '@paxakos/core/contracts';
 import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
-import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
 import { keepAlive } from './keep-alive.ts';
 import { rangeFields, rangeIn } from './listing-routes.ts';
+import { mapNamed, namesOf } from './usable-maps.ts';
 
-const namesOf = ({ node }: Call): readonly string[] =>
-  Object.keys(node.use('maps')).filter((name) => name !== 'transaction');
-
-/** Only the maps of the node's own options can be used, so that their schemas check each value. A node that names none takes any. */
-function mapIn(call: Call): ClusterMap {
-  const [name, names] = [call.fields.text('map'), namesOf(call)];
-  if (names.includes(name)) return Reflect.get(call.node.use('maps'), name) as ClusterMap;
-  if (names.length === 0 && !name.startsWith('paxakos/')) return furtherMap(call.node.use('maps'), name);
-  const remedy = `add it to the maps option of the node, which has ${names.join(', ') || 'none'}`;
-  throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `this node has no map ${showText(name)}`, remedy, 'none');
-}
+const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
 
 /** A script acts on a value, so it gets an old one only if it asks for that. */
 async function readOptions({ fields, node, signal }: Call): Promise<{ consistency: Consistency; signal: AbortSignal }> {

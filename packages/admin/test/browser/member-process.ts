@@ -1,4 +1,4 @@
-// A member over Unix sockets, with one lock, election, schedule and group each. It sends the URL of its endpoint to its parent.
+// A member over Unix sockets, with one lock, election, schedule, group and map each. It sends the URL of its endpoint to its parent.
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { tcpTransport } from '@paxakos/transport-tcp';
@@ -6,7 +6,7 @@ import { startMember, token } from '../admin-cluster.ts';
 
 const [id = '', folder = '', name = ''] = process.argv.slice(2);
 const members = ['a', 'b', 'c'].map((each) => ({ id: each, address: `unix://${join(folder, each)}` }));
-const node = await startMember({ id, members, transport: tcpTransport() }, { port: 0, token });
+const node = await startMember({ id, members, transport: tcpTransport(), cluster: '<b>shop</b>' }, { port: 0, token });
 process.on('disconnect', () => process.exit());
 process.send?.(node.admin.url);
 
@@ -21,3 +21,12 @@ node.elections.run('billing', ({ signal }) => once(signal, 'abort'), { value: { 
 node.schedules.run('send-digest', 1_000, ignore).catch(ignore);
 node.schedules.run('nightly-report', '0 3 * * *', ignore).catch(ignore);
 node.presence.join('api', '<i>a value</i>').catch(ignore);
+const settings = {
+  '<i>key</i>': '<b>a value</b>',
+  banner: 'x'.repeat(5_000),
+  limit: { perMinute: 600 },
+  mode: 'live',
+  on: true,
+  zone: 'eu',
+};
+for (const [key, value] of Object.entries(settings)) node.maps.config.set(key, value).catch(ignore);

@@ -44,15 +44,20 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#elections tr', 'billing');
   await see(page, '#schedules tr', /send-digest.*succeeded/);
   await see(page, '#presence tr', 'api3abc');
-  t.is(await page.locator('main script, main img, main b').count(), 0);
+  await see(page, 'h1', 'Cluster <b>shop</b>');
+  t.regex(await page.title(), /a · <b>shop<\/b>$/);
+  await see(page, '#maps tr', /^config6needs the token$/);
   t.true(
     await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
     'a narrow page does not scroll sideways',
   );
-  t.notRegex((await page.textContent('main')) ?? '', /a value|8080/);
+  t.notRegex((await page.textContent('main')) ?? '', /a value|8080|banner/);
+  await saveScreenshots(page, 'anonymous');
   await page.fill('#token', token);
   await page.click('button');
   await see(page, '#presence', '"<i>a value</i>"');
+  await see(page, '#maps tr', /<i>key<\/i> "<b>a value<\/b>"banner 5,0\d\d\sbytes.*on trueand 1 more$/);
+  t.is(await page.locator(':is(header, main) :is(script, img, b, i)').count(), 0);
   await saveScreenshots(page, 'healthy');
 
   while (!(await page.locator('#members tr', { hasText: 'b leader' }).isVisible())) {
@@ -69,6 +74,7 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   other.kill();
   await see(page, '#verdict', 'No majority');
   await see(page, '#locks', 'may be stale');
+  await see(page, '#maps', /may be stale.*config/);
   await saveScreenshots(page, 'outage');
   t.deepEqual(problems, []);
 

@@ -125,6 +125,14 @@ export class MapTable {
     return { map_keys: { used: this.#size, max: keysMax }, map_bytes: { used: this.#bytes, max: bytesMax } };
   }
 
+  names(): Iterable<string> {
+    return this.#maps.keys();
+  }
+
+  sizeOf(map: string): number {
+    return this.#maps.get(map)?.size ?? 0;
+  }
+
   get(map: string, key: string): MapItem | undefined {
     return this.#maps.get(map)?.get(key);
   }

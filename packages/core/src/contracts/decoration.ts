@@ -209,6 +209,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly likelyLeader: LikelyLeader;
   /** The measured speed of the cluster. A default time limit should be a multiple of one of its figures, if that is longer. */
   readonly pace: Pace;
+  /** The `cluster` option of the node. */
+  readonly clusterName: string;
   /** The round of the backup from which the cluster was founded; `undefined` if it began empty, or if this node has not joined it yet. */
   readonly restoredRound: RoundNum | undefined;
   /** Identifies this run's hold on the storage, and the one before it; `undefined` if the storage cannot do that. */

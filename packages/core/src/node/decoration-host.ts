@@ -88,6 +88,10 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.replica.view.acceptor.promised;
   }
 
+  get clusterName(): string {
+    return this.#core.options.cluster;
+  }
+
   get restoredRound(): RoundNum | undefined {
     return this.#core.replica.view.founding?.snapshot?.round;
   }

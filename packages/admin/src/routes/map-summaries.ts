@@ -1,0 +1,54 @@
+import { deferredMap, type MapOutline, mapNamesIn, mapOutlineIn } from '@paxakos/coordination';
+import type { MapSummaries, MapSummary } from '../answers.ts';
+import type { Call } from '../http/route.ts';
+import { inTurn } from '../http/turns.ts';
+import { boundedPage } from './bounded-page.ts';
+import { isLibraryMap, mapNamed, namesOf } from './usable-maps.ts';
+
+const keysMax = 5;
+/** The page asks every second, so it gets only the size of a larger value. */
+const valueBytesMax = 256;
+
+/** Returns the first names of the application's maps. There can be as many maps as keys, so it does not sort them all. */
+function firstNames(all: Iterable<string>, count: number): string[] {
+  let kept: string[] = [];
+  let last: string | undefined;
+  for (const name of all) {
+    if (isLibraryMap(name) || (last !== undefined && name > last) || kept.push(name) < 2 * count) continue;
+    kept = kept.sort().slice(0, count);
+    last = kept.at(-1);
+  }
+  return kept.sort().slice(0, count);
+}
+
+/** A value that does not decode must not hide its map. */
+function decoded(decode: (() => unknown) | undefined): unknown {
+  try {
+    return decode?.();
+  } catch {
+    return undefined;
+  }
+}
+
+async function withValues(call: Call, { first, keyCount, name }: MapOutline): Promise<MapSummary> {
+  const options = { limit: keysMax, consistency: 'stale', signal: call.signal } as const;
+  const items = first.length === 0 ? [] : await deferredMap(mapNamed(call, name)).entries(options);
+  const shown = first.map(({ key, valueBytes, version }) => {
+    const item = valueBytes <= valueBytesMax ? items.find((each) => each.version === version) : undefined;
+    return { key, valueBytes, value: decoded(item?.value) };
+  });
+  return { name, keyCount, first: shown };
+}
+
+/** Summarises the first of the maps that the routes can use. Keys and values need the token, as they do there. */
+export async function mapSummaries(call: Call, limit: number, isStale: boolean): Promise<MapSummaries> {
+  const own = namesOf(call);
+  const look = (state: unknown): MapOutline[] =>
+    firstNames(own.length > 0 ? own : mapNamesIn(state), limit + 1).map((name) =>
+      mapOutlineIn(state, name, call.hasToken ? keysMax : 0),
+    );
+  const outlines = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
+  const all = await Promise.all(outlines.map((outline) => withValues(call, outline)));
+  const { items, hasMore } = boundedPage(all, limit, (summary) => summary);
+  return { maps: items, hasMore, isStale };
+}
