@@ -20,8 +20,13 @@ const fontLicense = {
   },
 };
 
-export default defineConfig({
+/** Without the site, the manual is its index in the repository. */
+const manualFile = (command) =>
+  command === 'serve' ? `/@fs${new URL('../docs/README.md', import.meta.url).pathname}` : '../../docs/README.md';
+
+export default defineConfig(({ command }) => ({
   base: './',
+  define: { 'import.meta.env.MANUAL_URL': JSON.stringify(process.env.PAXAKOS_MANUAL_URL ?? manualFile(command)) },
   plugins: [classicScript, fontLicense],
   // All dependencies are ES modules. If Vite bundled them, it would reload the page during the first visit.
   optimizeDeps: { noDiscovery: true },
@@ -39,4 +44,4 @@ export default defineConfig({
       transform: { define: { 'import.meta': '{}' } },
     },
   },
-});
+}));

@@ -1,9 +1,9 @@
-import type { ScheduledJob } from '@paxakos/schedules';
 import type { Action, ActionKind, ArgumentsOf } from './action.ts';
 import { electionName } from './counter.ts';
 import { bytesOf } from './disk.ts';
 import { Database, startWorker } from './lock-worker.ts';
 import { Machine, type Process } from './machine.ts';
+import { JobRuns, tickMs } from './schedule-worker.ts';
 import { type DecorationName, founders, type NodeId, nodeIds, type SettingName, switched } from './settings.ts';
 import { leaderOf, type Moment, type NodeView } from './view.ts';
 import { Workload } from './workload.ts';
@@ -19,12 +19,14 @@ export class Cluster {
   readonly #views = new Map<NodeId, NodeView>();
   readonly #workload: Workload;
   readonly #database: Database;
+  readonly #jobRuns: JobRuns;
   #snapshot: (NonNullable<Moment['snapshot']> & { readonly bytes: Uint8Array }) | undefined;
 
   constructor(seed: number) {
     this.world = new World(seed);
     this.#workload = new Workload(this.world, () => this.#processes);
     this.#database = new Database(this.world);
+    this.#jobRuns = new JobRuns(this.world);
     const machines = founders.map((id) => this.#machine(id));
     // The actions at time 0 come first, so they can choose the decorations.
     for (const machine of machines) this.world.scheduler.at(1, () => machine.start());
@@ -50,6 +52,7 @@ export class Cluster {
       settings,
       cuts,
       database: this.#database.view,
+      jobRuns: this.#jobRuns.view,
       snapshot: this.#snapshot,
       violation: referee.violation,
       fingerprint: transcript.fingerprint,
@@ -76,13 +79,9 @@ export class Cluster {
         return `${(await presence.list('api')).length} in the group`;
       }),
     schedule: (id) =>
-      this.#call(id, "schedules.run('report', 2000)", ({ node }) => {
-        const schedules = needed(node.schedules, 'schedules');
-        return new Promise<string>((resolve, reject) => {
-          const job: ScheduledJob = ({ scheduledAt }) => resolve(`first ran the tick of ${+scheduledAt / 1_000} s`);
-          schedules.run('report', 2_000, job).then(() => resolve('ended without a tick'), reject);
-        });
-      }),
+      this.#call(id, `schedules.run('report', ${tickMs})`, async (process) =>
+        this.#jobRuns.offer(process, needed(process.node.schedules, 'schedules')),
+      ),
     read: (id, consistency) =>
       this.#call(id, `read('${consistency}')`, ({ node }) =>
         node.read(({ own }, round) => `${own.total}, as of round ${round}`, { consistency }),

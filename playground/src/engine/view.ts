@@ -64,6 +64,14 @@ export interface DatabaseView {
   readonly refused: Write | undefined;
 }
 
+/** One call of the scheduled job. `tick` is the time at which it was due. */
+export interface JobRun {
+  readonly node: NodeId;
+  readonly tick: number;
+  readonly attempt: number;
+  readonly state: 'running' | 'done' | 'killed';
+}
+
 /** The cluster from the time `at` until the next moment. */
 export interface Moment {
   readonly at: number;
@@ -74,6 +82,8 @@ export interface Moment {
   /** The links that are cut, each as two ids in alphabetical order, such as `ac`. */
   readonly cuts: readonly string[];
   readonly database: DatabaseView | undefined;
+  /** The latest runs of the scheduled job, the oldest first. */
+  readonly jobRuns: readonly JobRun[];
   /** The snapshot that the user has taken last. */
   readonly snapshot: { readonly from: NodeId; readonly round: number } | undefined;
   readonly violation: string | undefined;

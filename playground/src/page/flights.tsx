@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { isTelling } from '../engine/cargo.ts';
 import type { Flight, FlightKind } from '../engine/view.ts';
-import { between, degreesOf, type Place, type Point } from './geometry.ts';
+import { type Box, between, degreesOf, type Place, type Point } from './geometry.ts';
 
 const disc = (radius: number): string =>
   `M${-radius} 0a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;
@@ -49,8 +49,9 @@ interface Marker extends Point {
 }
 
 /** Finds a free spot for a label below or above each marker. Equal labels appear once, and a label without room is left out. */
-function labelsOf(markers: readonly Marker[], places: Iterable<Place>): Map<string, Point> {
+function labelsOf(markers: readonly Marker[], places: Iterable<Place>, covered: readonly Box[]): Map<string, Point> {
   const taken = [
+    ...covered,
     ...[...places].map(({ radius, x, y }) => ({ x, y, width: radius, height: radius })),
     ...markers.map(({ x, y }) => ({ x, y, width: 11, height: 11 })),
   ];
@@ -75,13 +76,15 @@ function labelsOf(markers: readonly Marker[], places: Iterable<Place>): Map<stri
 interface FlightsProps {
   readonly flights: readonly Flight[];
   readonly places: ReadonlyMap<string, Place>;
+  /** The parts of the stage on which badges and cards lie. */
+  readonly covered: readonly Box[];
   readonly time: number;
   readonly hasLabels: boolean;
   /** If true, a message stands still on its link until it arrives. */
   readonly isStill: boolean;
 }
 
-export function Flights({ flights, hasLabels, isStill, places, time }: FlightsProps): JSX.Element {
+export function Flights({ covered, flights, hasLabels, isStill, places, time }: FlightsProps): JSX.Element {
   const markers = flights.flatMap((flight): Marker[] => {
     const { at, endsAt, isLost, kind } = flight;
     const [from, to] = [places.get(flight.from), places.get(flight.to)];
@@ -100,7 +103,7 @@ export function Flights({ flights, hasLabels, isStill, places, time }: FlightsPr
         </g>
       ))}
       {hasLabels &&
-        [...labelsOf(telling, places.values())].map(([text, { x, y }]) => (
+        [...labelsOf(telling, places.values(), covered)].map(([text, { x, y }]) => (
           <text key={text} class="label" x={x} y={y}>
             {text}
           </text>

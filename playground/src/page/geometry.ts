@@ -10,7 +10,13 @@ export interface Place extends Point {
   readonly radius: number;
 }
 
-export const stageSize = { width: 600, height: 560 } as const;
+/** A rectangle around a point. It reaches `width` to the left and the right, and `height` up and down. */
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
+export const stageSize = { width: 600, height: 590 } as const;
 export const centre: Point = { x: 300, y: 296 };
 const ringRadius = 210;
 
@@ -22,8 +28,22 @@ export function placesOf(nodes: readonly NodeView[]): ReadonlyMap<string, Place>
     const angle = ((at + turn) / nodes.length) * 2 * Math.PI;
     return [id, { x: centre.x + ringRadius * Math.sin(angle), y: centre.y - ringRadius * Math.cos(angle), radius: 46 }];
   });
-  return new Map([...ring, ['database', { ...centre, radius: 76 }], ['client', { x: 48, y: 84, radius: 36 }]]);
+  return new Map([...ring, ['database', { ...centre, radius: 76 }], ['client', { x: 44, y: 22, radius: 36 }]]);
 }
+
+/** A line of text takes this much of the stage on a phone, and less on a larger screen. */
+const lineHeight = 34;
+
+export const hasBadgesAbove = ({ y }: Point): boolean => y < centre.y;
+
+/** Returns the room that the badges of a node may take. */
+export function badgesBox(place: Place, count: number): Box {
+  const height = (count * lineHeight) / 2;
+  return { x: place.x, y: place.y + (hasBadgesAbove(place) ? -1 : 1) * (50 + height), width: 90, height };
+}
+
+/** Returns the room that the cards in the middle take, with so many lines. */
+export const cardsBox = (lines: number): Box => ({ ...centre, width: 95, height: (lines * lineHeight) / 2 });
 
 /** Returns the point at `share` of the way between the edges of two places, moved `aside` to the right. */
 export function between(from: Place, to: Place, share: number, aside = 0): Point {

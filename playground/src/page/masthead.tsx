@@ -1,3 +1,4 @@
+/// <reference types="vite/client" />
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Player } from '../engine/player.ts';
@@ -52,6 +53,9 @@ export function Masthead({ open, player }: MastheadProps): JSX.Element {
         ))}
       </nav>
       <div class="tools">
+        <a class="quiet" href={import.meta.env.MANUAL_URL}>
+          <Icon name="book" /> Manual
+        </a>
         <button type="button" class="quiet" aria-label="Start over" onClick={() => open('')}>
           <Icon name="restart" /> <span>Start over</span>
         </button>

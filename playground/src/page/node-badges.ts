@@ -46,25 +46,27 @@ function lockOf({ lock }: NodeView, time: number): Badge | undefined {
   return { text: `token ${lock.token}, ${seconds(lock.until - time, 1)}`, tone: 'lock', icon: 'lock' };
 }
 
-function repairOf({ catchUp, check, state }: NodeView, time: number): Badge | undefined {
+function repairOf({ catchUp, state }: NodeView): Badge | undefined {
   if (catchUp === 'searching') return { text: 'needs snapshot', tone: 'snapshot' };
   if (catchUp !== undefined)
     return { text: `snapshot ${Math.round((100 * catchUp.bytesReceived) / catchUp.bytesTotal)} %`, tone: 'snapshot' };
-  if (state?.isCorrupted) return { text: 'corrupted', tone: 'bad', icon: 'warning' };
+  return state?.isCorrupted ? { text: 'corrupted', tone: 'bad', icon: 'warning' } : undefined;
+}
+
+function checkOf({ check }: NodeView, time: number): Badge | undefined {
   if (check === undefined || time > check.at + checkShownMs) return undefined;
   if (check.type === 'equal') return { text: 'verified', tone: 'good', icon: 'yes' };
   return check.type === 'undecided' ? { text: 'states differ', tone: 'bad', icon: 'warning' } : undefined;
 }
 
-/** Returns the badges of a node, its status first. */
+/** Returns the status of a node, and the most important further fact. The stage has no room for more. */
 export function badgesOf(node: NodeView, isMember: boolean, time: number): Badge[] {
   const { leaseUntil = 0 } = node;
   const lease: Badge = { text: `lease ${seconds(leaseUntil - time, 1)}`, tone: 'lead', icon: 'clock' };
-  return [
-    statusOf(node),
-    leaseUntil > time ? lease : undefined,
-    participationOf(node, isMember),
-    lockOf(node, time),
-    repairOf(node, time),
-  ].filter((badge) => badge !== undefined);
+  const fact =
+    repairOf(node) ??
+    lockOf(node, time) ??
+    participationOf(node, isMember) ??
+    (leaseUntil > time ? lease : checkOf(node, time));
+  return fact === undefined ? [statusOf(node)] : [statusOf(node), fact];
 }

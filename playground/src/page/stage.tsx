@@ -3,9 +3,20 @@ import type { Action } from '../engine/action.ts';
 import { masterLeaseMs } from '../engine/decorations.ts';
 import type { Player } from '../engine/player.ts';
 import type { NodeId } from '../engine/settings.ts';
-import { type DatabaseView, linkName, type Moment, type NodeView } from '../engine/view.ts';
+import { type DatabaseView, type JobRun, linkName, type Moment, type NodeView } from '../engine/view.ts';
 import { FlightLegend, Flights } from './flights.tsx';
-import { between, centre, degreesOf, type Place, placesOf, stageSize, styleAt } from './geometry.ts';
+import {
+  badgesBox,
+  between,
+  cardsBox,
+  centre,
+  degreesOf,
+  hasBadgesAbove,
+  type Place,
+  placesOf,
+  stageSize,
+  styleAt,
+} from './geometry.ts';
 import { Icon } from './icon.tsx';
 import { badgesOf, statusOf } from './node-badges.ts';
 
@@ -21,9 +32,13 @@ interface StageProps {
 /** The nodes, their links, and the messages on them. */
 export function Stage({ isStill, player, select, selected }: StageProps): JSX.Element {
   const { isPlaying, moment, run, time } = player;
-  const { database, members, nodes, settings } = moment;
+  const { database, jobRuns, members, nodes, settings } = moment;
   const places = placesOf(nodes);
   const placeOf = (id: string): Place => places.get(id) as Place;
+  const covered = [
+    ...nodes.map((node) => badgesBox(placeOf(node.id), badgesOf(node, members.includes(node.id), time).length)),
+    cardsBox((database === undefined ? 0 : 3) + (jobRuns.length === 0 ? 0 : jobRuns.length + 1)),
+  ];
   return (
     <section class="panel stage" aria-label="Cluster">
       <header>
@@ -37,7 +52,11 @@ export function Stage({ isStill, player, select, selected }: StageProps): JSX.El
             {nodes.map((node) => (
               <NodeMarks key={node.id} node={node} places={places} time={time} />
             ))}
-            <Flights flights={run.recording.flightsAt(time)} hasLabels={!isPlaying} {...{ isStill, places, time }} />
+            <Flights
+              flights={run.recording.flightsAt(time)}
+              hasLabels={!isPlaying}
+              {...{ covered, isStill, places, time }}
+            />
           </svg>
           {nodes.map((node) => (
             <NodeDisc
@@ -48,7 +67,10 @@ export function Stage({ isStill, player, select, selected }: StageProps): JSX.El
               {...{ node, select, time }}
             />
           ))}
-          {database !== undefined && <DatabaseCard {...{ database, time }} />}
+          <div class="middle" style={styleAt(centre)}>
+            {database !== undefined && <DatabaseCard {...{ database, time }} />}
+            {jobRuns.length > 0 && <ReportsCard runs={jobRuns} />}
+          </div>
           {settings.decorations.includes('clients') && (
             <div class="outsider" style={styleAt(placeOf('client'))}>
               client
@@ -171,7 +193,7 @@ function NodeDisc({ isMember, isSelected, node, place, select, time }: NodeDiscP
         <span class="name">{id}</span>
         <span class={state?.isCorrupted ? 'total wrong' : 'total'}>{state?.total ?? '–'}</span>
       </button>
-      <ul class={place.y < centre.y ? 'badges above' : 'badges'}>
+      <ul class={hasBadgesAbove(place) ? 'badges above' : 'badges'}>
         {badgesOf(node, isMember, time).map(({ icon, text, tone }, at) => (
           <li key={at} class={`tone-${tone}`}>
             {icon !== undefined && <Icon name={icon} />}
@@ -190,7 +212,7 @@ function DatabaseCard({ database, time }: { readonly database: DatabaseView; rea
   const { accepted, refused } = database;
   const isAlarmed = refused !== undefined && time < refused.at + alarmMs;
   return (
-    <div class={isAlarmed ? 'outsider database alarmed' : 'outsider database'} style={styleAt(centre)}>
+    <div class={isAlarmed ? 'outsider database alarmed' : 'outsider database'}>
       <strong>
         <Icon name="database" /> Database
       </strong>
@@ -202,6 +224,25 @@ function DatabaseCard({ database, time }: { readonly database: DatabaseView; rea
           <Icon name="no" /> refused token {refused.token}
         </span>
       )}
+    </div>
+  );
+}
+
+const runLooks = {
+  running: ['lock', 'clock'],
+  done: ['good', 'yes'],
+  killed: ['bad', 'no'],
+} as const;
+
+function ReportsCard({ runs }: { readonly runs: readonly JobRun[] }): JSX.Element {
+  return (
+    <div class="outsider reports">
+      <strong>Reports</strong>
+      {runs.map(({ attempt, node, state, tick }) => (
+        <span key={`${tick} ${attempt}`} class={`tone-${runLooks[state][0]}`}>
+          <Icon name={runLooks[state][1]} /> {tick / 1_000} s: {state} on {node}
+        </span>
+      ))}
     </div>
   );
 }

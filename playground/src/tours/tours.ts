@@ -1,5 +1,6 @@
+import { tickMs } from '../engine/schedule-worker.ts';
 import type { NodeId } from '../engine/settings.ts';
-import { leaderOf } from '../engine/view.ts';
+import { type JobRun, leaderOf } from '../engine/view.ts';
 import type { Director, Tour } from './tour.ts';
 
 /** Founds the cluster, and appends for a while, so that the logs are not empty. Resolves to the leader. */
@@ -47,6 +48,49 @@ async function pausedHolder(tour: Director): Promise<void> {
     first,
     `Node ${first} wakes up and sends its write, unaware that time has passed. The database refuses token ${old}, because it has seen ${next}. With only a timeout, this write would have damaged the data.`,
     0.05,
+  );
+}
+
+async function killedJob(tour: Director): Promise<void> {
+  await tour.act(['off', 'verify'], ['on', 'schedules'], ['delay', 50]);
+  const workers = tour.others(await prepare(tour)).slice(0, 3);
+  const nextRun = (state: JobRun['state'], after?: JobRun): Promise<JobRun> =>
+    tour.until(`a run that is ${state}`, ({ jobRuns }) => {
+      const last = jobRuns.at(-1);
+      return last?.state === state && last !== after && last;
+    });
+  const dueAt = ({ tick }: JobRun): string => `${tick / 1_000}\u00a0s`;
+  await tour.act(...workers.map((id) => ['schedule', id] as const));
+  const first = await nextRun('done');
+  await tour.tell(
+    first.node,
+    `Nodes ${workers.join(', ')} schedule the same job: a report every ${tickMs / 1_000}\u00a0s. Node ${first.node} claims the tick of ${dueAt(first)} in the log, so it alone writes that report.`,
+    1,
+  );
+  const doomed = await nextRun('running');
+  await tour.wait(400);
+  await tour.act(['kill', doomed.node]);
+  await tour.wait(300);
+  await tour.tell(
+    doomed.node,
+    `Node ${doomed.node} is killed in the middle of the report for ${dueAt(doomed)}. To the others, it may only be slow. It holds the lock of the schedule, so they wait.`,
+    2,
+  );
+  const retry = await nextRun('done');
+  await tour.tell(
+    retry.node,
+    `The lock expires. This job asks for retries, so node ${retry.node} writes the report for ${dueAt(retry)}, as attempt ${retry.attempt}. By default, that tick would be given up.`,
+    1,
+  );
+  await tour.act(['restart', doomed.node]);
+  await tour.until('a restart', () => tour.node(doomed.node).status === 'following');
+  await tour.act(['schedule', doomed.node]);
+  const last = await nextRun('done', retry);
+  await tour.calm();
+  await tour.tell(
+    last.node,
+    `Node ${doomed.node} restarts. The log tells it which ticks have run, so it repeats none. The schedule goes on: node ${last.node} writes the report for ${dueAt(last)}.`,
+    1,
   );
 }
 
@@ -172,6 +216,7 @@ async function corruptedState(tour: Director): Promise<void> {
 
 export const tours: readonly Tour[] = [
   { name: 'lock', title: 'A paused lock holder', direct: pausedHolder },
+  { name: 'schedule', title: 'A killed cron job', direct: killedJob },
   { name: 'election', title: 'An election', direct: election },
   { name: 'gap', title: 'A gap in the log', isAboutLogs: true, direct: gap },
   { name: 'disk', title: 'A lost disk', direct: lostDisk },

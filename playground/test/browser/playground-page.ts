@@ -64,6 +64,30 @@ export class PlaygroundPage {
     return textOf(this.page.getByRole('log'));
   }
 
+  /** Returns the address to which the visible link to the manual leads. */
+  manualUrl() {
+    return this.page.getByRole('link', { name: 'Manual' }).evaluate((link: HTMLAnchorElement) => link.href);
+  }
+
+  /** Returns each text of the stage that a badge or a card covers, and each badge that the stage cuts off. */
+  covered() {
+    return this.page.locator('.stage').evaluate((stage) => {
+      const boxesOf = (selector: string) =>
+        [...stage.querySelectorAll(selector)].map((element) => ({ element, box: element.getBoundingClientRect() }));
+      const meet = (one: DOMRect, other: DOMRect) =>
+        Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1 &&
+        Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
+      const labels = boxesOf('.badges li, .outsider, .label, .disc span, header > *, .legend li');
+      const { left, right, top } = stage.getBoundingClientRect();
+      return boxesOf('.badges li, .outsider').flatMap(({ box, element }) => [
+        ...labels
+          .filter((label) => label.element !== element && meet(label.box, box))
+          .map((label) => `${element.textContent} covers ${label.element.textContent}`),
+        ...(box.left < left || box.right > right || box.top < top ? [`${element.textContent} is cut off`] : []),
+      ]);
+    });
+  }
+
   /** Returns all that the page shows of the cluster. */
   async picture() {
     const texts = await this.page.locator('.stage, .logs, .application').allTextContents();

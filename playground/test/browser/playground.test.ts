@@ -1,4 +1,5 @@
 // Goal: the page does what it promises, in a real browser. Method: open the production build in headless Chromium, and use its controls.
+import { readFileSync } from 'node:fs';
 import { type Browser, type BrowserContextOptions, launchBrowser } from '@paxakos/browser';
 import test, { type ExecutionContext } from 'ava';
 import { createServer } from 'vite';
@@ -165,10 +166,39 @@ test.serial('the development server shows the page', async (t) => {
   await server.listen();
   const playground = await PlaygroundPage.open(t, browser, `${server.resolvedUrls?.local[0]}#${calm}`);
   t.is((await playground.statuses())[0], 'leading');
+  t.regex(await (await fetch(await playground.manualUrl())).text(), /^# The manual/);
 });
+
+test.serial('without the site, the link to the manual leads to its index in the repository', async (t) => {
+  const playground = await open(t, calm, phone);
+  t.regex(readFileSync(new URL(await playground.manualUrl()), 'utf8'), /^# The manual/);
+});
+
+/** Each of these runs gives its nodes many badges, while messages with labels pass them. */
+const crowds = [
+  [
+    3_100,
+    '0.on.masterLeases_0.on.clients_100.load.5_1000.lock.a_1000.lock.b_1000.lock.e_3000.corrupt.a_3000.corrupt.c',
+  ],
+  [3_100, '0.on.clients_100.load.5_1000.lock.a_1000.lock.b_1500.add.f_2500.add.g_3000.corrupt.b_3000.lock.g'],
+  [9_000, '0.on.schedules_0.delay.50_1000.schedule.b_1000.lock.c_8500.load.5'],
+] as const;
+
+for (const [screen, options] of Object.entries({ wide: {}, phone })) {
+  test.serial(`on a ${screen} screen, no badge or card covers a label`, async (t) => {
+    for (const [from, crowd] of crowds) {
+      const playground = await open(t, `v=1&seed=1&at=1000&do=${crowd}`, options);
+      for (let time = from; time < from + 3_400; time += 340) {
+        await playground.seek(time);
+        t.deepEqual(await playground.covered(), [], `${crowd} at ${time}`);
+      }
+    }
+  });
+}
 
 const lastSights: Record<string, RegExp> = {
   lock: /refused token \d+ from/,
+  schedule: /has written the report for (\d+) s.*attempt 2 at the report for \1 s.*did not finish the report for \1 s/s,
   election: /leads.*killed/s,
   gap: /in round (\d+) +committed in round \1/,
   disk: /installed a snapshot.*disk wiped/s,

@@ -53,8 +53,8 @@ test('without catchUp, a node that verify has ejected gets its state from the sn
 });
 
 test('a schedule runs on the virtual clock, and switches on what it needs', async (t) => {
-  const run = await runOf(`${start('0.on.schedules')}_2000.schedule.b`, 8_000);
-  t.regex(callsOf(run).join('\n'), /^b schedules.run\('report', 2000\): first ran the tick of 4 s$/m);
+  const run = await runOf(`${start('0.on.schedules')}_2000.schedule.b`, 11_000);
+  t.regex(callsOf(run).join('\n'), /^b schedules.run\('report', 8000\): first ran the tick of 8 s$/m);
 });
 
 test('all decorations work together, and the disks survive the restart that switches them', async (t) => {

@@ -1,6 +1,7 @@
 // Goal: the real nodes do what each tour says. Method: record each tour, which rejects if it waits in vain, and look at its last moment.
 import test from 'ava';
 import { Player } from '../../src/engine/player.ts';
+import { tickMs } from '../../src/engine/schedule-worker.ts';
 import { leaderOf, type Moment } from '../../src/engine/view.ts';
 import { tours } from '../../src/tours/tours.ts';
 
@@ -8,6 +9,12 @@ const installed = ({ nodes }: Moment) => nodes.filter(({ log }) => log.installed
 
 const endings: Record<string, (last: Moment, player: Player) => boolean> = {
   lock: ({ database }) => (database?.refused?.token ?? Number.NaN) < (database?.accepted.token ?? 0),
+  schedule: ({ jobRuns: [killed, retry, next] }) =>
+    [killed?.state, retry?.state, next?.state].join() === 'killed,done,done' &&
+    [retry?.attempt, next?.attempt].join() === '2,1' &&
+    retry?.node !== killed?.node &&
+    retry?.tick === killed?.tick &&
+    next?.tick === (retry?.tick ?? 0) + tickMs,
   election: (last, { run, span }) => leaderOf(last)?.id !== leaderOf(run.recording.momentAt(span.from))?.id,
   gap: (_, { run }) => [...run.recording.entries.values()].slice(-3).every(({ kind }) => kind === 'noop'),
   disk: (last) => installed(last) === 1 && last.nodes.every(({ participation }) => participation?.type === 'active'),
