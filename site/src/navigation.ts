@@ -8,10 +8,12 @@ type Item = DefaultTheme.SidebarItem;
 
 const index = 'docs/README.md';
 
+const titles: Readonly<Record<string, string>> = { 'README.md': 'Introduction', [index]: 'All guides' };
+
 /** A page belongs to the first group that matches its path. The last pattern matches all, so no page is left out. */
 const groups = {
-  start: /^(README|docs\/(README|tutorial)|examples\/README)\.md$/,
-  guides: /^docs\/(guides\/|troubleshooting\.md$)/,
+  start: /^(README|docs\/tutorial|examples\/README)\.md$/,
+  guides: /^docs\/(guides\/|(README|troubleshooting)\.md$)/,
   decisions: /^docs\/decisions\//,
   reference: /^docs\/(compatibility|errors|events|packages)\.md$/,
   concepts: /^docs\//,
@@ -24,14 +26,22 @@ function itemOf({ root }: Repository, page: string): Item {
   const [, title = page] = /^# +(.+)$/m.exec(readFileSync(join(root, page), 'utf8')) ?? [];
   // VitePress reads this text as HTML.
   const text = title.replaceAll('`', '').replace(/[&<]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-  return { text: page === 'README.md' ? 'Introduction' : text, link: pageUrlOf(page) };
+  return { text: titles[page] ?? text, link: pageUrlOf(page) };
 }
 
 /** Returns the pages in the order in which the index of the manual links to them. The others follow by path. */
 function inOrder({ pages, root }: Repository): string[] {
   const text = existsSync(join(root, index)) ? readFileSync(join(root, index), 'utf8') : '';
   const linked = [...text.matchAll(/\]\(([^)#\s]+)\)/g)].map(([, link = '']) => posix.join('docs', link));
-  const first = ['README.md', 'docs/tutorial.md', index, 'packages/paxakos/README.md', ...linked];
+  const isGuide = (page: string): boolean => page.startsWith('docs/guides/');
+  const first = [
+    'README.md',
+    'docs/tutorial.md',
+    index,
+    'packages/paxakos/README.md',
+    ...linked.filter(isGuide),
+    ...linked,
+  ];
   return [...new Set([...first.filter((page) => pages.includes(page) && !groups.decisions.test(page)), ...pages])];
 }
 

@@ -1,13 +1,17 @@
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { mustRun } from '@paxakos/scripts/bootstrap.mjs';
 import type { Plugin } from 'vitepress';
 import { isImage, stagedPathOf } from './addresses.ts';
 import { writeApiPages } from './api-pages.ts';
+import { homePageOf } from './home-page.ts';
 import type { Repository } from './repository.ts';
 
-const copyPage = ({ root }: Repository, page: string, folder: string): void =>
-  cpSync(join(root, page), join(folder, stagedPathOf(page)));
+function copyPage({ root }: Repository, page: string, folder: string): void {
+  const staged = join(folder, stagedPathOf(page));
+  cpSync(join(root, page), staged);
+  if (page === 'README.md') writeFileSync(staged, homePageOf(readFileSync(staged, 'utf8')));
+}
 
 /** Fills the folder that VitePress reads: with the pages, the pages of the API, the images, and the built playground. */
 export async function stage(repository: Repository, folder: string): Promise<void> {
@@ -16,6 +20,7 @@ export async function stage(repository: Repository, folder: string): Promise<voi
   for (const page of pages) copyPage(repository, page, folder);
   for (const file of files) if (isImage(file)) cpSync(join(root, file), join(folder, 'public', file));
   const bundle = ['node_modules/vite/bin/vite.js', 'build', '--logLevel=error', '--emptyOutDir', '--outDir'];
+  process.env.PAXAKOS_MANUAL_URL = '../docs/';
   mustRun(process.execPath, [...bundle, join(folder, 'public/play')], join(root, 'playground'));
   await writeApiPages(repository, join(folder, 'api'));
 }

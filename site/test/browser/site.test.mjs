@@ -81,15 +81,46 @@ test.serial('braces and angle brackets stay text, and a link to a source leads t
   t.is(await link.getAttribute('href'), `${repository}/blob/main/site/src/navigation.ts`);
 });
 
-test.serial('the search finds a function of the API, and the menu opens the playground', async (t) => {
+test.serial(
+  'the search finds a function of the API, and the menu opens the playground, which leads back',
+  async (t) => {
+    const page = await open(t, base);
+    await page.getByRole('button', { name: 'Search' }).click();
+    await page.getByRole('searchbox').fill('startNode');
+    await page.locator(`a.result[href^="${base}api/paxakos.html#startnode"]`).first().click();
+    await page.locator('h3#startnode').waitFor();
+    await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Playground' }).click();
+    await page.getByText('Safety checks hold').waitFor();
+    t.is(await page.locator('[data-node]').count(), 5);
+    await page.getByRole('link', { name: 'Manual' }).click();
+    await page.waitForURL(`${origin}${base}docs/`);
+  },
+);
+
+for (const [screen, viewport] of Object.entries({
+  wide: { width: 1_280, height: 720 },
+  phone: { width: 360, height: 740 },
+})) {
+  test.serial(`a ${screen} screen shows a program without scrolling`, async (t) => {
+    const page = await open(t, base, { viewport });
+    const { height, y } = await page
+      .locator('.language-ts .line', { hasText: /await start\w+\(/ })
+      .first()
+      .boundingBox();
+    t.true(y + height < viewport.height, `the call is at ${y}`);
+  });
+}
+
+test.serial('"Guides" opens a page that links to every guide, and their part of the sidebar', async (t) => {
   const page = await open(t, base);
-  await page.getByRole('button', { name: 'Search' }).click();
-  await page.getByRole('searchbox').fill('startNode');
-  await page.locator(`a.result[href^="${base}api/paxakos.html#startnode"]`).first().click();
-  await page.locator('h3#startnode').waitFor();
-  await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Playground' }).click();
-  await page.getByText('Safety checks hold').waitFor();
-  t.is(await page.locator('[data-node]').count(), 5);
+  await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Guides' }).click();
+  await page.locator('main h2#guides').waitFor();
+  await page.locator('.VPSidebar').getByRole('link', { name: 'One leader for a job' }).waitFor();
+  const linked = await page.locator('main a').evaluateAll((links) => links.map(({ pathname }) => pathname));
+  t.deepEqual(
+    [...files.keys()].filter((path) => path.startsWith(`${base}docs/guides/`) && !linked.includes(path)),
+    [],
+  );
 });
 
 test.serial('a diagram is drawn, and its page fits a phone', async (t) => {
