@@ -1,26 +1,8 @@
 import { autofill } from '@paxakos/autofill';
-import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
+import { sumNode } from './sum-node.ts';
 
-type Op = LogEntry<'add', { value: number }, number>;
-
-class Sum implements State<Op, number> {
-  value: number;
-  constructor(value = 0) {
-    this.value = value;
-  }
-  apply = applyWith<Op>({ add: ({ value }) => (this.value += value) });
-  freeze = () => this.value;
-}
-
-const network = memoryNetwork();
 const start = (id: string) =>
-  createNode({
-    id,
-    members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-    state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
-    transport: network.transport(id),
-  })
+  sumNode(id)
     .with(autofill({ delayMs: 50 }))
     .start();
 const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);

@@ -1,25 +1,9 @@
 import { catchUp } from '@paxakos/catch-up';
-import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
-import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
+import { volatileStorage } from '@paxakos/core/memory';
+import { network, sumNode } from './sum-node.ts';
 
-type Op = LogEntry<'add', { value: number }, number>;
-
-class Sum implements State<Op, number> {
-  value: number;
-  constructor(value = 0) {
-    this.value = value;
-  }
-  apply = applyWith<Op>({ add: ({ value }) => (this.value += value) });
-  freeze = () => this.value;
-}
-
-const network = memoryNetwork();
 const start = (id: string) =>
-  createNode({
-    id,
-    members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-    state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
-    transport: network.transport(id),
+  sumNode(id, {
     // The nodes retain almost nothing for peers that fall behind, so node c will need a snapshot.
     storage: volatileStorage({ retain: 0 }),
     snapshotEveryBytes: 1_024,

@@ -1,23 +1,5 @@
-import {
-  applyWith,
-  createNode,
-  defineDecoration,
-  flagsFromEnvironment,
-  type LogEntry,
-  type State,
-} from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
-
-type Op = LogEntry<'log', { text: string }>;
-
-class Log implements State<Op, string[]> {
-  texts: string[];
-  constructor(texts: string[] = []) {
-    this.texts = texts;
-  }
-  apply = applyWith<Op>({ log: ({ text }) => void this.texts.push(text) });
-  freeze = () => [...this.texts];
-}
+import { defineDecoration, flagsFromEnvironment } from '@paxakos/core';
+import { sumNode } from './sum-node.ts';
 
 /** A plugin that counts the appends of this node and measures their duration. */
 const appendStats = () =>
@@ -36,16 +18,13 @@ const appendStats = () =>
     },
   });
 
-const node = await createNode({
-  id: 'a',
+const node = await sumNode('a', {
   members: [{ id: 'a' }],
-  state: { create: () => new Log(), thaw: (texts) => new Log(texts) },
-  transport: memoryNetwork().transport('a'),
   flags: flagsFromEnvironment(process.env), // PAXAKOS_FLAGS="appendStats=off" makes calls to node.appendStats reject
 })
   .with(appendStats())
   .start();
 
-await node.append({ id: '1', type: 'log', text: 'hello' });
+await node.append({ id: '1', type: 'add', value: 1 });
 console.log((await node.appendStats.read()).count);
 await node.stop();

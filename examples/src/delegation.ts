@@ -1,30 +1,8 @@
-import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
 import { delegation } from '@paxakos/delegation';
 import { trackLeadership } from '@paxakos/track-leadership';
+import { sumNode } from './sum-node.ts';
 
-type Op = LogEntry<'add', { value: number }, number>;
-
-class Sum implements State<Op, number> {
-  value: number;
-  constructor(value = 0) {
-    this.value = value;
-  }
-  apply = applyWith<Op>({ add: ({ value }) => (this.value += value) });
-  freeze = () => this.value;
-}
-
-const network = memoryNetwork();
-const start = (id: string) =>
-  createNode({
-    id,
-    members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-    state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
-    transport: network.transport(id),
-  })
-    .with(trackLeadership())
-    .with(delegation())
-    .start();
+const start = (id: string) => sumNode(id).with(trackLeadership()).with(delegation()).start();
 const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
 
 // After the first append, node a leads. Node b sends its append to node a, so node a continues to lead.

@@ -1,26 +1,8 @@
-import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
 import { ensureLeadership } from '@paxakos/ensure-leadership';
+import { sumNode } from './sum-node.ts';
 
-type Op = LogEntry<'add', { value: number }, number>;
-
-class Sum implements State<Op, number> {
-  value: number;
-  constructor(value = 0) {
-    this.value = value;
-  }
-  apply = applyWith<Op>({ add: ({ value }) => (this.value += value) });
-  freeze = () => this.value;
-}
-
-const network = memoryNetwork();
 const start = (id: string) =>
-  createNode({
-    id,
-    members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-    state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
-    transport: network.transport(id),
-  })
+  sumNode(id)
     .with(ensureLeadership({ intervalMs: 100 }))
     .start();
 const nodes = await Promise.all(['a', 'b', 'c'].map(start));

@@ -1,26 +1,7 @@
-import { AppendError, applyWith, backoff, createNode, type LogEntry, NoQuorumError, type State } from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
+import { AppendError, backoff, NoQuorumError } from '@paxakos/core';
+import { network, sumNode } from './sum-node.ts';
 
-type Op = LogEntry<'add', { value: number }, number>;
-
-class Sum implements State<Op, number> {
-  value: number;
-  constructor(value = 0) {
-    this.value = value;
-  }
-  apply = applyWith<Op>({ add: ({ value }) => (this.value += value) });
-  freeze = () => this.value;
-}
-
-// Three nodes in one process, as in a test. In production, each node has a real transport and durable storage.
-const network = memoryNetwork();
-const start = (id: string) =>
-  createNode({
-    id,
-    members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-    state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
-    transport: network.transport(id),
-  }).start();
+const start = (id: string) => sumNode(id).start();
 const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
 
 b.on('apply', ({ round, entry, outcome }) => console.log('b applied', round, entry?.type, outcome));

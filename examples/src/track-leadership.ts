@@ -1,28 +1,7 @@
-import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
 import { trackLeadership } from '@paxakos/track-leadership';
+import { sumNode } from './sum-node.ts';
 
-type Op = LogEntry<'add', { value: number }, number>;
-
-class Sum implements State<Op, number> {
-  value: number;
-  constructor(value = 0) {
-    this.value = value;
-  }
-  apply = applyWith<Op>({ add: ({ value }) => (this.value += value) });
-  freeze = () => this.value;
-}
-
-const network = memoryNetwork();
-const start = (id: string) =>
-  createNode({
-    id,
-    members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
-    state: { create: () => new Sum(), thaw: (value) => new Sum(value) },
-    transport: network.transport(id),
-  })
-    .with(trackLeadership())
-    .start();
+const start = (id: string) => sumNode(id).with(trackLeadership()).start();
 const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
 
 const { strict } = c.trackLeadership;

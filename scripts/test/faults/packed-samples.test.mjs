@@ -21,6 +21,8 @@ test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: tr
 /** Compiles the samples of a package's README in a folder from which that package can be imported. */
 async function compileSamples(t, folder, readme) {
   const strict = ['--strict', '--module', 'nodenext', '--target', 'es2023', '--lib', 'es2023,esnext.disposable'];
+  // The samples of the decorations import a file from the README of core.
+  writeSamples(folder, join(root, 'packages/core/README.md'));
   const files = writeSamples(folder, readme);
   const options = [...strict, '--types', 'node', '--rewriteRelativeImportExtensions', ...files];
   await succeeds(t, binPath('tsc'), options, { cwd: folder });
