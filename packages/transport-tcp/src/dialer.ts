@@ -7,6 +7,7 @@ import { escapeText, serverNameOf, showText } from '@paxakos/settings';
 import { type Failure, refusal } from './failure.ts';
 import { FrameQueue } from './frame-queue.ts';
 import type { Terms } from './greeting-frames.ts';
+import { watchName } from './moved-name.ts';
 import { type Endpoint, showAddress } from './parse-endpoint.ts';
 import { sharedLookup } from './shared-lookup.ts';
 import { watchSilence } from './silent-listener.ts';
@@ -25,6 +26,9 @@ const downBytesMax = 32_768;
 
 /** The time that Node.js first gives each IP address of a name, except the last one, in milliseconds. */
 const attemptMsMin = 250;
+
+/** The time after which an attempt that has no answer first resolves its name again, in milliseconds. */
+const recheckMsMin = 250;
 
 /** The time for which a peer must send, while no attempt reaches it, before its address counts as wrong, in milliseconds. */
 const runningMs = 2_000;
@@ -59,6 +63,7 @@ export class Dialer {
   /** The number of attempts in a row that something has accepted, but not greeted. A pause of either process explains one of them. */
   #ungreeted = 0;
   #attemptMs = attemptMsMin;
+  #recheckMs = recheckMsMin;
   #isClosed = false;
   #retryMs = retryMsMin;
   #retry: NodeJS.Timeout | undefined;
@@ -120,6 +125,7 @@ export class Dialer {
     connection.socket.once('connect', () => {
       this.#ungreeted += 1;
     });
+    watchName(connection.socket, this.#lookup, this.#recheckMs, () => this.#moved(connection));
     const suspicionOf = watchSilence(connection, this.#context.credentials !== undefined);
     this.#context.greeting.call(connection, this.#id, (terms) => this.#accepted(connection, terms));
     void connection.closed.then((failure) => this.#lost(failure, suspicionOf(), this.#ungreeted > ungreeted));
@@ -143,6 +149,13 @@ export class Dialer {
     });
   }
 
+  #moved(connection: TcpConnection): void {
+    // A name that gives another address each time must leave a distant peer time to answer.
+    this.#recheckMs = Math.min(this.#recheckMs * 2, this.#context.options.silenceMs);
+    this.#retryMs = retryMsMin;
+    connection.destroy({ reason: 'the name has got another address' });
+  }
+
   #accepted(connection: TcpConnection, terms: Terms): void {
     const context = this.#context;
     const id = this.#id;
@@ -159,6 +172,7 @@ export class Dialer {
     });
     this.#isUp = true;
     this.#ungreeted = 0;
+    this.#recheckMs = recheckMsMin;
     this.#retryMs = retryMsMin;
     for (const frame of this.#queue.take()) context.send(connection, id, frame);
     context.trouble.reconnected(id);

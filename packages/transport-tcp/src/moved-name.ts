@@ -1,0 +1,25 @@
+import { ADDRCONFIG, type LookupAddress } from 'node:dns';
+import type { LookupFunction, Socket } from 'node:net';
+import { realTime } from '@paxakos/core/plugin-kit';
+
+/**
+ * Resolves the host name again every `periodMs` while `socket` connects, and calls `onMoved` if it has none of the addresses that the socket
+ * tries. Nothing answers at the former address of a restarted container, so the attempt would otherwise last for `silenceMs`.
+ */
+export function watchName(socket: Socket, lookup: LookupFunction, periodMs: number, onMoved: () => void): void {
+  const tried = new Set<string>();
+  let timer: NodeJS.Timeout | undefined;
+  const check = (host: string): void => {
+    if (!socket.connecting) return;
+    lookup(host, { all: true, hints: ADDRCONFIG }, (error, found) => {
+      if (!socket.connecting) return;
+      if (error || (found as LookupAddress[]).some(({ address }) => tried.has(address))) timer?.refresh();
+      else onMoved();
+    });
+  };
+  socket.on('lookup', (error: Error | null, address: string, _family: unknown, host: string) => {
+    if (error) return;
+    tried.add(address);
+    timer ??= realTime.setTimeout(() => check(host), periodMs).unref();
+  });
+}
