@@ -45,7 +45,7 @@ export async function runLoad(operation: Operation, load: Load): Promise<LoadRes
   let tick: Promise<void> | undefined;
   // All waiting workers share one timer, because a timer for each call would cost more than a read.
   const nextTick = (): Promise<void> =>
-    (tick ??= sleep(1).then(() => {
+    (tick ??= sleep(Math.max(1, (begun * 1_000) / perSecond - elapsedMs)).then(() => {
       tick = undefined;
       elapsedMs = performance.now() - startedAt;
     }));

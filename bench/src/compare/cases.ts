@@ -15,6 +15,8 @@ export interface Case {
   readonly crowd?: Crowd;
   /** If true, the load makes only `inFlight` calls, and each repetition gets a new system. */
   readonly isBurst?: boolean;
+  /** If true, each repetition gets a new system that is not warmed, and makes few calls. */
+  readonly isCold?: boolean;
 }
 
 /** The name that selects the measurement of idle members. It is no case, because it has no load. */
@@ -90,6 +92,14 @@ export const cases: readonly Case[] = [
   get('etcd-get', 'etcd', 64, 'client'),
   get('kv-get', 'kv', 64, 'client'),
   get('redis-get', 'redis', 64, 'client'),
+  ...(['coordination', 'etcd', 'redlock'] as const).map((system) => ({
+    ...caseIn('cold', 'lock')(system === 'coordination' ? 'cold-lock' : `${system}-cold-lock`, system, 1, 'client'),
+    isCold: true,
+  })),
+  ...[10, 10_000].map((size) => ({
+    ...caseIn('transaction', 'transaction')(`transaction-${size}`, 'coordination', 1, 'member'),
+    crowd: { kind: 'maps', size } as const,
+  })),
   ...(['leader', 'follower'] as const).map((place) => ({
     ...caseIn(`burst-${place}`, 'append')(`burst-${place}`, 'json', 50_000, place),
     isBurst: true,

@@ -13,7 +13,7 @@ import { runLoad } from '../run-load.ts';
 
 /** Things that exist beside an operation, and have nothing to do with it. */
 export interface Crowd {
-  readonly kind: 'watches' | 'locks' | 'waiters' | 'keys';
+  readonly kind: 'watches' | 'locks' | 'waiters' | 'keys' | 'maps';
   readonly size: number;
 }
 
@@ -22,6 +22,8 @@ export interface MemberSetup {
   readonly ids: readonly string[];
   readonly bus: string;
   readonly directory: string;
+  /** The number of maps. */
+  readonly mapCount: number;
 }
 
 type Api = Pick<Client<{ bench: unknown }>, 'locks' | 'maps'>;
@@ -51,6 +53,7 @@ abstract class Coordinator extends Participant {
       get: { call: (index) => map.get(keyOf(index)), isRight: isPayload },
       watch: { call: watchOnce, isRight: isPayload },
       lock: { call: (index) => api.locks.using(lockNameOf(index), isHeld), isRight: Boolean },
+      transaction: { call: (index) => api.maps.transaction(({ bench }) => bench.set(keyOf(index), payloadText)) },
     };
   }
 
@@ -68,7 +71,7 @@ abstract class Coordinator extends Participant {
     else if (kind === 'waiters') {
       await hold(0);
       await repeat(size, () => new Promise((onPlace) => this.#mustLast(locks.take(otherOf(0), { onPlace }))));
-    } else {
+    } else if (kind === 'watches') {
       await fill(size);
       await repeat(size, async (index) => {
         const changes = map.watch(otherOf(index));
@@ -103,9 +106,11 @@ export class BenchMember extends Coordinator {
     this.status = status;
   }
 
-  static async start({ id, ids, bus, directory }: MemberSetup): Promise<BenchMember> {
+  static async start({ id, ids, bus, directory, mapCount }: MemberSetup): Promise<BenchMember> {
     const members = ids.map((each) => ({ id: each }));
-    const node = await startNode({ id, members, transport: bus, storage: directory, locks: true, maps });
+    const others = Object.fromEntries(Array.from({ length: mapCount - 1 }, (_, index) => [otherOf(index), true]));
+    const all = { ...others, ...maps };
+    const node = await startNode({ id, members, transport: bus, storage: directory, locks: true, maps: all });
     return new BenchMember(node, watchStatus(node));
   }
 
@@ -113,16 +118,16 @@ export class BenchMember extends Coordinator {
   async applied(operation: OperationName): Promise<readonly number[]> {
     this.checkCrowd();
     if (operation === 'lock') return [await this.#api.locks.using('probe', ({ token }) => token)];
-    if (operation !== 'set') return [];
+    if (operation !== 'set' && operation !== 'transaction') return [];
     const items = await Promise.all(keys.map((key) => this.#api.maps.bench.get(key, { consistency: 'stale' })));
     return [Math.max(...items.map((item) => item?.version ?? 0))];
   }
 }
 
 export class BenchClient extends Coordinator {
-  /** Connects to the member with the id `member`. */
-  static async start({ bus, member }: { readonly bus: string; readonly member: string }): Promise<BenchClient> {
-    return new BenchClient(await connect({ transport: bus, members: [{ id: member }], maps }));
+  /** Connects as users do: the client chooses its member. */
+  static async start({ bus, ids }: Pick<MemberSetup, 'bus' | 'ids'>): Promise<BenchClient> {
+    return new BenchClient(await connect({ transport: bus, members: ids.map((id) => ({ id })), maps }));
   }
 
   async applied(): Promise<readonly number[]> {

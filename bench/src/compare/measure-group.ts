@@ -9,6 +9,8 @@ import { systems } from './systems.ts';
 
 /** The cases with a crowd are many, and need only a median time. Each gets this share of the time of another case. */
 const crowdShare = 0.25;
+/** A cold case makes this many calls a second, for this multiple of the time of another case. */
+const [coldPerSecond, coldShare] = [10, 4];
 /** A step that takes this much longer than planned counts as stuck. */
 const stuckMs = 180_000;
 
@@ -30,9 +32,11 @@ class Contender implements AsyncDisposable {
   async prepare(): Promise<void> {
     const [first] = this.#cases as [Case];
     const seconds = this.#options.warmUpSeconds * this.#share;
-    const system = await this.#attempt(`starting ${first.name}`, 0, () => systems[first.system].start(this.#scope));
+    const system = await this.#attempt(`starting ${first.name}`, 0, () =>
+      systems[first.system].start(this.#scope, first.crowd),
+    );
     this.#system = system;
-    for (const each of this.#cases) {
+    for (const each of this.#cases.filter(({ isCold }) => isCold !== true)) {
       const warming = each.isBurst ? { ...each, inFlight: 64 } : each;
       await this.#step(`warming ${each.name}`, 3 * seconds, (running) =>
         warmUp(running, warming, each.isBurst ? seconds / 3 : seconds),
@@ -45,9 +49,10 @@ class Contender implements AsyncDisposable {
 
   /** Resolves to `undefined` if the system has failed. */
   measure(measured: Case, profiles: Profiles | undefined): Promise<Sample | undefined> {
-    const { inFlight, isBurst } = measured;
-    const seconds = this.#options.seconds * this.#share;
-    const load = isBurst ? { inFlight, operations: inFlight, mayFail: true } : { inFlight, ms: seconds * 1_000 };
+    const { inFlight, isBurst, isCold } = measured;
+    const seconds = this.#options.seconds * (isCold ? coldShare : this.#share);
+    const timed = { inFlight, ms: seconds * 1_000, ...(isCold && { perSecond: coldPerSecond }) };
+    const load = isBurst ? { inFlight, operations: inFlight, mayFail: true } : timed;
     return this.#step(`measuring ${measured.name}`, seconds, (system) => takeSample(system, measured, load, profiles));
   }
 
@@ -91,7 +96,7 @@ export async function measureGroup(
 ): Promise<Record<string, readonly Sample[]>> {
   const samples = new Map(cases.map((each): [Case, Sample[]] => [each, []]));
   const keyOf = ({ system, crowd }: Case): string => `${system} ${crowd?.size}`;
-  const [lives, turns] = cases[0]?.isBurst ? [options.repeats, 1] : [1, options.repeats];
+  const [lives, turns] = cases[0]?.isBurst || cases[0]?.isCold ? [options.repeats, 1] : [1, options.repeats];
   for (let life = 0; life < lives; life += 1) {
     await using scope = new Scope();
     const contenders = new Map<string, Contender>();

@@ -6,6 +6,7 @@ import { type ProgramName, startEtcd, startNats, startRedis, startRedlock } from
 import { startRemote } from '../remote.ts';
 import type { Scope } from '../scope.ts';
 import { until } from '../until.ts';
+import type { Crowd } from './coordinator.ts';
 import type { Driver, System } from './system.ts';
 
 export type SystemName =
@@ -23,7 +24,7 @@ export type SystemName =
 interface Recipe {
   /** The program that must be installed. */
   readonly needs?: ProgramName;
-  start(scope: Scope): Promise<System>;
+  start(scope: Scope, crowd?: Crowd): Promise<System>;
 }
 
 export const systems: Readonly<Record<SystemName, Recipe>> = {
@@ -77,14 +78,15 @@ async function startOver(scope: Scope, broker: ServerProcess & { readonly url: s
   return { ...(await startCluster(scope, scope.own(broker).url, 'bare')), servers: [broker] };
 }
 
-async function startCoordination(scope: Scope): Promise<System> {
+async function startCoordination(scope: Scope, crowd?: Crowd): Promise<System> {
+  const mapCount = crowd?.kind === 'maps' ? crowd.size : 1;
   const bus = await loopback('tcp');
   const nodes = await Promise.all(
-    ids.map((id) => startRemote(scope, 'member', { id, ids, bus, directory: scope.newDirectory() })),
+    ids.map((id) => startRemote(scope, 'member', { id, ids, bus, directory: scope.newDirectory(), mapCount })),
   );
   await writeFirst(nodes, 'set', keys.length);
   const [member] = (await leaderFirst(nodes)) as [(typeof nodes)[number]];
-  const client = await startRemote(scope, 'client', { bus, member: (await member.status()).id });
+  const client = await startRemote(scope, 'client', { bus, ids });
   const cluster = clusterOf(nodes);
   return {
     ...cluster,

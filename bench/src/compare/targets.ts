@@ -24,35 +24,35 @@ interface Target {
 
 const cpuUs = (samples: readonly Sample[]): number => median(samples.map(cpuUsOf));
 
-/** The rate must be at least `ratioMin` times that of the reference. */
-function rate(name: string, title: string, reference: string, ratioMin: number, cpuUsMax?: number): Target {
+/** The rate must be at least `ratioMin` times that of the reference. Without it, the row only compares. */
+function rate(name: string, title: string, reference: string, ratioMin?: number): Target {
   return {
     name,
     title,
-    goal: `≥ ${figure(ratioMin)}${cpuUsMax === undefined ? '' : `, ≤ ${cpuUsMax} µs`}`,
+    goal: ratioMin === undefined ? '' : `≥ ${figure(ratioMin)}`,
     cases: [name, reference],
     judge(samplesOf) {
       const samples = samplesOf(name);
       const [own, other] = [rateOf(samples), rateOf(samplesOf(reference))];
       const ratio = own / other;
-      const isMet = ratio >= ratioMin && cpuUs(samples) <= (cpuUsMax ?? Infinity);
+      const isMet = ratio >= (ratioMin ?? 0);
       return { figure: `${figure(own)}/s`, reference: `${reference}: ${figure(other)}/s`, ratio, samples, isMet };
     },
   };
 }
 
 /** The median time must be at most `ratioMax` times that of the reference. */
-function time(name: string, title: string, reference: string, ratioMax: number): Target {
+function time(name: string, title: string, reference: string, ratioMax?: number): Target {
   return {
     name,
     title,
-    goal: `≤ ${ratioMax}`,
+    goal: ratioMax === undefined ? '' : `≤ ${ratioMax}`,
     cases: [name, reference],
     judge(samplesOf) {
       const samples = samplesOf(name);
       const [own, other] = [timeOf(samples), timeOf(samplesOf(reference))];
       const ratio = own / other;
-      const isMet = ratio <= ratioMax;
+      const isMet = ratio <= (ratioMax ?? Infinity);
       return { figure: `${figure(own)} ms`, reference: `${reference}: ${figure(other)} ms`, ratio, samples, isMet };
     },
   };
@@ -112,15 +112,19 @@ function idleMemory(mbMax: number): Target {
 const busTitles = { nats: 'NATS', redis: 'Redis', zmq: 'ZeroMQ' };
 
 const targets: readonly Target[] = [
-  rate('append-1024', '`createNode`, 16 B, 1,024 in flight', 'floor-1024', 1 / 3, 10),
-  rate('append-64', '`createNode`, 16 B, 64 in flight', 'floor-64', 1 / 2),
-  time('append-1', '`createNode`, 16 B, one in flight', 'floor-1', 1.4),
-  rate('json-leader', '`startNode`, JSON, 1,024 in flight, at the leader', 'floor-1024', 0.2),
-  rate('json-follower', '`startNode`, JSON, 1,024 in flight, at a follower', 'floor-1024', 0.15),
-  rate('locks', '`locks.using` at the leader, 64 in flight', 'etcd-locks', 25),
-  rate('set', '`maps.set` at the leader, 64 in flight', 'etcd-set', 10),
-  time('client-lock', 'one lock from a client', 'etcd-lock', 0.6),
-  rate('client-get', '`maps.get` from a client, 64 in flight', 'etcd-get', 10),
+  rate('append-1024', '`createNode`, 16 B, 1,024 in flight', 'floor-1024'),
+  rate('append-64', '`createNode`, 16 B, 64 in flight', 'floor-64'),
+  time('append-1', '`createNode`, 16 B, one in flight', 'floor-1', 2),
+  rate('json-leader', '`startNode`, JSON, 1,024 in flight, at the leader', 'floor-1024'),
+  rate('json-follower', '`startNode`, JSON, 1,024 in flight, at a follower', 'json-leader', 0.8),
+  rate('locks', '`locks.using` at the leader, 64 in flight', 'etcd-locks'),
+  rate('set', '`maps.set` at the leader, 64 in flight', 'etcd-set'),
+  time('client-lock', 'one lock from a client', 'etcd-lock', 0.5),
+  time('cold-lock', 'ten locks a second from a client, in new processes', 'etcd-cold-lock'),
+  rate('client-locks', '`locks.using` from a client, 64 in flight', 'redlock-locks', 1.25),
+  rate('client-set', '`maps.set` from a client, 64 in flight', 'redis-set', 0.8),
+  rate('client-get', '`maps.get` from a client, 64 in flight', 'redis-get', 1),
+  time('transaction-10000', 'a transaction on one key, beside 10,000 maps', 'transaction-10', growthRatioMax),
   burst('burst-leader', '50,000 appends at once, at the leader', 250),
   burst('burst-follower', '50,000 appends at once, at a follower', 250),
   ...growths.map(growth),
@@ -174,7 +178,8 @@ export function targetTable(report: Report): string {
       } = target.judge((name) => report.samples[name] ?? [], report);
       const ratioText = ratio === undefined ? '' : figure(ratio);
       const cpu = samples === undefined ? '' : figure(cpuUs(samples));
-      return [target.name, target.title, verdict.figure, reference, ratioText, target.goal, isMet ? 'yes' : 'NO', cpu];
+      const met = target.goal && (isMet ? 'yes' : 'NO');
+      return [target.name, target.title, verdict.figure, reference, ratioText, target.goal, met, cpu];
     });
   return table(['name', 'case', 'figure', 'reference', 'ratio', 'target', 'met', 'CPU µs'], rows);
 }

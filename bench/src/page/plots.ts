@@ -47,6 +47,11 @@ const coordinationPanels: readonly Panel[] = [
     bars: { 'client-lock': client, 'etcd-lock': 'etcd', 'redlock-lock': redlock },
   },
   {
+    title: 'Ten locks a second, in new processes: median time',
+    isTime: true,
+    bars: { 'cold-lock': client, 'etcd-cold-lock': 'etcd', 'redlock-cold-lock': redlock },
+  },
+  {
     title: 'Sets per second, 64 in flight',
     bars: {
       set: leader,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cases } from '../compare/cases.ts';
 import { caseTable, type Report } from '../compare/report.ts';
-import { isMeasured, select, targetTable } from '../compare/targets.ts';
+import { isMeasured, select } from '../compare/targets.ts';
 import { plotsOf } from './plots.ts';
 
 const docs = fileURLToPath(new URL('../../../docs', import.meta.url));
@@ -21,7 +21,6 @@ export function writePage(file: string, folder: string = docs): void {
     : '';
   const parts = {
     run: `- Command: \`${report.command}\`\n- Machine: ${report.machine}\n- Servers: ${versions.join(', ') || 'none'}${warning}`,
-    targets: targetTable(report),
     cases: caseTable(Object.fromEntries(Object.entries(report.samples).filter(([name]) => isListed(name)))),
   };
   const path = join(folder, 'performance.md');

@@ -19,33 +19,35 @@ const briefly = ['--peers', '--seconds', '0.05', '--repeats', '1', '--warm-up', 
 test('bench: --only measures a target with its reference, and writes the report, the profiles and the page', async (t) => {
   await using scope = new Scope();
   const [json, profiles] = [join(scope.directory, 'report.json'), scope.newDirectory()];
-  const { stdout } = await bench(...briefly, '--only', 'append-64', '--json', json, '--profile', profiles);
-  t.regex(stdout, /^\| append-64 .* floor-64: [\d,.]+\/s .* (yes|NO) /m);
+  const { stdout } = await bench(...briefly, '--only', 'append-1', '--json', json, '--profile', profiles);
+  t.regex(stdout, /^\| append-1 .* floor-1: [\d,.]+ ms .* (yes|NO) /m);
   t.regex(stdout, /µs .* core\//);
   const { samples } = JSON.parse(await readFile(json, 'utf8')) as Report;
-  t.deepEqual(Object.keys(samples), ['floor-64', 'append-64']);
+  t.deepEqual(Object.keys(samples), ['floor-1', 'append-1']);
   for (const [sample] of Object.values(samples)) {
-    t.true(Number(sample?.operations) >= 64);
+    t.true(Number(sample?.operations) >= 1);
     t.deepEqual(Object.keys(sample?.cpuUs ?? {}), ['leader', 'follower', 'follower2']);
   }
   t.deepEqual(
     (await readdir(profiles)).sort(),
-    ['follower', 'follower2', 'leader'].map((role) => `append-64.${role}.1.cpuprofile`),
+    ['follower', 'follower2', 'leader'].map((role) => `append-1.${role}.1.cpuprofile`),
   );
   const page = join(scope.directory, 'performance.md');
   await copyFile(new URL('../../../../docs/performance.md', import.meta.url), page);
   writePage(json, scope.directory);
   const text = await readFile(page, 'utf8');
-  t.true(text.includes(stdout.trim().split('\n').at(-1) as string));
+  t.true(text.includes(stdout.split('\n').find((line) => line.startsWith('| append-1 ')) as string));
+  t.notRegex(text, /\| (yes|NO) /);
   t.notRegex(text, /^\| append-1024 /m);
   t.regex(await readFile(join(scope.directory, 'performance', 'appends.svg'), 'utf8'), />paxakos, createNode</);
 });
 
 test('bench: measures locks and maps, and leaves out a peer whose program is missing', async (t) => {
-  const args = [program, ...briefly, '--only', 'set,client-lock,client-get'];
+  const args = [program, ...briefly, '--only', 'set,client-lock,client-get,cold-lock'];
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { env: { ...process.env, PATH: '' } });
   t.regex(stderr, /etcd is not installed, .* "sudo apt-get install etcd-server"/);
-  for (const name of ['set', 'client-lock', 'client-get']) t.regex(stdout, new RegExp(`^\\| ${name} +\\| \\d`, 'm'));
+  for (const name of ['set', 'client-lock', 'client-get', 'cold-lock'])
+    t.regex(stdout, new RegExp(`^\\| ${name} +\\| \\d`, 'm'));
   t.notRegex(stdout, /etcd/);
 });
 
