@@ -40,6 +40,23 @@ export class MapTransaction {
     return [...this.#operations.values()];
   }
 
+  /** Returns an object with a property for each map. A map is opened on its first use, so unused ones cost nothing. */
+  maps(formats: ReadonlyMap<string | symbol, MapFormat<unknown>>): object {
+    const opened = {};
+    const open = (name: string | symbol): object => {
+      const format = Object.hasOwn(opened, name) ? undefined : formats.get(name);
+      if (format === undefined) return opened;
+      const value = this.map(format);
+      return Object.defineProperty(opened, name, { value, enumerable: true, configurable: true, writable: true });
+    };
+    return new Proxy(opened, {
+      get: (_, name) => Reflect.get(open(name), name),
+      has: (_, name) => name in open(name),
+      getOwnPropertyDescriptor: (_, name) => Reflect.getOwnPropertyDescriptor(open(name), name),
+      ownKeys: () => [...new Set([...formats.keys(), ...Reflect.ownKeys(opened)])],
+    });
+  }
+
   map<Value>(format: MapFormat<Value>): TransactionMap<Value> {
     const map = format.name;
     return {

@@ -46,7 +46,7 @@ export class TransactionRunner<Values> {
   readonly #store: MapStore;
   readonly #writer: ChangeWriter;
   readonly #pauses: WorkPauses;
-  readonly #formats: readonly MapFormat<unknown>[];
+  readonly #formats: ReadonlyMap<string, MapFormat<unknown>>;
   readonly #place: QueuePlace;
   /** This node retries its transactions one at a time, so that they do not conflict again, and share one place. */
   #repeated: Promise<unknown> = Promise.resolve();
@@ -57,7 +57,7 @@ export class TransactionRunner<Values> {
     this.#store = store;
     this.#writer = writer;
     this.#pauses = pauses;
-    this.#formats = formats;
+    this.#formats = new Map(formats.map((format) => [format.name, format]));
     this.#place = new QueuePlace(store, writer);
   }
 
@@ -130,7 +130,7 @@ export class TransactionRunner<Values> {
 
   #draft<Result>(fn: TransactionFunction<Values, Result>, table: ItemSource): Draft<Result> {
     const recorded = new MapTransaction(table);
-    const result = fn(Object.fromEntries(this.#formats.map((format) => [format.name, recorded.map(format)])) as never);
+    const result = fn(recorded.maps(this.#formats) as never);
     if (result instanceof Promise) {
       result.catch(() => {});
       throw new InvalidError('transaction', fn, 'pass a function that returns its result, not a promise');
