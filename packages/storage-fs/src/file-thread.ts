@@ -21,11 +21,20 @@ interface Reply {
 /** The size of the memory that a thread shares with its owner. A longer read or write is cut short, as the system may also do. */
 const sharedBytes = 2_097_152;
 
-/** This is text, because bundlers lose a second file, and because minifiers and coverage tools rewrite a function. */
+/** The places of the numbers that describe a write of the log. They follow the word that the thread waits on. */
+const [descriptorAt, positionAt, lengthAt] = [1, 2, 3];
+/** The values of that word. */
+const [idle, writes, listens] = [0, 1, 2];
+
+/**
+ * After a synced write, the thread waits on shared memory for the next one, which takes a fifth less time than a message.
+ *
+ * This is text, because bundlers lose a second file, and because minifiers and coverage tools rewrite a function.
+ */
 const program = `
 const fs = require('node:fs');
 const { parentPort, workerData } = require('node:worker_threads');
-const shared = new Uint8Array(workerData);
+const [shared, order, word] = [new Uint8Array(workerData[0]), new Float64Array(workerData[1]), new Int32Array(workerData[1])];
 const run = ({ name, args, length, syncs }) => {
   const call = fs[name + 'Sync'];
   const value = length === undefined ? call(...args) : call(args[0], shared, 0, length, args[1]);
@@ -34,11 +43,20 @@ const run = ({ name, args, length, syncs }) => {
   const { dev, ino, mode, size, birthtimeNs, ctimeNs, mtimeNs, type } = value;
   return { dev, ino, mode, size, birthtimeNs, ctimeNs, mtimeNs, type };
 };
-parentPort.on('message', (call) => {
+const answer = (call) => {
   try {
-    parentPort.postMessage({ value: run(call) });
+    const value = run(call);
+    parentPort.postMessage(typeof value === 'number' ? value : { value });
   } catch (error) {
     parentPort.postMessage({ error: { ...error, message: error.message } });
+  }
+};
+parentPort.on('message', (call) => {
+  answer(call);
+  while (call.syncs) {
+    while (Atomics.load(word, 0) === ${idle}) Atomics.wait(word, 0, ${idle});
+    if (Atomics.exchange(word, 0, ${idle}) === ${listens}) return;
+    answer({ name: 'write', args: [order[${descriptorAt}], order[${positionAt}]], length: order[${lengthAt}], syncs: true });
   }
 });
 parentPort.postMessage({});
@@ -47,14 +65,18 @@ parentPort.postMessage({});
 /** A thread that makes one call to the file system at a time. It keeps the process alive only during its start and during a call. */
 export class FileThread {
   readonly #shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
+  readonly #order = new Float64Array(new SharedArrayBuffer(32));
+  readonly #word = new Int32Array(this.#order.buffer);
   readonly #worker: Worker;
+  /** True while the thread waits on the word, and receives no messages. */
+  #awaitsWord = false;
   #settle: ((reply: Reply) => void) | undefined;
   #hasEnded = false;
 
   private constructor() {
     this.#worker = new Worker(program, {
       eval: true,
-      workerData: this.#shared.buffer,
+      workerData: [this.#shared.buffer, this.#order.buffer],
       // The loaders and agents of the application must not run here.
       execArgv: [],
       env: {},
@@ -64,7 +86,9 @@ export class FileThread {
       trackUnmanagedFds: false,
     });
     let message = 'the thread for files has ended';
-    this.#worker.on('message', (reply: Reply) => this.#settle?.(reply));
+    this.#worker.on('message', (reply: Reply | number) =>
+      this.#settle?.(typeof reply === 'number' ? { value: reply } : reply),
+    );
     this.#worker.on('error', (error) => {
       message = String(error);
     });
@@ -87,7 +111,15 @@ export class FileThread {
   async run({ name, args, source, syncs, target }: FileCall): Promise<unknown> {
     const wanted = source === undefined ? target?.length : this.#share(source);
     const length = wanted === undefined ? undefined : Math.min(wanted, sharedBytes);
-    this.#worker.postMessage({ name, args, length, syncs: syncs === true && length === wanted });
+    const isSynced = syncs === true && length === wanted;
+    if (isSynced && this.#awaitsWord) {
+      this.#order.set([args[0], args[1], length] as number[], descriptorAt);
+      this.#signal(writes);
+    } else {
+      if (this.#awaitsWord) this.#signal(listens);
+      this.#worker.postMessage({ name, args, length, syncs: isSynced });
+    }
+    this.#awaitsWord = isSynced;
     const value = await this.#reply();
     target?.set(this.#shared.subarray(0, value as number));
     return value;
@@ -95,7 +127,13 @@ export class FileThread {
 
   end(): void {
     this.#hasEnded = true;
+    this.#signal(listens);
     void this.#worker.terminate();
+  }
+
+  #signal(value: number): void {
+    Atomics.store(this.#word, 0, value);
+    Atomics.notify(this.#word, 0);
   }
 
   /** Copies as many bytes as fit into the shared memory. Returns the length of all buffers. */
