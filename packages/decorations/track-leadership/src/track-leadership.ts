@@ -70,6 +70,8 @@ class Tracker {
   /** The coordination number under which this node led last. */
   #own: CoordNum | undefined;
   #committedUnder: CoordNum | undefined;
+  /** The members at the last refresh, if one cluster governed all open rounds. */
+  #members: object | undefined;
 
   constructor(host: DecorationHost, rangesMax: number) {
     this.#host = host;
@@ -91,6 +93,13 @@ class Tracker {
   get #isSuspended(): boolean {
     const { status } = this.#host.node;
     return !this.#isStarted || (status !== 'following' && status !== 'leading');
+  }
+
+  /** True if a refresh would find no news, as after nearly every message of a working leader. */
+  get #isSteady(): boolean {
+    if (!this.lax.isSteady || !this.strict.isSteady) return false;
+    const { clusters } = this.#host.openRounds();
+    return clusters.length === 1 && clusters[0]?.members === this.#members;
   }
 
   #onInstall(round: RoundNum): void {
@@ -123,7 +132,7 @@ class Tracker {
     // A node that was removed may bid for leadership, but cannot lead.
     else if (lastRoundOfMember(leader, this.#host.openRounds().clusters) >= from)
       this.lax.note(number, from, from - 1, at);
-    this.#refresh();
+    if (!this.#isSteady) this.#refresh();
   }
 
   #onCommit({ number, round }: EventOfType<PaxakosEvent, 'commit'>): void {
@@ -135,7 +144,7 @@ class Tracker {
     this.#committedUnder = number;
     this.#note(number, round, round, isOwn && !isInRun ? clock.now() : undefined);
     if (isInRun) return;
-    this.#refresh();
+    if (!this.#isSteady) this.#refresh();
     this.#refreshSoon();
   }
 
@@ -149,13 +158,14 @@ class Tracker {
     this.#isRefreshing = true;
     void Promise.resolve().then(() => {
       this.#isRefreshing = false;
-      this.#refresh();
+      if (!this.#isSteady) this.#refresh();
     });
   }
 
   #refresh(): void {
     if (!this.#isStarted) return;
     const { clusters } = this.#host.openRounds();
+    this.#members = clusters.length === 1 ? clusters[0]?.members : undefined;
     this.lax.refresh(clusters);
     this.strict.refresh(clusters);
   }

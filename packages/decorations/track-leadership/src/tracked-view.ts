@@ -35,6 +35,11 @@ export class TrackedView implements LeadershipView {
     return this.leaderOf(this.#nextRound);
   }
 
+  /** True if the last range has no end, and nothing has changed since `refresh`. Only other clusters can then bring news. */
+  get isSteady(): boolean {
+    return !this.#isChanged && !this.#wasSuspended && this.#endBefore === Number.POSITIVE_INFINITY;
+  }
+
   get #nextRound(): RoundNum {
     return Math.max(this.#parts.host.node.committed + 1, this.#ranges.lastFrom);
   }
