@@ -335,8 +335,11 @@ export class LeaseTable {
     });
     if (!isFree && !queue) return 'busy';
     if (this.#places + names.length > placesMax) return 'full';
-    const made = { names, claim, session, holder, limit, ...(value !== undefined && { value }) };
-    return isFree ? this.#grant(made) : this.#enter(made);
+    // No spread, because V8 would create a hidden class for each claim. The order of the keys shows in snapshots.
+    const made: { -readonly [Key in keyof LeaseClaim]: LeaseClaim[Key] } = { names, claim, session, holder, limit };
+    if (value !== undefined) made.value = value;
+    if (isFree) made.token = this.#next();
+    return this.#enter(made);
   }
 
   /** Adds a claim that begins to wait or to hold. The object must be new. */
@@ -441,7 +444,7 @@ export class LeaseTable {
     for (const name of names) {
       const next = this.#claims.get(this.#lines.get(name)?.next ?? '');
       if (next === undefined || !next.names.every((each) => this.#isNext(each, next))) continue;
-      this.#grant(next);
+      this.#enter({ ...next, token: this.#next() });
       // These leases may be shared, so the next claim in each line may be grantable too.
       names.push(...next.names);
     }
@@ -450,10 +453,6 @@ export class LeaseTable {
   #isNext(name: string, { claim, limit }: LeaseClaim): boolean {
     const line = this.#lines.get(name);
     return line?.next === claim && line.admits(limit);
-  }
-
-  #grant(claim: LeaseClaim): LeaseClaim {
-    return this.#enter({ ...claim, token: this.#next() });
   }
 
   #next(): number {
