@@ -4,8 +4,8 @@ import { decodeUtf8 } from './utf8.ts';
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const padding = 0x3d;
 const codes: Uint8Array = Uint8Array.from(alphabet, (character) => character.charCodeAt(0));
-/** The value of each character by its code; 64 for characters outside of the alphabet. */
-const values: Uint8Array = new Uint8Array(256).fill(64);
+/** The value of each character by its code; -1 for characters outside of the alphabet. */
+const values: Int8Array = new Int8Array(256).fill(-1);
 for (let value = 0; value < 64; value++) values[codes[value] as number] = value;
 
 /** Encodes bytes in base64, padded (RFC 4648, section 4). */
@@ -34,23 +34,17 @@ export function fromBase64(text: string): Uint8Array {
   for (let from = 0; from < text.length; from += 4) {
     const missing = from + 4 === text.length ? padded : 0;
     const bits =
-      (valueAt(text, from) << 18) |
-      (valueAt(text, from + 1) << 12) |
-      (missing > 1 ? 0 : valueAt(text, from + 2) << 6) |
-      (missing > 0 ? 0 : valueAt(text, from + 3));
-    if ((bits & ((1 << (8 * missing)) - 1)) !== 0) throw malformed(text);
+      ((values[text.charCodeAt(from)] ?? -1) << 18) |
+      ((values[text.charCodeAt(from + 1)] ?? -1) << 12) |
+      (missing > 1 ? 0 : (values[text.charCodeAt(from + 2)] ?? -1) << 6) |
+      (missing > 0 ? 0 : (values[text.charCodeAt(from + 3)] ?? -1));
+    if (bits < 0 || (bits & ((1 << (8 * missing)) - 1)) !== 0) throw malformed(text);
     // The array ignores writes past its end.
     bytes[at++] = bits >>> 16;
     bytes[at++] = bits >>> 8;
     bytes[at++] = bits;
   }
   return bytes;
-}
-
-function valueAt(text: string, at: number): number {
-  const value = values[text.charCodeAt(at)] ?? 64;
-  if (value === 64) throw malformed(text);
-  return value;
 }
 
 function malformed(text: string): InvalidError {

@@ -137,18 +137,20 @@ export class ByteWriter {
 
   /** Writes the length of a string in bytes, and then the string in UTF-8. */
   text(text: string, bytesMax: number): void {
-    const { length } = text;
-    if (length < 0x80) {
-      const at = this.#reserve(length + 1);
-      if (length <= bytesMax && putAscii(text, this.#bytes, at + 1)) {
-        this.#bytes[at] = length;
-        return;
-      }
-      this.#length = at;
-    }
+    if (text.length <= bytesMax && this.shortAscii(text)) return;
     const bytes = encodeUtf8(text);
     if (bytes.length > bytesMax) throw new RangeError(`a string has ${bytes.length} bytes; the limit is ${bytesMax}`);
     this.block(bytes);
+  }
+
+  /** Writes the length and the characters of an ASCII string of up to 127. Returns false, and writes nothing, for any other string. */
+  shortAscii(text: string): boolean {
+    if (text.length >= 0x80) return false;
+    const at = this.#reserve(text.length + 1);
+    this.#bytes[at] = text.length;
+    if (putAscii(text, this.#bytes, at + 1)) return true;
+    this.#length = at;
+    return false;
   }
 
   /** Writes a node id: 1 to 255 bytes. */
@@ -159,13 +161,7 @@ export class ByteWriter {
 
   /** Writes an id of 32 hexadecimal digits as 16 bytes. */
   longId(id: string): void {
-    if (id.length !== 32) throw new RangeError('an id does not have 32 digits');
-    const at = this.#reserve(16);
-    for (let index = 0; index < 16; index++) {
-      const high = digit(id.charCodeAt(2 * index));
-      const low = digit(id.charCodeAt(2 * index + 1));
-      this.#bytes[at + index] = (high << 4) | low;
-    }
+    this.raw(longIds.get(id) ?? parseLongId(id));
   }
 
   /** Writes a coordination number. */
@@ -198,6 +194,19 @@ export class ByteWriter {
     this.#length = needed;
     return at;
   }
+}
+
+/** The bytes of recent ids. A node writes the same few ids into nearly every message and record. */
+const longIds = new Map<string, Uint8Array>();
+const longIdsMax = 256;
+
+function parseLongId(id: string): Uint8Array {
+  if (id.length !== 32) throw new RangeError('an id does not have 32 digits');
+  const bytes = new Uint8Array(16);
+  for (let at = 0; at < 16; at++) bytes[at] = (digit(id.charCodeAt(2 * at)) << 4) | digit(id.charCodeAt(2 * at + 1));
+  if (longIds.size >= longIdsMax) longIds.clear();
+  longIds.set(id, bytes);
+  return bytes;
 }
 
 /** Returns the value of a hexadecimal digit. Accepts only lower case, so that each id has a single spelling. */

@@ -4,7 +4,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 /** The longest strings for which a loop is faster than a call into the platform, in characters: with new bytes, into bytes, and from bytes. */
 const loopCharsMax = 64;
 const putCharsMax = 64;
-const decodedCharsMax = 24;
+const decodedCharsMax = 48;
 
 /** An array of each length, for the codes of a short string. */
 const codesOf: readonly number[][] = Array.from({ length: decodedCharsMax + 1 }, (_, length) =>
@@ -38,16 +38,19 @@ export function encodeUtf8(text: string): Uint8Array {
 
 /** Decodes UTF-8 from `from` up to, but not including, `to`. Throws a `TypeError` if the bytes are not valid UTF-8. */
 export function decodeUtf8(bytes: Uint8Array, from = 0, to: number = bytes.length): string {
-  if (to - from <= decodedCharsMax) {
-    const codes = codesOf[to - from] as number[];
-    let bits = 0;
-    for (let at = from; at < to; at++) {
-      codes[at - from] = bytes[at] as number;
-      bits |= bytes[at] as number;
-    }
-    if (bits < 0x80) return String.fromCharCode.apply(undefined, codes);
+  return decodeAscii(bytes, from, to) ?? decoder.decode(to - from === bytes.length ? bytes : bytes.subarray(from, to));
+}
+
+/** Decodes a short ASCII string. Returns `undefined` for any other bytes. */
+export function decodeAscii(bytes: Uint8Array, from: number, to: number): string | undefined {
+  if (to - from > decodedCharsMax) return undefined;
+  const codes = codesOf[to - from] as number[];
+  let bits = 0;
+  for (let at = from; at < to; at++) {
+    codes[at - from] = bytes[at] as number;
+    bits |= bytes[at] as number;
   }
-  return decoder.decode(to - from === bytes.length ? bytes : bytes.subarray(from, to));
+  return bits < 0x80 ? String.fromCharCode.apply(undefined, codes) : undefined;
 }
 
 /** Returns true if a string has no lone surrogate, so that UTF-8 preserves it. */

@@ -132,7 +132,7 @@ function escapedObject(object: object, path: Path): unknown {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const item = properties[key];
-    const isSpecial = key.startsWith('$') || key === '__proto__';
+    const isSpecial = isSpecialKey(key);
     if (isLeaf(item) && !isSpecial) continue;
     path.push(key);
     if (key === '__proto__') throw refused(item, path, 'this key is not safe to decode; rename it');
@@ -159,6 +159,8 @@ export function checkKeys(value: object, path: Path): void {
   throw refused(Reflect.get(value, key), [...path, key], 'JSON keeps only the items of an array; use an object');
 }
 
+const isSpecialKey = (key: string): boolean => key.startsWith('$') || key === '__proto__';
+
 /** Returns whether a value is encoded unchanged and contains no other values. */
 function isLeaf(value: unknown): boolean {
   return (
@@ -174,6 +176,12 @@ function restored(value: unknown, depth: number): unknown {
   if (depth >= depthMax) throw new InvalidError('encoded value', value, `it is nested deeper than ${depthMax} levels`);
   if (Array.isArray(value)) return value.map((item: unknown) => restored(item, depth + 1));
   const keys = Object.keys(value);
+  if (!keys.some(isSpecialKey)) {
+    // The value comes from `JSON.parse`, so nobody else has it.
+    const own = value as Record<string, unknown>;
+    for (const key of keys) own[key] = restored(own[key], depth + 1);
+    return own;
+  }
   const properties: [string, unknown][] = [];
   for (const key of keys) {
     const item = (value as Readonly<Record<string, unknown>>)[key];
