@@ -10,6 +10,22 @@ const strangers = ['client', 'campaigns/strangers'];
 
 const ofCalls = [
   ...mutantsOf(
+    `${connection}/request-sender.ts`,
+    [
+      [
+        'a client moves to the leader during an append',
+        "if (request.body.type === 'append') return;",
+        "if (request.body.type === 'append') break;",
+      ],
+      [
+        'a client returns at once to a leader that has failed it',
+        'if (former !== undefined) this.#referral.onLeft(former.id);',
+        '',
+      ],
+    ],
+    ['client', 'leader-referral'],
+  ),
+  ...mutantsOf(
     `${member}/client-attempt.ts`,
     [['H54 the append of a client has no ticket', '{ session: ticket, signal', '{ signal']],
     failover,

@@ -202,11 +202,16 @@ export class ClusterConnection implements ClusterLink {
     let setback: AppendError | undefined;
     let attempts = 0;
     const startedAt = this.clock.now();
-    const ends: (() => void)[] = [];
+    let cancelLimit: (() => void) | undefined;
+    const ends: (() => void)[] = [() => cancelLimit?.()];
     return new Promise<Completion>((resolve, reject) => {
       const withdraw = sender.add({
         body,
         isWaiting,
+        onSlow: () => {
+          const leftMs = Math.max(0, startedAt + callMsMax - this.clock.now());
+          if (!isWaiting) cancelLimit ??= this.clock.after(leftMs, () => fail(this.#timeout(effect, setback)));
+        },
         onAnswer: (answer, member, isInDoubt) => {
           if (answer.type !== 'failure') return resolve({ answer, member });
           const error = this.#errorOf(answer.error, member);
@@ -238,7 +243,6 @@ export class ClusterConnection implements ClusterLink {
       ends.push(
         whenAborted(signal, () => fail(new AbortedError(effect, signal?.reason, setback, 'an answer from a member'))),
       );
-      if (!isWaiting) ends.push(this.clock.after(callMsMax, () => fail(this.#timeout(effect, setback))));
     }).finally(() => {
       for (const end of ends) end();
     });

@@ -66,7 +66,7 @@ export class MemberBus {
       random,
       this.choice,
       (member, message) => this.send(member, message),
-      () => this.formatOf('clients') ?? 1,
+      (id) => this.#formats.versionOf(id, 'clients') ?? 1,
     );
     this.#formats = new FormatExchange(clock, (id, bytes) =>
       this.#communicator.send([this.choice.memberOf(id) ?? { id }], {

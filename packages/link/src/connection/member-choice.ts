@@ -73,6 +73,19 @@ export class MemberChoice {
     return this.#members.find((member) => member.id === id);
   }
 
+  /** True if the client may leave a working member for this one. An application that names only some members has chosen them. */
+  mayPrefer(id: NodeId): boolean {
+    const isGiven = (wanted: NodeId | undefined): boolean => this.#given.some((member) => member.id === wanted);
+    return id !== this.current?.id && this.memberOf(id) !== undefined && (isGiven(id) || !isGiven(this.current?.id));
+  }
+
+  /** Leaves a working member for one that has just sent a welcome with this stamp. */
+  prefer(id: NodeId, stamp: number): void {
+    this.current = this.memberOf(id);
+    this.stamp = stamp;
+    this.#silentTicks = undefined;
+  }
+
   /** Replaces the given members, before any has answered. */
   respell(members: readonly NodeInfo[]): void {
     this.#given = members;

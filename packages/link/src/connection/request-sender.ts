@@ -6,12 +6,14 @@ import {
   type ClientMessage,
   openMax,
   type QueryRequest,
+  referralVersion,
   tallyVersion,
   toggled,
 } from '../wire/client-message.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
 import { ClientPace } from './client-pace.ts';
 import { isTransient } from './is-transient.ts';
+import { LeaderReferral } from './leader-referral.ts';
 import type { MemberChoice } from './member-choice.ts';
 
 /** The interval at which a client with open requests checks on its member, in milliseconds. */
@@ -41,6 +43,8 @@ export interface OpenRequest {
   readonly isWaiting: boolean;
   /** True for a request that only tests the cluster. Its answer is no progress for the other calls. */
   readonly isTest?: boolean;
+  /** Called at the first tick of each attempt. Most requests end sooner, and need no timer of their own. */
+  onSlow?(): void;
   /** Called once, with the final answer. `isInDoubt` is true if another copy of the request may have taken effect. */
   onAnswer(answer: Answer, member: NodeId, isInDoubt: boolean): void;
   /**
@@ -70,11 +74,14 @@ export class RequestSender {
   readonly #clock: Clock;
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
-  /** Returns the highest version of the messages that the current member reads. */
-  readonly #versionRead: () => number;
+  /** Returns the highest version of the messages that a member reads. */
+  readonly #versionRead: (member: NodeId) => number;
+  readonly #referral: LeaderReferral;
   readonly #outbox: Outbox<Transmission>;
   /** The number of open requests that do not wait for a change. */
   #calls = 0;
+  /** The open requests that have not seen a tick yet. */
+  readonly #fresh = new Set<OpenRequest>();
   #ticks = 0;
   /** The number of ticks in a row on which this client has waited for its member, without any call being completed. */
   #stalledTicks = 0;
@@ -93,13 +100,14 @@ export class RequestSender {
     random: Random,
     choice: MemberChoice,
     send: (member: NodeInfo, message: ClientMessage) => void,
-    versionRead: () => number,
+    versionRead: (member: NodeId) => number,
   ) {
     this.pace = new ClientPace(clock);
     this.#clock = clock;
     this.#choice = choice;
     this.#send = send;
     this.#versionRead = versionRead;
+    this.#referral = new LeaderReferral(clock);
     this.#outbox = new Outbox({
       clock,
       last: Math.floor(random() * 2 ** 32) * 2 ** 16,
@@ -124,10 +132,13 @@ export class RequestSender {
     this.#enter(transmission);
     this.#transmit(transmission);
     const { current } = this.#choice;
-    if (current !== undefined && this.#clock.now() >= this.#welcomedAt + welcomeMs) {
-      this.#welcomedAt = this.#clock.now();
+    if (current !== undefined && startedAt >= this.#welcomedAt + welcomeMs) {
+      this.#welcomedAt = startedAt;
       this.#send(current, { type: 'hello' });
     }
+    // The question shares the frame of the append, and the leader does not answer it.
+    const mayAsk = request.body.type === 'append' && current && this.#versionRead(current.id) >= referralVersion;
+    if (mayAsk && this.#referral.takeTurn(startedAt)) this.#send(current, { type: 'whoLeads' });
     this.#outbox.pollLater();
     return () => {
       // A full list leads to a probe.
@@ -159,14 +170,43 @@ export class RequestSender {
 
   receive(sender: NodeId, message: MemberMessage): void {
     const choice = this.#choice;
-    const wasSearching = choice.isSearching;
+    const { current: former, isSearching: wasSearching } = choice;
     if (message.type === 'welcome') this.#welcomedAt = this.#clock.now();
     if (sender === choice.current?.id && !message.isServing) this.pace.onOutage();
-    if (choice.hear(sender, message))
-      for (const transmission of this.#outbox.open.values()) this.#transmit(transmission);
+    if (choice.hear(sender, message)) {
+      if (former !== undefined) this.#referral.onLeft(former.id);
+      this.#transmitAll();
+    }
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
     else if (sender === choice.current?.id) this.#onCheckAnswer(message);
     if (!wasSearching && choice.isSearching) this.search();
+    if (message.type === 'referral') this.#greetLeader(message.leader);
+    else if (message.type === 'welcome') this.#referral.onWelcome(sender, message.stamp, message.isServing);
+    this.#moveToLeader();
+  }
+
+  /** An older leader may lack something that the current member offers. */
+  #greetLeader(id: NodeId): void {
+    if (this.#choice.mayPrefer(id) && this.#versionRead(id) >= referralVersion && this.#referral.onNamed(id))
+      this.#send(this.#choice.memberOf(id) as NodeInfo, { type: 'hello' });
+  }
+
+  /** Moves only between two appends, so that none is sent twice or overtaken, and only if few watches must move along. */
+  #moveToLeader(): void {
+    const { offer } = this.#referral;
+    if (offer === undefined || this.size > listedMax) return;
+    for (const { request } of this.#outbox.open.values()) if (request.body.type === 'append') return;
+    const { current: former, isSearching } = this.#choice;
+    this.#referral.offer = undefined;
+    if (former === undefined || isSearching || !this.#choice.mayPrefer(offer.leader)) return;
+    // An empty probe ends the requests there.
+    this.#send(former, { type: 'probe', floor: this.#outbox.floor, last: this.#outbox.reserve(), open: [] });
+    this.#choice.prefer(offer.leader, offer.stamp);
+    this.#transmitAll();
+  }
+
+  #transmitAll(): void {
+    for (const transmission of this.#outbox.open.values()) this.#transmit(transmission);
   }
 
   #onAnswer(sender: NodeId, id: number, answer: Answer): void {
@@ -213,6 +253,7 @@ export class RequestSender {
     transmission.id = this.#outbox.add(transmission);
     this.#digest = toggled(this.#digest, transmission.id);
     if (!transmission.request.isWaiting) this.#calls += 1;
+    this.#fresh.add(transmission.request);
   }
 
   #leave(transmission: Transmission): boolean {
@@ -221,6 +262,7 @@ export class RequestSender {
     endPause(transmission);
     this.#digest = toggled(this.#digest, id);
     if (!request.isWaiting) this.#calls -= 1;
+    this.#fresh.delete(request);
     return true;
   }
 
@@ -231,7 +273,7 @@ export class RequestSender {
     transmission.copies += 1;
     const { id, request } = transmission;
     const { body } = request;
-    const isAttempt = body.payload.length <= attemptBytesMax && this.#versionRead() >= attemptVersion;
+    const isAttempt = body.payload.length <= attemptBytesMax && this.#versionRead(current.id) >= attemptVersion;
     const asked = body.type === 'append' ? { ...body, isAttempt } : body;
     this.#send(current, { ...asked, id, floor: this.#outbox.floor, stamp });
   }
@@ -251,6 +293,10 @@ export class RequestSender {
     const isIdle = this.#outbox.open.size === 0;
     if (!isIdle) this.#outbox.pollLater();
     this.#ticks += 1;
+    for (const request of this.#fresh) request.onSlow?.();
+    this.#fresh.clear();
+    // The leader may be gone by the time that a slow append ends.
+    this.#referral.offer = undefined;
     choice.onTick(this.#calls > 0, this.pace.roundTripMs / tickMs, this.pace.callMs / tickMs);
     const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
     this.#stalledTicks = isWaiting || (!isIdle && choice.isSearching) ? this.#stalledTicks + 1 : 0;
@@ -279,7 +325,7 @@ export class RequestSender {
     const withdrawn = this.#withdrawn;
     // Different sets can have the same digest, so n open requests are listed after n tallies.
     const isShorter = this.#outbox.open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
-    const isTally = isShorter && this.#expected === undefined && this.#versionRead() >= tallyVersion;
+    const isTally = isShorter && this.#expected === undefined && this.#versionRead(current?.id ?? '') >= tallyVersion;
     this.#withdrawn = [];
     this.#tallies = isTally ? this.#tallies + 1 : 0;
     this.#expected = isTally ? { last, digest: this.#digest } : undefined;

@@ -30,6 +30,8 @@ const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
 const stampMsMax = clientIdleMs - 10_000;
 /** A change of members is announced again after this many milliseconds. The message may be lost, or a new member not ready yet. */
 const repeatMs = 2_000;
+/** More clients than this stay spread over the members. Serving all of them would cost the leader more than forwarding costs. */
+const referredMax = 256;
 
 /** Handles the messages of clients. Every request is safe to repeat on any member, so the server keeps nothing that a client depends on. */
 export class ClientServer {
@@ -80,7 +82,7 @@ export class ClientServer {
   /** Listens to `apply` events only while there are clients. */
   #watchMembers(): void {
     const { node } = this.#host;
-    if (this.#roll.isEmpty) {
+    if (this.#roll.size === 0) {
       this.#unlisten?.();
       this.#unlisten = undefined;
     } else if (this.#unlisten === undefined) {
@@ -101,6 +103,7 @@ export class ClientServer {
     // A sender that has not named this cluster may only say hello (rule P13).
     if (sender.cluster === undefined && message.type !== 'hello') return;
     const { id, life } = sender;
+    if (message.type === 'whoLeads') return this.#refer(id);
     if (message.type === 'present')
       return this.#send(id, { type: 'twin', life: message.rival, rival: life, since: message.since });
     if (message.type === 'goodbye') {
@@ -120,6 +123,13 @@ export class ClientServer {
       else this.#send(id, this.#check(client, message), this.#table.hasRoomFor(sender));
     }
     if (twinStatement !== undefined) this.#send(id, twinStatement);
+  }
+
+  #refer(client: NodeId): void {
+    const { likelyLeader, node } = this.#host;
+    const leader = likelyLeader.id;
+    if (leader !== undefined && leader !== node.id && this.#roll.size <= referredMax)
+      this.#send(client, { type: 'referral', leader });
   }
 
   /** Answers a probe or a tally. */

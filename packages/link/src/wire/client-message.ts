@@ -10,11 +10,13 @@ import {
 } from '@paxakos/core/plugin-kit';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 4;
+export const wireVersion = 5;
 /** The version that introduced tallies. */
 export const tallyVersion = 3;
 /** The version that introduced single attempts. */
 export const attemptVersion = 4;
+/** The version that introduced referrals to the leader. */
+export const referralVersion = 5;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -85,22 +87,24 @@ export interface PresentMessage {
   readonly since: number;
 }
 
-/** The messages from a client to a member. `hello` asks for a `welcome`, and `goodbye` is the last message of a client. */
+/** The messages from a client to a member. `hello` asks for a `welcome`, `whoLeads` for a `referral`, and `goodbye` is the last one. */
 export type ClientMessage =
   | { readonly type: 'hello' }
   | { readonly type: 'goodbye' }
+  | { readonly type: 'whoLeads' }
   | PresentMessage
   | ProbeMessage
   | TallyMessage
   | RequestMessage;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally', 'attempt'] as const;
+const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally', 'attempt', 'whoLeads'] as const;
 const laterVersions: Partial<Record<(typeof types)[number], number>> = {
   goodbye: 2,
   present: 2,
   tally: tallyVersion,
   attempt: attemptVersion,
+  whoLeads: referralVersion,
 };
 
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
@@ -108,7 +112,7 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const type = message.type === 'append' && message.isAttempt === true ? 'attempt' : message.type;
   writer.u8(laterVersions[type] ?? 1);
   writer.u8(types.indexOf(type));
-  if (message.type === 'hello' || message.type === 'goodbye') return writer.view();
+  if (message.type === 'hello' || message.type === 'goodbye' || message.type === 'whoLeads') return writer.view();
   if (message.type === 'present') {
     writer.longId(message.rival);
     writer.varint(message.since);
@@ -168,7 +172,7 @@ export function readAll<Item>(reader: ByteReader, read: () => Item): readonly It
 function readMessage(reader: ByteReader): ClientMessage {
   const type = types[reader.u8()];
   if (type === undefined) throw new MalformedError('an unknown type');
-  if (type === 'hello' || type === 'goodbye') return { type };
+  if (type === 'hello' || type === 'goodbye' || type === 'whoLeads') return { type };
   if (type === 'present') return { type, rival: reader.longId(), since: reader.varint() };
   const floor = reader.varint();
   if (type === 'probe' || type === 'tally') {

@@ -1,4 +1,4 @@
-import type { LifeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { LifeId, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
 import {
   type ByteReader,
   ByteWriter,
@@ -41,6 +41,8 @@ export type MemberStatement =
   | { readonly type: 'welcome'; readonly members: readonly NodeInfo[] }
   /** The member is not working on the `missing` requests. Either they or their answers were lost. */
   | { readonly type: 'status'; readonly missing: readonly number[] }
+  /** Answers `whoLeads`, but only if the client would be better off with the leader. */
+  | { readonly type: 'referral'; readonly leader: NodeId }
   /** Answers a tally. */
   | { readonly type: 'digest'; readonly last: number; readonly digest: number }
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer };
@@ -49,8 +51,25 @@ export type MemberStatement =
 export type MemberMessage = MemberCondition & MemberStatement;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['welcome', 'status', 'value', 'noOutcome', 'failure', 'rollCall', 'twin', 'digest', 'setback'] as const;
-const laterVersions: Partial<Record<(typeof types)[number], number>> = { rollCall: 2, twin: 2, digest: 3, setback: 4 };
+const types = [
+  'welcome',
+  'status',
+  'value',
+  'noOutcome',
+  'failure',
+  'rollCall',
+  'twin',
+  'digest',
+  'setback',
+  'referral',
+] as const;
+const laterVersions: Partial<Record<(typeof types)[number], number>> = {
+  rollCall: 2,
+  twin: 2,
+  digest: 3,
+  setback: 4,
+  referral: 5,
+};
 
 export function encodeMemberMessage(message: MemberMessage): Uint8Array {
   const writer = new ByteWriter();
@@ -64,6 +83,7 @@ export function encodeMemberMessage(message: MemberMessage): Uint8Array {
   else if (message.type === 'status') for (const id of message.missing) writer.varint(id);
   else if (message.type === 'answer') writeAnswer(writer, message.id, message.answer);
   else if (message.type === 'digest') for (const number of [message.last, message.digest]) writer.varint(number);
+  else if (message.type === 'referral') writer.nodeId(message.leader);
   else writer.longId(message.life);
   if (message.type === 'twin') {
     writer.longId(message.rival);
@@ -99,6 +119,7 @@ function readStatement(reader: ByteReader): MemberStatement {
   if (type === 'welcome') return { type, members: readAll(reader, () => reader.nodeInfo()) };
   if (type === 'status') return { type, missing: readAll(reader, () => reader.varint()) };
   if (type === 'digest') return { type, last: reader.varint(), digest: reader.varint() };
+  if (type === 'referral') return { type, leader: reader.nodeId() };
   if (type === 'rollCall') return { type, life: reader.longId() };
   if (type === 'twin') return { type, life: reader.longId(), rival: reader.longId(), since: reader.varint() };
   return { type: 'answer', id: reader.varint(), answer: readAnswer(reader, type) };
