@@ -108,6 +108,10 @@ export class ClientCluster extends RunningCluster<State, Apis> {
     return client;
   }
 
+  transportOf(id: string) {
+    return this.of(id).transport;
+  }
+
   clockOf(client: TestClient): NodeClock {
     return this.#clients.get(client) as NodeClock;
   }
