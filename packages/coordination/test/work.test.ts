@@ -63,7 +63,7 @@ test.serial(
         Object.keys({ ...each }),
         'm3' in each,
         'm' in each,
-        each.stock === each.stock,
+        Object.is(each.stock, each.stock),
       ]);
       t.deepEqual(await cluster.clock.run(seen), [names, true, false, true]);
     }
