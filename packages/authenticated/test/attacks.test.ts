@@ -115,7 +115,7 @@ test('a late frame is delivered, unless at least 8,192 newer ones overtook it', 
   t.is(rejected.replayed, 1);
 });
 
-test('replaying all recorded frames delivers nothing', async (t, wire) => {
+test('H7: replaying all recorded frames delivers nothing', async (t, wire) => {
   const [a, b] = await met(wire);
   for (const text of ['1', '2', '3']) say(a, text, b);
   await settled();

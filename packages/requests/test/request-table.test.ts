@@ -23,7 +23,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ type: fc.constant('wait' as const), ms: fc.integer({ min: 1, max: 60 }) }),
 );
 
-test('RequestTable: accepts a request at most once, and never after it was refused or forgotten', (t) => {
+test('H52: RequestTable: accepts a request at most once, and never after it was refused or forgotten', (t) => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 120 }), fc.integer({ min: 1, max: 6 }), (steps, requestsMax) => {
       const table = new RequestTable<string>(requestsMax, 50);

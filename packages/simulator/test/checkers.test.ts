@@ -66,7 +66,7 @@ test('all checkers: accept a correct history', (t) => {
   t.deepEqual(cluster.violations, []);
 });
 
-test('agreement: detects two entries for one committed round', (t) => {
+test('H16: agreement: detects two entries for one committed round', (t) => {
   const cluster = ledByA();
   cluster.place(1, 'x');
   cluster.send('b', { type: 'entries', entries: [{ round: 1, number: n1, entry: entryOf('y') }], committed: 1 });

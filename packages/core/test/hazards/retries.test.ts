@@ -29,7 +29,7 @@ const remembering = () => {
   };
 };
 
-test('H51: an append that is retried on other nodes and after restarts takes effect once, and has one outcome', async (t) => {
+test('H51, H52: an append that is retried on other nodes and after restarts takes effect once, and has one outcome', async (t) => {
   const cluster = new TestCluster({ disks: true });
   const state = remembering();
   await cluster.startAll({ state, snapshotEveryBytes: 400 });

@@ -83,7 +83,7 @@ for (const [what, sender] of [
   ['P13: a message from a node without a cluster', { id: 'c', life: 'C9', cluster: undefined }],
   ['P14, H79: a message from a stranger', { id: 'z', life: 'Z1', cluster: 'this' }],
 ] as const) {
-  test(`${what} changes nothing`, (t) => {
+  test(`H79: ${what} changes nothing`, (t) => {
     for (const message of effective(sender.id)) {
       const world = World.led('a', { founders: 'abc' });
       world.checker.toleratesViolations = true;

@@ -47,7 +47,7 @@ test('P4, H13: appends that wait for the same election are committed once, in co
   t.deepEqual(rounds, [1, 2, 3]);
 });
 
-test('P4: an acceptor refuses a second entry under the same number and reports the proposer', (t) => {
+test('P4, H80: an acceptor refuses a second entry under the same number and reports the proposer', (t) => {
   const world = World.founded({ founders: 'abc' });
   world.checker.toleratesViolations = true;
   const propose = (text: string): Message => ({

@@ -22,7 +22,7 @@ test('verify: every node confirms equal states at each multiple of everyRounds',
   await cluster.stopAll();
 });
 
-test('verify: ejects a corrupted state at the next checkpoint, and names the rounds in question', async (t) => {
+test('H61: verify: ejects a corrupted state at the next checkpoint, and names the rounds in question', async (t) => {
   const cluster = await startedCluster(byRounds);
   await cluster.appendTo('a', 24);
   await cluster.level();

@@ -39,7 +39,7 @@ for (let from = 0; from < seeds; from += partSeeds) {
 
 // This must be the last serial test, because it evaluates the results of all parts.
 test.serial(
-  'fixed campaign: all seeds together reach every protocol branch and every fault, and recover in time',
+  'H20: fixed campaign: all seeds together reach every protocol branch and every fault, and recover in time',
   (t) => {
     const sum = (of: (part: CampaignResult) => number): number => parts.reduce((total, part) => total + of(part), 0);
     const runs = sum((part) => part.runs);

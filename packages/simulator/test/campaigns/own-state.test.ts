@@ -75,7 +75,7 @@ test('shrink: reduces a run that fails because of a buggy thaw to at most three 
   t.true(least.transcript.length > 10);
 });
 
-test('simulate: detects a nondeterministic apply', async (t) => {
+test('H61: simulate: detects a nondeterministic apply', async (t) => {
   let calls = 0;
   class Fickle extends Sum {
     protected override add(value: number): number {

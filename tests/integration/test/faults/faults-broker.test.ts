@@ -8,7 +8,7 @@ import { FaultCluster } from './fault-cluster.ts';
 import { noBroker } from './fault-node.ts';
 
 for (const [name, broker] of Object.entries(brokers)) {
-  test.serial(`${name}: appends resume by themselves after the broker is killed twice under load`, async (t) => {
+  test.serial(`H66: ${name}: appends resume by themselves after the broker is killed twice under load`, async (t) => {
     const server = await broker.start(t);
     const cluster = await FaultCluster.start(t, [server.url]);
     for (const downMs of [2_000, 500]) {

@@ -30,7 +30,7 @@ async function areOneLog(t: ExecutionContext, nodes: readonly IdentityProcess[])
   t.is(owners.size, acknowledged.length, 'no round was acknowledged for two entries');
 }
 
-test('changing the members and window options has no effect once a cluster is founded', async (t) => {
+test('H75: changing the members and window options has no effect once a cluster is founded', async (t) => {
   const { url } = await brokers.NATS.start(t);
   const start = launcher(t, url);
   const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
@@ -61,7 +61,7 @@ test('changing the members and window options has no effect once a cluster is fo
   await areOneLog(t, [rest[0], b, c]);
 });
 
-test('two clusters with the same name and members ignore each other and report the clash', async (t) => {
+test('H71: two clusters with the same name and members ignore each other and report the clash', async (t) => {
   const buses = [await brokers.NATS.start(t), await brokers.NATS.start(t)] as const;
   const folders = [dataFolder(t), dataFolder(t)] as const;
   const clusters = await Promise.all(
@@ -84,7 +84,7 @@ test('two clusters with the same name and members ignore each other and report t
     );
 });
 
-test('a second set of processes with the same ids and empty disks fails, and the first set continues to vote', async (t) => {
+test('H72: a second set of processes with the same ids and empty disks fails, and the first set continues to vote', async (t) => {
   const { url } = await brokers.NATS.start(t);
   const first = await Promise.all(founders.map((id) => launcher(t, url)(id)));
   await first[0]?.commit('before');
@@ -102,7 +102,7 @@ test('a second set of processes with the same ids and empty disks fails, and the
   await areOneLog(t, first);
 });
 
-test('the second of two processes with the same id fails, and the first one continues to vote', async (t) => {
+test('H74: the second of two processes with the same id fails, and the first one continues to vote', async (t) => {
   const { url } = await brokers.NATS.start(t);
   const start = launcher(t, url);
   const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
@@ -115,7 +115,7 @@ test('the second of two processes with the same id fails, and the first one cont
   await areOneLog(t, [a, b, c]);
 });
 
-test('a node that runs on a copied disk alongside the original is detected, and no log diverges', async (t) => {
+test('H73: a node that runs on a copied disk alongside the original is detected, and no log diverges', async (t) => {
   const { url } = await brokers.NATS.start(t);
   const folder = dataFolder(t);
   const start = launcher(t, url, folder);

@@ -60,7 +60,7 @@ async function appended<C>(append: () => Promise<C>): Promise<C> {
 }
 
 for (const [name, bus] of Object.entries(directBuses)) {
-  test(`${name}: a large entry is committed over slow connections while other appends continue`, async (t) => {
+  test(`H83: ${name}: a large entry is committed over slow connections while other appends continue`, async (t) => {
     const ports = await Promise.all(['a', 'b', 'c'].map(freePort));
     const proxies = await Promise.all(ports.map((port) => TcpProxy.start(port)));
     for (const proxy of proxies) t.teardown(() => proxy[Symbol.asyncDispose]());

@@ -7,7 +7,7 @@ import { campaign } from '@paxakos/simulator';
 import test from 'ava';
 import { masterLeases } from '../../src/index.ts';
 
-test('masterLeases: lease reads are served under all faults, and none is stale', async (t) => {
+test('H23: masterLeases: lease reads are served under all faults, and none is stale', async (t) => {
   const seen = { served: 0, refused: 0 };
   let nodes = new Set<PaxakosNode>();
   const { failures, coverage } = await campaign({
