@@ -27,9 +27,6 @@ const downBytesMax = 32_768;
 /** The time that Node.js first gives each IP address of a name, except the last one, in milliseconds. */
 const attemptMsMin = 250;
 
-/** The time after which an attempt that has no answer first resolves its name again, in milliseconds. */
-const recheckMsMin = 250;
-
 /** The time for which a peer must send, while no attempt reaches it, before its address counts as wrong, in milliseconds. */
 const runningMs = 2_000;
 
@@ -63,7 +60,8 @@ export class Dialer {
   /** The number of attempts in a row that something has accepted, but not greeted. A pause of either process explains one of them. */
   #ungreeted = 0;
   #attemptMs = attemptMsMin;
-  #recheckMs = recheckMsMin;
+  /** True after an attempt that was given up because its name had moved. */
+  #hasMoved = false;
   #isClosed = false;
   #retryMs = retryMsMin;
   #retry: NodeJS.Timeout | undefined;
@@ -125,7 +123,9 @@ export class Dialer {
     connection.socket.once('connect', () => {
       this.#ungreeted += 1;
     });
-    watchName(connection.socket, this.#lookup, this.#recheckMs, () => this.#moved(connection));
+    // Some names give another address each time, so every second attempt gets its full time.
+    if (!this.#hasMoved) watchName(connection.socket, this.#lookup, () => this.#moved(connection));
+    this.#hasMoved = false;
     const suspicionOf = watchSilence(connection, this.#context.credentials !== undefined);
     this.#context.greeting.call(connection, this.#id, (terms) => this.#accepted(connection, terms));
     void connection.closed.then((failure) => this.#lost(failure, suspicionOf(), this.#ungreeted > ungreeted));
@@ -136,7 +136,9 @@ export class Dialer {
     const endpoint = this.#endpoint;
     // Node.js resolves the name for each connection, and tries IPv6 and IPv4 in turn.
     const families = { autoSelectFamily: true, autoSelectFamilyAttemptTimeout: this.#attemptMs };
-    const target = { ...endpoint, ...families, lookup: this.#lookup };
+    // Deferred, so that `watchName` also sees an answer that comes at once.
+    const lookup: LookupFunction = (...request) => realTime.nextTick(() => this.#lookup(...request));
+    const target = { ...endpoint, ...families, lookup };
     if (credentials === undefined) return connect(target);
     const servername = 'host' in endpoint ? serverNameOf(endpoint.host) : undefined;
     // The greeting checks the certificate against the id of the node, which need not be its host name.
@@ -150,8 +152,7 @@ export class Dialer {
   }
 
   #moved(connection: TcpConnection): void {
-    // A name that gives another address each time must leave a distant peer time to answer.
-    this.#recheckMs = Math.min(this.#recheckMs * 2, this.#context.options.silenceMs);
+    this.#hasMoved = true;
     this.#retryMs = retryMsMin;
     connection.destroy({ reason: 'the name has got another address' });
   }
@@ -172,7 +173,6 @@ export class Dialer {
     });
     this.#isUp = true;
     this.#ungreeted = 0;
-    this.#recheckMs = recheckMsMin;
     this.#retryMs = retryMsMin;
     for (const frame of this.#queue.take()) context.send(connection, id, frame);
     context.trouble.reconnected(id);

@@ -2,11 +2,13 @@ import { ADDRCONFIG, type LookupAddress } from 'node:dns';
 import type { LookupFunction, Socket } from 'node:net';
 import { realTime } from '@paxakos/core/plugin-kit';
 
+const periodMs = 250;
+
 /**
  * Resolves the host name again every `periodMs` while `socket` connects, and calls `onMoved` if it has none of the addresses that the socket
  * tries. Nothing answers at the former address of a restarted container, so the attempt would otherwise last for `silenceMs`.
  */
-export function watchName(socket: Socket, lookup: LookupFunction, periodMs: number, onMoved: () => void): void {
+export function watchName(socket: Socket, lookup: LookupFunction, onMoved: () => void): void {
   const tried = new Set<string>();
   let timer: NodeJS.Timeout | undefined;
   const check = (host: string): void => {

@@ -50,11 +50,16 @@ test('H92: tcp: a name is resolved again for each connection, and an address tha
     const answers = ['127.0.0.2', '127.0.0.2', undefined];
     const lookup: LookupFunction = (_name, _options, done) => {
       const address = answers.length > 0 ? answers.shift() : '127.0.0.1';
-      process.nextTick(done, address === undefined ? new Error('no such name') : null, [{ address, family: 4 }]);
+      done(address === undefined ? new Error('no such name') : null, [{ address: address ?? '', family: 4 }]);
     };
     const a = await openPeer(t, 'a', { lookup, silenceMs: 600_000 });
     await reach(a, b, 'moved', { id: 'b', address: `tcp://b.example:${b.port}` });
     t.deepEqual(answers, []);
+    let turns = 0;
+    const inTurn: LookupFunction = (_name, _options, done) =>
+      done(null, [{ address: turns++ % 2 === 0 ? '127.0.0.2' : '127.0.0.1', family: 4 }]);
+    const c = await openPeer(t, 'c', { lookup: inTurn, silenceMs: 500 });
+    await reach(c, b, 'in turn', { id: 'b', address: `tcp://b.example:${b.port}` });
   },
 );
 
