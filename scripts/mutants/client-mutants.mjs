@@ -17,12 +17,12 @@ const ofCalls = [
         "if (request.body.type === 'append') return;",
         "if (request.body.type === 'append') break;",
       ],
-      [
-        'a client returns at once to a leader that has failed it',
-        'if (former !== undefined) this.#referral.onLeft(former.id);',
-        '',
-      ],
     ],
+    ['client', 'leader-referral'],
+  ),
+  ...mutantsOf(
+    `${member}/client-server.ts`,
+    [['a client returns at once to a leader that has failed it', '!this.#table.has(client) && ', '']],
     ['client', 'leader-referral'],
   ),
   ...mutantsOf(

@@ -1,4 +1,6 @@
 // Goal: a client that writes ends up at the leader, unless that would cost it something. Method: a leads, and the client begins at c.
+import { mock } from 'node:test';
+import { MemberBus } from '@paxakos/link/wire';
 import test from 'ava';
 import { add, collect, startedCluster } from './client-cluster.ts';
 
@@ -61,7 +63,7 @@ test('referral: a client returns to a leader that has failed it only after 30 s'
   network.link('w', 'a').set({ isCut: false });
   await write(280);
   t.is(members.length, 2);
-  await write(40);
+  await write(360);
   t.is(client.member, 'a');
 });
 
@@ -79,13 +81,18 @@ test('referral: a client with many watches stays', async (t) => {
   t.deepEqual(members, []);
 });
 
-test('referral: more than 256 clients stay spread', async (t) => {
-  const { cluster, clock, members, write } = await beginningAtC();
-  const others = Array.from({ length: 256 }, (_, at) => cluster.connecting(`w${at}`, { members: [{ id: 'c' }] }));
-  const [first] = await clock.run(Promise.all(others));
-  await write(30);
-  t.deepEqual(members, []);
-  await clock.run(first?.stop() as Promise<void>);
-  await write(15);
-  t.deepEqual(members, ['a']);
-});
+test.serial(
+  'referral: a leader with 256 clients takes no more until some have fallen silent, and gets few questions',
+  async (t) => {
+    const { cluster, clock, members, write } = await beginningAtC();
+    const others = Array.from({ length: 256 }, (_, at) => cluster.connecting(`w${at}`, { members: [{ id: 'a' }] }));
+    await clock.run(Promise.all(others.map(async (other) => (await other).maps.stock.get('k'))));
+    const sent = mock.method(MemberBus.prototype, 'send');
+    await write(250);
+    const questions = sent.mock.calls.filter(({ arguments: [to, { type }] }) => to.id === 'a' && type === 'whoLeads');
+    sent.mock.restore();
+    t.deepEqual([members, questions.length], [[], 5]);
+    await write(100);
+    t.deepEqual(members, ['a']);
+  },
+);

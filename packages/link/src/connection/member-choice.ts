@@ -79,7 +79,7 @@ export class MemberChoice {
     return id !== this.current?.id && this.memberOf(id) !== undefined && (isGiven(id) || !isGiven(this.current?.id));
   }
 
-  /** Leaves a working member for one that has just sent a welcome with this stamp. */
+  /** Leaves a working member for one that has just sent this stamp. */
   prefer(id: NodeId, stamp: number): void {
     this.current = this.memberOf(id);
     this.stamp = stamp;
@@ -154,12 +154,17 @@ export class MemberChoice {
     this.#isUnfit = true;
   }
 
+  /** Returns true if the sender of a message serves clients, and is not behind. */
+  isFit(message: MemberMessage): boolean {
+    return message.isServing && message.applied >= this.#expected;
+  }
+
   /** Records a message. Returns true if its sender has become the current member. */
   hear(sender: NodeId, message: MemberMessage): boolean {
     this.round = Math.max(this.round, message.applied);
     // A member that has been removed no longer serves, but knows its successors.
     if (message.type === 'welcome') this.#learn(message.members, message.applied);
-    const isFit = message.isServing && message.applied >= this.#expected;
+    const isFit = this.isFit(message);
     const member = this.memberOf(sender);
     const isMove =
       message.type === 'welcome' && isFit && this.isSearching && member !== undefined && sender !== this.current?.id;

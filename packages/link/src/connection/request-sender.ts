@@ -76,7 +76,7 @@ export class RequestSender {
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
   /** Returns the highest version of the messages that a member reads. */
   readonly #versionRead: (member: NodeId) => number;
-  readonly #referral: LeaderReferral;
+  readonly #referral = new LeaderReferral();
   readonly #outbox: Outbox<Transmission>;
   /** The number of open requests that do not wait for a change. */
   #calls = 0;
@@ -107,7 +107,6 @@ export class RequestSender {
     this.#choice = choice;
     this.#send = send;
     this.#versionRead = versionRead;
-    this.#referral = new LeaderReferral(clock);
     this.#outbox = new Outbox({
       clock,
       last: Math.floor(random() * 2 ** 32) * 2 ** 16,
@@ -137,8 +136,8 @@ export class RequestSender {
       this.#send(current, { type: 'hello' });
     }
     // The question shares the frame of the append, and the leader does not answer it.
-    const mayAsk = request.body.type === 'append' && current && this.#versionRead(current.id) >= referralVersion;
-    if (mayAsk && this.#referral.takeTurn(startedAt)) this.#send(current, { type: 'whoLeads' });
+    if (request.body.type === 'append' && current !== undefined && this.#referral.takeTurn(startedAt))
+      this.#askForLeader(current);
     this.#outbox.pollLater();
     return () => {
       // A full list leads to a probe.
@@ -170,25 +169,28 @@ export class RequestSender {
 
   receive(sender: NodeId, message: MemberMessage): void {
     const choice = this.#choice;
-    const { current: former, isSearching: wasSearching } = choice;
+    const wasSearching = choice.isSearching;
     if (message.type === 'welcome') this.#welcomedAt = this.#clock.now();
     if (sender === choice.current?.id && !message.isServing) this.pace.onOutage();
-    if (choice.hear(sender, message)) {
-      if (former !== undefined) this.#referral.onLeft(former.id);
-      this.#transmitAll();
-    }
+    if (choice.hear(sender, message)) this.#transmitAll();
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
     else if (sender === choice.current?.id) this.#onCheckAnswer(message);
     if (!wasSearching && choice.isSearching) this.search();
-    if (message.type === 'referral') this.#greetLeader(message.leader);
-    else if (message.type === 'welcome') this.#referral.onWelcome(sender, message.stamp, message.isServing);
+    if (message.type === 'referral') this.#onReferral(sender, message);
     this.#moveToLeader();
   }
 
-  /** An older leader may lack something that the current member offers. */
-  #greetLeader(id: NodeId): void {
-    if (this.#choice.mayPrefer(id) && this.#versionRead(id) >= referralVersion && this.#referral.onNamed(id))
-      this.#send(this.#choice.memberOf(id) as NodeInfo, { type: 'hello' });
+  #onReferral(sender: NodeId, message: Extract<MemberMessage, { type: 'referral' }>): void {
+    const choice = this.#choice;
+    const { leader, stamp } = message;
+    if (sender === leader && choice.isFit(message)) this.#referral.offer = { leader, stamp };
+    if (sender === leader || sender !== choice.current?.id) return;
+    this.#referral.onReferral(this.#clock.now());
+    if (this.size <= listedMax && choice.mayPrefer(leader)) this.#askForLeader(choice.memberOf(leader) as NodeInfo);
+  }
+
+  #askForLeader(member: NodeInfo): void {
+    if (this.#versionRead(member.id) >= referralVersion) this.#send(member, { type: 'whoLeads' });
   }
 
   /** Moves only between two appends, so that none is sent twice or overtaken, and only if few watches must move along. */

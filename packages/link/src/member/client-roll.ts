@@ -39,8 +39,8 @@ export class ClientRoll {
     return this.#clients.keys();
   }
 
-  get size(): number {
-    return this.#clients.size;
+  get isEmpty(): boolean {
+    return this.#clients.size === 0;
   }
 
   /** Records a message. Returns the statement to send if another process may have the sender's id. */

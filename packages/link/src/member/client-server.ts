@@ -30,7 +30,7 @@ const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
 const stampMsMax = clientIdleMs - 10_000;
 /** A change of members is announced again after this many milliseconds. The message may be lost, or a new member not ready yet. */
 const repeatMs = 2_000;
-/** More clients than this stay spread over the members. Serving all of them would cost the leader more than forwarding costs. */
+/** A leader with this many clients invites no more. The others stay spread over the members, which share the work of their watches. */
 const referredMax = 256;
 
 /** Handles the messages of clients. Every request is safe to repeat on any member, so the server keeps nothing that a client depends on. */
@@ -82,7 +82,7 @@ export class ClientServer {
   /** Listens to `apply` events only while there are clients. */
   #watchMembers(): void {
     const { node } = this.#host;
-    if (this.#roll.size === 0) {
+    if (this.#roll.isEmpty) {
       this.#unlisten?.();
       this.#unlisten = undefined;
     } else if (this.#unlisten === undefined) {
@@ -103,7 +103,7 @@ export class ClientServer {
     // A sender that has not named this cluster may only say hello (rule P13).
     if (sender.cluster === undefined && message.type !== 'hello') return;
     const { id, life } = sender;
-    if (message.type === 'whoLeads') return this.#refer(id);
+    if (message.type === 'whoLeads') return this.#refer(sender);
     if (message.type === 'present')
       return this.#send(id, { type: 'twin', life: message.rival, rival: life, since: message.since });
     if (message.type === 'goodbye') {
@@ -125,11 +125,13 @@ export class ClientServer {
     if (twinStatement !== undefined) this.#send(id, twinStatement);
   }
 
-  #refer(client: NodeId): void {
+  /** The leader invites no client that it has served lately. Such a client is here already, or has left for a reason. */
+  #refer(client: Sender): void {
     const { likelyLeader, node } = this.#host;
     const leader = likelyLeader.id;
-    if (leader !== undefined && leader !== node.id && this.#roll.size <= referredMax)
-      this.#send(client, { type: 'referral', leader });
+    if (leader === undefined) return;
+    if (leader !== node.id || (!this.#table.has(client) && this.#table.size < referredMax))
+      this.#send(client.id, { type: 'referral', leader }, this.#table.hasRoomFor(client));
   }
 
   /** Answers a probe or a tally. */

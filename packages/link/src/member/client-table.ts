@@ -62,6 +62,11 @@ export class ClientTable {
     return this.#requests;
   }
 
+  /** Returns true if this member has served the sender within `clientIdleMs`. */
+  has(sender: Sender): boolean {
+    return this.#clients.has(keyOf(sender));
+  }
+
   isGone(sender: Sender): boolean {
     return this.#gone.size > 0 && this.#gone.has(keyOf(sender));
   }

@@ -41,7 +41,7 @@ export type MemberStatement =
   | { readonly type: 'welcome'; readonly members: readonly NodeInfo[] }
   /** The member is not working on the `missing` requests. Either they or their answers were lost. */
   | { readonly type: 'status'; readonly missing: readonly number[] }
-  /** Answers `whoLeads`, but only if the client would be better off with the leader. */
+  /** Answers `whoLeads`. A leader names itself only to invite the client. */
   | { readonly type: 'referral'; readonly leader: NodeId }
   /** Answers a tally. */
   | { readonly type: 'digest'; readonly last: number; readonly digest: number }
