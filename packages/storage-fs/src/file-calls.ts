@@ -1,5 +1,6 @@
 // The functions of `node:fs` that the storage needs, without the wait for libuv's pool. No other module may call `node:fs`.
 import fs, { type BigIntStats } from 'node:fs';
+import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import { fileThreads } from './file-threads.ts';
 
 /** The facts about a file that a thread passes on. */
@@ -41,8 +42,14 @@ export const unlink = (path: string): Promise<void> => withPath('unlink', path);
 export const writeFile = (path: string, text: string, options?: { readonly flag: string }): Promise<void> =>
   withPath('writeFile', path, text, options);
 
-export const open = (path: string, flags: string): Promise<number> => withDescriptor('open', path, flags, 0o600);
-export const close = (descriptor: number): Promise<void> => withDescriptor('close', descriptor);
+/**
+ * The threads of a worker inherit its `trackUnmanagedFds`. Such a thread closes every number that it has opened when it ends, even if that
+ * number still belongs to the log, or to another file by then. So a worker opens its files itself, unless it says that it tracks none.
+ */
+const openOrClose = isMainThread || getEnvironmentData('paxakos.untracked') === true ? withDescriptor : pooled;
+
+export const open = (path: string, flags: string): Promise<number> => openOrClose('open', path, flags, 0o600);
+export const close = (descriptor: number): Promise<void> => openOrClose('close', descriptor);
 export const fdatasync = (descriptor: number): Promise<void> => withDescriptor('fdatasync', descriptor);
 export const fstat = (descriptor: number): Promise<FileStats> => withDescriptor('fstat', descriptor, exact);
 export const fsync = (descriptor: number): Promise<void> => withDescriptor('fsync', descriptor);

@@ -148,3 +148,30 @@ test.serial('fsStorage: says how long it waits for the pool, if it has no thread
   t.true((storage.poolWaitMs ?? 0) >= 200);
   await storage.close();
 });
+
+test.serial('in a worker, an open file outlasts the threads for files', async (t) => {
+  const program = `
+    const { parentPort, workerData } = require('node:worker_threads');
+    (async () => {
+      const { realTime } = await import(workerData.kit);
+      let sweep;
+      realTime.setInterval = (callback) => ((sweep = callback), setInterval(() => {}, 1e6));
+      const threads = [];
+      process.on('worker', (thread) => threads.push(thread));
+      const { fstat, open } = await import(workerData.calls);
+      const descriptor = await open(workerData.directory, 'r');
+      await fstat(descriptor);
+      const alive = setInterval(() => {}, 1e6);
+      sweep();
+      sweep();
+      await Promise.all(threads.map((thread) => require('node:events').once(thread, 'exit')));
+      parentPort.postMessage([threads.length > 0, require('node:fs').fstatSync(descriptor).isDirectory()]);
+      clearInterval(alive);
+    })();`;
+  const calls = new URL('../src/file-calls.js', import.meta.url).href;
+  const kit = import.meta.resolve('@paxakos/core/plugin-kit');
+  const workerData = { calls, kit, directory: await temporaryDirectory(t) };
+  const worker = new threads.Worker(program, { eval: true, workerData });
+  t.teardown(() => worker.terminate());
+  t.deepEqual(await once(worker, 'message'), [[true, true]]);
+});
