@@ -42,7 +42,9 @@ export function defineRecipe<
   checkDefinition(definition);
   const { name, stability = 'stable', inert = {}, locks, map } = definition;
   const needs = { clients: optional(), ...(locks && { locks: required() }), ...(map && { maps: required() }) };
+  const hasMemberPart = (definition.services ?? definition.metrics ?? definition.list) !== undefined;
   return {
+    hasMemberPart,
     contract: 1,
     name,
     stability,

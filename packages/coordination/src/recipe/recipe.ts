@@ -76,13 +76,15 @@ export interface ClientRecipe<Name extends string = string, Api extends object =
   readonly name: Name;
   readonly stability: Stability;
   readonly inert: Readonly<Record<string, unknown>>;
+  /** False if the recipe also works with members that lack it, because it has no services, metrics or list. */
+  readonly hasMemberPart?: boolean;
   onClient(base: RecipeBase): Api;
 }
 
 /** A decoration that also runs on clients. */
 export interface Recipe<Name extends string, Api extends object, N extends Needs = ClientsNeeds>
   extends Decoration<Name, Api, N>,
-    Pick<ClientRecipe<Name, Api>, 'onClient'> {}
+    Pick<ClientRecipe<Name, Api>, 'onClient' | 'hasMemberPart'> {}
 
 /** The needs of a recipe that declares the locks `L` and the map `M`. */
 export type RecipeNeeds<L = RecipeLocks, M = RecipeMapName> = ClientsNeeds &

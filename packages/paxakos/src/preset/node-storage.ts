@@ -7,7 +7,7 @@ import { type DirectoryWait, fsStorage } from '@paxakos/storage-fs';
 
 type StorageOption = string | URL | Storage | false | undefined;
 
-const isDirectory = (storage: unknown): storage is string | URL => typeof storage === 'string' || isUrl(storage);
+export const isDirectory = (storage: unknown): storage is string | URL => typeof storage === 'string' || isUrl(storage);
 
 export function storageOf(option: StorageOption, wait: DirectoryWait | undefined): Storage | false | undefined {
   return isDirectory(option) ? fsStorage({ directory: option, ...(wait && { wait }) }) : option;

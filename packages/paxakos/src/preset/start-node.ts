@@ -225,7 +225,7 @@ interface Sharing {
 }
 
 /** Starts a node for `startNode` or `startReplica`. */
-async function startMember(given: AnyOptions, sharing: Sharing): Promise<PaxakosNode> {
+export async function startMember(given: AnyOptions, sharing: Sharing): Promise<PaxakosNode> {
   const { admin: setting, flags = flagsFromEnvironment(process.env), ...options } = given;
   const admin = await loadAdmin(setting);
   try {

@@ -1,0 +1,28 @@
+// The program of the thread on which a replica hosts its member. Applications use `startReplica`.
+import { parentPort } from 'node:worker_threads';
+import type { LogDetails, LogLevel, LogMethod } from '@paxakos/logging';
+import { type HostState, type HostTask, hostMember } from './replica/host-member.ts';
+import { portableOf } from './replica/portable-error.ts';
+import { type ThreadMessage, threadVersion } from './replica/thread-messages.ts';
+
+const post = (message: ThreadMessage): void => void parentPort?.postMessage(message);
+const portable = (error: unknown) => (error === undefined ? undefined : portableOf(error));
+
+/** Hosts the member until the parent sends a message. The thread never waits for its parent, whose event loop may be blocked. */
+export async function runThread(version: number, task: unknown): Promise<void> {
+  if (version !== threadVersion) throw new Error('it belongs to another release of paxakos');
+  const stopping = new AbortController();
+  parentPort?.once('message', () => stopping.abort());
+  post({ type: 'loaded' });
+  const method =
+    (level: LogLevel): LogMethod =>
+    (fields, message) => {
+      const { code, peer, err } = fields as LogDetails;
+      post({ type: 'log', level, message, details: { code, peer }, error: portable(err) });
+    };
+  const logger = { error: method('error'), warn: method('warn'), info: method('info'), debug: method('debug') };
+  const report = ({ error, ...state }: HostState & { readonly error?: Error }): void =>
+    post({ type: 'state', state, error: portable(error) });
+  const failure = await hostMember(task as HostTask, { logger, signal: stopping.signal, report }).catch(portable);
+  post({ type: 'ended', error: failure ?? undefined });
+}

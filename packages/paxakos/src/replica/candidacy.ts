@@ -1,0 +1,92 @@
+import type { LoggerOption, ProblemLog } from '@paxakos/logging';
+import { ofProcess } from '../preset/of-process.ts';
+import { type HostState, type HostTask, hostMember } from './host-member.ts';
+import { hostOnThread, type ThreadContext } from './member-thread.ts';
+import { threadVersion } from './thread-messages.ts';
+import { threadTask } from './thread-task.ts';
+
+/** A replica that lets its process host the member. */
+export interface Candidate {
+  readonly logger: LoggerOption;
+  readonly log: ProblemLog;
+  onState(state: HostState): void;
+}
+
+const candidacies = (): Map<string, Candidacy> => ofProcess(`candidacies.${threadVersion}`, () => new Map());
+
+/**
+ * The readiness of a process to host a member. The replicas of a process share it if their options are equal, because a development server
+ * starts another replica after each edit, and a thread takes much memory.
+ */
+export class Candidacy {
+  state: HostState | undefined;
+  readonly #key: string | undefined;
+  /** The oldest one counts as the host, and receives the log. */
+  readonly #candidates: Candidate[];
+  readonly #stopping = new AbortController();
+  readonly #ended: Promise<void>;
+
+  private constructor(task: HostTask, forThread: HostTask | string, key: string | undefined, first: Candidate) {
+    this.#key = key;
+    this.#candidates = [first];
+    this.#ended = this.#run(task, forThread, first);
+    // `leave` passes the error on.
+    this.#ended.catch(() => {});
+  }
+
+  static join(task: HostTask, candidate: Candidate): Candidacy {
+    const forThread = threadTask(task);
+    const key = typeof forThread === 'string' ? undefined : JSON.stringify(forThread);
+    const known = key === undefined ? undefined : candidacies().get(key);
+    if (known !== undefined) return known.add(candidate);
+    const candidacy = new Candidacy(task, forThread, key, candidate);
+    if (key !== undefined) candidacies().set(key, candidacy);
+    return candidacy;
+  }
+
+  add(candidate: Candidate): this {
+    this.#candidates.push(candidate);
+    if (this.state !== undefined) candidate.onState(this.state);
+    return this;
+  }
+
+  isHost(candidate: Candidate): boolean {
+    return this.#candidates[0] === candidate && (this.state?.type === 'starting' || this.state?.type === 'hosting');
+  }
+
+  /** If no candidate is left, resolves once the member has stopped and the directory is free. */
+  async leave(candidate: Candidate): Promise<void> {
+    const at = this.#candidates.indexOf(candidate);
+    if (at >= 0) this.#candidates.splice(at, 1);
+    if (this.#candidates.length > 0) return;
+    this.#unlist();
+    this.#stopping.abort();
+    await this.#ended;
+  }
+
+  #unlist(): void {
+    if (this.#key !== undefined && candidacies().get(this.#key) === this) candidacies().delete(this.#key);
+  }
+
+  async #run(task: HostTask, forThread: HostTask | string, first: Candidate): Promise<void> {
+    const context: ThreadContext = {
+      signal: this.#stopping.signal,
+      log: (...line) => (this.#candidates[0] ?? first).log.always(...line),
+      report: (state) => {
+        this.state = state;
+        if (state.type === 'failed' || state.type === 'unfit') this.#unlist();
+        for (const candidate of this.#candidates.slice()) candidate.onState(state);
+      },
+    };
+    const failure = typeof forThread === 'string' ? undefined : await hostOnThread(forThread, context);
+    if (typeof forThread !== 'string' && failure === undefined) return;
+    const cause =
+      failure === undefined
+        ? String(forThread)
+        : `its thread cannot be loaded (${failure}). Keep paxakos out of the bundle, or install it beside the bundle`;
+    const effect =
+      'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';
+    first.log.always('warn', `${effect}: ${cause}`, { code: 'mainThread' });
+    await hostMember(task, { ...context, logger: first.logger });
+  }
+}

@@ -1,0 +1,130 @@
+// Stands by for the directory, and runs the member once it has the directory. This works on any thread.
+import { pathToFileURL } from 'node:url';
+import { InvalidError, isPaxakosError, type PaxakosNode, type Transport } from '@paxakos/core';
+import { cleanNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import type { LoggerOption } from '@paxakos/logging';
+import { isAddress } from '../bus/connect-transport.ts';
+import type { Admin } from '../preset/load-admin.ts';
+import { type AnyOptions, startMember } from '../preset/start-node.ts';
+import { MachineBus } from './machine-bus.ts';
+import { publish } from './meeting-place.ts';
+import type { MemberOptions } from './replica-options.ts';
+
+export interface HostTask {
+  readonly directory: string;
+  readonly member: MemberOptions;
+}
+
+/**
+ * - `waiting`: another process has the directory. `starting`, `hosting`: this one has it.
+ * - `retrying`: a start has failed for a reason that may pass.
+ * - `unfit`: this process cannot host the member, but another one may. `failed`: the member has failed. Both are final.
+ */
+export type HostState =
+  | { readonly type: 'waiting'; readonly refusal: string }
+  | { readonly type: 'starting' | 'hosting' }
+  | { readonly type: 'retrying' | 'unfit' | 'failed'; readonly error: Error };
+
+/** The connection between a host and the replica that it belongs to. */
+export interface HostContext {
+  readonly logger: LoggerOption;
+  /** Ends the wait, or stops the member. */
+  readonly signal: AbortSignal;
+  report(this: void, state: HostState): void;
+}
+
+/** The pause after a failed takeover, in milliseconds. The other processes try meanwhile. */
+const retryMs = 1_000;
+
+/** Resolves once this process neither has the directory nor waits for it. Rejects only if the stop of the member fails. */
+export async function hostMember(task: HostTask, context: HostContext): Promise<void> {
+  const { signal, report } = context;
+  let hasWaited = false;
+  const onWait = ({ message }: Error): void => {
+    hasWaited = true;
+    report({ type: 'waiting', refusal: message });
+  };
+  let template = task.member.transport;
+  while (!signal.aborted) {
+    // A transport opens only once.
+    const spare = template === undefined || isAddress(template) ? template : template.unopened?.();
+    const started = await start(task, template, context, onWait).catch((error: Error) => ({ error }));
+    if (!('error' in started)) return await run(started, context);
+    const { error } = started;
+    if (signal.aborted) return;
+    const mayRetry = hasWaited && mayPass(error) && (spare !== undefined || template === undefined);
+    if (!mayRetry) return report(endWith(error));
+    report({ type: 'retrying', error });
+    template = spare;
+    await pause(signal);
+  }
+}
+
+class NoBusError extends InvalidError {
+  override name = 'InvalidError';
+}
+
+/** An outage of the broker, or a port that a dying host still has, must not end all processes of the machine. */
+const mayPass = (error: Error): boolean =>
+  isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||
+  (isPaxakosError(error, 'PAXAKOS_INVALID') && error.message.startsWith('admin.port'));
+
+function endWith(error: Error): HostState {
+  const isOlder = isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION') || isPaxakosError(error, 'PAXAKOS_OUTDATED');
+  return { type: isOlder || error instanceof NoBusError ? 'unfit' : 'failed', error };
+}
+
+async function start(
+  { directory, member }: HostTask,
+  transport: MemberOptions['transport'],
+  { logger, signal, report }: HostContext,
+  onWait: (refusal: Error) => void,
+): Promise<PaxakosNode> {
+  let bus = new MachineBus(undefined);
+  const wrapBus = (outer: Transport | undefined): Transport => {
+    bus = new MachineBus(outer);
+    return bus;
+  };
+  const wait = { signal, onWait, onLock: () => report({ type: 'starting' }) };
+  const options = { ...member, transport, logger, storage: pathToFileURL(directory) } as AnyOptions;
+  const node: PaxakosNode & { readonly admin?: Admin } = await startMember(options, { wait, wrapBus });
+  try {
+    if (node.status === 'failed') throw node.failure;
+    // Such a host would cut its machine off for as long as it runs.
+    if (transport === undefined && node.members.all.some(({ id }) => id !== node.id)) {
+      const remedy = 'the cluster has other members; pass id, members and transport, or canHost: false';
+      throw new NoBusError('transport', undefined, remedy, 'is missing');
+    }
+    await publish(directory, { id: node.id, cluster: cleanNames(member).cluster, adminUrl: node.admin?.url });
+    await bus.admit(directory);
+    return node;
+  } catch (error) {
+    await node.stop().catch(() => {});
+    throw error;
+  }
+}
+
+async function run(node: PaxakosNode, { signal, report }: HostContext): Promise<void> {
+  report({ type: 'hosting' });
+  await new Promise<unknown>((resolve) => {
+    if (node.status === 'failed' || signal.aborted) resolve(undefined);
+    node.on('failure', resolve);
+    whenAborted(signal, () => resolve(undefined));
+  });
+  if (node.status !== 'failed') return void (await node.stop());
+  // The application may end the process as soon as it learns of the failure.
+  await node.stop().catch(() => {});
+  report(endWith(node.failure as Error));
+}
+
+function pause(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      realTime.clearTimeout(timer);
+      unwatch();
+      resolve();
+    };
+    const timer = realTime.setTimeout(end, retryMs);
+    const unwatch = whenAborted(signal, end);
+  });
+}

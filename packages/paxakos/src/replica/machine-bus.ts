@@ -1,0 +1,62 @@
+import { randomBytes } from 'node:crypto';
+import type { NodeInfo, Transport } from '@paxakos/core';
+import { tcpTransport } from '@paxakos/transport-tcp';
+import { type SocketAddress, socketAddressIn } from './meeting-place.ts';
+
+type OpenArguments = Parameters<Transport['open']>;
+type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
+
+/** The id of a replica tells its member on which way to answer. */
+export const newReplicaId = (): string => `replica-${process.pid}-${randomBytes(8).toString('hex')}`;
+
+export const isReplica = ({ id }: NodeInfo): boolean => /^replica-\d+-[0-9a-f]{16}$/.test(id);
+
+/** The transport of a shared member: a Unix socket to the processes of its machine, and the bus to all others, if there is one. */
+export class MachineBus implements Transport {
+  readonly #outer: Transport | undefined;
+  readonly checkedAddress?: NonNullable<Transport['checkedAddress']>;
+  #local: Transport = tcpTransport();
+  #socket: SocketAddress | undefined;
+  #opened: OpenArguments | undefined;
+  #onTrouble: TroubleListener = () => {};
+
+  constructor(outer: Transport | undefined) {
+    this.#outer = outer;
+    if (outer?.checkedAddress !== undefined) this.checkedAddress = outer.checkedAddress.bind(outer);
+  }
+
+  get frameBytesMax(): number {
+    return Math.min(this.#local.frameBytesMax, this.#outer?.frameBytesMax ?? Number.POSITIVE_INFINITY);
+  }
+
+  async open(...args: OpenArguments): Promise<void> {
+    this.#opened = args;
+    await this.#outer?.open(...args);
+  }
+
+  /** Begins to listen for the processes of this machine. Call it once the node has started, and before it stops. */
+  async admit(directory: string): Promise<void> {
+    const [{ id }, deliver, cluster] = this.#opened as OpenArguments;
+    this.#socket = await socketAddressIn(directory);
+    this.#local = tcpTransport({ listen: this.#socket.address });
+    this.#local.onTrouble?.(this.#onTrouble);
+    await this.#local.open({ id }, deliver, cluster);
+  }
+
+  send(receivers: readonly NodeInfo[], frame: Uint8Array): void {
+    if (!receivers.some(isReplica)) return this.#outer?.send(receivers, frame);
+    this.#local.send(receivers.filter(isReplica), frame);
+    const others = receivers.filter((receiver) => !isReplica(receiver));
+    if (others.length > 0) this.#outer?.send(others, frame);
+  }
+
+  onTrouble(listener: TroubleListener): void {
+    this.#onTrouble = listener;
+    this.#outer?.onTrouble?.(listener);
+  }
+
+  async close(): Promise<void> {
+    // The socket file is deleted by its path, so the address must outlive the listener.
+    await Promise.all([this.#outer?.close(), this.#local.close().finally(this.#socket?.release)]);
+  }
+}

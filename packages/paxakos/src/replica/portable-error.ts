@@ -1,0 +1,43 @@
+// A message between threads loses the class and the fields of an error.
+import {
+  DecorationError,
+  IdentityError,
+  InvalidError,
+  isPaxakosError,
+  OutdatedError,
+  PaxakosError,
+  StorageError,
+  TransportError,
+} from '@paxakos/core';
+
+export interface PortableError {
+  readonly name: string;
+  readonly message: string;
+  readonly isOwn: boolean;
+  /** The stack, the code and the other plain fields. */
+  readonly fields: object;
+  readonly cause: PortableError | undefined;
+}
+
+const causesMax = 4;
+
+export function portableOf(thrown: unknown, depth = 0): PortableError {
+  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+  const { name, message, stack, cause } = error;
+  const plain = Object.entries(error).filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value));
+  return {
+    name,
+    message,
+    isOwn: isPaxakosError(error),
+    fields: { ...Object.fromEntries(plain), stack },
+    cause: cause === undefined || depth >= causesMax ? undefined : portableOf(cause, depth + 1),
+  };
+}
+
+export function errorOf({ name, message, isOwn, fields, cause }: PortableError): Error {
+  const options = cause && { cause: errorOf(cause) };
+  if (!isOwn) return Object.assign(new Error(message, options), fields);
+  const classes = { DecorationError, IdentityError, InvalidError, OutdatedError, StorageError, TransportError };
+  const kind = classes[name as keyof typeof classes] ?? PaxakosError;
+  return Object.assign(Reflect.construct(PaxakosError, ['', message, options], kind) as Error, fields);
+}

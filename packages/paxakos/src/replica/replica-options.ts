@@ -1,0 +1,142 @@
+import type { ClientRecipe } from '@paxakos/coordination';
+import {
+  type AnyState,
+  flagsFromEnvironment,
+  InvalidError,
+  type LenientOptions,
+  type NodeOptions,
+  type Transport,
+} from '@paxakos/core';
+import { checkNames, cleanNames } from '@paxakos/core/plugin-kit';
+import { fsStorage } from '@paxakos/storage-fs';
+import { isAddress } from '../bus/connect-transport.ts';
+import type { ClientOptions } from '../client/connect.ts';
+import type { Features } from '../preset/features.ts';
+import type { AdminOptions } from '../preset/load-admin.ts';
+import { isDirectory } from '../preset/node-storage.ts';
+import type { AnyOptions } from '../preset/start-node.ts';
+
+/** The options that only the member uses. */
+const memberNames = [
+  'address',
+  'concurrency',
+  'formatVersionMax',
+  'snapshotEveryBytes',
+  'starting',
+  'tuning',
+  'features',
+  'admin',
+] as const;
+const sharedNames = ['cluster', 'clusterId', 'literalNames', 'codec', 'decorations', 'flags'] as const;
+const clientNames = ['locks', 'maps', 'presence', 'schedules', 'tracing', 'logger', 'onEvent', 'checkMs'] as const;
+const ownNames = ['storage', 'id', 'members', 'transport', 'canHost', 'elections', 'signal', 'stopOnSignals'] as const;
+
+/** The id of the only member, unless `id` is set. It must never change, because the directories record it. */
+const defaultId = 'a';
+
+/** The options of `startReplica`. Those of `connect` concern this process, and those of `startNode` concern the member of the machine. */
+export interface ReplicaOptions<Values = object, Inputs = object>
+  extends Omit<
+      ClientOptions<Values, Inputs>,
+      'id' | 'members' | 'transport' | 'locks' | 'clock' | 'random' | 'localMember'
+    >,
+    Pick<NodeOptions<AnyState>, 'address' | 'concurrency' | 'formatVersionMax' | 'snapshotEveryBytes' | 'tuning'>,
+    Pick<LenientOptions<NodeOptions<AnyState>>, 'starting'> {
+  /** The directory that the processes of this machine share, as a path or a `file:` URL. Another directory is another member. */
+  readonly storage: string | URL;
+  /**
+   * The id of this machine's member.
+   * @defaultValue `'a'`
+   */
+  readonly id?: string | undefined;
+  /**
+   * The founders of the cluster, one for each machine.
+   * @defaultValue only this machine's member
+   */
+  readonly members?: ClientOptions['members'] | undefined;
+  /**
+   * The bus between the machines: an address that `connectTransport` accepts, or a transport.
+   * @defaultValue none, and no port opens
+   */
+  readonly transport?: string | URL | Transport | undefined;
+  /**
+   * `false` keeps this process from hosting the member, which suits a script. It then needs only `storage`.
+   * @defaultValue `true`
+   */
+  readonly canHost?: boolean;
+  /** The options of this process's locks and elections. `true` has no effect, because every replica has locks. */
+  readonly locks?: true | NonNullable<ClientOptions['locks']>;
+  /** Has no effect, because every replica has elections. */
+  readonly elections?: boolean;
+  /** Makes the host serve probes, metrics, backups and the routes of the command line. Needs `@paxakos/admin`. */
+  readonly admin?: (AdminOptions & { readonly port: number }) | false | undefined;
+  /** The decorations of the member, as in `startNode`. */
+  readonly features?: Features;
+}
+
+export type MemberOptions = Omit<AnyOptions, 'storage' | 'logger'>;
+
+/** The options of a replica, by the part that uses them. */
+export interface ReplicaParts {
+  readonly directory: string;
+  readonly canHost: boolean;
+  readonly member: MemberOptions;
+  readonly client: Omit<ClientOptions, 'members' | 'transport'>;
+}
+
+/** Throws an `InvalidError` if an option is unknown, or if the options do not fit together. The member and the client check the rest. */
+export function replicaParts(options: ReplicaOptions): ReplicaParts {
+  if ('state' in options)
+    throw new InvalidError('state', options.state, 'functions cannot enter the thread of the member; use startNode');
+  checkNames('startReplica', options, [...ownNames, ...clientNames, ...sharedNames, ...memberNames]);
+  const { storage, canHost = true, elections = true, flags = flagsFromEnvironment(process.env), locks } = options;
+  if (!isDirectory(storage))
+    throw new InvalidError('storage', storage, "pass the directory that the processes share, such as 'data'");
+  const directory = String(storage);
+  fsStorage({ directory });
+  for (const [name, value] of Object.entries({ canHost, elections }))
+    if (typeof value !== 'boolean') throw new InvalidError(name, value, 'pass true or false');
+  const { admin, features, signal, decorations = [] } = options;
+  if (signal !== undefined && !(signal instanceof AbortSignal))
+    throw new InvalidError('signal', signal, 'pass an AbortSignal');
+  if (admin !== undefined && admin !== false && admin?.port === undefined)
+    throw new InvalidError('admin.port', undefined, 'pass admin: { port }; only the host listens there', 'is missing');
+  if (features?.clients === false || flags?.['clients'] === false)
+    throw new InvalidError('features.clients', false, 'each replica is a client of its member; leave the feature on');
+  checkRecipes(decorations);
+  const shared = { ...picked(options, sharedNames), flags };
+  // The member offers everything, because the processes of a machine may run different programs.
+  const offers = { elections: true, schedules: true, presence: true, maps: {} };
+  const member = { ...shared, ...picked(options, memberNames), ...offers, ...placeOf(options) };
+  const client = { ...shared, ...picked(options, clientNames), ...(locks === true && { locks: {} }) };
+  return { directory, canHost, member: member as MemberOptions, client: client as ReplicaParts['client'] };
+}
+
+/** Returns the id, the founders and the bus of the member. */
+function placeOf({ id, members, transport, literalNames }: ReplicaOptions): object {
+  const isAlone = members === undefined || (Array.isArray(members) && members.length === 1);
+  if (transport === undefined && !isAlone)
+    throw new InvalidError('transport', undefined, 'pass the bus between the members', 'is missing');
+  if (transport !== undefined && members === undefined)
+    throw new InvalidError('members', undefined, 'with transport, pass the id of each machine', 'is missing');
+  if (transport !== undefined && id === undefined)
+    throw new InvalidError('id', undefined, "with transport, pass the id of this machine's member", 'is missing');
+  if (transport !== undefined && !isAddress(transport) && typeof transport?.open !== 'function')
+    throw new InvalidError('transport', transport, 'pass a bus address, or a transport');
+  const names = { id: id ?? defaultId, members: members ?? [id ?? defaultId] };
+  const clean = cleanNames({ ...names, ...(literalNames !== undefined && { literalNames }) });
+  if (transport === undefined && clean.members[0]?.id !== clean.id)
+    throw new InvalidError('members', members, 'without transport, the only member must have the id in the option id');
+  return { ...names, ...(transport !== undefined && { transport: isAddress(transport) ? `${transport}` : transport }) };
+}
+
+function checkRecipes(decorations: readonly ClientRecipe[]): void {
+  if (Array.isArray(decorations) && decorations.every((each) => typeof each?.onClient === 'function')) return;
+  throw new InvalidError('decorations', decorations, 'pass results of defineRecipe(); others need startNode');
+}
+
+function picked(options: object, names: readonly string[]): object {
+  return Object.fromEntries(
+    Object.entries(options).filter(([name, value]) => names.includes(name) && value !== undefined),
+  );
+}

@@ -1,0 +1,181 @@
+import type { ClientEvent, ConnectedClient } from '@paxakos/client';
+import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError } from '@paxakos/core';
+import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import { tcpTransport } from '@paxakos/transport-tcp';
+import { connect } from '../client/connect.ts';
+import { Candidacy, type Candidate } from './candidacy.ts';
+import type { HostState } from './host-member.ts';
+import { HostWatch } from './host-watch.ts';
+import { isReplica, newReplicaId } from './machine-bus.ts';
+import { type Notice, noticeIn, type SocketAddress, socketAddressIn } from './meeting-place.ts';
+import type { ReplicaParts } from './replica-options.ts';
+
+/** A process that cannot host waits this many milliseconds for the first host of a directory, as a client waits for a member. */
+const firstHostMs = 30_000;
+/** A process that is unfit to host fails if no other one has the directory for this many milliseconds: during its start, and later. */
+const successorMs = { starting: 5_000, running: 60_000 };
+const pollMs = 100;
+
+/** One replica: a client of the member in a directory, and a candidate for hosting that member. */
+export class ReplicaRun implements Candidate {
+  readonly logger: LoggerOption;
+  readonly log: ProblemLog;
+  readonly watch: HostWatch;
+  readonly #parts: ReplicaParts;
+  /** Ends the start, with the error of the member or of the caller's signal. */
+  readonly #ending = new AbortController();
+  #failClient: (error: Error) => void = () => {};
+  #onSettled: () => void = () => {};
+  #candidacy: Candidacy | undefined;
+  #socket: SocketAddress | undefined;
+  #successorCheck: NodeJS.Timeout | undefined;
+  #hasStarted = false;
+  #isClosed = false;
+
+  constructor(parts: ReplicaParts) {
+    this.#parts = parts;
+    this.logger = parts.client.logger;
+    this.log = new ProblemLog(this.logger, systemClock, String(parts.member.id));
+    this.watch = new HostWatch(parts.directory);
+  }
+
+  get isHost(): boolean {
+    return this.#candidacy?.isHost(this) ?? false;
+  }
+
+  /** Resolves to the client once the member serves it. Leaves nothing open if that fails. */
+  async start(signals: readonly (AbortSignal | undefined)[]): Promise<ConnectedClient> {
+    const { signal } = this.#ending;
+    const unwatches = signals.map((given) => {
+      const abort = (): void => this.#ending.abort(new AbortedError('none', given?.reason, undefined, 'a member'));
+      if (given?.aborted) abort();
+      return whenAborted(given, abort);
+    });
+    try {
+      signal.throwIfAborted();
+      const names = this.#parts.canHost ? await this.#stand() : await this.#firstNotice();
+      signal.throwIfAborted();
+      this.#socket = await socketAddressIn(this.#parts.directory);
+      return await this.#connect(this.#socket.address, names);
+    } catch (error) {
+      await this.close().catch(() => {});
+      throw signal.aborted ? signal.reason : error;
+    } finally {
+      for (const unwatch of unwatches) unwatch();
+    }
+  }
+
+  /** Stops the member if this process hosts it. Stop the client first, which may need the member to hand its locks over. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    realTime.clearTimeout(this.#successorCheck);
+    await Promise.all([this.#socket?.release(), this.#candidacy?.leave(this)]);
+  }
+
+  onState(state: HostState): void {
+    this.watch.state = state;
+    if (state.type !== 'starting') this.#onSettled();
+    if (state.type === 'failed') this.#fail(state.error);
+    else void this.watch.refresh();
+    if (state.type === 'retrying') {
+      const line = `this process cannot take the member over, and will try again: ${state.error.message}`;
+      this.log.limited('warn', line, { code: 'takeover' });
+    }
+    if (state.type !== 'unfit') return;
+    this.log.always('warn', `this process leaves the member to another one: ${state.error.message}`, { code: 'unfit' });
+    this.#expectSuccessor(state.error, realTime.now());
+  }
+
+  #expectSuccessor(error: Error, since: number): void {
+    const check = async (): Promise<void> => {
+      if (!this.watch.isConnected) await this.watch.refresh();
+      const isHosted = this.watch.isConnected || this.watch.host !== undefined;
+      const msMax = successorMs[this.#hasStarted ? 'running' : 'starting'];
+      if (!isHosted && realTime.now() - since >= msMax) this.#fail(error);
+      else this.#expectSuccessor(error, isHosted ? realTime.now() : since);
+    };
+    if (!this.#isClosed) this.#successorCheck = realTime.setTimeout(() => void check(), pollMs * 10);
+  }
+
+  #fail(error: Error): void {
+    this.#ending.abort(error);
+    this.#failClient(error);
+  }
+
+  /** Resolves once the member's code is loaded, and either runs or waits for the directory. A takeover then needs no loading. */
+  async #stand(): Promise<Notice> {
+    const { directory, member } = this.#parts;
+    await new Promise<void>((resolve) => {
+      this.#onSettled = resolve;
+      whenAborted(this.#ending.signal, resolve);
+      this.#candidacy = Candidacy.join({ directory, member }, this);
+    });
+    return member;
+  }
+
+  async #firstNotice(): Promise<Notice> {
+    const { directory } = this.#parts;
+    for (let waitedMs = 0; waitedMs < firstHostMs; waitedMs += pollMs) {
+      this.#ending.signal.throwIfAborted();
+      const notice = await noticeIn(directory).catch(() => {
+        throw new InvalidError('storage', directory, 'another user hosts its member; run this program as that user');
+      });
+      if (notice !== undefined) return notice;
+      if (waitedMs === firstHostMs / 10) this.log.always('warn', this.#noHost(), { code: 'noAnswer' });
+      await new Promise<void>((resolve) => realTime.setTimeout(resolve, pollMs));
+    }
+    throw new TransportError(this.#noHost());
+  }
+
+  #noHost(): string {
+    return `no process has hosted a member in ${this.#parts.directory}: check the path, or start one without canHost: false`;
+  }
+
+  async #connect(address: string, { id, cluster }: Notice): Promise<ConnectedClient> {
+    const { watch } = this;
+    const { client } = this.#parts;
+    const localMember = {
+      explain: watch.explain.bind(watch),
+      onFailure: (fail: (error: Error) => void): void => {
+        this.#failClient = fail;
+      },
+    };
+    if (client.onEvent !== undefined && typeof client.onEvent !== 'function')
+      throw new InvalidError('onEvent', client.onEvent, 'pass a function');
+    for (;;) {
+      await watch.refresh();
+      // A transport reports a connection only after an attempt has failed.
+      watch.isConnected = true;
+      try {
+        const connected = await connect({
+          ...(cluster !== undefined && { cluster }),
+          ...client,
+          id: newReplicaId(),
+          members: [id],
+          transport: tcpTransport({ addressOf: (node) => (isReplica(node) ? undefined : address) }),
+          localMember,
+          signal: this.#ending.signal,
+          onEvent: (event, own) => {
+            this.#onEvent(event);
+            return client.onEvent?.(event, own);
+          },
+        });
+        this.#hasStarted = true;
+        await watch.refresh();
+        return connected;
+      } catch (error) {
+        // The other founders may start much later, and a long log takes time to read.
+        const isStarting = watch.isConnected || watch.state?.type === 'starting';
+        if (!isStarting || !isPaxakosError(error, 'PAXAKOS_TRANSPORT') || this.#ending.signal.aborted) throw error;
+      }
+    }
+  }
+
+  #onEvent(event: ClientEvent): void {
+    if (event.type === 'failure') this.close().catch(() => {});
+    if (event.type !== 'trouble' || !['reconnected', 'disconnected'].includes(event.trouble.type)) return;
+    this.watch.isConnected = event.trouble.type === 'reconnected';
+    void this.watch.refresh();
+  }
+}

@@ -1,0 +1,88 @@
+import type { ClientHealth, ConnectedClient } from '@paxakos/client';
+import type { ClientRecipe, RecipeApis } from '@paxakos/coordination';
+import { type AnyLogEntry, InvalidError } from '@paxakos/core';
+import { directoryLocator } from '@paxakos/storage-fs/shared';
+import { stopOnSignals } from '../preset/stop-on-signals.ts';
+import type { ReplicaHost } from './host-watch.ts';
+import { platformWarning } from './platform-warning.ts';
+import { type ReplicaOptions, replicaParts } from './replica-options.ts';
+import { ReplicaRun } from './replica-run.ts';
+
+/** The condition of a replica. `members` lists only the member of this machine. */
+export interface ReplicaHealth extends ClientHealth {
+  readonly isHost: boolean;
+  /** The process that holds the directory, even if it is paused; `undefined` between two hosts. */
+  readonly host: ReplicaHost | undefined;
+}
+
+/** The result of `startReplica`. `stop` also hands the member over to another process. */
+export interface Replica<Values = object, Inputs = object> extends ConnectedClient<Values, AnyLogEntry, Inputs> {
+  /** True while this process hosts the member of its machine. This is no election: each machine has a host. */
+  readonly isHost: boolean;
+  /** `url` is the address of the status page, if the host has the option `admin`. */
+  readonly admin: { readonly url: string | undefined };
+  health(options?: Parameters<ConnectedClient['health']>[0]): Promise<ReplicaHealth>;
+}
+
+/**
+ * Starts one of several identical processes. The processes that share a directory share one member: each is a client of that member, and
+ * one of them also hosts it, in a worker thread. If the host ends, another process takes over. Separate directories are separate clusters,
+ * unless `id`, `members` and `transport` connect them.
+ *
+ * If the member fails later, the replica gets the status `'failed'`, emits `failure`, and rejects its calls with that error.
+ *
+ * @returns The replica, as soon as the member serves it. In a new cluster, that is once all founders have started.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid, and the other errors of `startNode`.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the host does not answer within 30 s. The message names that process.
+ * @example
+ * ```ts
+ * const replica = await startReplica({ storage: 'data', schedules: true });
+ * await replica.schedules.run('report', '0 3 * * *', writeReport);
+ * ```
+ */
+export async function startReplica<
+  Values extends object = object,
+  Inputs = object,
+  const D extends readonly ClientRecipe[] = readonly [],
+>(
+  options: ReplicaOptions<Values, Inputs> & { readonly decorations?: D },
+): Promise<Replica<Values, Inputs> & RecipeApis<D>>;
+/** Starts a replica whose recipes the compiler does not know. */
+export async function startReplica<Values extends object = object, Inputs = object>(
+  options: ReplicaOptions<Values, Inputs>,
+): Promise<Replica<Values, Inputs>>;
+export async function startReplica(options: ReplicaOptions): Promise<object> {
+  if (typeof options !== 'object' || options === null)
+    throw new InvalidError('options', options, 'pass an object with storage to startReplica()');
+  const parts = replicaParts(options);
+  const { locate } = directoryLocator(parts.directory);
+  return await stopOnSignals('startReplica', options.stopOnSignals, async (signalled) => {
+    const { directory, trouble } = await locate();
+    const run = new ReplicaRun({ ...parts, directory });
+    if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });
+    const warning = parts.canHost && options.members === undefined ? platformWarning(directory) : undefined;
+    if (warning !== undefined) run.log.always('warn', warning, { code: 'separateClusters' });
+    return replicaOf(await run.start([options.signal, signalled]), run);
+  });
+}
+
+function replicaOf(client: ConnectedClient, run: ReplicaRun): Replica {
+  const { watch } = run;
+  const [stopClient, healthOfClient] = [client.stop.bind(client), client.health.bind(client)];
+  let stopped: Promise<void> | undefined;
+  const stop = (): Promise<void> => {
+    stopped ??= stopClient().finally(() => run.close());
+    return stopped;
+  };
+  const health: Replica['health'] = async (options) => {
+    const [found] = await Promise.all([healthOfClient(options), watch.refresh()]);
+    return { ...found, isHost: run.isHost, host: watch.host };
+  };
+  const admin = {
+    get url() {
+      return watch.notice?.adminUrl;
+    },
+  };
+  Object.defineProperty(client, 'isHost', { enumerable: true, get: () => run.isHost });
+  return Object.assign(client, { admin, health, stop, [Symbol.asyncDispose]: stop }) as Replica;
+}
