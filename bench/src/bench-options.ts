@@ -17,6 +17,8 @@ export interface BenchOptions {
   readonly idle: boolean;
   /** If true, measures how long a lock takes to reach the next waiter when its holder stops. */
   readonly handOver: boolean;
+  /** If true, measures the pause when the host of replicas ends, and their memory. */
+  readonly replicas: boolean;
   /** If true, measures linearizable reads while the leader appends. */
   readonly reads: boolean;
   /** If true, measures what metrics cost. */
@@ -29,7 +31,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, ' +
-  '--peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--replicas, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
@@ -43,6 +45,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         volatile: { type: 'boolean', default: false },
         scale: { type: 'string', default: '1' },
         'hand-over': { type: 'boolean', default: false },
+        replicas: { type: 'boolean', default: false },
         raw: { type: 'boolean', default: false },
         all: { type: 'boolean', default: false },
         idle: { type: 'boolean', default: false },
@@ -54,6 +57,8 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
+    if (values.replicas && given.some((name) => name !== 'replicas' && name !== 'scale'))
+      throw new Error('--replicas can be combined only with --scale: leave out the other options');
     const peers = compareOptionsOf(values, given);
     const { bus = 'tcp', all, idle, raw, reads, authenticated: isAuthenticated } = values;
     const scale = positive('scale', values.scale);
@@ -86,6 +91,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       all: all ? (compared as readonly BusName[]) : undefined,
       idle,
       handOver,
+      replicas: values.replicas,
       reads,
       metrics: values.metrics,
       peers,

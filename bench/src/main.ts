@@ -6,6 +6,7 @@ import { compare } from './compare/compare.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
 import { printReads } from './print-reads.ts';
+import { printReplicas } from './print-replicas.ts';
 import { rawRate } from './raw-rate.ts';
 import type { Load, LoadResult } from './run-load.ts';
 import type { NodeUsage } from './usage-meter.ts';
@@ -81,6 +82,7 @@ async function main(options: BenchOptions): Promise<void> {
   if (options.page !== undefined) (await import('./page/write-page.ts')).writePage(options.page);
   else if (options.peers !== undefined) await compare(options.peers);
   else if (options.idle) await printIdle(options);
+  else if (options.replicas) await printReplicas(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));
   else if (options.reads) await printReads(options, 3_000 * options.scale);
