@@ -1,16 +1,8 @@
 import { start } from 'node:repl';
-import { startNode } from 'paxakos';
+import { startReplica } from 'paxakos';
 
-const [id = 'a'] = process.argv.slice(2);
-const node = await startNode({
-  id,
-  members: ['a', 'b', 'c'],
-  transport: 'tcp://a@127.0.0.1:7111,b@127.0.0.1:7112,c@127.0.0.1:7113',
-  storage: `shared-data/${id}`,
-  locks: true,
-  maps: { config: true },
-});
+const replica = await startReplica({ storage: 'shared-data', maps: { config: true } });
 
-// A prompt at which you can use the node. Ctrl-D stops it.
-const prompt = start(`${id}> `).on('exit', () => void node.stop());
-Object.assign(prompt.context, { node });
+// A prompt at which you can use the replica. Ctrl-D stops it.
+const prompt = start(`${process.argv[2]}> `).on('exit', () => void replica.stop());
+Object.assign(prompt.context, { replica });

@@ -95,11 +95,11 @@ test('redis sample: creates a transport', async (t) => {
   t.is(transport.frameBytesMax, 64 * 1024);
 });
 
-test('any-bus sample: runs over memory, NATS or Redis, depending on the address in PAXAKOS_BUS', async (t) => {
+test('ready-made sample: runs over memory, NATS or Redis, depending on the address in PAXAKOS_BUS', async (t) => {
   await using nats = await natsServer();
   await using redis = await redisServer();
   for (const bus of ['memory:', nats.url, redis.url]) {
-    t.deepEqual(await run('any-bus', { PAXAKOS_BUS: bus }), ['the sum is 2'], bus);
+    t.deepEqual(await run('ready-made', { PAXAKOS_BUS: bus }), ['a writes the report', 'c uses the limit 10'], bus);
   }
 });
 

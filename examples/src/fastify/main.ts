@@ -11,10 +11,9 @@ const node = await startNode({
   logger: app.log,
   locks: true,
   maps: { settings: z.json() },
+  // Fastify ends the open requests first, so none of them loses its lock.
+  stopOnSignals: { drain: () => app.close() },
 });
-// Fastify ends the open requests first, so none of them loses its lock.
-app.addHook('onClose', () => node.stop());
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void app.close());
 
 /** Without a majority, a call would wait for 30 s. */
 const soon = (): { signal: AbortSignal } => ({ signal: AbortSignal.timeout(5_000) });

@@ -11,7 +11,7 @@ import { root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
 import { packPackages } from '../pack-packages.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
-import { jobProgram, runJob } from './job-cluster.mjs';
+import { firstProgram, machinesProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { followTutorial, tutorialPage } from './tutorial.mjs';
 import { commitWorkingTree, filesIn, readmeCommands, UserProject, userEnvironment } from './user-project.mjs';
@@ -86,7 +86,7 @@ for (const [manager, source, install] of installs) {
     t.true(project.installed().diskBytes < 5_000_000, 'the bundle also fits if each file takes whole blocks');
     t.deepEqual(codeIn(project.folder), codeIn(application));
     t.is(await project.run(t, `node -p "typeof require('paxakos').startNode"`), 'function\n');
-    project.write('report.ts', await jobProgram());
+    project.write('report.ts', firstProgram());
     await project.run(t, ...readmeCommands('npx tsc'));
     t.deepEqual(
       await runJob(project.folder, ['node', process.features.typescript ? 'report.ts' : 'report.js']),
@@ -95,6 +95,12 @@ for (const [manager, source, install] of installs) {
     t.deepEqual(proxy.asked, []);
   });
 }
+
+test.serial('the form of the first program for three machines hands its job over on Ctrl-C', async (t) => {
+  const project = projectOf('npm', 'git');
+  project.write('machines.js', await machinesProgram());
+  t.deepEqual(await runJob(project.folder, [process.execPath, 'machines.js'], { hasIds: true }), cleanRun);
+});
 
 test.serial('admin: without its package, the error says what to install', async (t) => {
   const program = `require('paxakos').startNode({ admin: { port: 0 } }).catch(({ message }) => console.log(message))`;
@@ -189,7 +195,7 @@ test.serial('ts-jest: finds the code and the types of paxakos', (t) => runTests(
 /** Bundles the README's program with the packages in `from`. Resolves to a folder that contains only the bundle. */
 async function bundle(t, from, bus, options = {}) {
   const folder = mkdtempSync(join(scratch, 'bundle-'));
-  const stdin = { contents: await jobProgram(bus), resolveDir: from };
+  const stdin = { contents: bus === undefined ? firstProgram() : await machinesProgram(bus), resolveDir: from };
   const outfile = join(folder, 'job.mjs');
   const { warnings } = await build({
     stdin,
@@ -204,17 +210,22 @@ async function bundle(t, from, bus, options = {}) {
   return folder;
 }
 
-test.serial('esbuild: a bundle runs over TCP, whether or not the optional packages are installed', async (t) => {
-  for (const from of [application, complete])
-    t.deepEqual(await runJob(await bundle(t, from), [process.execPath, 'job.mjs']), cleanRun);
-});
+const expected = /on the main thread.*its thread cannot be loaded/;
+
+test.serial(
+  'esbuild: a bundle hosts on the main thread, whether or not the optional packages are installed',
+  async (t) => {
+    for (const from of [application, complete])
+      t.deepEqual(await runJob(await bundle(t, from), [process.execPath, 'job.mjs'], { expected }), cleanRun);
+  },
+);
 
 for (const [name, start] of Object.entries({ NATS: natsServer, Redis: redisServer }))
   test.serial(`esbuild: a bundle with the banner from the README runs over ${name}`, async (t) => {
     const server = await start();
     t.teardown(() => server[Symbol.asyncDispose]());
     const folder = await bundle(t, complete, server.url, { banner: { js: banner } });
-    t.deepEqual(await runJob(folder, [process.execPath, 'job.mjs']), cleanRun);
+    t.deepEqual(await runJob(folder, [process.execPath, 'job.mjs'], { hasIds: true, expected }), cleanRun);
   });
 
 test.serial('esbuild: if a bundle lacks the banner or the package for NATS, the error names the remedy', async (t) => {
@@ -235,7 +246,7 @@ test.serial('npm and pnpm: install the separate packages that changesets publish
     await project.run(t, init, setType);
     t.notRegex(await project.run(t, 'npm install paxakos'), /warn|script/i);
     assertIsLean(t, project);
-    project.write('report.js', await jobProgram());
+    project.write('report.js', firstProgram());
     t.deepEqual(await runJob(project.folder, [process.execPath, 'report.js']), cleanRun);
   }
   t.true(proxy.asked.includes('/paxakos'), 'the registry records the requests');

@@ -4,41 +4,57 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
-import { withoutSlowness } from '@paxakos/testing';
+import { until, withoutSlowness } from '@paxakos/testing';
 import { root } from '../../bootstrap.mjs';
 
 const livenessMs = 60_000;
 const ids = ['a', 'b', 'c'];
+/** On a slow machine, a process waits for long enough to say so. */
+const patience = /^paxakos warn .*(founders|is starting the member|completes no call|serves this client again)/;
 
-/** Returns the source of the program, which is also valid JavaScript. By default, the nodes use TCP on free ports. */
-export async function jobProgram(bus) {
+/** Returns the source of the first program, which is also valid JavaScript. */
+export const firstProgram = () => readFileSync(join(root, 'examples/src/report.ts'), 'utf8');
+
+/** Returns the source of its form for three machines. By default, the members use TCP on free ports. */
+export async function machinesProgram(bus) {
   const members = await Promise.all(ids.map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
-  const source = readFileSync(join(root, 'examples/src/report.ts'), 'utf8');
+  const source = readFileSync(join(root, 'examples/src/machines.ts'), 'utf8');
   return source.replace(/'tcp:.*'/, `'${bus ?? `tcp://${members.join()}`}'`);
 }
 
-/** Sends Ctrl-C to the node that runs the job, waits until another one takes over, and stops the rest. Resolves to `{ codes, errors }`. */
-export async function runJob(cwd, [command, ...args]) {
+/**
+ * Sends Ctrl-C to the process that runs the job, waits until another one takes over, and stops the rest. Resolves to `{ codes, errors }`.
+ * With `hasIds`, each process gets the id of a machine. Each process must print the warning `expected`, which does not count as an error.
+ */
+export async function runJob(cwd, [command, ...args], { hasIds = false, expected } = {}) {
   let errors = '';
   let output = '';
+  const warned = new Set();
   const nodes = ids.map((id) => {
-    const child = spawn(command, [...args, id], { cwd, env: { ...process.env, NODE_PATH: '' } });
+    const child = spawn(command, hasIds ? [...args, id] : args, { cwd, env: { PATH: process.env.PATH } });
     child.stdout.on('data', (text) => (output += text));
-    child.stderr.on('data', (text) => (errors += withoutSlowness(String(text))));
-    return { id, child, closed: once(child, 'close') };
+    createInterface(child.stderr).on('line', (line) => {
+      if (expected?.test(line)) warned.add(id);
+      else if (!patience.test(line)) errors += withoutSlowness(`${line}\n`);
+    });
+    return { child, closed: once(child, 'close') };
   });
   /** Resolves to the next node that writes the report. */
   async function nextWriter() {
     const from = output.length;
-    for (const until = performance.now() + livenessMs; errors === '' && performance.now() < until; await sleep(20)) {
-      const writer = nodes.find(({ id }) => output.includes(`${id} writes the report`, from));
+    for (const end = performance.now() + livenessMs; errors === '' && performance.now() < end; await sleep(20)) {
+      const writer = nodes.find(({ child }) => output.includes(`process ${child.pid} writes the report`, from));
       if (writer !== undefined) return writer;
     }
     throw new Error(`no node has taken the job: ${errors}`);
   }
   try {
+    // A process that has no listener yet would die of the signal.
+    for (const { child } of nodes)
+      await until('the start', () => errors !== '' || output.includes(`process ${child.pid} is ready`));
     const first = await nextWriter();
     first.child.kill('SIGINT');
     await first.closed;
@@ -47,6 +63,7 @@ export async function runJob(cwd, [command, ...args]) {
     const codes = await Promise.all(nodes.map(async ({ closed }) => (await closed)[0]));
     const ticks = output.match(/(?<= for )\S+/g);
     if (new Set(ticks).size < ticks.length) throw new Error(`a tick has run twice:\n${output}`);
+    if (expected !== undefined && warned.size < ids.length) throw new Error(`a process has not printed ${expected}`);
     return { codes, errors };
   } finally {
     for (const { child } of nodes) child.kill('SIGKILL');

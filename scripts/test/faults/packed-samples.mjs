@@ -45,7 +45,6 @@ export const sampleOutputs = {
 export const paxakosSampleOutputs = {
   'ready-made': /^a writes the report\nc uses the limit 10\n$/,
   'start-node': /^the sum is 7; [abc] leads\n$/,
-  'any-bus': /^the sum is 2\n$/,
 };
 
 /** Writes every sample of a README into a folder. Returns the names of the files, which are in the comments before the samples. */

@@ -81,7 +81,7 @@ export async function followTutorial(t, project) {
     const args = line.replace('.ts', '.js').split(' ').slice(1);
     const terminal = await openTerminal(t, project.folder, args);
     terminals.set(args[1], terminal);
-    await terminal.prints('node.participation.type', "'active'");
+    if (args[0] === 'stock.js') await terminal.prints('node.participation.type', "'active'");
   }
   let answers = 0;
   for (const { kind, text } of blocks) {
