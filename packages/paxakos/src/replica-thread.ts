@@ -5,7 +5,9 @@ import { type HostState, type HostTask, hostMember } from './replica/host-member
 import { portableOf } from './replica/portable-error.ts';
 import { type ThreadMessage, threadVersion } from './replica/thread-messages.ts';
 
-const post = (message: ThreadMessage): void => void parentPort?.postMessage(message);
+const post = (message: ThreadMessage): void => {
+  parentPort?.postMessage(message);
+};
 const portable = (error: unknown) => (error === undefined ? undefined : portableOf(error));
 
 /** Hosts the member until the parent sends a message. The thread never waits for its parent, whose event loop may be blocked. */

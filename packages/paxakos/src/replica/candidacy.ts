@@ -78,12 +78,8 @@ export class Candidacy {
         for (const candidate of this.#candidates.slice()) candidate.onState(state);
       },
     };
-    const failure = typeof forThread === 'string' ? undefined : await hostOnThread(forThread, context);
-    if (typeof forThread !== 'string' && failure === undefined) return;
-    const cause =
-      failure === undefined
-        ? String(forThread)
-        : `its thread cannot be loaded (${failure}). Keep paxakos out of the bundle, or install it beside the bundle`;
+    const cause = typeof forThread === 'string' ? forThread : await hostOnThread(forThread, context);
+    if (cause === undefined) return;
     const effect =
       'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';
     first.log.always('warn', `${effect}: ${cause}`, { code: 'mainThread' });

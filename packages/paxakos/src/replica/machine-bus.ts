@@ -56,7 +56,11 @@ export class MachineBus implements Transport {
   }
 
   async close(): Promise<void> {
-    // The socket file is deleted by its path, so the address must outlive the listener.
-    await Promise.all([this.#outer?.close(), this.#local.close().finally(this.#socket?.release)]);
+    try {
+      await Promise.all([this.#outer?.close(), this.#local.close()]);
+    } finally {
+      // The socket file is deleted by its path, so the address must outlive the listener.
+      await this.#socket?.release();
+    }
   }
 }

@@ -31,7 +31,7 @@ export async function hostOnThread(task: HostTask, context: ThreadContext): Prom
   try {
     worker = newThread(task);
   } catch (error) {
-    return reasonOf(error);
+    return notLoaded(error);
   }
   let isLoaded = false;
   let end: { readonly error: Error | undefined } | undefined;
@@ -56,7 +56,7 @@ export async function hostOnThread(task: HostTask, context: ThreadContext): Prom
   const unwatch = whenAborted(signal, stop);
   await new Promise((resolve) => worker.once('exit', resolve));
   unwatch();
-  if (!isLoaded) return reasonOf(crash);
+  if (!isLoaded) return notLoaded(crash);
   if (end?.error !== undefined) throw end.error;
   if (end === undefined)
     report({ type: 'failed', error: new Error(`the member's thread has ended: ${reasonOf(crash)}`, { cause: crash }) });
@@ -76,7 +76,7 @@ function newThread(task: HostTask): Worker {
 
 /** Returns the file that contains this code. `import.meta` would break Jest and CommonJS bundles. */
 function ownFile(): string {
-  const { prepareStackTrace, stackTraceLimit } = Error;
+  const { prepareStackTrace, stackTraceLimit } = Error as { prepareStackTrace?: unknown; stackTraceLimit: number };
   try {
     Object.assign(Error, { stackTraceLimit: 1, prepareStackTrace: (_: Error, sites: unknown) => sites });
     const [site] = new Error('here').stack as unknown as readonly NodeJS.CallSite[];
@@ -87,6 +87,9 @@ function ownFile(): string {
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   }
 }
+
+const notLoaded = (error: unknown): string =>
+  `its thread cannot be loaded (${reasonOf(error)}). Keep paxakos out of the bundle, or install it beside the bundle`;
 
 const reasonOf = (error: unknown): string =>
   String((error as Error | undefined)?.message ?? error).split('\n')[0] ?? '';

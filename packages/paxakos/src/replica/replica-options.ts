@@ -127,7 +127,8 @@ function placeOf({ id, members, transport, literalNames }: ReplicaOptions): obje
   const clean = cleanNames({ ...names, ...(literalNames !== undefined && { literalNames }) });
   if (transport === undefined && clean.members[0]?.id !== clean.id)
     throw new InvalidError('members', members, 'without transport, the only member must have the id in the option id');
-  return { ...names, ...(transport !== undefined && { transport: isAddress(transport) ? `${transport}` : transport }) };
+  if (transport === undefined) return names;
+  return { ...names, transport: isAddress(transport) ? transport.toString() : transport };
 }
 
 function checkRecipes(decorations: readonly ClientRecipe[]): void {

@@ -70,8 +70,15 @@ function replicaOf(client: ConnectedClient, run: ReplicaRun): Replica {
   const { watch } = run;
   const [stopClient, healthOfClient] = [client.stop.bind(client), client.health.bind(client)];
   let stopped: Promise<void> | undefined;
+  const stopBoth = async (): Promise<void> => {
+    try {
+      await stopClient();
+    } finally {
+      await run.close();
+    }
+  };
   const stop = (): Promise<void> => {
-    stopped ??= stopClient().finally(() => run.close());
+    stopped ??= stopBoth();
     return stopped;
   };
   const health: Replica['health'] = async (options) => {
