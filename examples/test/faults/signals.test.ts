@@ -2,7 +2,7 @@
 // If `unshare` is permitted, each process is PID 1, so the kernel ignores every signal that the process does not handle.
 import { execFile, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, livenessMs } from '@paxakos/testing';
+import { dataFolder, livenessMs, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 
 const signalled = fileURLToPath(new URL('./signalled-program.js', import.meta.url));
@@ -15,7 +15,7 @@ function run(t: ExecutionContext, moment: string, signal: string, program = sign
   if (launcher.length === 0) t.log('unshare is not available, so the process is not PID 1');
   return new Promise((resolve) => {
     execFile(command, args, { timeout: livenessMs, killSignal: 'SIGKILL' }, (error, stdout, stderr) =>
-      resolve({ code: error === null ? 0 : error.code, stdout, error: stderr.split('\n')[0] }),
+      resolve({ code: error === null ? 0 : error.code, stdout, error: withoutSlowness(stderr).split('\n')[0] }),
     );
   });
 }
