@@ -64,8 +64,13 @@ class NoBusError extends InvalidError {
   override name = 'InvalidError';
 }
 
-/** An outage of the broker, or a port that a dying host still has, must not end all processes of the machine. */
+const isShortage = (error: unknown): boolean =>
+  ['EMFILE', 'ENFILE', 'ENOMEM'].includes(String((error as NodeJS.ErrnoException | undefined)?.code));
+
+/** An outage of the broker, a port that a dying host still has, or a lack of descriptors must not end all processes of the machine. */
 const mayPass = (error: Error): boolean =>
+  isShortage(error) ||
+  isShortage(error.cause) ||
   isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||
   (isPaxakosError(error, 'PAXAKOS_INVALID') && error.message.startsWith('admin.port'));
 
