@@ -12,6 +12,7 @@ import { mapMutants } from './map-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
 import { recipeMutants } from './recipe-mutants.mjs';
+import { replicaMutants } from './replica-mutants.mjs';
 import { requestMutants } from './request-mutants.mjs';
 import { restartMutants } from './restart-mutants.mjs';
 import { revocationMutants } from './revocation-mutants.mjs';
@@ -40,6 +41,7 @@ export const allMutants = [
   ...clientMutants,
   ...presenceMutants,
   ...recipeMutants,
+  ...replicaMutants,
   ...scheduleMutants,
   ...adminMutants,
   ...storageMutants,

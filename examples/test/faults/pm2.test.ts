@@ -19,7 +19,7 @@ function signal(pid: number, name: NodeJS.Signals | 0): boolean {
   }
 }
 
-test('pm2: a reload and scaling lose no request, tick or lock, and kills lose no write', async (t) => {
+test('H100 pm2: a reload and scaling lose no request, tick or lock, and kills lose no write', async (t) => {
   const site = new ReplicaSite(t);
   const [port, home] = [await freePort(), join(site.folder, 'pm2')];
   // Without this file and these variables, pm2 asks the internet for its latest version.

@@ -47,7 +47,7 @@ test('startReplica: a standby takes over with the data and the locks, however lo
   t.false([...first.lines, ...second.lines].some((line) => line.includes('main thread')));
 });
 
-test('startReplica: only its own user can reach the socket, even in a copy that has lost the mode', async (t) => {
+test('H100 startReplica: only its own user can reach the socket, even in a copy that has lost the mode', async (t) => {
   const storage = dataFolder(t);
   await (await start(t, storage)).stop();
   chmodSync(join(storage, 'replicas'), 0o777);
@@ -84,7 +84,7 @@ test('startReplica: a damaged directory fails the standby that takes over, and e
   await t.throwsAsync(start(t, storage), corrupt);
 });
 
-test('startReplica: a process that cannot read a newer directory leaves it to another one, or else fails', async (t) => {
+test('H100 startReplica: a process that cannot read a newer directory leaves it to another one, or else fails', async (t) => {
   const setVersion = (storage: string, version: number) => overwrite(storage, 8, version);
   const [storage, orphaned] = [dataFolder(t), dataFolder(t)];
   await (await start(t, orphaned)).stop();
@@ -118,7 +118,7 @@ test('startReplica: a takeover waits for a port that is still in use, and admin 
   t.is(standby.admin.url, `http://127.0.0.1:${port}`);
 });
 
-test('startReplica: a process without a bus leaves the member of several machines to another one', async (t) => {
+test('H100 startReplica: a process without a bus leaves the member of several machines to another one', async (t) => {
   const folder = dataFolder(t);
   const cluster = { members: ['a', 'b'], cluster: 'shop', transport: `tcp+unix://${folder}` };
   const [a] = await Promise.all([

@@ -149,7 +149,7 @@ test.serial('fsStorage: says how long it waits for the pool, if it has no thread
   await storage.close();
 });
 
-test.serial('in a worker, an open file outlasts the threads for files', async (t) => {
+test.serial('H101 in a worker, an open file outlasts the threads for files', async (t) => {
   const program = `
     const { parentPort, workerData } = require('node:worker_threads');
     (async () => {
