@@ -1,7 +1,7 @@
 // The JSON that the routes return. Later releases may add fields and kinds of lines, so a reader must ignore unknown ones.
 import type { HoldingClaim, KeyValue, ListedItem, LockStatus, PresenceGroup } from '@paxakos/coordination';
 import type { Member, NodeId, Status } from '@paxakos/core/contracts';
-import type { ScheduleStatus } from '@paxakos/schedules';
+import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 
 /** A problem. Its code is stable, but its texts may change in any release. */
 export interface Problem {
@@ -129,6 +129,11 @@ export interface SchedulesAnswer {
   readonly schedules: readonly ScheduleStatus[];
 }
 
+export interface HistoryAnswer {
+  /** The latest run comes first. */
+  readonly runs: readonly RunResult[];
+}
+
 export interface MapsAnswer {
   readonly maps: readonly string[];
 }
@@ -174,7 +179,8 @@ export interface Overview {
   /** Without the locks of elections and schedules. */
   readonly locks: LocksAnswer | null;
   readonly elections: ElectionsAnswer | null;
-  readonly schedules: (SchedulesAnswer & Page) | null;
+  /** Overdue schedules come first. `histories` has the runs of each schedule, in the same order. */
+  readonly schedules: (SchedulesAnswer & Page & { readonly histories?: readonly HistoryAnswer['runs'][] }) | null;
   readonly presence: PresenceAnswer | null;
   /** Absent if the decoration is off. */
   readonly maps?: MapSummaries | null;

@@ -14,7 +14,7 @@ import type {
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { type ClientCalls, type LinkedClient, linkOptionNames } from '@paxakos/link';
-import type { Schedules } from '@paxakos/schedules';
+import type { ManagedSchedules } from '@paxakos/schedules';
 
 /** A process that uses a cluster without being a member. `Values` contains the types of its maps, and `E` is the type of the entries. */
 export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object> extends ClientCalls<E> {
@@ -35,7 +35,7 @@ export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLog
   /** The same API as `node.presence`. The members must have presence switched on. */
   readonly presence: Presence;
   /** The same API as `node.schedules`. Its calls fail unless the option `schedules` is on. */
-  readonly schedules: Schedules;
+  readonly schedules: ManagedSchedules;
 }
 
 /** The options of `connect`. */
@@ -101,5 +101,13 @@ const withoutSchedules: ClientRecipe = {
   name: 'schedules',
   stability: 'stable',
   inert: {},
-  onClient: (): Schedules => ({ run: refuse, list: refuse, trigger: refuse, remove: refuse }),
+  onClient: (): ManagedSchedules => ({
+    run: refuse,
+    list: refuse,
+    trigger: refuse,
+    remove: refuse,
+    pause: refuse,
+    resume: refuse,
+    history: refuse,
+  }),
 };

@@ -58,6 +58,7 @@ export { type Logger, type LoggerOption, type LoggingOptions, logging } from '@p
 export type { MasterLeases, MasterLeasesOptions } from '@paxakos/master-leases';
 export type { ReleaserApi, ReleaserOptions } from '@paxakos/releaser';
 export type {
+  ManagedSchedules,
   RunResult,
   RunStatus,
   ScheduledJob,

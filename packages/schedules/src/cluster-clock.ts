@@ -7,6 +7,8 @@ export interface ClusterTime {
   /** The earliest time that a majority of the clocks have not passed. */
   readonly ceiling: number;
   readonly cluster: ClusterId;
+  /** The number of schedules in the cluster. It travels with the time, which each claim reads. An older member omits it. */
+  readonly scheduleCount?: number;
 }
 
 /** While the process runs schedules, it reads the time at least this often, in milliseconds, to notice steps. */
@@ -32,6 +34,10 @@ export class ClusterClock {
   constructor(clock: Clock, ask: () => Promise<ClusterTime>) {
     this.#clock = clock;
     this.#ask = ask;
+  }
+
+  get scheduleCount(): number {
+    return this.#last?.scheduleCount ?? 0;
   }
 
   /** Returns the probable time, which is good enough to set a timer. Requires an earlier reading. */

@@ -1,5 +1,6 @@
 export { clientSchedules, type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules.ts';
 export type {
+  ManagedSchedules,
   RunResult,
   RunStatus,
   ScheduledJob,

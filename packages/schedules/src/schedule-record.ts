@@ -1,11 +1,13 @@
 import type { ClusterId, NodeId } from '@paxakos/core/contracts';
-import type { RunResult, RunStatus, ScheduleStatus } from './schedules-api.ts';
+import type { RunResult, ScheduleStatus } from './schedules-api.ts';
 
 /** A run that has not started yet. Times are milliseconds since 1970. */
 export interface WaitingRun {
   readonly scheduledAt: number;
   readonly attempt: number;
   readonly isTriggered: boolean;
+  /** The end of the backoff after a failure. */
+  readonly notBefore?: number;
 }
 
 /** A run that a process has claimed. The process holds the lock of its lane, with this token. */
@@ -14,14 +16,33 @@ export interface ClaimedRun extends WaitingRun {
   readonly node: NodeId;
   readonly token: number;
   readonly lane: number;
+  readonly overdueAt?: number;
+  /** True if an earlier attempt has succeeded meanwhile, so that none follows. */
+  readonly isFinal?: boolean;
 }
 
 export type RunEnd = Pick<RunResult, 'outcome' | 'durationMs' | 'error'>;
 
+/** A run in the history. It is a tuple, because each change of a record writes the whole history. */
+export type PastRun = readonly [
+  token: number,
+  scheduledAt: number,
+  startedAt: number,
+  node: NodeId,
+  attempt: number,
+  isTriggered: boolean,
+  outcome: RunEnd['outcome'],
+  durationMs: number | null,
+  error: string | null,
+];
+
 /** No tick from the first to the last of these times is ever taken again. */
 export type Span = readonly [first: number, last: number];
 
-/** The value that the cluster stores for a schedule. A change of this format needs a new `format`. */
+/**
+ * The value that the cluster stores for a schedule. A process refuses another `format`, but keeps the fields that it does not know. So an
+ * optional field that older processes may ignore needs no new `format`, and each other change does.
+ */
 export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'timeZone' | 'counts'> {
   readonly format: 1;
   /** The cluster in which the record was written. It differs after a restore. */
@@ -36,14 +57,29 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly waiting: readonly WaitingRun[];
   readonly running: readonly ClaimedRun[];
   readonly last: (ClaimedRun & RunEnd) | null;
+  /** The latest run comes first. */
+  readonly history?: readonly PastRun[] | undefined;
+  /** The processes, in the order in which they try to claim a run. Some may be dead. */
+  readonly line?: readonly NodeId[];
+  /** Set by `remove`. Each process that runs the schedule clears it. */
+  readonly rollCall?: number | undefined;
 }
+
+/** A pause is a span that contains all ticks. So the processes of releases without `pause` obey it too. */
+export const pauseSpan: Span = [0, 221_845_392_000_000];
+export const isPauseSpan = ([, last]: Span): boolean => last === pauseSpan[1];
+export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPauseSpan);
 
 const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) <= 8.64e15;
 const isListOf = <Item>(list: readonly Item[], fits: (item: Item) => boolean): boolean =>
   Array.isArray(list) && list.every(fits);
-const isWaiting = (run: WaitingRun | undefined): boolean => isTime(run?.scheduledAt) && Number.isInteger(run?.attempt);
+const isWaiting = (run: WaitingRun | undefined): boolean =>
+  isTime(run?.scheduledAt) && Number.isInteger(run?.attempt) && isTime(run?.notBefore ?? 0);
 const isClaimed = (run: ClaimedRun): boolean =>
-  isWaiting(run) && isTime(run.startedAt) && [run.token, run.lane].every(Number.isSafeInteger) && run.lane >= 0;
+  isWaiting(run) &&
+  [run.startedAt, run.overdueAt ?? 0].every(isTime) &&
+  [run.token, run.lane].every(Number.isSafeInteger) &&
+  run.lane >= 0;
 
 /** Returns true if a stored value is a record that this release can read. */
 export function isRecord(value: unknown): value is ScheduleRecord {
@@ -57,25 +93,10 @@ export function isRecord(value: unknown): value is ScheduleRecord {
     isListOf(record.waiting, isWaiting) &&
     isListOf(record.running, isClaimed) &&
     (record.last === null || isClaimed(record.last)) &&
+    isListOf(record.history ?? [], (run) => Array.isArray(run) && isTime(run[1]) && isTime(run[2])) &&
+    isListOf(record.line ?? [], (id) => typeof id === 'string') &&
     (['succeeded', 'failed', 'interrupted', 'missed'] as const).every((name) => Number.isFinite(record.counts?.[name]))
   );
 }
 
 export const isoOf = (time: number): string => new Date(time).toISOString();
-
-function runStatusOf({ scheduledAt, startedAt, node, token, attempt, isTriggered }: ClaimedRun): RunStatus {
-  return { scheduledAt: isoOf(scheduledAt), startedAt: isoOf(startedAt), node, token, attempt, isTriggered };
-}
-
-export function statusOf(name: string, record: ScheduleRecord): ScheduleStatus {
-  const { expression, timeZone, nextAt, running, last, counts } = record;
-  return {
-    name,
-    expression,
-    timeZone,
-    nextAt: nextAt === null ? null : isoOf(nextAt),
-    running: running.map(runStatusOf),
-    last: last && { ...runStatusOf(last), outcome: last.outcome, durationMs: last.durationMs, error: last.error },
-    counts,
-  };
-}

@@ -1,19 +1,11 @@
 import { type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
+import { frameOf, textOf } from './error-text.ts';
+import { repeats } from './run-rules.ts';
 import type { Schedule } from './schedule.ts';
 import { type ClaimedRun, isoOf, type ScheduleRecord } from './schedule-record.ts';
-import { isRetried } from './schedule-rules.ts';
+import { lockOf } from './schedule-store.ts';
 
-const errorLengthMax = 200;
-
-/** Returns the beginning of the text of anything that was thrown. */
-export function textOf(error: unknown): string {
-  try {
-    const { name, message } = Object(error) as Partial<Error>;
-    return (typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : String(error)).slice(0, errorLengthMax);
-  } catch {
-    return 'a value that has no text';
-  }
-}
+const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
 /** Turns what goes wrong in the schedules of one process into `trouble` events. */
 export class ScheduleReports {
@@ -40,23 +32,54 @@ export class ScheduleReports {
       this.#warn(name, `has missed ${missed} of its ticks, as the options missed and overlap allow`, true);
   }
 
-  interrupted(schedule: Schedule, run: ClaimedRun): void {
+  ambiguous({ name }: Schedule, doubt: string): void {
+    this.#warn(name, doubt);
+  }
+
+  /** `record` has the end of the run. */
+  interrupted(schedule: Schedule, run: ClaimedRun, record: ScheduleRecord): void {
     const problem = `was interrupted in its run for ${isoOf(run.scheduledAt)} on ${JSON.stringify(run.node)}`;
-    const isAgain = isRetried(schedule, run);
+    const isAgain = record.waiting.some((other) => repeats(other, run));
+    const hasSucceeded = record.last?.isFinal === true;
     const remedy =
       schedule.interrupted === 'skip' ? "Set interrupted: 'retry' to change that" : 'It has had attemptsMax attempts';
-    this.#warn(
-      schedule.name,
-      isAgain ? `${problem}, and repeats it` : `${problem}, and does not repeat it. ${remedy}`,
-      isAgain,
-    );
+    const sequel = isAgain
+      ? 'and repeats it'
+      : `and does not repeat it. ${hasSucceeded ? 'An earlier attempt has succeeded' : remedy}`;
+    const hint =
+      record.last?.durationMs === null
+        ? '. If that process lives, and the job blocks its event loop, raise durationMs'
+        : '';
+    this.#warn(schedule.name, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
+  }
+
+  succeededLate({ name }: Schedule, run: ClaimedRun): void {
+    const text = `has succeeded in its run for ${isoOf(run.scheduledAt)} after that run was given up. No further attempt starts`;
+    this.#warn(name, text, true);
+  }
+
+  blocked({ name }: Schedule, run: ClaimedRun, blockedMs: number): void {
+    const problem = `has lost the lock of its run for ${isoOf(run.scheduledAt)}`;
+    const cause = `the event loop was blocked, or the process paused, for ${secondsOf(blockedMs)}`;
+    const remedy = `Pass durationMs: ${Math.ceil(blockedMs / 1_000) * 2_000} to run(), or move the work into a worker thread`;
+    this.#warn(name, `${problem}: ${cause}. Another process may have started a run meanwhile. ${remedy}`);
+  }
+
+  overdue({ name }: Schedule, run: ClaimedRun, elapsedMs: number): void {
+    const problem = `is overdue: its run for ${isoOf(run.scheduledAt)} has not ended after ${secondsOf(elapsedMs)}`;
+    const remedy = `Set timeoutMs. To give up this run, revoke the lock ${JSON.stringify(lockOf(name, run.lane))}`;
+    this.#warn(name, `${problem}, and later ticks may be lost. ${remedy}`);
+  }
+
+  timedOut({ name, timeoutMs }: Schedule, error: Error): void {
+    const problem = `aborts a run that has taken longer than timeoutMs (${timeoutMs} ms)`;
+    this.#warn(name, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, error);
   }
 
   jobFailed({ name }: Schedule, error: unknown): void {
-    const place = error instanceof Error ? /\n\s+(at .*)/.exec(String(error.stack))?.[1] : undefined;
-    const text = place === undefined ? textOf(error) : `${textOf(error)}, ${place}`;
+    const text = [textOf(error), frameOf(error)].filter(Boolean).join(', ');
     // Without the tick, so that the log can leave out repetitions.
-    this.#warn(name, `continues, although its job has failed (${text})`);
+    this.#warn(name, `continues, although its job has failed (${text})`, false, error);
   }
 
   /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */
@@ -64,8 +87,13 @@ export class ScheduleReports {
     if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(name, `is delayed (${textOf(error)})`);
   }
 
-  #warn(name: string, text: string, isHarmless = false): void {
+  #warn(name: string, text: string, isHarmless = false, error?: unknown): void {
     const reason = `the schedule ${JSON.stringify(name)} ${text}`;
-    this.#reportTrouble({ type: 'warning', reason, ...(isHarmless && { isHarmless }) });
+    this.#reportTrouble({
+      type: 'warning',
+      reason,
+      ...(isHarmless && { isHarmless }),
+      ...(error !== undefined && { error }),
+    });
   }
 }

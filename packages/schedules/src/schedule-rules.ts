@@ -1,8 +1,17 @@
-// The changes of a schedule's record. The functions are pure, and return the same record if nothing changes.
+// The changes of a record that concern its ticks. The functions are pure, and return the same record if nothing changes.
 import type { ClusterTime } from './cluster-clock.ts';
-import { type Schedule, waitingMax } from './schedule.ts';
-import type { ClaimedRun, RunEnd, ScheduleRecord, Span, WaitingRun } from './schedule-record.ts';
-import { type Timetable, timetableOf } from './timetable.ts';
+import { backoffMsOf, type Schedule, waitingMax } from './schedule.ts';
+import {
+  type ClaimedRun,
+  isPaused,
+  isPauseSpan,
+  pauseSpan,
+  type ScheduleRecord,
+  type Span,
+  type WaitingRun,
+} from './schedule-record.ts';
+import type { Timetable } from './ticks.ts';
+import { timetableOf } from './timetable.ts';
 
 /** A step of the cluster's time by more than this many milliseconds can be undone. After a smaller step back, a schedule waits. */
 const stepMs = 10_000;
@@ -36,24 +45,45 @@ export function adapted(record: ScheduleRecord, schedule: Schedule, time: Cluste
 function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<ScheduleRecord, 'cursor' | 'spans'> {
   if (end <= cursor) return { cursor, spans };
   const [earlier, later] = [spans.filter(([first]) => first <= cursor), spans.filter(([first]) => first > cursor)];
-  const [first, last] = earlier.at(-1) ?? [cursor, cursor];
-  return { cursor: end, spans: [...earlier.slice(0, -1), [first, Math.max(last, end)], ...later] };
+  const [first, last] = earlier.findLast((span) => !isPauseSpan(span)) ?? [cursor, cursor];
+  const others = earlier.filter((span) => isPauseSpan(span) || span[0] !== first);
+  return { cursor: end, spans: [...others, [first, Math.max(last, end)], ...later] };
 }
 
 /** Switches a record to the timetable of a process that begins to run it. The former timetable decides which ticks are due until now. */
 export function redefined(record: ScheduleRecord, schedule: Schedule, time: ClusterTime): ScheduleRecord {
   const { timetable } = schedule;
-  if (record.expression === timetable.expression && record.timeZone === timetable.timeZone) return record;
+  if (hasTimetable(record, timetable)) return record;
   const settled = withDueTicks(
     record,
-    { ...schedule, timetable: formerTimetable(record) ?? timetable },
+    { ...schedule, timetable: storedTimetable(record) ?? timetable },
     time,
     waitingMax,
   );
   return following({ ...settled, cursor: Math.max(settled.cursor, time.reached) }, timetable, time);
 }
 
-function formerTimetable({ expression, timeZone }: ScheduleRecord): Timetable | undefined {
+export const hasTimetable = ({ expression, timeZone }: ScheduleRecord, timetable: Timetable): boolean =>
+  expression === timetable.expression && timeZone === timetable.timeZone;
+
+/** Stops the ticks. Those that are due already count as missed. */
+export function paused(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+  if (isPaused(record)) return record;
+  const due = storedTimetable(record)?.count(positionOf(record, time), time.reached) ?? 0;
+  const counts = { ...record.counts, missed: record.counts.missed + due };
+  return { ...record, spans: [pauseSpan, ...record.spans], nextAt: null, counts };
+}
+
+/** Continues with the first tick after `time`. */
+export function resumed(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+  if (!isPaused(record)) return record;
+  const spans = record.spans.filter((span) => !isPauseSpan(span));
+  const open = { ...record, spans, cursor: Math.max(record.cursor, time.reached) };
+  const timetable = storedTimetable(record);
+  return timetable === undefined ? open : following(open, timetable, time);
+}
+
+export function storedTimetable({ expression, timeZone }: ScheduleRecord): Timetable | undefined {
   try {
     return timetableOf(expression, timeZone);
   } catch {
@@ -68,11 +98,11 @@ function positionOf({ cursor, spans }: ScheduleRecord, { reached }: ClusterTime)
 }
 
 export function nextTickOf(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): number {
-  return timetable.after(positionOf(record, time));
+  return isPaused(record) ? Number.POSITIVE_INFINITY : timetable.after(positionOf(record, time));
 }
 
 /** Records the timetable, and its next tick. */
-function following(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): ScheduleRecord {
+export function following(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): ScheduleRecord {
   const next = nextTickOf(record, timetable, time);
   const { expression, timeZone } = timetable;
   return { ...record, expression, timeZone, nextAt: Number.isFinite(next) ? next : null };
@@ -83,7 +113,7 @@ function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterT
   const { timetable, missed, missedMax, lateMs } = schedule;
   const { reached } = time;
   const position = positionOf(record, time);
-  const first = timetable.after(position);
+  const first = nextTickOf(record, timetable, time);
   if (first > reached) return record;
   const from = Math.max(position, overlapEndOf(record, schedule, first));
   const due = timetable
@@ -138,51 +168,31 @@ export function offerOf(
   { hasTrigger, busy }: { readonly hasTrigger: boolean; readonly busy: Iterable<ClaimedRun> },
 ): Offer {
   const used = new Set([...record.running, ...busy].map(({ lane }) => lane));
-  if (used.size >= (schedule.overlap === 'allow' ? lanesMax : 1)) return { record };
+  const lanes = schedule.overlap === 'allow' ? lanesMax : 1;
+  if (used.size >= lanes) return { record };
   let lane = 0;
   while (used.has(lane)) lane += 1;
-  if (record.waiting.length > 0) return { record, lane };
-  const ticked = withDueTicks(record, schedule, time, 1);
-  const hasTick = ticked.waiting.length > 0;
+  const { waiting } = record;
+  const ready = waiting.find((run) => waitMsOf(run, record, schedule, time) === 0);
+  if (ready !== undefined) return { record: withFirst(record, ready), lane };
+  // A tick keeps its lane between its attempts. So ticks stay in order, and retries do not pile up.
+  const ticked = used.size + waiting.length >= lanes ? record : withDueTicks(record, schedule, time, 1);
+  const tick = ticked.waiting[waiting.length];
   // Ticks and triggers take turns, so that neither starves the other.
-  if (!hasTrigger || (hasTick && record.last?.isTriggered !== false))
-    return { record: ticked, ...(hasTick && { lane }) };
+  if (!hasTrigger || waiting.length >= waitingMax || (tick !== undefined && record.last?.isTriggered !== false))
+    return tick === undefined ? { record: ticked } : { record: withFirst(ticked, tick), lane };
   const triggered = { scheduledAt: time.reached, attempt: 1, isTriggered: true };
-  return { record: { ...(hasTick ? record : ticked), waiting: [triggered] }, lane, usesTrigger: true };
+  return { record: withFirst(tick === undefined ? ticked : record, triggered), lane, usesTrigger: true };
 }
 
-/** Lets the first waiting run begin. Returns `undefined` if a later holder of a lock has already made a claim. */
-export function claimed(record: ScheduleRecord, claim: Omit<ClaimedRun, keyof WaitingRun>): ScheduleRecord | undefined {
-  const [run, ...waiting] = record.waiting;
-  if (run === undefined || claim.token <= record.token) return undefined;
-  return { ...record, token: claim.token, waiting, running: [...record.running, { ...run, ...claim }] };
+function withFirst(record: ScheduleRecord, run: WaitingRun): ScheduleRecord {
+  return { ...record, waiting: [run, ...record.waiting.filter((each) => each !== run)] };
 }
 
-/** Ends the run with this token, if it is still in progress. A run whose job was never called waits again. */
-export function ended(
-  record: ScheduleRecord,
-  schedule: Schedule,
-  token: number,
-  end: RunEnd | 'unstarted',
-): ScheduleRecord {
-  const run = record.running.find((each) => each.token === token);
-  if (run === undefined) return record;
-  const { scheduledAt, attempt, isTriggered } = run;
-  const running = record.running.filter((each) => each !== run);
-  const again = (next: number): readonly WaitingRun[] => [
-    { scheduledAt, attempt: next, isTriggered },
-    ...record.waiting,
-  ];
-  if (end === 'unstarted') return { ...record, running, waiting: again(attempt) };
-  return {
-    ...record,
-    running,
-    waiting: end.outcome === 'interrupted' && isRetried(schedule, run) ? again(attempt + 1) : record.waiting,
-    last: { ...run, ...end },
-    counts: { ...record.counts, [end.outcome]: record.counts[end.outcome] + 1 },
-  };
-}
-
-export function isRetried({ interrupted, attemptsMax }: Schedule, { attempt }: WaitingRun): boolean {
-  return interrupted === 'retry' && attempt < attemptsMax;
+/** Returns the time until a waiting run may start, in milliseconds. During a pause, only the first attempt of a trigger may. */
+export function waitMsOf(run: WaitingRun, record: ScheduleRecord, schedule: Schedule, time: ClusterTime): number {
+  if (isPaused(record) && !(run.isTriggered && run.attempt === 1)) return Number.POSITIVE_INFINITY;
+  const leftMs = (run.notBefore ?? time.reached) - time.reached;
+  // A longer wait means that the clocks have gone back.
+  return leftMs > backoffMsOf(schedule, run.attempt) + stepMs ? 0 : Math.max(0, leftMs);
 }

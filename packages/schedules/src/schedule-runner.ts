@@ -2,10 +2,23 @@ import type { Lock } from '@paxakos/coordination';
 import { isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
+import { joined, placeOf, rejoined } from './process-line.ts';
+import { claimed } from './run-rules.ts';
 import type { Schedule } from './schedule.ts';
 import type { ClaimedRun, ScheduleRecord, Span } from './schedule-record.ts';
-import { adapted, claimed, created, nextTickOf, type Offer, offerOf, redefined } from './schedule-rules.ts';
+import {
+  adapted,
+  created,
+  following,
+  hasTimetable,
+  nextTickOf,
+  type Offer,
+  offerOf,
+  redefined,
+  waitMsOf,
+} from './schedule-rules.ts';
 import { type RunParts, ScheduleRuns } from './schedule-runs.ts';
+import { overdueAtOf } from './schedule-status.ts';
 import { type Change, lockOf, type Stored } from './schedule-store.ts';
 import { Alarm, abortable, pause } from './waiting.ts';
 
@@ -18,11 +31,16 @@ export interface RunnerParts extends RunParts {
   readonly stopping: AbortSignal;
 }
 
-/** The process of the last run gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
+/** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
 const headStartMs = 250;
 /** The time for which a runner waits after an error, and for the news of its own change, in milliseconds. */
 const errorMs = 1_000;
 const newsMs = 100;
+/** The range of the time for which a runner leaves another expression in the record, in milliseconds. It doubles with each turn. */
+const rivalMsMin = 250;
+const rivalMsMax = 4_000;
+/** With many schedules, that time grows by this many milliseconds for each, to limit the rate of entries. */
+const rivalMsEach = 10;
 
 /** The codes of the errors that end `run`, and of those that end it only before the schedule is registered. */
 const finalCodes: readonly string[] = [
@@ -55,11 +73,19 @@ export class ScheduleRunner {
   #spans: readonly Span[] = [];
   /** Ends the wait for a lock. */
   #bidding: AbortController | undefined;
+  /** Chooses the place of this process in the line. */
+  readonly #fraction: number;
+  /** False if the maps have no room for this process in the line. */
+  #joins = true;
+  /** While the record has another expression: the time on the process's clock at which this runner writes its own. */
+  #assertsAt = Number.POSITIVE_INFINITY;
+  #rivalMs = rivalMsMin;
   #failure: { readonly error: unknown } | undefined;
 
   constructor(parts: RunnerParts, schedule: Schedule) {
     this.#parts = parts;
     this.#schedule = schedule;
+    this.#fraction = parts.random();
     this.#alarm = new Alarm(parts.clock);
     this.#runs = new ScheduleRuns(parts, schedule, async (error) =>
       error === undefined ? this.#alarm.ring() : this.#onError(error),
@@ -107,6 +133,10 @@ export class ScheduleRunner {
 
   async #onError(error: unknown): Promise<void> {
     if (this.isEnding || isPaxakosError(error, 'PAXAKOS_ABORTED')) return;
+    if (this.#joins && isPaxakosError(error, 'PAXAKOS_MAP_FULL')) {
+      this.#joins = false;
+      return;
+    }
     const isSetup = this.#onRegistered !== undefined;
     if (!isPaxakosError(error) || finalCodes.includes(error.code) || (isSetup && setupCodes.includes(error.code))) {
       this.#failure = { error };
@@ -129,14 +159,20 @@ export class ScheduleRunner {
     const estimate = this.#parts.clusterClock.estimate();
     const expected = this.#offerOf(seen, estimate);
     if (expected.lane === undefined && expected.record === seen.record) return this.#idle(expected.record, estimate);
-    if (expected.lane !== undefined && this.#defers(seen, expected.record)) return this.#headStart();
+    if (expected.lane !== undefined && this.#defers(seen, expected.record)) return this.#headStart(expected.record);
     const time = await this.#readTime();
     if (this.#seen !== seen) return 0;
     const { lane, record } = this.#offerOf(seen, time);
     if (lane !== undefined) await this.#bid(lane);
     else if (record === seen.record) return this.#idle(record, time);
-    else await this.#change(time, (offer) => (offer.lane === undefined ? offer : undefined), this.#ending.signal);
+    else await this.#update();
     return newsMs;
+  }
+
+  async #update(): Promise<void> {
+    const { signal } = this.#ending;
+    const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
+    await this.#parts.gates.updates.pass(async () => this.#change(await this.#readTime(), choose, signal), signal);
   }
 
   async #watch(): Promise<void> {
@@ -146,6 +182,7 @@ export class ScheduleRunner {
     const onChange = (stored: Stored): void => {
       this.#seen = stored;
       this.#spans = stored.record?.spans ?? this.#spans;
+      this.#noteExpression(stored.record);
       this.#onNews();
     };
     this.#parts.store.follow(this.#schedule.name, this.#ending.signal, onChange).catch(async (error: unknown) => {
@@ -156,41 +193,75 @@ export class ScheduleRunner {
     });
   }
 
+  /**
+   * The processes of different expressions take turns in the record. So an expression leaves the record soon after its last process, and
+   * the next process that starts does not take its ticks for missed ones.
+   */
+  #noteExpression(record: ScheduleRecord | undefined): void {
+    const { clock, scheduleCount } = this.#parts;
+    if (record === undefined || hasTimetable(record, this.#schedule.timetable))
+      this.#assertsAt = Number.POSITIVE_INFINITY;
+    else if (!Number.isFinite(this.#assertsAt)) {
+      this.#assertsAt = clock.now() + Math.max(this.#rivalMs, scheduleCount() * rivalMsEach);
+      this.#rivalMs = Math.min(this.#rivalMs * 2, rivalMsMax);
+    }
+  }
+
   /** The offer has no lane until the record is up to date, so that an update never waits for a lock. */
   #offerOf({ record: stored, hasTrigger }: Stored, time: ClusterTime): Offer {
     const schedule = this.#schedule;
-    if (stored === undefined) return { record: created(schedule, time, this.#spans) };
-    const current = adapted(stored, schedule, time);
-    const record = this.#onRegistered === undefined ? current : redefined(current, schedule, time);
+    const record = this.#updated(stored ?? created(schedule, time, this.#spans), time);
     if (record !== stored) return { record };
     this.#noteRegistered();
     return offerOf(record, schedule, time, { hasTrigger, busy: this.#runs.own });
   }
 
-  #idle(record: ScheduleRecord, time: ClusterTime): number {
-    const leftMs = nextTickOf(record, this.#schedule.timetable, time) - time.reached;
-    // A tick that is due waits for the end of a run.
-    return leftMs > 0 ? leftMs : Number.POSITIVE_INFINITY;
+  #updated(stored: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+    const { clock, id } = this.#parts;
+    const schedule = this.#schedule;
+    const isNew = this.#onRegistered !== undefined;
+    let record = adapted(stored, schedule, time);
+    if (isNew) record = redefined(record, schedule, time);
+    else if (clock.now() >= this.#assertsAt && !hasTimetable(record, schedule.timetable))
+      record = following(record, schedule.timetable, time);
+    if (this.#joins) record = isNew ? joined(record, id, this.#fraction) : rejoined(record, id);
+    return record.rollCall === undefined ? record : { ...record, rollCall: undefined };
   }
 
-  #defers(seen: Stored, { running, last }: ScheduleRecord): boolean {
-    if (this.#deferred === seen || (running.at(-1) ?? last)?.node === this.#parts.id) return false;
+  #idle(record: ScheduleRecord, time: ClusterTime): number {
+    const times = [
+      nextTickOf(record, this.#schedule.timetable, time) - time.reached,
+      Math.max(1, this.#assertsAt - this.#parts.clock.now()),
+      ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
+    ];
+    // A tick that is due waits for the end of a run.
+    return Math.min(...times.filter((ms) => ms > 0));
+  }
+
+  #defers(seen: Stored, record: ScheduleRecord): boolean {
+    if (this.#deferred === seen || placeOf(record, this.#parts.id) === 0) return false;
     this.#deferred = seen;
     return true;
   }
 
-  #headStart(): number {
+  #headStart(record: ScheduleRecord): number {
+    const { id, random } = this.#parts;
     const { expression } = this.#schedule.timetable;
     const msMax = typeof expression === 'number' ? Math.min(expression / 4, headStartMs) : headStartMs;
-    return msMax * (0.4 + 0.6 * this.#parts.random());
+    return msMax * (0.4 + 0.6 * (placeOf(record, id) ?? random()));
   }
 
   /** Waits for the lock of a lane, unless the record changes first. Then claims a run, if one is still due. */
   async #bid(lane: number): Promise<void> {
-    const { name, graceMs } = this.#schedule;
+    const { gates, locks } = this.#parts;
+    const { name, graceMs, durationMs } = this.#schedule;
     this.#bidding = new AbortController();
-    const options = { signal: this.#bidding.signal, endSignal: this.#ending.signal, graceMs };
-    const lock = await this.#parts.locks.take(lockOf(name, lane), options);
+    const { signal } = this.#bidding;
+    const options = { signal, endSignal: this.#ending.signal, graceMs, ...(durationMs && { durationMs }) };
+    await gates.claims.pass(async () => this.#start(lane, await locks.take(lockOf(name, lane), options)), signal);
+  }
+
+  async #start(lane: number, lock: Lock): Promise<void> {
     let run: ClaimedRun | undefined;
     try {
       run = await this.#claim(lane, lock);
@@ -199,7 +270,7 @@ export class ScheduleRunner {
       throw error;
     } finally {
       if (run === undefined) await lock.release();
-      else this.#runs.start(run, lock);
+      else this.#runs.start(run, lock, this.#ending.signal);
     }
   }
 
@@ -209,7 +280,8 @@ export class ScheduleRunner {
     const time = await abortable(this.#parts.clusterClock.read(), lock.signal);
     const record = await this.#change(time, (offer) => {
       if (offer.lane !== lane || !lock.isHeld) return undefined;
-      const record = claimed(offer.record, { startedAt: time.reached, node: this.#parts.id, token, lane });
+      const overdueAt = overdueAtOf(offer.record, this.#schedule, time.reached);
+      const record = claimed(offer.record, { startedAt: time.reached, node: this.#parts.id, token, lane, overdueAt });
       return record && { ...offer, record };
     });
     return record?.running.find((run) => run.token === token);

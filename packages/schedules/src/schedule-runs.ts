@@ -1,19 +1,29 @@
-import type { Lock, Locks, Probe, RecipeContext } from '@paxakos/coordination';
-import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
+import type { Lock, Locks } from '@paxakos/coordination';
+import { type CallParts, JobCall } from './job-call.ts';
+import { ended, succeededLate } from './run-rules.ts';
 import type { Schedule } from './schedule.ts';
-import type { ClaimedRun, RunEnd } from './schedule-record.ts';
-import { type ScheduleReports, textOf } from './schedule-reports.ts';
-import { ended } from './schedule-rules.ts';
+import { historyBytesOf } from './schedule-history.ts';
+import type { ClaimedRun, RunEnd, ScheduleRecord } from './schedule-record.ts';
 import { lockOf, type ScheduleStore, type Stored } from './schedule-store.ts';
-import { pause } from './waiting.ts';
+import { type Gate, pause } from './waiting.ts';
 
 /** The parts of a member or a client that the runs of its schedules use. */
-export interface RunParts extends Pick<RecipeContext, 'record'> {
-  readonly clock: Clock;
+export interface RunParts extends CallParts {
   readonly locks: Locks;
   readonly store: ScheduleStore;
-  readonly reports: ScheduleReports;
-  readonly probe: Probe;
+  /** Leave room for the other calls of the process. Each kind of work has its own gate, so that new schedules delay no run. */
+  readonly gates: Readonly<Record<'updates' | 'claims' | 'ends', Gate>>;
+  /** Returns the number of schedules in the cluster, as far as the process knows it. */
+  scheduleCount(this: void): number;
+}
+
+/** The end of a run of this process. */
+interface OwnEnd {
+  readonly end: RunEnd | 'unstarted';
+  /** Only for a success, which is recorded even if the run was given up. */
+  readonly run?: ClaimedRun;
+  /** The outcome of the run if it was given up. Absent once a write may have corrected that count. */
+  countedAs?: RunEnd['outcome'] | undefined;
 }
 
 /** After this many milliseconds, a process waits in line for the lock of another one's run. Shorter runs cost the others nothing. */
@@ -27,7 +37,7 @@ export class ScheduleRuns {
   readonly #onEnd: (error?: unknown) => Promise<void>;
   readonly #own = new Map<number, ClaimedRun>();
   /** The ends of this process's runs that the record may still lack, by token. */
-  readonly #ends = new Map<number, RunEnd | 'unstarted'>();
+  readonly #ends = new Map<number, OwnEnd>();
   /** Each controller ends the wait for a run whose job is not in progress here. */
   readonly #suspects = new Map<number, AbortController>();
   readonly #tasks = new Set<Promise<void>>();
@@ -45,23 +55,33 @@ export class ScheduleRuns {
   }
 
   /** Calls the job for a run that this process has claimed, records the end, and releases the lock. */
-  start(run: ClaimedRun, lock: Lock): void {
+  start(run: ClaimedRun, lock: Lock, ending: AbortSignal): void {
     this.#own.set(run.token, run);
     const work = async (): Promise<void> => {
+      const call = lock.isHeld ? new JobCall(this.#parts, this.#schedule, run, lock, ending) : undefined;
+      const end = (await call?.outcome) ?? 'unstarted';
+      const isSuccess = end !== 'unstarted' && end.outcome === 'succeeded';
       try {
-        this.#ends.set(run.token, lock.isHeld ? await this.#call(run, lock) : 'unstarted');
+        this.#ends.set(run.token, isSuccess ? { end, run, countedAs: 'interrupted' } : { end });
         await this.#record(run);
       } finally {
         await lock.release();
         this.#own.delete(run.token);
+        if (end !== 'unstarted' && !isSuccess) void call?.end.then((late) => this.#onLateEnd(run, late, end));
       }
     };
     this.#track(work());
   }
 
+  #onLateEnd(run: ClaimedRun, end: RunEnd, recorded: RunEnd): void {
+    if (end.outcome !== 'succeeded') return;
+    this.#ends.set(run.token, { end, run, countedAs: recorded.outcome });
+    this.#pursue(run);
+  }
+
   /** Notes a claim that may take effect, although its job will not be called. */
   abandon(token: number): void {
-    this.#ends.set(token, 'unstarted');
+    this.#ends.set(token, { end: 'unstarted' });
   }
 
   /** Begins to wait for the end of each run in the record, and stops waiting for those that it no longer lists. */
@@ -69,17 +89,20 @@ export class ScheduleRuns {
     const running = record?.running ?? [];
     const isOver = (token: number): boolean => !running.some((run) => run.token === token);
     for (const [token, waiting] of this.#suspects) if (isOver(token)) waiting.abort(null);
-    for (const token of this.#ends.keys())
-      if (isOver(token) && !this.#own.has(token) && token <= (record?.token ?? 0)) this.#ends.delete(token);
-    for (const run of running) {
-      if (this.#own.has(run.token) || this.#suspects.has(run.token)) continue;
-      const waiting = new AbortController();
-      this.#suspects.set(run.token, waiting);
-      this.#track(this.#outlive(run, waiting.signal), () => this.#suspects.delete(run.token));
-    }
+    for (const [token, { run }] of this.#ends)
+      if (run !== undefined) this.#pursue(run);
+      else if (isOver(token) && !this.#own.has(token) && token <= (record?.token ?? 0)) this.#ends.delete(token);
+    for (const run of running) this.#pursue(run);
   }
 
-  /** Resolves once the jobs of this process have ended. */
+  #pursue(run: ClaimedRun): void {
+    if (this.#own.has(run.token) || this.#suspects.has(run.token)) return;
+    const waiting = new AbortController();
+    this.#suspects.set(run.token, waiting);
+    this.#track(this.#outlive(run, waiting.signal), () => this.#suspects.delete(run.token));
+  }
+
+  /** Resolves once the jobs of this process have ended, or are given up. */
   async close(): Promise<void> {
     for (const waiting of this.#suspects.values()) waiting.abort(null);
     await Promise.all(this.#tasks);
@@ -92,30 +115,6 @@ export class ScheduleRuns {
       return this.#onEnd();
     });
     this.#tasks.add(task);
-  }
-
-  async #call(run: ClaimedRun, lock: Lock): Promise<RunEnd> {
-    const { clock, probe, record, reports } = this.#parts;
-    const { name, job } = this.#schedule;
-    const { token, attempt, isTriggered } = run;
-    const { signal } = lock;
-    const check = (): void => lock.check();
-    const startedAt = clock.now();
-    const endOf = (outcome: RunEnd['outcome'], error: string | null): RunEnd => {
-      const durationMs = Math.max(0, clock.now() - startedAt);
-      record('schedule_run_duration_seconds', durationMs);
-      record('schedule_runs_total', 1, outcome);
-      return { outcome, durationMs: Math.round(durationMs), error };
-    };
-    try {
-      const scheduledAt = new Date(run.scheduledAt);
-      const given = { name, scheduledAt, attempt, isTriggered, token, signal, check };
-      await probe.observe({ type: 'run', ...given }, async () => await job(given));
-      return endOf('succeeded', null);
-    } catch (error) {
-      if (lock.isHeld || !isInterruption(error)) reports.jobFailed(this.#schedule, error);
-      return endOf(lock.isHeld ? 'failed' : 'interrupted', textOf(error));
-    }
   }
 
   /** A process records the end of a run before it releases the lock. So the next holder knows that a run is interrupted if it finds one. */
@@ -133,19 +132,24 @@ export class ScheduleRuns {
   }
 
   async #record(run: ClaimedRun): Promise<void> {
-    const { reports, store } = this.#parts;
+    const { gates, reports, scheduleCount, store } = this.#parts;
     const schedule = this.#schedule;
-    const end = this.#ends.get(run.token) ?? unreported;
-    const { before, record } = await store.change(schedule.name, (stored) => ({
-      record: stored.record && ended(stored.record, schedule, run.token, end),
-    }));
-    this.#ends.delete(run.token);
-    if (record !== before && end !== 'unstarted' && end.outcome === 'interrupted') reports.interrupted(schedule, run);
+    const own = this.#ends.get(run.token);
+    const { end = unreported, countedAs } = own ?? {};
+    if (own !== undefined) own.countedAs = undefined;
+    const isListed = (record: ScheduleRecord): boolean => record.running.some(({ token }) => token === run.token);
+    const change = (record: ScheduleRecord): ScheduleRecord => {
+      const bytes = historyBytesOf(scheduleCount());
+      return isListed(record) || end === 'unstarted' || end.outcome !== 'succeeded'
+        ? ended(record, schedule, run.token, end, bytes)
+        : succeededLate(record, run, end, countedAs, bytes);
+    };
+    const { before, record } = await gates.ends.pass(() =>
+      store.change(schedule.name, (stored) => ({ record: stored.record && change(stored.record) })),
+    );
+    if (this.#ends.get(run.token) === own) this.#ends.delete(run.token);
+    if (record === before || record === undefined || before === undefined || end === 'unstarted') return;
+    if (end.outcome === 'interrupted') reports.interrupted(schedule, run, record);
+    else if (!isListed(before)) reports.succeededLate(schedule, run);
   }
-}
-
-/** Returns true for the errors with which an aborted signal or a stop ends a job. */
-function isInterruption(error: unknown): boolean {
-  if (!isPaxakosError(error)) return (error as Error | undefined)?.name === 'AbortError';
-  return ['PAXAKOS_LEASE_LOST', 'PAXAKOS_ABORTED', 'PAXAKOS_STOPPED', 'PAXAKOS_SHUT_DOWN'].includes(error.code);
 }

@@ -1,5 +1,6 @@
-import { type PluginMap, reservedNames, type TransactionMap } from '@paxakos/coordination';
-import { type Consistency, InvalidError } from '@paxakos/core/contracts';
+import { type RecipeData, reservedNames, type TransactionMap } from '@paxakos/coordination';
+import { type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
+import { ScheduleFeed } from './schedule-feed.ts';
 import { isRecord, type ScheduleRecord } from './schedule-record.ts';
 
 // `reservedNames` reads these keys and locks, to tell `authorize` what a client does.
@@ -23,40 +24,64 @@ export interface Change {
 
 /** Keeps the records of schedules, and the requests of `trigger`, in a map. */
 export class ScheduleStore {
-  readonly #data: PluginMap;
+  readonly #data: RecipeData;
+  readonly #feed: ScheduleFeed;
+  #reading: Promise<readonly (readonly [string, ScheduleRecord])[] | undefined> | undefined;
 
-  constructor(data: PluginMap) {
+  static readonly #stores = new WeakMap<RecipeData, ScheduleStore>();
+
+  /** Returns the store of a process. */
+  static of(data: RecipeData): ScheduleStore {
+    const store = ScheduleStore.#stores.get(data) ?? new ScheduleStore(data);
+    ScheduleStore.#stores.set(data, store);
+    return store;
+  }
+
+  private constructor(data: RecipeData) {
     this.#data = data;
+    this.#feed = new ScheduleFeed(data.map);
   }
 
   /** Calls `onChange` with the latest content, and again after each change, until `signal` is aborted. */
-  async follow(name: string, signal: AbortSignal, onChange: (stored: Stored) => void): Promise<void> {
-    let values = new Map<string, unknown>();
-    const tell = (): void => onChange(storedIn(values, name));
-    const onReset = (items: readonly { readonly key: string; readonly value: unknown }[]): void => {
-      values = new Map(items.map(({ key, value }) => [key, value]));
-      tell();
-    };
-    for await (const { key, value } of this.#data.map.watch({ prefix: recordKeyOf(name) }, { signal, onReset })) {
-      if (value === undefined) values.delete(key);
-      else values.set(key, value);
-      tell();
-    }
+  follow(name: string, signal: AbortSignal, onChange: (stored: Stored) => void): Promise<void> {
+    return this.#feed.follow(recordKeyOf(name), signal, (values) => onChange(storedIn(values, name)));
   }
 
   /** Changes a schedule atomically. May call `change` several times. Resolves to its last result, and to the record that it received. */
-  change<Result extends Change>(
+  async change<Result extends Change>(
     name: string,
     change: (stored: Stored) => Result,
     signal?: AbortSignal,
   ): Promise<Result & { readonly before: ScheduleRecord | undefined }> {
-    return this.#data.transaction((map) => {
-      const stored = storedIn(map, name);
-      const result = change(stored);
-      if (result.record !== stored.record) map.set(recordKeyOf(name), result.record);
-      if (result.usesTrigger) map.delete(triggerKeyOf(name));
-      return { ...result, before: stored.record };
-    }, signal && { signal });
+    const attempt = (keepsHistory: boolean): Promise<Result & { readonly before: ScheduleRecord | undefined }> =>
+      this.#data.transaction((map) => {
+        const stored = storedIn(map, name);
+        const result = change(stored);
+        const { record } = result;
+        if (record !== stored.record)
+          map.set(recordKeyOf(name), keepsHistory ? record : { ...record, history: undefined });
+        if (result.usesTrigger) map.delete(triggerKeyOf(name));
+        return { ...result, before: stored.record };
+      }, signal && { signal });
+    try {
+      return await attempt(true);
+    } catch (error) {
+      // A history must not stop its schedule.
+      if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) return attempt(false);
+      throw error;
+    }
+  }
+
+  /** A client needs the right to run this schedule, or to list all. */
+  async get(name: string, signal: AbortSignal | undefined): Promise<ScheduleRecord | undefined> {
+    const { map } = this.#data;
+    const options = signal && { signal };
+    const item = await map.get(recordKeyOf(name), options).catch(async (error: unknown) => {
+      if (!isPaxakosError(error, 'PAXAKOS_FORBIDDEN')) throw error;
+      // The line break sorts before each character of a longer name.
+      return (await map.entries({ prefix: name, limit: 1, ...options }))[0];
+    });
+    return storedIn({ get: (key) => (key === item?.key ? item.value : undefined) }, name).record;
   }
 
   async has(name: string, signal: AbortSignal | undefined): Promise<boolean> {
@@ -74,21 +99,51 @@ export class ScheduleStore {
     );
   }
 
-  /** Resolves to `undefined` while the node has no state. */
-  async missedTicks(): Promise<number | undefined> {
-    const all = await this.all(undefined, 'stale').catch(() => undefined);
-    return all?.reduce((sum, [, { counts }]) => sum + counts.missed, 0);
+  /** Sums up a figure of all schedules, for a metric. Resolves to `undefined` while the node has no state. */
+  async sum(figureOf: (record: ScheduleRecord) => number): Promise<number | undefined> {
+    // The gauges of one scrape share a read.
+    this.#reading ??= this.all(undefined, 'stale')
+      .catch(() => undefined)
+      .finally(() => {
+        this.#reading = undefined;
+      });
+    return (await this.#reading)?.reduce((sum, [, record]) => sum + figureOf(record), 0);
+  }
+
+  /** Calls `onCount` with the number of schedules, and again after each change, until `signal` is aborted. */
+  async count(signal: AbortSignal, onCount: (count: number) => void): Promise<void> {
+    let keys = new Set<string>();
+    const onReset = (items: readonly { readonly key: string }[]): void => {
+      keys = new Set(items.map(({ key }) => key));
+      onCount(keys.size);
+    };
+    for await (const { key, value } of this.#data.map.watch({ prefix: '' }, { signal, onReset })) {
+      if (value === undefined) keys.delete(key);
+      else keys.add(key);
+      onCount(keys.size);
+    }
   }
 
   async trigger(name: string, signal: AbortSignal | undefined): Promise<void> {
     await this.#data.map.set(triggerKeyOf(name), true, signal && { signal });
   }
 
-  remove(name: string, signal: AbortSignal | undefined): Promise<boolean> {
-    const remove = (map: TransactionMap): boolean => {
-      const exists = map.get(recordKeyOf(name)) !== undefined;
+  /**
+   * Deletes a schedule, unless `objection` returns a record, which is then stored instead. Resolves to that record, or tells whether the
+   * schedule has existed. A record in an unknown format is always deleted.
+   */
+  remove(
+    name: string,
+    objection: (record: ScheduleRecord) => ScheduleRecord | undefined,
+    signal: AbortSignal | undefined,
+  ): Promise<ScheduleRecord | boolean> {
+    const remove = (map: TransactionMap): ScheduleRecord | boolean => {
+      const stored = map.get(recordKeyOf(name));
+      const kept = isRecord(stored) ? objection(stored) : undefined;
+      if (kept !== undefined && kept !== stored) map.set(recordKeyOf(name), kept);
+      if (kept !== undefined) return kept;
       for (const key of [recordKeyOf(name), triggerKeyOf(name)]) if (map.get(key) !== undefined) map.delete(key);
-      return exists;
+      return stored !== undefined;
     };
     return this.#data.transaction(remove, signal && { signal });
   }

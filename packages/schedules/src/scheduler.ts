@@ -1,21 +1,38 @@
 import { checkedSignal, Probe, type ProbeReading, type RecipeContext, type SignalOptions } from '@paxakos/coordination';
-import { InvalidError } from '@paxakos/core/contracts';
-import { ClusterClock } from './cluster-clock.ts';
+import { InvalidError, StoppedError } from '@paxakos/core/contracts';
+import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
+import { doubtAbout } from './dialects.ts';
 import { checkedSchedule, checkName } from './schedule.ts';
-import { type ScheduleRecord, statusOf } from './schedule-record.ts';
+import { historyOf } from './schedule-history.ts';
+import type { ScheduleRecord } from './schedule-record.ts';
 import { ScheduleReports } from './schedule-reports.ts';
+import { paused, resumed } from './schedule-rules.ts';
 import { type RunnerParts, ScheduleRunner } from './schedule-runner.ts';
+import { resultOf, statusOf } from './schedule-status.ts';
 import { lockOf, ScheduleStore } from './schedule-store.ts';
-import type { ScheduledJob, ScheduleOptions, ScheduleStatus, Schedules } from './schedules-api.ts';
-import { abortable, pause } from './waiting.ts';
+import type { ManagedSchedules, RunResult, ScheduledJob, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
+import { abortable, Gate, pause } from './waiting.ts';
 
-/** The number of schedules that one process can run. A client needs an open watch for each of them. */
+/** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
 const runnersMax = 12_000;
 /** The time for which a call waits for the schedules that its own process has just begun to run, in milliseconds. */
 const registrationMsMax = 10_000;
+/** The number of schedules that may pass each gate at once. */
+const gateWidth = 256;
+/** The time for which `remove` waits for a sign of the processes that may run the schedule, in milliseconds. */
+const rollCallMs = 2_000;
+
+const unknown = (call: string, name: string): InvalidError =>
+  new InvalidError(`${call}: the name`, name, 'no such schedule exists; list() shows the names');
+const stillRun = (name: string): InvalidError =>
+  new InvalidError(
+    'remove: the name',
+    name,
+    'a process still runs this schedule, and would create it again. Call pause() to stop its ticks, or end its run() in all processes first',
+  );
 
 /** The schedules of a member or a client. */
-export class Scheduler implements Schedules {
+export class Scheduler implements ManagedSchedules {
   readonly #parts: RecipeContext & RunnerParts;
   readonly #runners = new Map<string, ScheduleRunner>();
 
@@ -24,7 +41,10 @@ export class Scheduler implements Schedules {
     probe.attachTo(this);
     const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, context.stopping));
     const reports = new ScheduleReports(context.reportTrouble);
-    this.#parts = { ...context, store: new ScheduleStore(context.data), clusterClock, reports, probe };
+    const store = ScheduleStore.of(context.data);
+    const gates = { updates: new Gate(gateWidth), claims: new Gate(gateWidth), ends: new Gate(gateWidth) };
+    const scheduleCount = (): number => Math.max(1, this.#runners.size, clusterClock.scheduleCount);
+    this.#parts = { ...context, store, clusterClock, reports, probe, gates, scheduleCount };
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {
@@ -33,7 +53,7 @@ export class Scheduler implements Schedules {
 
   async #reading(): Promise<ProbeReading> {
     const limits = { schedules: { used: this.#runners.size, max: runnersMax } };
-    const missedTicks = await this.#parts.store.missedTicks();
+    const missedTicks = await this.#parts.store.sum(({ counts }) => counts.missed);
     return { limits, ...(missedTicks !== undefined && { missedTicks }) };
   }
 
@@ -50,6 +70,8 @@ export class Scheduler implements Schedules {
       throw new InvalidError('run: the name', name, 'this process already runs that schedule; abort its signal first');
     if (former === undefined && this.#runners.size >= runnersMax)
       throw new InvalidError('run: the name', name, 'a process can run up to 12,000 schedules; abort some of them');
+    const doubt = doubtAbout(schedule.timetable);
+    if (doubt !== undefined) this.#parts.reports.ambiguous(schedule, doubt);
     const runner = new ScheduleRunner(this.#parts, schedule);
     this.#runners.set(name, runner);
     try {
@@ -63,36 +85,96 @@ export class Scheduler implements Schedules {
     const signal = checkedSignal('list', options);
     await this.#registered([...this.#runners.values()], signal);
     const all = (await this.#parts.store.all(signal)).toSorted(([one], [other]) => (one < other ? -1 : 1));
+    if (all.length === 0) return [];
+    const { reached: now } = await abortable(this.#parts.clusterClock.read(), signal);
     const statuses: ScheduleStatus[] = [];
     // In portions, because a client can have only so many open calls.
     for (let at = 0; at < all.length; at += 256) {
-      const portion = all.slice(at, at + 256).map(([name, record]) => this.#statusOf(name, record, options));
+      const portion = all.slice(at, at + 256).map(([name, record]) => this.#statusOf(name, record, now, options));
       statuses.push(...(await Promise.all(portion)));
     }
     return statuses;
   }
 
   /** If no other process runs the schedule, the record keeps the run of a dead process. Only its lock tells. */
-  async #statusOf(name: string, record: ScheduleRecord, options: SignalOptions): Promise<ScheduleStatus> {
+  async #statusOf(name: string, record: ScheduleRecord, now: number, options: SignalOptions): Promise<ScheduleStatus> {
     const holders = await Promise.all(
       record.running.map(({ lane }) => this.#parts.locks.holdersOf(lockOf(name, lane), options)),
     );
     const running = record.running.filter(({ token }, at) => holders[at]?.[0]?.token === token);
-    return statusOf(name, { ...record, running });
+    return statusOf(name, { ...record, running }, now);
+  }
+
+  async history(name: string, options: SignalOptions = {}): Promise<readonly RunResult[]> {
+    const record = await this.#parts.store.get(name, await this.#begin('history', name, options));
+    if (record === undefined) throw unknown('history', name);
+    return historyOf(record).map(resultOf);
   }
 
   async trigger(name: string, options: SignalOptions = {}): Promise<void> {
-    checkName('trigger', name);
-    const signal = checkedSignal('trigger', options);
-    await this.#registered([this.#runners.get(name)], signal);
-    if (!(await this.#ask<boolean>('has', name, signal)))
-      throw new InvalidError('trigger: the name', name, 'no such schedule exists; list() shows the names');
+    const signal = await this.#begin('trigger', name, options);
+    if (!(await this.#ask<boolean>('has', name, signal))) throw unknown('trigger', name);
     await this.#parts.store.trigger(name, signal);
+  }
+
+  pause(name: string, options: SignalOptions = {}): Promise<void> {
+    return this.#control('pause', name, options, paused);
+  }
+
+  resume(name: string, options: SignalOptions = {}): Promise<void> {
+    return this.#control('resume', name, options, resumed);
+  }
+
+  async #control(
+    call: string,
+    name: string,
+    options: SignalOptions,
+    change: (record: ScheduleRecord, time: ClusterTime) => ScheduleRecord,
+  ): Promise<void> {
+    const { clusterClock, store } = this.#parts;
+    const signal = await this.#begin(call, name, options);
+    const time = await abortable(clusterClock.read(), signal);
+    const { before } = await store.change(name, ({ record }) => ({ record: record && change(record, time) }), signal);
+    if (before === undefined) throw unknown(call, name);
   }
 
   async remove(name: string, options: SignalOptions = {}): Promise<boolean> {
     checkName('remove', name);
-    return this.#parts.store.remove(name, checkedSignal('remove', options));
+    const signal = checkedSignal('remove', options);
+    const { id, random, store } = this.#parts;
+    if (this.#runners.get(name)?.isEnding === false) throw stillRun(name);
+    const call = (record: ScheduleRecord): ScheduleRecord | undefined =>
+      record.line?.every((each) => each === id) ? undefined : { ...record, rollCall: record.rollCall ?? random() };
+    const called = await store.remove(name, call, signal);
+    if (typeof called === 'boolean') return called;
+    const isAnswered = (record: ScheduleRecord | undefined): boolean => record?.rollCall !== called.rollCall;
+    await this.#waitFor(name, isAnswered, signal);
+    const result = await store.remove(name, (record) => (isAnswered(record) ? record : undefined), signal);
+    if (typeof result === 'boolean') return result;
+    throw stillRun(name);
+  }
+
+  /** Resolves once a record is stored that `fits`, or after `rollCallMs`. */
+  async #waitFor(
+    name: string,
+    fits: (record: ScheduleRecord | undefined) => boolean,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
+    const { clock, stopping, store } = this.#parts;
+    for (const ms of [1, 2, 4, 9].map((share) => (rollCallMs * share) / 16)) {
+      await abortable(pause(clock, ms, stopping), signal);
+      // A process that stops cannot wait for the answers.
+      if (stopping.aborted) throw new StoppedError('remove');
+      if (fits(await store.get(name, signal))) return;
+    }
+  }
+
+  /** Checks the arguments of a call, and waits for its schedule if this process has just begun to run it. Resolves to the signal. */
+  async #begin(call: string, name: string, options: SignalOptions): Promise<AbortSignal | undefined> {
+    checkName(call, name);
+    const signal = checkedSignal(call, options);
+    await this.#registered([this.#runners.get(name)], signal);
+    return signal;
   }
 
   async #registered(runners: readonly (ScheduleRunner | undefined)[], signal: AbortSignal | undefined): Promise<void> {

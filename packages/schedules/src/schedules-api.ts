@@ -7,7 +7,7 @@ export interface ScheduledRun extends Term {
   readonly name: string;
   /** Identifies the tick: the time at which it was due, however late it runs. For a triggered run, the time of its first attempt. */
   readonly scheduledAt: Date;
-  /** 1, or more if the run repeats one that was interrupted. */
+  /** 1, or more if the run repeats one that was interrupted or has failed. */
   readonly attempt: number;
   /** True if `trigger` has caused the run. */
   readonly isTriggered: boolean;
@@ -52,14 +52,37 @@ export interface ScheduleOptions {
    */
   readonly interrupted?: 'skip' | 'retry';
   /**
-   * For `interrupted: 'retry'`: the number of attempts at one tick, including the first, from 1 to 1,000.
+   * Decides what happens if the job throws, or exceeds `timeoutMs`. `'retry'` runs the tick again after a backoff, in another process if
+   * there is one. Later ticks wait meanwhile, unless `overlap` is `'allow'`.
+   * @defaultValue `'skip'`
+   */
+  readonly failed?: 'skip' | 'retry';
+  /**
+   * For `failed: 'retry'`: the time before the second attempt, in milliseconds. It doubles with each attempt, up to 64 times this value.
+   * @defaultValue 1,000
+   */
+  readonly backoffMs?: number;
+  /**
+   * Aborts the signal of a run with a `TimeoutError` after this many milliseconds. Unless the job returns within `graceMs`, the run has
+   * failed, and the schedule goes on without it.
+   * @defaultValue no limit
+   */
+  readonly timeoutMs?: number;
+  /**
+   * The time until a dead, cut-off or blocked process loses the lock of its run, in milliseconds. For a job that blocks the event loop,
+   * pass twice the longest block.
+   * @defaultValue `locks.durationMs` of the process
+   */
+  readonly durationMs?: number;
+  /**
+   * For `interrupted: 'retry'` and `failed: 'retry'`: the number of attempts at one tick, including the first, from 1 to 1,000.
    * @defaultValue 3
    */
   readonly attemptsMax?: number;
   /** Withdraws this process from the schedule, and aborts the signals of its runs. */
   readonly signal?: AbortSignal;
   /**
-   * If `signal` is aborted or the process stops, a run has this many milliseconds to end. Then it counts as interrupted. At most 60,000.
+   * The time that a job has to end after a stop, a withdrawal, a revocation or `timeoutMs`, in milliseconds. At most 60,000.
    * @defaultValue 2,000
    */
   readonly graceMs?: number;
@@ -81,7 +104,7 @@ export interface RunResult extends RunStatus {
   readonly outcome: 'succeeded' | 'failed' | 'interrupted';
   /** `null` if the process of the run has not reported its end. */
   readonly durationMs: number | null;
-  /** The first 200 characters of the error that the job threw, or `null`. */
+  /** The first 200 characters of the error that the job threw and of its causes, or `null`. */
   readonly error: string | null;
 }
 
@@ -91,22 +114,28 @@ export interface ScheduleStatus {
   /** The cron expression, or the interval in milliseconds. */
   readonly expression: string | number;
   readonly timeZone: string;
-  /** The next tick; `null` if none follows. It lies in the past while a run delays it, or if no process runs the schedule. */
+  /** The next tick; `null` if none follows, or during a pause. It lies in the past while a run delays it, or if no process runs the schedule. */
   readonly nextAt: string | null;
   readonly running: readonly RunStatus[];
   /** The run that has ended last. */
   readonly last: RunResult | null;
-  /** The runs of all processes by their outcome, and the ticks that got no run. More than 100 missed ticks in a row are an estimate. */
+  /** The runs of all processes by their outcome, and the ticks that got no run. For a gap of over 1,000 days, `missed` is a lower bound. */
   readonly counts: Readonly<Record<RunResult['outcome'] | 'missed', number>>;
+  /** True from `pause` until `resume`. */
+  readonly isPaused?: boolean;
+  /** True if a run lasts much longer than expected, or if no process has taken a tick that is a minute late. */
+  readonly isOverdue?: boolean;
+  /** The due ticks that wait for an overdue run. When it ends, `missed` decides about them. */
+  readonly blockedTicks?: number;
 }
 
-/** The API of this decoration: `node.schedules`. Calls reject with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
+/** The basic calls of schedules. Calls reject with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
 export interface Schedules {
   /**
    * Takes part in a schedule. For each tick, one of the processes that take part calls its `job`. `expression` is a cron expression, or an
    * interval in milliseconds. An error of the job causes a `trouble` event, and the schedule continues. An outage only delays it.
    *
-   * Resolves when `signal` is aborted or the process stops, but not before its jobs have ended.
+   * Resolves when `signal` is aborted or the process stops, but not before its jobs have ended or are given up.
    *
    * @throws `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members refuse this client, `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no
    * room for a new schedule, and the error with which the process has left its cluster for good.
@@ -120,8 +149,28 @@ export interface Schedules {
    */
   trigger(name: string, options?: SignalOptions): Promise<void>;
   /**
-   * Forgets a schedule that no process runs any more. Resolves to false if it does not exist. If a process still runs it, it returns as a
-   * new schedule. Rejects with the errors of `node.append`.
+   * Forgets a schedule that no process runs any more. Resolves to false if it does not exist. Waits up to 2 s for a sign of other processes.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if a process still runs the schedule, and the errors of `node.append`.
    */
   remove(name: string, options?: SignalOptions): Promise<boolean>;
+}
+
+/**
+ * The API of this decoration: `node.schedules`. Its calls are not part of `Schedules`, so that a test double of that interface does not need
+ * them. Any process can make them. They reject with `InvalidError` (`PAXAKOS_INVALID`) if the schedule does not exist.
+ */
+export interface ManagedSchedules extends Schedules {
+  /**
+   * Stops the ticks and the retries of a schedule in all processes, until `resume`. A run in progress goes on, and `trigger` still works.
+   * Rejects with the errors of `node.append`.
+   */
+  pause(name: string, options?: SignalOptions): Promise<void>;
+  /** Continues with the next tick. The ticks of the pause never run, whatever `missed` says. Rejects with the errors of `node.append`. */
+  resume(name: string, options?: SignalOptions): Promise<void>;
+  /**
+   * Resolves to up to 20 runs that have ended, the latest first. With more than 500 schedules in the cluster, there may be fewer. Rejects
+   * with the errors of `node.read`.
+   */
+  history(name: string, options?: SignalOptions): Promise<readonly RunResult[]>;
 }

@@ -10,13 +10,14 @@ import {
 } from '@paxakos/coordination';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import { ClusterClock } from './cluster-clock.ts';
+import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
 import { MemberClocks } from './member-clocks.ts';
 import { checkName } from './schedule.ts';
-import { statusOf } from './schedule-record.ts';
+import { isPaused } from './schedule-record.ts';
+import { isOverdue, statusOf } from './schedule-status.ts';
 import { ScheduleStore } from './schedule-store.ts';
 import { Scheduler } from './scheduler.ts';
-import type { Schedules } from './schedules-api.ts';
+import type { ManagedSchedules } from './schedules-api.ts';
 
 /** The options of `schedules`. */
 export interface SchedulesOptions {
@@ -41,16 +42,17 @@ export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>
  * await node.schedules.run('report', '0 3 * * *', ({ scheduledAt }) => writeReport(scheduledAt));
  * ```
  */
-export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', Schedules, SchedulesNeeds> {
+export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', ManagedSchedules, SchedulesNeeds> {
   checkNames('schedules', options, ['wallClock']);
   const { wallClock } = options;
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
+  const nowOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
   return defineRecipe({
     name: 'schedules',
     ...reservedNames.schedules,
-    create: (context): Schedules => new Scheduler(context),
-    services: (context) => servicesOf(context, wallClock ?? (() => context.clock.wallNow?.() ?? Date.now())),
+    create: (context): ManagedSchedules => new Scheduler(context),
+    services: (context) => servicesOf(context, () => nowOf(context)),
     metrics: {
       schedule_runs_total: {
         type: 'counter',
@@ -61,16 +63,31 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
       schedule_missed_ticks: {
         type: 'gauge',
         help: 'The ticks that got no run, in all schedules of the cluster',
-        read: ({ data }) => new ScheduleStore(data).missedTicks(),
+        read: ({ data }) => ScheduleStore.of(data).sum(({ counts }) => counts.missed),
+      },
+      schedule_failed_runs: {
+        type: 'gauge',
+        help: 'The runs that have failed, in all schedules of the cluster',
+        read: ({ data }) => ScheduleStore.of(data).sum(({ counts }) => counts.failed),
+      },
+      schedules_overdue: {
+        type: 'gauge',
+        help: 'The schedules of the cluster whose run does not end, or whose tick no process takes',
+        read: (context) => ScheduleStore.of(context.data).sum((record) => Number(isOverdue(record, nowOf(context)))),
+      },
+      schedules_paused: {
+        type: 'gauge',
+        help: 'The schedules of the cluster that are paused',
+        read: ({ data }) => ScheduleStore.of(data).sum((record) => Number(isPaused(record))),
       },
     },
-    async list({ data }, { after, limit, signal }) {
-      const all = (await new ScheduleStore(data).all(signal, 'stale')).filter(([name]) => name > after);
+    async list(context, { after, limit, signal }) {
+      const all = (await ScheduleStore.of(context.data).all(signal, 'stale')).filter(([name]) => name > after);
       return all
         .sort(([one], [other]) => (one < other ? -1 : 1))
         .slice(0, limit)
         .map(([name, record]) => {
-          const { expression, nextAt, counts, last } = statusOf(name, record);
+          const { expression, nextAt, counts, last } = statusOf(name, record, nowOf(context));
           return { name, summary: { expression, nextAt, ...counts }, value: last };
         });
     },
@@ -78,22 +95,39 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
 }
 
 /** Creates the schedules of a client. Applications use `connect` from `@paxakos/client`. */
-export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): Schedules {
+export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): ManagedSchedules {
   return schedules().onClient({ link, locks, maps, stopping: link.signal, beforeStop: () => {} });
 }
 
-function servicesOf({ host, data }: MemberContext, wallClock: () => number): Record<string, AsyncService> {
+function servicesOf({ host, data, stopping }: MemberContext, wallClock: () => number): Record<string, AsyncService> {
   const clocks = new MemberClocks(host, wallClock);
   // It discards a slow answer, which a client that has only just asked would take for a fresh one.
   const clusterClock = new ClusterClock(host.clock, () => clocks.read());
-  const store = new ScheduleStore(data);
+  const store = ScheduleStore.of(data);
+  let scheduleCount = 0;
+  let isCounting = false;
+  const count = async (): Promise<void> => {
+    isCounting = true;
+    const onCount = (count: number): void => {
+      scheduleCount = count;
+    };
+    // After an error, the next request begins again.
+    await store.count(stopping, onCount).catch(() => {});
+    isCounting = false;
+  };
+  const time = async (): Promise<ClusterTime> => {
+    const now = await clusterClock.read();
+    // On demand, so that unused schedules cost nothing.
+    if (!isCounting) void count();
+    return { ...now, scheduleCount };
+  };
   const nameIn = (request: unknown): string => {
     checkName('trigger', request);
     return request;
   };
   return {
     // Every client may ask for the time.
-    time: { answer: () => clusterClock.read(), authorize: async () => null },
+    time: { answer: time, authorize: async () => null },
     has: {
       answer: (request, signal) => store.has(nameIn(request), signal),
       authorize: (request, caller) =>

@@ -1,58 +1,45 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
-import { Cron } from 'croner';
-
-/** The ticks of a schedule. All times are milliseconds since 1970. */
-export interface Timetable {
-  readonly expression: string | number;
-  readonly timeZone: string;
-  /** Returns the first tick after `time`, or infinity if there is none. */
-  after(time: number): number;
-  /** Returns the latest `count` ticks in the range (`from`, `to`], in order. */
-  latest(from: number, to: number, count: number): readonly number[];
-  /** Returns the number of ticks in the range (`from`, `to`]. Beyond 100, the result may be an estimate. */
-  count(from: number, to: number): number;
-}
+import { CronTimetable } from './cron-timetable.ts';
+import { ownSpellingOf } from './dialects.ts';
+import type { Timetable } from './ticks.ts';
 
 const intervalMsMin = 10;
 const intervalMsMax = 366 * 24 * 3_600_000;
 const expressionLengthMax = 255;
-const countedMax = 100;
+const usualRemedy = "pass a cron expression such as '0 3 * * *', or an interval as a number of milliseconds";
 
 /** Throws an `InvalidError` if the expression or the time zone is invalid, or if the expression has no tick at all. */
-export function timetableOf(expression: unknown, timeZone: unknown = 'UTC'): Timetable {
-  checkZone(timeZone);
+export function timetableOf(expression: unknown, timeZone?: unknown): Timetable {
+  if (timeZone !== undefined) checkZone('run.timeZone', timeZone);
   if (typeof expression === 'number')
     return intervalTimetable(checkedInteger('run: the interval in ms', expression, intervalMsMin, intervalMsMax));
-  const refusal = (problem: string): InvalidError =>
-    new InvalidError(
-      'run: the expression',
-      expression,
-      `${problem}pass a cron expression such as '0 3 * * *', or an interval as a number of milliseconds`,
-    );
-  // To croner, a string with a colon is a single date.
-  if (typeof expression !== 'string' || expression.length > expressionLengthMax || expression.includes(':'))
-    throw refusal('');
-  const timetable = new CronTimetable(expression.trim().split(/\s+/).join(' '), timeZone);
-  try {
-    if (Number.isFinite(timetable.after(0))) return timetable;
-  } catch (error) {
-    throw refusal(`${(error as Error).message.replace(/^CronPattern: |\.$/g, '')}; `);
-  }
-  throw refusal('no date matches it; ');
+  const refusal = (remedy: string): InvalidError => new InvalidError('run: the expression', expression, remedy);
+  if (typeof expression !== 'string' || expression.length > expressionLengthMax) throw refusal(usualRemedy);
+  const spaced = expression.trim().split(/\s+/).join(' ');
+  const [, ownZone, text = spaced] = /^(?:CRON_)?TZ=["']?([^ "']*)["']? (.*)/.exec(spaced) ?? [];
+  if (ownZone !== undefined) checkZone('run: the zone in the expression', ownZone);
+  if (ownZone !== undefined && timeZone !== undefined && timeZone !== ownZone)
+    throw refusal(`it names another zone than the option timeZone; pass '${text}', and only that option`);
+  const timetable = new CronTimetable(text, ownZone ?? timeZone ?? 'UTC');
+  const problem = timetable.problem();
+  if (problem === undefined) return timetable;
+  const spelling = ownSpellingOf(text);
+  throw refusal(spelling === undefined ? `${problem}; ${usualRemedy}` : `write it as ${spelling}`);
 }
 
-/** The last zone that was found valid. The check costs more than the rest of a registration. */
-let validZone = 'UTC';
+/** The check of a zone costs more than the rest of a registration. The bound exceeds the number of zones, but not of their spellings. */
+const validZones = new Set(['UTC']);
+const validZonesMax = 1_000;
 
-function checkZone(timeZone: unknown): asserts timeZone is string {
-  if (timeZone === validZone) return;
+function checkZone(option: string, timeZone: unknown): asserts timeZone is string {
+  if (validZones.has(timeZone as string)) return;
   try {
     if (typeof timeZone !== 'string') throw new TypeError('no string');
     new Intl.DateTimeFormat('en', { timeZone });
-    validZone = timeZone;
+    if (validZones.size < validZonesMax) validZones.add(timeZone);
   } catch {
-    throw new InvalidError('run.timeZone', timeZone, "pass a name of the IANA database, such as 'Europe/Berlin'");
+    throw new InvalidError(option, timeZone, "pass a name of the IANA database, such as 'Europe/Berlin'");
   }
 }
 
@@ -70,61 +57,4 @@ function intervalTimetable(intervalMs: number): Timetable {
     },
     count,
   };
-}
-
-/** A parsed expression takes 80 kB, so the process keeps only the last one. */
-let parsed: { readonly expression: string; readonly timeZone: string; readonly cron: Cron } | undefined;
-
-class CronTimetable implements Timetable {
-  readonly expression: string;
-  readonly timeZone: string;
-  /** The last results of `after`. Without them, each run of a backlog would compute all ticks of the backlog again. */
-  readonly #known = new Map<number, number>();
-  #knownMax = 4;
-
-  constructor(expression: string, timeZone: string) {
-    this.expression = expression;
-    this.timeZone = timeZone;
-  }
-
-  get #cron(): Cron {
-    const { expression, timeZone } = this;
-    if (parsed?.expression === expression && parsed.timeZone === timeZone) return parsed.cron;
-    const zone = timeZone === 'UTC' ? { utcOffset: 0 } : { timezone: timeZone };
-    // With this rule, `30 2,14 * * *` also keeps its tick when daylight saving time begins.
-    const cron = new Cron(expression, { ...zone, fixedTimeRule: 'no-wildcard', sloppyRanges: true });
-    parsed = { expression, timeZone, cron };
-    return cron;
-  }
-
-  after(time: number): number {
-    const tick = this.#known.get(time) ?? this.#cron.nextRun(new Date(time))?.getTime() ?? Number.POSITIVE_INFINITY;
-    this.#known.set(time, tick);
-    if (this.#known.size > this.#knownMax) this.#known.delete(this.#known.keys().next().value as number);
-    return tick;
-  }
-
-  #earliest(from: number, to: number, count: number): readonly number[] {
-    const ticks: number[] = [];
-    for (let tick = this.after(from); tick <= to && ticks.length < count; tick = this.after(tick)) ticks.push(tick);
-    return ticks;
-  }
-
-  latest(from: number, to: number, count: number): readonly number[] {
-    const ticks = this.#earliest(from, to, count + 1);
-    this.#knownMax = Math.max(ticks.length * 2, 4);
-    if (ticks.length <= count) return ticks;
-    const previous = this.#cron.previousRuns(count, new Date(Math.floor(to / 1_000) * 1_000 + 1_000));
-    return previous
-      .map(Number)
-      .filter((tick) => tick > from && tick <= to)
-      .reverse();
-  }
-
-  count(from: number, to: number): number {
-    const ticks = this.#earliest(from, to, countedMax + 1);
-    if (ticks.length <= countedMax) return ticks.length;
-    const [first, last] = [ticks[0] as number, ticks[countedMax] as number];
-    return 1 + Math.floor((countedMax * (to - first)) / (last - first));
-  }
 }

@@ -47,3 +47,41 @@ export class Alarm {
     this.#hasRung = false;
   }
 }
+
+/** Limits the number of tasks that are in progress. The others wait in order. */
+export class Gate {
+  #free: number;
+  readonly #waiting = new Set<() => void>();
+
+  constructor(tasksMax: number) {
+    this.#free = tasksMax;
+  }
+
+  /** Rejects with an `AbortedError` if `signal` is aborted during the wait. */
+  async pass<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+    if (this.#free > 0) this.#free -= 1;
+    else await this.#turn(signal);
+    try {
+      return await task();
+    } finally {
+      const [next] = this.#waiting;
+      if (next === undefined) this.#free += 1;
+      else next();
+    }
+  }
+
+  #turn(signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const end = (): void => {
+        this.#waiting.delete(end);
+        unwatch();
+        resolve();
+      };
+      const unwatch = whenAborted(signal, () => {
+        this.#waiting.delete(end);
+        reject(new AbortedError('none', signal?.reason));
+      });
+      this.#waiting.add(end);
+    });
+  }
+}

@@ -7,7 +7,7 @@ const valid = { name: 'report', expression: '0 3 * * *', job: () => {}, options:
 
 const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegExp])[] = [
   ['name', ['', 'a\nb', 'x'.repeat(256), '\ud800', 7, undefined], /the name.*1 to 255 characters/],
-  ['expression', ['', '5s', '* * * *', '61 * * * *', '*/0 * * * *', '@reboot', null, {}], /pass a cron expression/],
+  ['expression', ['', 'soon', '* * * *', '61 * * * *', '*/0 * * * *', '@reboot', null, {}], /pass a cron expression/],
   ['expression', ['2027-01-01T00:00:00', `${'1,'.repeat(200)}1 * * * *`], /pass a cron expression/],
   ['expression', ['0 0 30 2 *'], /no date matches it/],
   ['expression', [0, 9, -1, 1_000.5, Number.NaN, Number.POSITIVE_INFINITY, 4e10], /the interval in ms/],
@@ -15,12 +15,15 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['options', [null, 5], /pass an object/],
   ['options', [{ timezone: 'UTC' }], /does not exist.*timeZone/],
   ['options', [{ timeZone: 'Mars/Olympus' }, { timeZone: '' }, { timeZone: 1 }], /timeZone.*IANA/],
-  ['options', [{ missed: 'first' }, { overlap: true }, { interrupted: null }], /pass one of '/],
-  ['options', [{ missedMax: 5 }, { lateMs: 5 }, { attemptsMax: 5 }], /has an effect only with/],
+  ['options', [{ missed: 'first' }, { overlap: true }, { interrupted: null }, { failed: true }], /pass one of '/],
+  ['options', [{ missedMax: 5 }, { lateMs: 5 }, { attemptsMax: 5 }, { backoffMs: 5 }], /has an effect only with/],
   ['options', [0, 1_001, '5'].map((missedMax) => ({ missed: 'all', missedMax })), /missedMax/],
   ['options', [{ missed: 'skip', lateMs: -1 }], /lateMs/],
   ['options', [{ interrupted: 'retry', attemptsMax: 0 }], /attemptsMax/],
   ['options', [{ graceMs: 60_001 }], /graceMs/],
+  ['options', [0, -1, '5', null, Number.NaN].map((timeoutMs) => ({ timeoutMs })), /run.timeoutMs/],
+  ['options', [0, '5', Number.POSITIVE_INFINITY].map((durationMs) => ({ durationMs })), /run.durationMs/],
+  ['options', [{ failed: 'retry', backoffMs: -1 }], /run.backoffMs/],
   ['options', [{ signal: {} }], /AbortSignal/],
 ];
 

@@ -118,12 +118,26 @@ const claim = ({ ageMs, isRevoked, label, node, token, value }) => [
   valueOf(value),
 ];
 const lockRow = ({ holders, name, waiterCount, waiters }) => [name, some(holders, holders.length, claim), some(waiters, waiterCount, claim)];
-const scheduleRow = ({ counts, expression, last, name, nextAt, running, timeZone }) => [
-  [name, running.map(({ node }) => [' ', chip('running', 'lead'), soft(' on ' + node)])],
+const toneOfRun = { succeeded: 'good', failed: 'bad', interrupted: 'warn' };
+function strip(runs) {
+  const longest = Math.max(1, ...runs.map(({ durationMs }) => durationMs));
+  const bar = ({ attempt, durationMs, error, node, outcome, scheduledAt }) => {
+    const element = h('span.run.' + (toneOfRun[outcome] ?? '') + '.size' + Math.round((3 * (durationMs ?? longest)) / Math.max(longest, 100)));
+    const facts = [scheduledAt, outcome + ' on ' + node, 'attempt ' + attempt, durationMs !== null && number(durationMs) + ' ms', error];
+    element.title = visible(facts.filter(Boolean).join(' · '));
+    return element;
+  };
+  const element = h('div.strip', runs.map(bar).reverse());
+  element.setAttribute('role', 'img');
+  element.setAttribute('aria-label', runs.filter(({ outcome }) => outcome === 'succeeded').length + ' of the last ' + runs.length + ' runs succeeded');
+  return element;
+}
+const scheduleRow = ({ blockedTicks, counts, expression, isOverdue, isPaused, last, name, nextAt, running, timeZone }, at, { histories }) => [
+  [name, isOverdue && [' ', chip('overdue', 'bad')], running.map(({ node, startedAt }) => h('div', chip('running', 'lead'), soft(' on ' + node + ' for ' + span(Date.now() - Date.parse(startedAt)))))],
   typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(' ' + timeZone)],
-  nextAt === null ? soft('never') : Math.abs(Date.parse(nextAt) - Date.now() + 500) <= 500 ? 'now' : [Date.parse(nextAt) < Date.now() && 'due ', timeOf(nextAt)],
+  isPaused ? chip('paused', 'warn') : nextAt === null ? soft('never') : Math.abs(Date.parse(nextAt) - Date.now() + 500) <= 500 ? 'now' : [Date.parse(nextAt) < Date.now() && 'due ', timeOf(nextAt), blockedTicks > 0 && h('div.soft', number(blockedTicks) + ' blocked')],
   last === null ? soft('none') : [chip(last.outcome, last.outcome === 'succeeded' ? 'good' : 'bad'), soft(' ' + timeOf(last.startedAt)), last.error && h('div.soft', last.error)],
-  Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || soft('none'),
+  [histories?.[at].length > 0 && strip(histories[at]), soft(Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || 'none')],
 ];
 const groupRow = ({ entries, name }) => [name, entries.length, some(entries, entries.length, ({ node, value }) => [node, valueOf(value)])];
 const mapItem = ({ key, value, valueBytes }) => [key, valueOf(value) || soft(' ' + number(valueBytes) + '\u00a0bytes')];
@@ -142,7 +156,7 @@ function showPart(name, overview) {
   const part = (lastOf[name] = overview[name] ?? (lastOf[name] && { ...lastOf[name], isStale: true }));
   const items = part?.[key] ?? [];
   const title = h('div.title', h('h2', sentence(name)), items.length > 0 && chip((part.hasMore ? 'the first ' : '') + items.length), part?.isStale && chip('may be stale', 'warn'));
-  fill(name, '', title, items.length > 0 ? table(labels, items.map(rowOf)) : h('p.empty', part ? empty : 'The node cannot read this now.'));
+  fill(name, '', title, items.length > 0 ? table(labels, items.map((item, at) => rowOf(item, at, part))) : h('p.empty', part ? empty : 'The node cannot read this now.'));
 }
 `;
 

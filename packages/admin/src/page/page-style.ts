@@ -56,7 +56,13 @@ th:first-child { width: 24%; }
 #members th:nth-child(2), #schedules th:nth-child(2) { width: 20%; }
 #members th:nth-child(3) { width: 28%; }
 #members th:nth-child(4) { width: 12%; }
-#schedules th:nth-child(4) { width: 22%; }
+#schedules th:nth-child(4), #schedules th:nth-child(5) { width: 22%; }
+.strip { display: flex; align-items: flex-end; gap: 2px; height: 18px; margin-bottom: 3px; }
+.run { flex: 0 1 8px; height: 9px; border-radius: 2px; background: var(--tone, var(--soft)); }
+.run.good { opacity: 0.55; }
+.size1 { height: 12px; }
+.size2 { height: 15px; }
+.size3 { height: 18px; }
 #presence th:nth-child(2), #maps th:nth-child(2) { width: 20%; }
 th, td { padding: 8px 9px; text-align: left; vertical-align: baseline; }
 th { padding-block: 0 6px; white-space: nowrap; }

@@ -1,11 +1,12 @@
 import { eachGroupIn, type LockStatus, locksIn, reservedNames } from '@paxakos/coordination';
-import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer, SchedulesAnswer } from '../answers.ts';
+import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer } from '../answers.ts';
 import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
 import { mapSummaries } from './map-summaries.ts';
-import { plainCluster, plainGroup, plainLock, plainProblem, plainSchedule } from './without-values.ts';
+import { scheduleOverview, scheduleRoutes } from './schedule-routes.ts';
+import { plainCluster, plainGroup, plainLock, plainProblem } from './without-values.ts';
 
 interface Range {
   readonly prefix: string;
@@ -55,11 +56,6 @@ async function presenceOf(call: Call, { after, limit }: Range, isStale: boolean)
   return { groups: items, hasMore, isStale };
 }
 
-async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
-  const schedules = await node.use('schedules').list({ signal });
-  return { schedules: hasToken ? schedules : schedules.map(plainSchedule) };
-}
-
 /** Returns the first locks of the application. It skips each range of other locks in one step. */
 async function ownLocksOf(call: Call, isStale: boolean): Promise<LocksAnswer> {
   const locks: LockStatus[] = [];
@@ -81,10 +77,10 @@ async function overview(call: Call): Promise<Overview> {
   const parts = (['locks', 'elections', 'schedules', 'presence'] as const).filter((part) => node.host.uses[part]);
   const partOf = <Part>(part: (typeof parts)[number], read: () => Promise<Part>): Promise<Part | null> =>
     parts.includes(part) ? read().catch(() => null) : Promise.resolve(null);
-  const [{ status }, isStale, all] = await Promise.all([
+  const [{ status }, isStale, schedules] = await Promise.all([
     node.survey(),
     isStaleNow(call),
-    partOf('schedules', () => node.within(2 * answerMs, signal, (limit) => schedulesOf(call, limit))),
+    partOf('schedules', () => node.within(2 * answerMs, signal, (bound) => scheduleOverview(call, overviewRange.limit, bound))),
   ]);
   const { limit } = overviewRange;
   return {
@@ -93,11 +89,7 @@ async function overview(call: Call): Promise<Overview> {
     parts,
     locks: await partOf('locks', () => ownLocksOf(call, isStale)),
     elections: await partOf('elections', () => electionsOf(call, overviewRange, isStale)),
-    schedules: all && {
-      schedules: all.schedules.slice(0, limit),
-      hasMore: all.schedules.length > limit,
-      isStale: false,
-    },
+    schedules,
     presence: await partOf('presence', () => presenceOf(call, overviewRange, isStale)),
     ...(node.host.uses.maps && { maps: await mapSummaries(call, limit, isStale).catch(() => null) }),
     recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),
@@ -122,26 +114,5 @@ export const listingRoutes: readonly Route[] = [
   listRoute('locks', rangeFields, locksOf),
   listRoute('elections', rangeFields, electionsOf),
   listRoute('presence', ['after', 'limit'], presenceOf),
-  {
-    method: 'GET',
-    path: '/api/schedules',
-    access: 'local',
-    async answer(call) {
-      call.node.use('schedules');
-      await call.node.demandMajority(call.signal);
-      return schedulesOf(call, call.signal);
-    },
-  },
-  {
-    method: 'POST',
-    path: '/api/schedules/trigger',
-    access: 'token',
-    fields: ['name'],
-    async answer({ fields, node, signal }) {
-      const [schedules, name] = [node.use('schedules'), fields.text('name')];
-      await node.demandMajority(signal);
-      await schedules.trigger(name, { signal });
-      return {};
-    },
-  },
+  ...scheduleRoutes,
 ];

@@ -1,6 +1,6 @@
 // Removes the application's data from the answers to a request without the token. Names, labels and fencing tokens stay.
 import type { LockClaim, LockStatus, PresenceGroup } from '@paxakos/coordination';
-import type { ScheduleStatus } from '@paxakos/schedules';
+import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 
 /** The library alone writes the messages with these codes. Any other message may quote an error or a value of the application. */
@@ -41,7 +41,9 @@ export const plainGroup = ({ name, entries }: PresenceGroup): PresenceGroup => (
   entries: entries.map(({ id, node }) => ({ id, node, value: undefined })),
 });
 
+export const plainRun = (run: RunResult): RunResult => ({ ...run, error: null });
+
 export const plainSchedule = (schedule: ScheduleStatus): ScheduleStatus => ({
   ...schedule,
-  last: schedule.last && { ...schedule.last, error: null },
+  last: schedule.last && plainRun(schedule.last),
 });

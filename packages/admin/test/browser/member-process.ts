@@ -1,6 +1,7 @@
 // A member over Unix sockets, with one lock, election, schedule, group and map each. It sends the URL of its endpoint to its parent.
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { startMember, token } from '../admin-cluster.ts';
 
@@ -18,8 +19,15 @@ async function keep(): Promise<void> {
 keep().catch(ignore);
 node.locks.take(`invoices/${id}`).catch(ignore);
 node.elections.run('billing', ({ signal }) => once(signal, 'abort'), { value: { port: 8080 } }).catch(ignore);
-node.schedules.run('send-digest', 1_000, ignore).catch(ignore);
+async function sendDigest({ scheduledAt }: { readonly scheduledAt: Date }): Promise<void> {
+  const tick = Number(scheduledAt) / 250;
+  await sleep((tick % 4) * 40);
+  if (tick % 7 === 0) throw new Error('<b>no paper</b>');
+}
+node.schedules.run('send-digest', 250, sendDigest).catch(ignore);
+node.schedules.run('sync-stock', 1_000, () => new Promise(ignore)).catch(ignore);
 node.schedules.run('nightly-report', '0 3 * * *', ignore).catch(ignore);
+node.schedules.pause('nightly-report').catch(ignore);
 node.presence.join('api', '<i>a value</i>').catch(ignore);
 const settings = {
   '<i>key</i>': '<b>a value</b>',

@@ -43,6 +43,10 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#locks tr', /^<script>document\.title="broken"<\/script><img src=x>(<b>[abc]<\/b>.*){3}/);
   await see(page, '#elections tr', 'billing');
   await see(page, '#schedules tr', /send-digest.*succeeded/);
+  await see(page, '#schedules tr', /sync-stock overdue.*blocked/);
+  await see(page, '#schedules tr', /nightly-report.*paused/);
+  const failure = page.locator('.strip .run.bad').first();
+  t.regex((await failure.getAttribute('title', { timeout: livenessMs })) ?? '', /failed on . · attempt 1 · \d+ ms$/);
   await see(page, '#presence tr', 'api3abc');
   await see(page, 'h1', 'Cluster <b>shop</b>');
   t.regex(await page.title(), /a · <b>shop<\/b>$/);

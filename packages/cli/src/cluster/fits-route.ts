@@ -11,6 +11,7 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/recipes': 'recipes',
   '/api/recipes/list': 'items',
   '/api/schedules': 'schedules',
+  '/api/schedules/history': 'runs',
   '/api/status': 'isVoting',
 };
 

@@ -1,37 +1,69 @@
-import type { SchedulesAnswer } from '@paxakos/admin';
+import type { HistoryAnswer, SchedulesAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { print, tableOf } from '../terminal/output.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
 
+const controls = {
+  trigger: { description: 'Requests an additional run', done: (name: string) => `a run of ${name} is requested` },
+  pause: {
+    description: 'Stops the ticks in all processes, until resume',
+    done: (name: string) => `${name} is paused. A run in progress goes on`,
+  },
+  resume: {
+    description: 'Continues with the next tick',
+    done: (name: string) => `${name} continues with its next tick`,
+  },
+};
+
 /** Adds `paxakos schedules`. */
 export function addScheduleCommands(program: Command): void {
-  const schedules = program.command('schedules').description('Lists and triggers schedules');
+  const schedules = program.command('schedules').description('Lists, triggers and pauses schedules');
   addClusterCommand(schedules, 'list', 'Lists the schedules with their last runs').action(printSchedules);
-  addClusterCommand(schedules, 'trigger <NAME>', 'Requests an additional run').action(trigger);
+  addClusterCommand(schedules, 'history <NAME>', 'Lists the latest runs of a schedule').action(printHistory);
+  for (const [control, { description }] of Object.entries(controls))
+    addClusterCommand(schedules, `${control} <NAME>`, description).action((name: string, given: ConnectionArguments) =>
+      request(control as keyof typeof controls, name, given),
+    );
 }
 
-async function trigger(name: string, given: ConnectionArguments): Promise<void> {
+async function request(control: keyof typeof controls, name: string, given: ConnectionArguments): Promise<void> {
   const client = await connect(given);
-  // The answer to a trigger is empty, so only the list reveals a mistyped URL.
+  // The answer is empty, so only the list reveals a mistyped URL.
   const { schedules } = await client.get<SchedulesAnswer>('/api/schedules');
   if (!schedules.some((schedule) => schedule.name === name)) {
     const message = `no schedule has the name ${showText(name)}: see paxakos schedules list`;
     throw new CommandError(message, { code: 'PAXAKOS_INVALID', exitCode: exitCodes.usage });
   }
-  print(given, await client.post('/api/schedules/trigger', { name }), [`a run of ${name} is requested`]);
+  print(given, await client.post(`/api/schedules/${control}`, { name }), [controls[control].done(name)]);
 }
 
 async function printSchedules(given: ConnectionArguments): Promise<void> {
   const answer = await (await connect(given)).get<SchedulesAnswer>('/api/schedules');
-  const rows = answer.schedules.map(({ name, expression, timeZone, nextAt, running, last, counts }) => [
-    name,
-    typeof expression === 'number' ? `every ${expression} ms` : `${expression} (${timeZone})`,
-    `${nextAt ?? '-'}`,
-    `${running.length}`,
-    `${counts.missed}`,
-    [last?.outcome ?? '-', last?.error].filter(Boolean).join(': '),
-  ]);
+  const rows = answer.schedules.map((schedule) => {
+    const { name, expression, timeZone, nextAt, running, last, counts, isPaused, isOverdue, blockedTicks } = schedule;
+    const since = running[0] === undefined ? '' : ` since ${running[0].startedAt} on ${running[0].node}`;
+    return [
+      name,
+      typeof expression === 'number' ? `every ${expression} ms` : `${expression} (${timeZone})`,
+      isPaused ? 'paused' : (nextAt ?? '-'),
+      `${running.length}${isOverdue ? ` (overdue${since})` : ''}`,
+      `${counts.missed}${blockedTicks ? ` (+${blockedTicks} blocked)` : ''}`,
+      [last?.outcome ?? '-', last?.error].filter(Boolean).join(': '),
+    ];
+  });
   print(given, answer, tableOf([['NAME', 'WHEN', 'NEXT', 'RUNNING', 'MISSED', 'LAST RUN'], ...rows]));
+}
+
+async function printHistory(name: string, given: ConnectionArguments): Promise<void> {
+  const answer = await (await connect(given)).get<HistoryAnswer>('/api/schedules/history', { name });
+  const rows = answer.runs.map(({ scheduledAt, isTriggered, node, attempt, durationMs, outcome, error }) => [
+    `${scheduledAt}${isTriggered ? ' (trigger)' : ''}`,
+    node,
+    `${attempt}`,
+    durationMs === null ? '-' : `${durationMs} ms`,
+    [outcome, error].filter(Boolean).join(': '),
+  ]);
+  print(given, answer, tableOf([['TICK', 'PROCESS', 'ATTEMPT', 'DURATION', 'OUTCOME'], ...rows]));
 }

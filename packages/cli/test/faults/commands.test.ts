@@ -69,6 +69,15 @@ test('locks and schedules: are listed as text, revoked only if confirmed, and tr
   while (!(await cli('schedules', 'list')).out.includes('\nreport  0 0 29 2 * (UTC)'));
   t.like(await cli('schedules', 'trigger', 'report'), { code: 0 });
   await until('the job has run', () => runs > 0);
+  while (!/\(trigger\) +\S+ +1 +\d+ ms +succeeded\n$/.test((await cli('schedules', 'history', 'report')).out));
+  t.like(await cli('schedules', 'pause', 'report'), { code: 0 });
+  t.regex((await cli('schedules', 'list')).out, /\(UTC\) +paused /);
+  t.like(await cli('schedules', 'resume', 'report'), { code: 0 });
+  t.like(await client.schedules.list(), [{ isPaused: false }]);
+  for (const command of ['history', 'pause']) t.like(await cli('schedules', command, 'none'), { code: 2 });
+  const hang = ({ signal }: { signal: AbortSignal }) => new Promise((end) => signal.addEventListener('abort', end));
+  void client.schedules.run('stuck', 100, hang);
+  while (!/stuck .*\(overdue since .*\(\+\d+ blocked\)/.test((await cli('schedules', 'list')).out));
 });
 
 test('with a member down, no other one can stop or be removed; without a majority, a backup needs --stale', async (t) => {

@@ -33,6 +33,8 @@ export interface CommunicatorTrouble extends Omit<TransportTrouble, 'type'> {
   readonly reason?: string;
   /** True if an operator need not do anything. */
   readonly isHarmless?: boolean;
+  /** What the application's code has thrown, such as the job of a schedule. */
+  readonly error?: unknown;
 }
 
 /**

@@ -79,8 +79,8 @@ export class ProblemLog {
 
   /** Logs a `trouble` event. Trouble that a restart of a peer causes is no warning. */
   trouble(trouble: CommunicatorTrouble): void {
-    const { type, peer, reason, isHarmless, isRefusal, isUnprotected } = trouble;
-    const details = { code: type, peer };
+    const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error } = trouble;
+    const details = { code: type, peer, err: error };
     const subject = peer === undefined ? 'the bus' : `peer "${peer}"`;
     const cause = reason === undefined ? '' : `: ${reason}`;
     if (type === 'reconnected') {

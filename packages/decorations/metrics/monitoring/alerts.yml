@@ -115,6 +115,23 @@ groups:
           summary: A schedule of {{ $labels.job }} has missed a tick.
           description: schedules.list() shows which one. Its runs take too long, or no process could run it.
 
+      - alert: PaxakosScheduleOverdue
+        expr: max by (job, namespace, cluster_name) (paxakos_schedules_overdue) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: A schedule of {{ $labels.job }} is overdue.
+          description: paxakos schedules list shows which one. Its run does not end, or no process runs it. Set timeoutMs, or remove it.
+
+      - alert: PaxakosScheduledRunsFailed
+        expr: |
+          max by (job, namespace, cluster_name) (paxakos_schedule_failed_runs)
+            > min_over_time((max by (job, namespace, cluster_name) (paxakos_schedule_failed_runs))[15m:1m])
+        labels: { severity: warning }
+        annotations:
+          summary: A scheduled job of {{ $labels.job }} has failed or timed out.
+          description: paxakos schedules list shows which one, and paxakos schedules history shows the error.
+
       - alert: PaxakosLimitNearlyFull
         expr: paxakos_limit_used / paxakos_limit_max > 0.8
         for: 5m

@@ -123,3 +123,18 @@ tests:
           - { labels: '{alertname="PaxakosLockHolderExpired"}', value: 1 }
           - { labels: '{alertname="PaxakosTicksMissed"}', value: 1 }
       - { expr: *firing, eval_time: 30m }
+
+  - name: a schedule that stays overdue and a failed run are alerts, but a slow run and a pause are not
+    interval: 1m
+    input_series:
+      - { series: 'paxakos_schedules_overdue{job="j",node_id="a"}', values: 0 1 0x4 1x9 0x20 }
+      - { series: 'paxakos_schedules_paused{job="j",node_id="a"}', values: 1x40 }
+      - { series: 'paxakos_schedule_failed_runs{job="j",node_id="a"}', values: 3x9 4x30 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 2m }
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="PaxakosScheduleOverdue"}', value: 1 }
+          - { labels: '{alertname="PaxakosScheduledRunsFailed"}', value: 1 }
+      - { expr: *firing, eval_time: 30m }

@@ -155,7 +155,19 @@ test('metrics: count runs where they happen, and missed ticks on every member', 
     schedule_run_duration_seconds_sum: 3.5,
     lock_wait_duration_seconds_count: 0,
   });
-  t.like(await cluster.scrape('b'), { schedule_missed_ticks: 3, schedule_run_duration_seconds_count: 0 });
+  t.like(await cluster.scrape('b'), { schedule_missed_ticks: 3, schedule_failed_runs: 1, schedule_run_duration_seconds_count: 0 });
+});
+
+test('metrics: show a run that never ends, and a pause, on every member', async (t) => {
+  const cluster = await new MeasuredCluster().settled();
+  const { schedules } = cluster.node('a');
+  void schedules.run('job', 1_000, () => new Promise(() => {}));
+  await cluster.clock.pass(3_000);
+  t.like(await cluster.scrape('b'), { schedules_overdue: 0, schedules_paused: 0 });
+  await cluster.clock.pass(5_000);
+  await cluster.clock.run(schedules.pause('job'));
+  await cluster.clock.pass(500);
+  t.like(await cluster.scrape('b'), { schedules_overdue: 1, schedules_paused: 1 });
 });
 
 test('metrics: a node that is unfounded, disoriented or failed says so', async (t) => {

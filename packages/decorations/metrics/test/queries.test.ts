@@ -64,6 +64,9 @@ test('README: lists each metric, and a scrape contains each of them', (t) => {
     'schedule_runs_total',
     'schedule_run_duration_seconds',
     'schedule_missed_ticks',
+    'schedule_failed_runs',
+    'schedules_overdue',
+    'schedules_paused',
   ]) {
     t.regex(read('README.md'), new RegExp(`\`${name}[\`{]`));
     t.true(labelsOf.has(`paxakos_${name}`) || labelsOf.has(`paxakos_${name}_bucket`), name);

@@ -1,13 +1,21 @@
 import { autofill } from '@paxakos/autofill';
-import { type CoordinatedState, connectCoordinated, coordinated, type Locks, locks, maps } from '@paxakos/coordination';
+import {
+  type CoordinatedState,
+  connectCoordinated,
+  coordinated,
+  locks,
+  type ManagedLocks,
+  maps,
+} from '@paxakos/coordination';
 import { type Clock, createNode, type NodeOptions } from '@paxakos/core';
+import type { CommunicatorTrouble } from '@paxakos/core/contracts';
 import { delegation } from '@paxakos/delegation';
 import { ensureLeadership } from '@paxakos/ensure-leadership';
 import { heartbeats } from '@paxakos/heartbeats';
 import { type ClientsOptions, clients } from '@paxakos/link';
 import { type NodeClock, RunningCluster, TestDisk } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
-import { type ScheduledRun, type ScheduleOptions, type Schedules, schedules } from '../../src/index.ts';
+import { type ManagedSchedules, type ScheduledRun, type ScheduleOptions, schedules } from '../../src/index.ts';
 
 type State = CoordinatedState<undefined>;
 type Given = Partial<NodeOptions<State>> & { readonly without?: 'schedules' };
@@ -38,7 +46,8 @@ export interface Plan extends ScheduleOptions {
 }
 
 interface Worker {
-  readonly schedules: Schedules;
+  readonly schedules: ManagedSchedules;
+  readonly locks: ManagedLocks;
   readonly clock: NodeClock;
   stop(this: void): Promise<unknown>;
   kill(): void;
@@ -48,10 +57,16 @@ export const range = (first: number, last: number, step = 1): number[] =>
   Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, at) => first + at * step);
 
 /** Three members with disks, and three workers: these members, or clients. */
-export class ScheduleCluster extends RunningCluster<State, { schedules: Schedules; locks: Locks }, Given> {
+export class ScheduleCluster extends RunningCluster<
+  State,
+  { schedules: ManagedSchedules; locks: ManagedLocks },
+  Given
+> {
   readonly workers: readonly [string, string, string];
   readonly calls: Call[] = [];
   readonly warnings: string[] = [];
+  /** The errors in `trouble` events. */
+  readonly errors: unknown[] = [];
   /** The errors of the wall clocks, by process. */
   readonly skews = new Map<string, number>();
   /** The time of the world when the virtual clock was 0. */
@@ -90,7 +105,8 @@ export class ScheduleCluster extends RunningCluster<State, { schedules: Schedule
     };
   }
 
-  readonly #onTrouble = ({ trouble }: { readonly trouble: { readonly reason?: string } }): void => {
+  readonly #onTrouble = ({ trouble }: { readonly trouble: CommunicatorTrouble }): void => {
+    if ('error' in trouble) this.errors.push(trouble.error);
     if (/schedule/i.test(trouble.reason ?? '')) this.warnings.push(trouble.reason as string);
   };
 
@@ -120,7 +136,13 @@ export class ScheduleCluster extends RunningCluster<State, { schedules: Schedule
       this.kill(id);
       disk.crash();
     };
-    this.#processes.set(id, { schedules: node.schedules, clock: view, stop: () => node.stop(), kill });
+    this.#processes.set(id, {
+      schedules: node.schedules,
+      locks: node.locks,
+      clock: view,
+      stop: () => node.stop(),
+      kill,
+    });
     return node;
   }
 
@@ -137,7 +159,13 @@ export class ScheduleCluster extends RunningCluster<State, { schedules: Schedule
         view.kill();
         void transport.close();
       };
-      this.#processes.set(id, { schedules: client.schedules, clock: view, stop: () => client.stop(), kill });
+      this.#processes.set(id, {
+        schedules: client.schedules,
+        locks: client.locks,
+        clock: view,
+        stop: () => client.stop(),
+        kill,
+      });
     }
     return this.worker(id);
   }
@@ -178,8 +206,23 @@ export class ScheduleCluster extends RunningCluster<State, { schedules: Schedule
     return this.clock.pass(Math.round((seconds - this.seconds) * 1_000));
   }
 
-  list(id = this.workers[0]): ReturnType<Schedules['list']> {
+  list(id = this.workers[0]): ReturnType<ManagedSchedules['list']> {
     return this.clock.run(this.worker(id).schedules.list());
+  }
+
+  history(id = this.workers[0]): ReturnType<ManagedSchedules['history']> {
+    return this.clock.run(this.worker(id).schedules.history('report'));
+  }
+
+  /** The tick and the attempt of each call, such as `10#1 10#2`. */
+  get attempts(): string {
+    return this.calls.map(({ tick, attempt }) => `${tick}#${attempt}`).join(' ');
+  }
+
+  async restart(id: string, plan: Plan): Promise<void> {
+    await this.clock.run(this.worker(id).stop());
+    await this.boot(id);
+    void this.join(id, plan);
   }
 
   pause(id: string): void {

@@ -50,11 +50,11 @@ for (const kind of kinds)
       [1, 100],
       [101, 10_000],
     ] as const) {
-      // A client has at most 16,384 open requests, and would spend the test on repeating those beyond.
-      for (const from of range(first, last, 2_000)) {
-        for (const at of range(from, Math.min(from + 1_999, last))) void idle(at);
-        await cluster.list();
-      }
+      for (const at of range(first, last)) void idle(at);
+      // The other calls of the process go on meanwhile.
+      for (const _ of range(1, 20)) await clock.run(cluster.worker(id).locks.holdersOf('other'));
+      await cluster.list();
+      t.deepEqual(cluster.warnings, []);
       t.is((await cluster.list()).length, last);
       await cluster.passTo(Math.ceil(cluster.seconds) + 1.5);
       const cost: number[] = [];

@@ -11,9 +11,6 @@ async function duringRun(kind: Kind, plan: Plan): Promise<ScheduleCluster> {
   return cluster;
 }
 
-const attemptsOf = ({ calls }: ScheduleCluster): string =>
-  calls.map(({ tick, attempt }) => `${tick}#${attempt}`).join(' ');
-
 for (const kind of kinds) {
   for (const [plan, attempts] of [
     [{}, '10#1 16#1'],
@@ -23,7 +20,7 @@ for (const kind of kinds) {
       const cluster = await duringRun(kind, plan);
       cluster.worker(cluster.lastCall.id).kill();
       await cluster.passTo(17.9);
-      t.is(attemptsOf(cluster), attempts);
+      t.is(cluster.attempts, attempts);
       t.like(await cluster.list(cluster.lastCall.id), [{ running: [], counts: { interrupted: 1, missed: 0 } }]);
       t.like(cluster.warnings, { length: 1 });
       t.regex(cluster.warnings[0] as string, /was interrupted in its run for 2027-01-01T00:00:10.000Z/);
@@ -38,14 +35,14 @@ for (const kind of kinds) {
       cluster.resume(id);
       await cluster.passTo(17.9);
       t.true(signal.aborted);
-      t.is(attemptsOf(cluster), attempts);
+      t.is(cluster.attempts, attempts);
     });
 
     test(`${kind}, ${JSON.stringify(plan)}: if a stop aborts a job, the runs are ${attempts}`, async (t) => {
       const cluster = await duringRun(kind, { ...plan, obeys: true });
       await cluster.clock.run(cluster.worker(cluster.lastCall.id).stop());
       await cluster.passTo(17.9);
-      t.is(attemptsOf(cluster), attempts);
+      t.is(cluster.attempts, attempts);
       t.true(
         (cluster.calls.find(({ attempt }) => attempt === 2)?.startedAt ?? 0) < 12,
         'nobody waits for the lock to expire',
@@ -57,7 +54,7 @@ for (const kind of kinds) {
     const cluster = await duringRun(kind, { interrupted: 'retry', jobMs: 4_000, graceMs: 5_000 });
     await cluster.clock.run(cluster.worker(cluster.lastCall.id).stop());
     await cluster.passTo(16.9);
-    t.is(attemptsOf(cluster), '10#1 16#1');
+    t.is(cluster.attempts, '10#1 16#1');
     t.like(await cluster.list(cluster.lastCall.id), [{ counts: { succeeded: 1, interrupted: 0 } }]);
   });
 
@@ -72,7 +69,7 @@ for (const kind of kinds) {
       void cluster.join(id, plan);
     }
     await cluster.clock.pass(5_000);
-    t.is(attemptsOf(cluster), '10#1 10#2');
+    t.is(cluster.attempts, '10#1 10#2');
     t.like(await cluster.list(), [{ last: { outcome: 'interrupted', attempt: 2 } }]);
   });
 

@@ -92,7 +92,7 @@ for (const [options, late, missed] of [
   });
 
 for (const [overlap, ticks, most] of [
-  ['wait', [1, 3, 5, 8], 1],
+  ['wait', [1, 3, 5, 7], 1],
   ['skip', [1, 4, 7], 1],
   ['allow', range(1, 8), 3],
 ] as const)

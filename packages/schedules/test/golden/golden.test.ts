@@ -1,9 +1,11 @@
 // Goal: the stored record of a schedule never changes without a new `format`.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
+import { joined } from '../../src/process-line.ts';
+import { claimed, ended } from '../../src/run-rules.ts';
 import { checkedSchedule } from '../../src/schedule.ts';
 import { isRecord, type ScheduleRecord } from '../../src/schedule-record.ts';
-import { claimed, created, ended, offerOf } from '../../src/schedule-rules.ts';
+import { created, offerOf, paused } from '../../src/schedule-rules.ts';
 
 const golden = JSON.parse(readFileSync('test/golden/version-1.json', 'utf8'));
 
@@ -15,13 +17,17 @@ test('a record with a running, a waiting and an ended run has the recorded text'
     const offer = offerOf(record, schedule, timeAt(startedAt), { hasTrigger: false, busy: [] });
     record = claimed(offer.record, { startedAt, node: 'a', token: lane + 1, lane }) as ScheduleRecord;
   }
-  record = ended(record, schedule, 1, { outcome: 'interrupted', durationMs: 5, error: 'AbortError: x' });
-  t.is(JSON.stringify(record), golden.record);
+  record = ended(record, schedule, 1, { outcome: 'interrupted', durationMs: 5, error: 'AbortError: x' }, 1_000);
+  t.is(JSON.stringify({ ...record, history: undefined }), golden.record);
+  const failure = { outcome: 'failed', durationMs: 7, error: 'Error: y' } as const;
+  record = ended(joined(record, 'a', 0), { ...schedule, failed: 'retry' }, 2, failure, 1_000);
+  record = claimed(record, { startedAt: 4_009, node: 'a', token: 3, lane: 0, overdueAt: 9_009 }) as ScheduleRecord;
+  t.is(JSON.stringify({ ...paused(record, timeAt(4_500)), rollCall: 0.5 }), golden.recordWithOptionalFields);
 });
 
 test('isRecord: accepts the recorded value, but no later format and no damaged value', (t) => {
   const record = JSON.parse(golden.record);
-  t.true(isRecord(record));
+  t.true(isRecord(record) && isRecord(JSON.parse(golden.recordWithOptionalFields)));
   const damaged = ['cursor', 'spans', 'nextAt', 'token', 'waiting', 'running', 'last', 'counts'].flatMap((name) =>
     [undefined, 'x', [null]].map((value) => ({ ...record, [name]: value })),
   );

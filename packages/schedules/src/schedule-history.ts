@@ -1,0 +1,40 @@
+import type { ClaimedRun, PastRun, RunEnd, ScheduleRecord } from './schedule-record.ts';
+
+export type EndedRun = Omit<ClaimedRun, 'lane'> & RunEnd;
+
+const runsMax = 20;
+const bytesMax = 8 * 1024;
+/** The histories of all schedules share this many bytes, because they take room from the maps of the application. */
+const totalBytes = 4 * 1024 * 1024;
+
+/** Returns the size that the history of one schedule may have. */
+export const historyBytesOf = (scheduleCount: number): number => Math.min(bytesMax, totalBytes / scheduleCount);
+
+/** Returns the latest runs, the latest first. A process of an older release records its run only in `last`. */
+export function historyOf({ history = [], last }: ScheduleRecord): readonly EndedRun[] {
+  const runs = history.map(unpacked);
+  return last === null || runs.some(({ token }) => token === last.token) ? runs : [last, ...runs].slice(0, runsMax);
+}
+
+/** Returns the stored form of as many of the first runs as fit. */
+export function packedHistory(runs: readonly EndedRun[], bytes: number): readonly PastRun[] {
+  const encoder = new TextEncoder();
+  let left = bytes;
+  return runs
+    .slice(0, runsMax)
+    .map(packed)
+    .filter((run) => {
+      left -= encoder.encode(JSON.stringify(run)).length + 1;
+      return left >= 0;
+    });
+}
+
+function packed(run: EndedRun): PastRun {
+  const { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error } = run;
+  return [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error];
+}
+
+function unpacked(run: PastRun): EndedRun {
+  const [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error] = run;
+  return { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error };
+}

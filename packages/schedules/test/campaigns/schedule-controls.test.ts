@@ -1,0 +1,122 @@
+// Goal: `pause`, `resume`, `remove` and `history` work from any process, and an expression ends with its last process. Method: members and
+// clients on a virtual clock.
+import test from 'ava';
+import { kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
+
+const hourMs = 3_600_000;
+const invalid = (message: RegExp) => ({ code: 'PAXAKOS_INVALID', message });
+
+for (const kind of kinds) {
+  test(`${kind}: a pause outlasts a deployment with a new expression, lets a trigger run, and ends without a flood`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const schedules = () => cluster.worker(cluster.workers[2]).schedules;
+    cluster.joinAll({ missed: 'all' });
+    await cluster.passTo(2.5);
+    for (const _ of [1, 2]) await cluster.clock.run(schedules().pause('report'));
+    for (const id of cluster.workers) await cluster.restart(id, { expression: 2_000, missed: 'all' });
+    await cluster.clock.run(schedules().trigger('report'));
+    cluster.step(hourMs);
+    await cluster.passTo(3_620.5);
+    t.like(await cluster.list(), [{ isPaused: true, isOverdue: false, nextAt: null }]);
+    t.like(cluster.calls.splice(0), [{ tick: 1 }, { tick: 2 }, { isTriggered: true }]);
+    for (const _ of [1, 2]) await cluster.clock.run(schedules().resume('report'));
+    await cluster.passTo(3_624.5);
+    t.deepEqual(cluster.ticks, [3_622, 3_624]);
+    t.like(await cluster.list(), [{ isPaused: false, counts: { succeeded: 5, missed: 0 } }]);
+  });
+
+  test(`${kind}: a pause holds a retry back, and counts the ticks that were due`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const { schedules } = cluster.worker(cluster.workers[0]);
+    const job = ({ attempt, tick }: { attempt: number; tick: number }) =>
+      tick === 1 && attempt === 1 && Promise.reject(new Error('no paper'));
+    cluster.joinAll({ missed: 'all', failed: 'retry', backoffMs: 3_000, job });
+    await cluster.passTo(3.5);
+    await cluster.clock.run(schedules.pause('report'));
+    await cluster.passTo(8.5);
+    t.is(cluster.attempts, '1#1');
+    await cluster.clock.run(schedules.resume('report'));
+    await cluster.passTo(9.5);
+    t.is(cluster.attempts, '1#1 1#2 9#1');
+    t.like(await cluster.list(), [{ counts: { missed: 2 } }]);
+  });
+
+  test(`${kind}: remove refuses a schedule that a process runs, and removes it once that process is dead`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const [id, other] = cluster.workers;
+    const { schedules } = cluster.worker(other);
+    void cluster.join(id);
+    await cluster.passTo(1.5);
+    for (const caller of [id, other])
+      await t.throwsAsync(cluster.clock.run(cluster.worker(caller).schedules.remove('report')), invalid(/pause\(\)/));
+    await cluster.passTo(2.5);
+    t.like(await cluster.list(), [{ counts: { succeeded: 2 } }]);
+    cluster.worker(id).kill();
+    t.true(await cluster.clock.run(schedules.remove('report')));
+    for (const call of ['pause', 'resume', 'history'] as const)
+      await t.throwsAsync(cluster.clock.run<unknown>(schedules[call]('report')), invalid(/no such schedule/));
+  });
+
+  for (const end of ['stop', 'kill'] as const)
+    test(`${kind}: after the ${end} of a canary, its expression is not listed, and a restart does not run its tick`, async (t) => {
+      const cluster = await new ScheduleCluster(kind).begin(12 * 3_600);
+      const [first, second, canary] = cluster.workers;
+      const plan = { expression: '0 5 * * *' };
+      for (const id of [first, second]) void cluster.join(id, plan);
+      await cluster.clock.pass(1_000);
+      void cluster.join(canary, { expression: '0 14 * * *' });
+      await cluster.clock.pass(end === 'stop' ? 100 : 20_000);
+      await cluster.clock.run(Promise.resolve(cluster.worker(canary)[end]()));
+      await cluster.clock.pass(5_000);
+      t.like(await cluster.list(), [{ ...plan, nextAt: '2027-01-02T05:00:00.000Z' }]);
+      await cluster.boot(canary);
+      cluster.step(11.5 * hourMs);
+      await cluster.restart(first, plan);
+      await cluster.clock.pass(6_000);
+      t.deepEqual(cluster.ticks, []);
+    });
+
+  test(`${kind}: history has the latest 20 runs, the latest first`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    cluster.joinAll({ jobMs: 30, job: ({ tick }) => tick === 21 && Promise.reject(new Error('no paper')) });
+    t.deepEqual(await cluster.history(), []);
+    await cluster.passTo(22.9);
+    const expected = cluster.calls.slice(2).map(({ id, scheduledAt, tick }) => ({
+      ...{ scheduledAt: scheduledAt.toISOString(), node: id, attempt: 1, durationMs: 30 },
+      ...(tick === 21 ? { outcome: 'failed', error: 'Error: no paper' } : { outcome: 'succeeded', error: null }),
+    }));
+    t.like(await cluster.history(), expected.reverse());
+    t.is((await cluster.history()).length, 20);
+  });
+
+  test(`${kind}: an expression that AWS reads differently causes one warning, and keeps its meaning`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    void cluster.join(cluster.workers[0], { expression: 'CRON_TZ=Asia/Tokyo 0 12 * * ? *' });
+    t.like(await cluster.list(), [{ timeZone: 'Asia/Tokyo', nextAt: '2027-01-01T00:12:00.000Z' }]);
+    t.regex(cluster.warnings.join('\n'), /^the schedule "report" reads .*AWS.*'0 12 \* \* \*'[^\n]*$/);
+  });
+}
+
+test('history: is shorter beside many schedules of other processes', async (t) => {
+  const cluster = await scheduleCluster('clients');
+  for (const at of range(1, 2_000)) void cluster.join('y', { name: `idle ${at}`, expression: '@yearly' });
+  await cluster.list('y');
+  void cluster.join('x', { expression: 100, job: () => Promise.reject(new Error('x'.repeat(500))) });
+  await cluster.clock.until(() => cluster.calls.length > 20);
+  t.is((await cluster.history()).length, 8, '4 MiB for 2,001 schedules, and about 250 bytes for a run');
+});
+
+test('authorize: a client that may not list schedules can run many, and pause its own; one that may only list reads histories', async (t) => {
+  const cluster = new ScheduleCluster('clients');
+  cluster.clientsOptions = {
+    authorize: ({ client, operation }) => operation === (client === 'x' ? 'schedule' : 'listSchedules'),
+  };
+  await cluster.begin();
+  for (const at of range(1, 150)) void cluster.join('x', { name: `report ${at}`, expression: '@yearly' });
+  void cluster.join('x');
+  await cluster.passTo(1.9);
+  await cluster.clock.run(cluster.worker('x').schedules.pause('report'));
+  for (const id of ['x', 'y']) t.like(await cluster.history(id), [{ outcome: 'succeeded' }]);
+  await t.throwsAsync(cluster.clock.run(cluster.worker('y').schedules.resume('report')), { code: 'PAXAKOS_FORBIDDEN' });
+  t.deepEqual(cluster.warnings, []);
+});
