@@ -30,6 +30,10 @@ test('ready-made sample: a node holds a lock, and another node reads a shared va
   t.deepEqual(await run('ready-made'), ['a writes the report', 'c uses the limit 10']);
 });
 
+test('blocking-job sample: runs a tick in a worker thread', async (t) => {
+  t.regex((await run('blocking-job')).join('\n'), /^renders the report for \S+\.000Z, and may block this thread$/);
+});
+
 test('invoices sample: lists the next tick, and runs the triggered job once', async (t) => {
   t.regex(
     (await run('invoices')).join('\n'),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const [simulator = '.', seeds = '100', variant = 'plain'] = process.argv.slice(2);
-const load = (folder) => import(pathToFileURL(join(simulator, folder, 'dist/index.js')).href);
+const load = (folder, file = 'index') => import(pathToFileURL(join(simulator, folder, `dist/${file}.js`)).href);
 
 const variants = {
   plain: () => ({}),
@@ -14,6 +14,11 @@ const variants = {
     const { trackLeadership } = await load('../decorations/track-leadership');
     const { delegation } = await load('../decorations/delegation');
     return { decorate: (builder) => builder.with(trackLeadership()).with(delegation()) };
+  },
+  async ticks() {
+    const { decoratedSimulation } = await load('../../tests/integration', 'decorated/decorated-simulation');
+    const { ticks } = await load('../../tests/integration', 'decorated/workloads/ticks');
+    return { ...(await decoratedSimulation(ticks)), nodes: 3 };
   },
 };
 

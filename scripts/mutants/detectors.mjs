@@ -99,6 +99,7 @@ const ofSessions = [
   seeded('simulator with expiring sessions', campaign, 'simulator', 2, 'expiry'),
 ];
 const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
+const ofSchedules = [seeded('simulator with schedules', campaign, 'simulator', 60, 'ticks')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
   tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'lost-directory', 'threads'),
@@ -122,6 +123,7 @@ function namedTests(folderAndFiles) {
 export function detectorsOf(mutant) {
   if (mutant.tests !== undefined) return [namedTests(mutant.tests)];
   if (mutant.file.startsWith('packages/decorations/delegation/')) return ofDelegation;
+  if (mutant.file.startsWith('packages/schedules/')) return ofSchedules;
   if (mutant.file.endsWith('/append-call.ts')) return [tests('core', 'node/routes'), ...ofDelegation];
   if (/^H5[12] /.test(mutant.title)) return ofSessions;
   // The simulator comes first, because the table of results must show which parts of the read rule it checks.

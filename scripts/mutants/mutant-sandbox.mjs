@@ -35,7 +35,7 @@ export class MutantSandbox {
       cpSync(join(root, name), join(this.#folder, name));
     symlinkSync(join(root, 'node_modules'), join(this.#folder, 'node_modules'));
     const options = { recursive: true, verbatimSymlinks: true, filter: (path) => !scratch.has(basename(path)) };
-    for (const name of ['packages', 'tests/browser', 'tests/servers', 'tests/testing'])
+    for (const name of ['packages', 'tests/browser', 'tests/integration', 'tests/servers', 'tests/testing'])
       cpSync(join(root, name), join(this.#folder, name), options);
   }
 

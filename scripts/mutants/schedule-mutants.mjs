@@ -3,26 +3,60 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, tests, ...changes) =>
   mutantsOf(`packages/schedules/src/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
+/** Only the simulation searches for these. */
+const simulated = (file, ...changes) =>
+  mutantsOf(`packages/schedules/src/${file}.ts`, changes);
 
 export const scheduleMutants = [
   ...of(
     'schedule-rules',
     'schedules',
-    ['H51 a claimed tick stays in line', 'token: claim.token, waiting, running', 'token: claim.token, running'],
     ['H26 two runs of a schedule overlap', "schedule.overlap === 'allow' ? lanesMax : 1", 'lanesMax'],
     ['P12 a dropped tick is not counted', 'record.counts.missed + dropped + excess', 'record.counts.missed'],
   ),
-  ...of('schedule-runs', 'schedules', [
+  ...of('run-rules', 'schedules', [
+    'H51 a claimed tick stays in line',
+    'token: claim.token, waiting, running',
+    'token: claim.token, running',
+  ]),
+  ...of('job-call', 'schedules', [
     'P12 the error of a scheduled job is not reported',
-    'if (lock.isHeld || !isInterruption(error))',
+    'if (!isExpected)',
     'if (false)',
   ]),
   ...of(
-    'schedule-rules',
+    'run-rules',
     'schedule-interruptions',
-    ['H51 an interrupted tick always runs again', "interrupted === 'retry' && attempt", 'attempt'],
-    ['P12 an interrupted tick never runs again', '? again(attempt + 1) :', '? record.waiting :'],
-    ['P12 a stop drops a tick that was claimed but not started', 'waiting: again(attempt) }', '}'],
+    ['H51 an interrupted tick always runs again', " || schedule[end.outcome] !== 'retry'", ''],
+    [
+      'P12 an interrupted tick never runs again',
+      "=== 'interrupted') return next;",
+      "=== 'interrupted') return undefined;",
+    ],
+    [
+      'P12 a stop drops a tick that was claimed but not started',
+      "'unstarted') return { scheduledAt, attempt, isTriggered };",
+      "'unstarted') return undefined;",
+    ],
+  ),
+  ...of(
+    'run-rules',
+    'schedule-failures',
+    ['H51 the attempt beside a late success is repeated', 'run.isFinal ? undefined : ', ''],
+    ['P12 a failed tick runs again without a backoff', ' + backoffMsOf(schedule, attempt)', ''],
+    ['P12 a process whose job fails stays first in line', 'sentBack(record, run.node)', 'record'],
+  ),
+  ...of(
+    'job-call',
+    'schedule-failures',
+    ['P12 a revocation does not free a sole process', "reasonOf(error) === 'revoked'", 'false'],
+    ['P12 a run that never ends causes no warning', 'this.#elapsedMs < this.#warnAfterMs', 'true'],
+  ),
+  ...of(
+    'schedule-runner',
+    'schedule-controls',
+    ['P12 an expression outlives its last process', 'clock.now() >= this.#assertsAt && ', 'false && '],
+    ['P12 remove forgets a schedule that a process runs', '{ ...record, rollCall: undefined }', 'record'],
   ),
   ...of(
     'schedule-rules',
@@ -50,4 +84,33 @@ export const scheduleMutants = [
     ' || this.#refusal() !== undefined',
     '',
   ]),
+  ...simulated(
+    'schedule-rules',
+    ['H51 a paused schedule runs its ticks', 'spans: [pauseSpan, ...record.spans], ', ''],
+    ['H51 a resume runs the ticks of the pause', 'spans, cursor: Math.max(record.cursor, time.reached) }', 'spans }'],
+  ),
+  ...simulated('job-call', [
+    'P12 a timeout does not free its schedule',
+    'this.#giveUpAfterGrace();\n    this.#aborting.abort(this.#timeout);',
+    'this.#aborting.abort(this.#timeout);',
+  ]),
+  ...simulated(
+    'run-rules',
+    [
+      'P12 a failed tick never runs again',
+      "schedule[end.outcome] !== 'retry'",
+      "schedule[end.outcome] !== 'retry' || end.outcome === 'failed'",
+    ],
+    ['H51 a tick has more than attemptsMax attempts', 'attempt >= schedule.attemptsMax', 'false'],
+    [
+      'H51 a late success does not end the attempts',
+      'record.waiting.filter((other) => !repeats(other, run))',
+      'record.waiting',
+    ],
+    [
+      'P12 the history shows a failure as a success',
+      '[last, ...historyOf(record)]',
+      "[{ ...last, outcome: 'succeeded' }, ...historyOf(record)]",
+    ],
+  ),
 ];

@@ -14,7 +14,7 @@ import type {
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { type ClientCalls, type LinkedClient, linkOptionNames } from '@paxakos/link';
-import type { ManagedSchedules } from '@paxakos/schedules';
+import type { ManagedSchedules, Schedules } from '@paxakos/schedules';
 
 /** A process that uses a cluster without being a member. `Values` contains the types of its maps, and `E` is the type of the entries. */
 export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object> extends ClientCalls<E> {
@@ -26,7 +26,7 @@ export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, In
   readonly maps: FakeableMaps<Values, Inputs>;
 }
 
-/** The result of `connect`. */
+/** A client with all recipes. */
 export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
   extends Client<Values, E, Inputs>,
     LinkedClient<E> {
@@ -35,6 +35,12 @@ export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLog
   /** The same API as `node.presence`. The members must have presence switched on. */
   readonly presence: Presence;
   /** The same API as `node.schedules`. Its calls fail unless the option `schedules` is on. */
+  readonly schedules: Schedules;
+}
+
+/** The result of `connect`. It adds the calls that a test double of `ConnectedClient` need not have. */
+export interface ManagedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
+  extends ConnectedClient<Values, E, Inputs> {
   readonly schedules: ManagedSchedules;
 }
 
@@ -70,11 +76,11 @@ export async function connect<
   const D extends readonly ClientRecipe[] = readonly [],
 >(
   options: ConnectOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<ConnectedClient<Values, E, Inputs> & RecipeApis<D>>;
+): Promise<ManagedClient<Values, E, Inputs> & RecipeApis<D>>;
 /** Connects a client whose recipes the compiler does not know. */
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ConnectOptions<Values, Inputs>,
-): Promise<ConnectedClient<Values, E, Inputs>>;
+): Promise<ManagedClient<Values, E, Inputs>>;
 export async function connect(options: ConnectOptions): Promise<object> {
   checkNames('connect', options, [
     ...linkOptionNames,

@@ -12,6 +12,7 @@ export type {
   Clients,
   ClientsOptions,
   ConnectedClient,
+  ManagedClient,
 } from '@paxakos/client';
 export type * from '@paxakos/coordination';
 export * from '@paxakos/core';

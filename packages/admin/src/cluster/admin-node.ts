@@ -2,7 +2,7 @@ import { type InstalledRecipe, type ManagedLocks, recipesOf } from '@paxakos/coo
 import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
-import type { ManagedSchedules } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
@@ -20,7 +20,7 @@ export type AdminNeeds = {
   readonly maps: Need<object, true>;
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
   readonly presence: Need<object, true>;
-  readonly schedules: Need<ManagedSchedules, true>;
+  readonly schedules: Need<Schedules, true>;
 };
 
 type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;

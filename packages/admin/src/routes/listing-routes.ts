@@ -80,7 +80,9 @@ async function overview(call: Call): Promise<Overview> {
   const [{ status }, isStale, schedules] = await Promise.all([
     node.survey(),
     isStaleNow(call),
-    partOf('schedules', () => node.within(2 * answerMs, signal, (bound) => scheduleOverview(call, overviewRange.limit, bound))),
+    partOf('schedules', () =>
+      node.within(2 * answerMs, signal, (bound) => scheduleOverview(call, overviewRange.limit, bound)),
+    ),
   ]);
   const { limit } = overviewRange;
   return {

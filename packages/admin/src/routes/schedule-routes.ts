@@ -1,15 +1,24 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import type { ManagedSchedules } from '@paxakos/schedules';
 import type { HistoryAnswer, Overview, SchedulesAnswer } from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
+
+/** The packages have separate versions, so the node's schedules may lack the newer calls. */
+function schedulesWith(name: keyof ManagedSchedules, { node }: Call): ManagedSchedules {
+  const schedules = node.use('schedules');
+  if (name in schedules) return schedules as ManagedSchedules;
+  throw new InvalidError(`schedules.${name}`, undefined, 'upgrade @paxakos/schedules on this node', 'is missing');
+}
 
 async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
   const schedules = await node.use('schedules').list({ signal });
   return { schedules: hasToken ? schedules : schedules.map(plainSchedule) };
 }
 
-async function runsOf({ hasToken, node }: Call, name: string, signal: AbortSignal): Promise<HistoryAnswer['runs']> {
-  const runs = await node.use('schedules').history(name, { signal });
-  return hasToken ? runs : runs.map(plainRun);
+async function runsOf(call: Call, name: string, signal: AbortSignal): Promise<HistoryAnswer['runs']> {
+  const runs = await schedulesWith('history', call).history(name, { signal });
+  return call.hasToken ? runs : runs.map(plainRun);
 }
 
 export async function scheduleOverview(call: Call, limit: number, signal: AbortSignal): Promise<Overview['schedules']> {
@@ -30,8 +39,9 @@ const controlRoute = (control: 'trigger' | 'pause' | 'resume'): Route => ({
   path: `/api/schedules/${control}`,
   access: 'token',
   fields: ['name'],
-  async answer({ fields, node, signal }) {
-    const [schedules, name] = [node.use('schedules'), fields.text('name')];
+  async answer(call) {
+    const { fields, node, signal } = call;
+    const [schedules, name] = [schedulesWith(control, call), fields.text('name')];
     await node.demandMajority(signal);
     await schedules[control](name, { signal });
     return {};

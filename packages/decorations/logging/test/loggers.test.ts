@@ -67,6 +67,14 @@ test('logger: pino gets the fields first', (t) => {
   t.deepEqual(lines[1], { level: 40, msg: message, node: 'a', code: 'lost' });
 });
 
+test('logger: gets the error of a trouble event itself', (t) => {
+  const errors: unknown[] = [];
+  const write = (fields: { readonly err?: unknown }) => void errors.push(fields.err);
+  const log = new ProblemLog({ warn: write, error: write }, new TestClock().view(), 'a');
+  log.trouble({ type: 'warning', reason: 'a job has failed', error: err });
+  t.is(errors[0], err);
+});
+
 test('logger: a method that rejects leaves no unhandled rejection', async (t) => {
   const unhandled: unknown[] = [];
   process.on('unhandledRejection', (reason) => unhandled.push(reason));

@@ -155,7 +155,11 @@ test('metrics: count runs where they happen, and missed ticks on every member', 
     schedule_run_duration_seconds_sum: 3.5,
     lock_wait_duration_seconds_count: 0,
   });
-  t.like(await cluster.scrape('b'), { schedule_missed_ticks: 3, schedule_failed_runs: 1, schedule_run_duration_seconds_count: 0 });
+  t.like(await cluster.scrape('b'), {
+    schedule_missed_ticks: 3,
+    schedule_failed_runs: 1,
+    schedule_run_duration_seconds_count: 0,
+  });
 });
 
 test('metrics: show a run that never ends, and a pause, on every member', async (t) => {

@@ -7,7 +7,7 @@ export interface ClientAccess {
    * - `'lock'`, `'readLock'`: `name` is a lock that the client wants to take, or whose holders it wants to know.
    * - `'elect'`, `'readElection'`: the same for an election.
    * - `'join'`, `'readPresence'`: `name` is a group that the client wants to join, or to list or watch.
-   * - `'schedule'`, `'trigger'`: `name` is a schedule that the client wants to run or remove, or to trigger.
+   * - `'schedule'`, `'trigger'`: `name` is a schedule that the client wants to run, pause or remove, or to trigger.
    * - `'listSchedules'`: `name` is empty.
    * - `'listLocks'`: `name` is the prefix of the locks that the client wants to list.
    * - `'revoke'`: `name` is a lock that the client wants to revoke. The client must also be allowed to take and to read it.

@@ -1,4 +1,4 @@
-import type { ConnectedClient, ConnectOptions } from '@paxakos/client';
+import type { ConnectOptions, ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, RecipeApis } from '@paxakos/coordination';
 import { type AnyLogEntry, flagsFromEnvironment, InvalidError, systemClock, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/plugin-kit';
@@ -55,14 +55,14 @@ export async function connect<
   const D extends readonly ClientRecipe[] = readonly [],
 >(
   options: ClientOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<ConnectedClient<Values, E, Inputs> & RecipeApis<D>>;
+): Promise<ManagedClient<Values, E, Inputs> & RecipeApis<D>>;
 /** Connects a client whose recipes the compiler does not know. */
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ClientOptions<Values, Inputs>,
-): Promise<ConnectedClient<Values, E, Inputs>>;
+): Promise<ManagedClient<Values, E, Inputs>>;
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ClientOptions<Values, Inputs>,
-): Promise<ConnectedClient<Values, E, Inputs>> {
+): Promise<ManagedClient<Values, E, Inputs>> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with transport and members to connect()');
   const { transport, stopOnSignals: onSignals, logger, checkMs = 3_000, tracing, ...rest } = options;
@@ -77,7 +77,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
   if (onEvent !== undefined && typeof onEvent !== 'function')
     throw new InvalidError('onEvent', onEvent, 'pass a function');
   let log: ProblemLog | undefined;
-  const start = async (): Promise<ConnectedClient<Values, E, Inputs>> => {
+  const start = async (): Promise<ManagedClient<Values, E, Inputs>> => {
     const client = await import('@paxakos/client');
     const traced = await loadTracing(tracing);
     const { members } = cleanNames(rest);

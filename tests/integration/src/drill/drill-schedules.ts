@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScheduleStatus } from 'paxakos';
 import { ChildProgram } from '../processes/child-program.ts';
-import { type JobEvent, judged, policies } from './schedule-policies.ts';
+import { type JobEvent, judged, type Pause, policies } from './schedule-policies.ts';
 import type { ScheduleRequest } from './schedule-process.ts';
 
 const program = new URL('./schedule-process.js', import.meta.url);
@@ -18,6 +18,7 @@ const waitMsMax = 120_000;
 
 /** Three processes that run the same schedules. */
 class ScheduleDrill {
+  readonly pauses: Pause[] = [];
   readonly #root = mkdtempSync(join(tmpdir(), 'paxakos-drill-'));
   readonly #journal = join(this.#root, 'journal');
   readonly #log = join(this.#root, 'log');
@@ -64,14 +65,21 @@ class ScheduleDrill {
     throw new Error(`the schedule "${name}" has stood still for ${waitMsMax} ms. The processes have logged:\n${log}`);
   }
 
-  /** Restarts all processes in turn, kills one, and pauses one. Most of these faults hit a run of the schedule `name`. */
+  /** Restarts all processes in turn while a schedule is paused, kills one, and pauses one. Most of these faults hit a run of the schedule `name`. */
   async round(name: string): Promise<void> {
-    await this.next(name);
+    await this.next('paused');
+    const calledAt = Date.now();
+    await this.process('a').ask({ type: 'pause' });
+    const from = Date.now();
+    if (name !== 'paused') await this.next(name);
     for (const id of ids) {
       await this.process(id).ask({ type: 'stop' });
       await this.process(id).ended;
       await this.start(id);
     }
+    const to = Date.now();
+    await this.process('b').ask({ type: 'resume' });
+    this.pauses.push({ calledAt, from, to, endedAt: Date.now() });
     const killed = await this.next(name);
     await this.process(killed.id).kill();
     await sleep(Math.random() * absenceMs);
@@ -107,7 +115,12 @@ export async function drillSchedules(seconds: number): Promise<string> {
     );
     const statuses = (await drill.process('a').ask({ type: 'list' })) as readonly ScheduleStatus[];
     const verdicts = lasts.map(({ name, tick }) =>
-      judged(statuses.find((status) => status.name === name) as ScheduleStatus, drill.events, tick),
+      judged(
+        statuses.find((status) => status.name === name) as ScheduleStatus,
+        drill.events,
+        tick,
+        name === 'paused' ? drill.pauses : [],
+      ),
     );
     const head = `${rounds} rounds, each with a rolling restart, a kill and a pause of ${absenceMs} ms`;
     const report = [head, ...verdicts.map(({ summary }) => summary)].join('\n');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ScheduledRun, type StartedNode, startNode } from 'paxakos';
 import { answerRequests } from '../processes/answer-requests.ts';
-import { type JobEvent, policies } from './schedule-policies.ts';
+import { fateOf, type JobEvent, policies } from './schedule-policies.ts';
 
 interface Setup {
   readonly id: string;
@@ -18,7 +18,7 @@ interface Setup {
 /** A request for a process that runs schedules. */
 export type ScheduleRequest =
   | ({ readonly type: 'start' } & Setup)
-  | { readonly type: 'list' }
+  | { readonly type: 'list' | 'pause' | 'resume' }
   | { readonly type: 'stop' };
 
 const jobMs = 200;
@@ -36,7 +36,9 @@ async function start({ id, ids, root, journal, log, durationMs }: Setup): Promis
       appendFileSync(journal, `${JSON.stringify(event)}\n`);
     };
     note('start');
-    await sleep(jobMs);
+    const fate = fateOf(name, Number(scheduledAt), attempt);
+    if (fate === 'throws') throw new Error('the job fails');
+    await (fate === 'hangs' ? new Promise(() => {}) : sleep(jobMs));
     note('end');
   };
   // A rejection ends the process, and with it the drill.
@@ -45,6 +47,7 @@ async function start({ id, ids, root, journal, log, durationMs }: Setup): Promis
 
 answerRequests(async (request: ScheduleRequest) => {
   if (request.type === 'list') return await node?.schedules.list();
+  if (request.type === 'pause' || request.type === 'resume') return await node?.schedules[request.type]('paused');
   await (request.type === 'start' ? start(request) : node?.stop());
   return undefined;
 });

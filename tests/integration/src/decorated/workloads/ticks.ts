@@ -1,15 +1,20 @@
-// Ticks: no attempt at a tick of a schedule starts twice, only `interrupted: 'retry'` repeats a tick, and none starts early. Runs overlap
-// only if they may. After the faults, the schedule continues, and each tick without a run is counted. One member has a wrong clock, and in
-// some runs all clocks step back.
-import { type ScheduledRun, type ScheduleOptions, type Schedules, schedules } from '@paxakos/schedules';
+// Ticks: no attempt at a tick of a schedule starts twice or early, and only the options for retries repeat a tick, up to `attemptsMax`. Runs
+// overlap only if they may. After the faults, the schedule continues, although some jobs never end, and each tick without a run is counted.
+// The history tells the truth, and a success in it ends the attempts. One member has a wrong clock, and in some runs all clocks step back.
+import { type ManagedSchedules, type ScheduledRun, type ScheduleOptions, schedules } from '@paxakos/schedules';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { HolderWatch } from './holder-watch.ts';
+import { fenceOf, PauseWatch } from './pause-watch.ts';
 import { outcomeOf, pass, repeat } from './steps.ts';
 
-type Apis = { readonly schedules: Schedules };
+type Apis = { readonly schedules: ManagedSchedules };
 
 const name = 'report';
 const intervalMs = 700;
+const graceMs = 300;
+const timeoutMs = 400;
+
+const fates = ['usual', 'usual', 'throws', 'never ends', 'succeeds late'] as const;
 
 class Ticks implements WorkloadRun<Apis> {
   /** A lock trusts the clock of its holder to within 1 %. */
@@ -17,6 +22,11 @@ class Ticks implements WorkloadRun<Apis> {
   readonly #attempts = new Set<string>();
   readonly #started = new Set<number>();
   readonly #ended = new Set<number>();
+  /** The tokens of the jobs that have returned. */
+  readonly #returned = new Set<number>();
+  /** For each tick whose success a history has shown: a token that no further attempt may exceed. */
+  readonly #fences = new Map<number, number>();
+  #pause: PauseWatch | undefined;
   #options: ScheduleOptions | undefined;
   #clocks = { worldMs: (): number => 0, wrongId: '', wrongMs: 0, stepAt: 0, stepMs: 0 };
   /** A sole voter is a majority, even if its clock is wrong. */
@@ -41,10 +51,11 @@ class Ticks implements WorkloadRun<Apis> {
     this.#options ??= this.#choose(participant);
     return repeat(participant, 1_000, async () => {
       const withdrawal = new AbortController();
-      const options = { ...this.#options, graceMs: 300, signal: withdrawal.signal };
+      const options = { ...this.#options, graceMs, signal: withdrawal.signal };
       const job = (run: ScheduledRun): Promise<void> => this.#serve(participant, run);
       const takePart = async (): Promise<void> => {
         if (!isHealed()) await this.#stay(participant);
+        this.#pause?.step(participant);
         if (isHealed()) this.#healedAt = Math.min(this.#healedAt, worldMs());
         while (isHealed() && this.#problem !== undefined && !signal.aborted) await this.#account(participant);
         withdrawal.abort();
@@ -71,10 +82,16 @@ class Ticks implements WorkloadRun<Apis> {
   #choose({ context: { id, random, worldMs }, client }: Participant<Apis>): ScheduleOptions {
     const [wrongMs, stepMs] = [random.pick([20_000, -1_500]), random.pick([0, 0, 1_500])];
     this.#clocks = { worldMs, wrongId: client ? 'a' : id, wrongMs, stepAt: random.between(1_000, 7_000), stepMs };
+    // A resume reads a time that is behind the world by the step, and by the wrong clock if another one is silent.
+    if (random.chance(0.3)) this.#pause = new PauseWatch(name, stepMs - Math.min(0, wrongMs));
+    const [isRetried, fails] = [random.chance(0.5), random.chance(0.5)];
     return {
       overlap: random.pick(['wait', 'wait', 'allow'] as const),
       ...(random.chance(0.6) && { missed: 'all', missedMax: 1_000 }),
-      ...(random.chance(0.5) && { interrupted: 'retry', attemptsMax: 1_000 }),
+      ...(isRetried && { interrupted: 'retry', attemptsMax: 1_000 }),
+      ...(fails && { failed: 'retry', timeoutMs, backoffMs: 100, attemptsMax: isRetried ? 1_000 : 2 }),
+      // A retry waits for long enough that a late success finds it.
+      ...(fails && !isRetried && { backoffMs: 1_500 }),
     };
   }
 
@@ -95,27 +112,50 @@ class Ticks implements WorkloadRun<Apis> {
     const problem = this.#problemOf(run, context.worldMs());
     if (problem !== undefined) context.reportViolation(`ticks: ${tick}, attempt ${run.attempt}: ${problem}`);
     count(client === undefined ? 'a member runs a tick' : 'a client runs a tick');
-    if (run.attempt > 1) count('an interrupted tick runs again');
+    if (run.attempt > 1) count('a tick runs again');
     if (!run.isTriggered) this.#started.add(tick);
     const ending = new AbortController();
     if (this.#options?.overlap !== 'allow') this.#holders.taken(heldOf(run, ending), participant);
-    await pass(participant, isHealed() ? 0 : random.between(0, random.chance(0.2) ? 1_500 : 300));
+    const fate = this.#options?.failed === 'retry' && !isHealed() ? random.pick(fates) : 'usual';
+    if (fate !== 'usual') count(`a job ${fate}`);
+    if (fate === 'never ends') await new Promise(() => {});
+    const usualMs = isHealed() ? 0 : random.between(0, random.chance(0.2) ? 1_500 : 300);
+    await pass(participant, fate === 'succeeds late' ? timeoutMs + graceMs + 100 : usualMs);
     ending.abort();
-    run.check();
+    if (fate === 'throws') throw new Error('the job fails');
+    if (fate === 'usual') run.check();
+    this.#returned.add(run.token);
+    if (fate === 'succeeds late') context.clock.after(400, () => void this.#readHistory(participant).catch(() => {}));
     if (run.isTriggered) return;
     this.#ended.add(tick);
-    if (tick > this.#healedAt) this.#healedTick ??= tick;
+    if (tick > this.#healedAt && this.#pause?.isOpen !== true) this.#healedTick ??= tick;
   }
 
-  #problemOf({ scheduledAt, attempt, isTriggered }: ScheduledRun, worldMs: number): string | undefined {
+  /** Rejects if a fault hinders it. */
+  async #readHistory({ apis, context }: Participant<Apis>): Promise<void> {
+    const successes = (await apis.schedules.history(name)).filter(({ outcome }) => outcome === 'succeeded');
+    for (const { token, scheduledAt } of successes)
+      if (!this.#returned.has(token))
+        context.reportViolation(`ticks: the history has a false success for ${scheduledAt}`);
+    const fence = await fenceOf(apis.locks);
+    for (const { scheduledAt, isTriggered } of successes)
+      if (!isTriggered && !this.#fences.has(Date.parse(scheduledAt))) this.#fences.set(Date.parse(scheduledAt), fence);
+  }
+
+  #problemOf(run: ScheduledRun, worldMs: number): string | undefined {
+    const { scheduledAt, attempt, isTriggered, token } = run;
+    const { attemptsMax = 1 } = this.#options ?? {};
     const tick = Number(scheduledAt);
-    if (attempt > 1 && this.#options?.interrupted !== 'retry') return 'the options permit only one attempt';
+    if (attempt > attemptsMax) return `the options permit only ${attemptsMax} attempts`;
     if (isTriggered) {
       if (attempt === 1) this.#triggers -= 1;
       return this.#triggers < 0 ? 'nobody has triggered this run' : undefined;
     }
     if (this.#attempts.has(`${tick} ${attempt}`)) return 'it runs twice';
     this.#attempts.add(`${tick} ${attempt}`);
+    if (token > (this.#fences.get(tick) ?? token)) return 'it starts although an earlier attempt has succeeded';
+    const paused = this.#hadSoleVoter ? undefined : this.#pause?.problemOf(tick, token);
+    if (paused !== undefined) return paused;
     if (tick % intervalMs !== 0) return 'it is no tick';
     // Only together with the wrong clock can an estimate make a majority. The gain is sampled, so it may be a little out of date.
     const earlyMsMax = this.#clocks.wrongMs > 0 && this.#gainMs > 1 ? this.#gainMs + 50 : 0;
@@ -125,6 +165,7 @@ class Ticks implements WorkloadRun<Apis> {
   /** Compares the ticks without a run with the counts of the schedule. A repetition may still be on its way. */
   async #account(participant: Participant<Apis>): Promise<void> {
     await pass(participant, 300);
+    if ((await this.#pause?.end(participant)) === false) return;
     const last = this.#healedTick;
     if (last === undefined) return;
     const listed = await outcomeOf(participant.apis.schedules.list());
@@ -134,7 +175,11 @@ class Ticks implements WorkloadRun<Apis> {
     const done = [...(isRetried ? this.#ended : this.#started)].filter((tick) => tick <= last);
     const missing = (last - Math.min(...this.#started)) / intervalMs + 1 - done.length;
     const allowed = (this.#options?.missed === 'all' ? 0 : counts.missed) + (isRetried ? 0 : counts.interrupted);
-    this.#problem = missing > allowed ? `${missing} ticks had no run, but only ${allowed} may be missing` : undefined;
+    // Nobody counts the ticks of a pause.
+    this.#problem =
+      missing > allowed && this.#pause?.wasCalled !== true
+        ? `${missing} ticks had no run, but only ${allowed} may be missing`
+        : undefined;
   }
 }
 
