@@ -9,7 +9,13 @@ async function inThread({ scheduledAt, signal }: ScheduledRun): Promise<void> {
 }
 
 if (isMainThread) {
-  await using node = await startNode({ id: 'a', members: ['a'], transport: 'memory:', storage: false, schedules: true });
+  await using node = await startNode({
+    id: 'a',
+    members: ['a'],
+    transport: 'memory:',
+    storage: false,
+    schedules: true,
+  });
   const done = new AbortController();
   const job = (run: ScheduledRun) => inThread(run).then(() => done.abort());
   await node.schedules.run('render', 1_000, job, { timeoutMs: 60_000, signal: done.signal });

@@ -4,8 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, tests, ...changes) =>
   mutantsOf(`packages/schedules/src/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
 /** Only the simulation searches for these. */
-const simulated = (file, ...changes) =>
-  mutantsOf(`packages/schedules/src/${file}.ts`, changes);
+const simulated = (file, ...changes) => mutantsOf(`packages/schedules/src/${file}.ts`, changes);
 
 export const scheduleMutants = [
   ...of(
