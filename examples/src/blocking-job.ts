@@ -5,7 +5,7 @@ import { type ScheduledRun, startNode } from 'paxakos';
 async function inThread({ scheduledAt, signal }: ScheduledRun): Promise<void> {
   const worker = new Worker(new URL(import.meta.url), { workerData: scheduledAt });
   // Rejects if the thread throws, or if the signal is aborted.
-  await once(worker, 'exit', { signal }).finally(() => worker.terminate());
+  await once(worker, 'exit', { signal }).finally(() => void worker.terminate());
 }
 
 if (isMainThread) {

@@ -20,7 +20,7 @@ import {
 import { type RunParts, ScheduleRuns } from './schedule-runs.ts';
 import { overdueAtOf } from './schedule-status.ts';
 import { type Change, lockOf, type Stored } from './schedule-store.ts';
-import { Alarm, abortable, pause } from './waiting.ts';
+import { Alarm, abortable, endWithin, pause } from './waiting.ts';
 
 /** The parts of a member or a client that its schedules use. */
 export interface RunnerParts extends RunParts {
@@ -36,6 +36,8 @@ const headStartMs = 250;
 /** The time for which a runner waits after an error, and for the news of its own change, in milliseconds. */
 const errorMs = 1_000;
 const newsMs = 100;
+/** A bid leaves its gate after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
+const gateMsMax = 5_000;
 /** The range of the time for which a runner leaves another expression in the record, in milliseconds. It doubles with each turn. */
 const rivalMsMin = 250;
 const rivalMsMax = 4_000;
@@ -253,12 +255,17 @@ export class ScheduleRunner {
 
   /** Waits for the lock of a lane, unless the record changes first. Then claims a run, if one is still due. */
   async #bid(lane: number): Promise<void> {
-    const { gates, locks } = this.#parts;
+    const { clock, gates, locks } = this.#parts;
     const { name, graceMs, durationMs } = this.#schedule;
     this.#bidding = new AbortController();
     const { signal } = this.#bidding;
     const options = { signal, endSignal: this.#ending.signal, graceMs, ...(durationMs && { durationMs }) };
-    await gates.claims.pass(async () => this.#start(lane, await locks.take(lockOf(name, lane), options)), signal);
+    let starting: Promise<void> | undefined;
+    await gates.claims.pass(async () => {
+      starting = locks.take(lockOf(name, lane), options).then((lock) => this.#start(lane, lock));
+      await endWithin(clock, gateMsMax, starting);
+    }, signal);
+    await starting;
   }
 
   async #start(lane: number, lock: Lock): Promise<void> {

@@ -11,7 +11,7 @@ import { type RunnerParts, ScheduleRunner } from './schedule-runner.ts';
 import { resultOf, statusOf } from './schedule-status.ts';
 import { lockOf, ScheduleStore } from './schedule-store.ts';
 import type { ManagedSchedules, RunResult, ScheduledJob, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
-import { abortable, Gate, pause } from './waiting.ts';
+import { abortable, endWithin, Gate, pause } from './waiting.ts';
 
 /** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
 const runnersMax = 12_000;
@@ -178,8 +178,7 @@ export class Scheduler implements ManagedSchedules {
   }
 
   async #registered(runners: readonly (ScheduleRunner | undefined)[], signal: AbortSignal | undefined): Promise<void> {
-    const done = new AbortController();
-    void Promise.all(runners.flatMap((runner) => runner?.registered ?? [])).then(() => done.abort(null));
-    await abortable(pause(this.#parts.clock, registrationMsMax, done.signal), signal);
+    const all = Promise.all(runners.flatMap((runner) => runner?.registered ?? []));
+    await abortable(endWithin(this.#parts.clock, registrationMsMax, all), signal);
   }
 }

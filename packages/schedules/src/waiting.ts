@@ -15,6 +15,18 @@ export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<vo
   });
 }
 
+/** Resolves when `work` has settled, or after `ms` milliseconds. */
+export function endWithin(clock: Clock, ms: number, work: Promise<unknown>): Promise<void> {
+  return new Promise((resolve) => {
+    const cancel = clock.after(ms, resolve);
+    const end = (): void => {
+      cancel();
+      resolve();
+    };
+    work.then(end, end);
+  });
+}
+
 /** Settles as `work` does, or rejects with an `AbortedError` when `signal` is aborted. */
 export function abortable<Result>(work: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
   return unlessAborted(work, signal, (reason) => new AbortedError('none', reason));

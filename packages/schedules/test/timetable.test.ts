@@ -89,7 +89,7 @@ for (const timezone of [
 test.serial('timetable: schedules in 20 zones use no more formats of Intl than their zones need', (t) => {
   const zones = Intl.supportedValuesOf('timeZone').slice(0, 20);
   const { DateTimeFormat } = Intl;
-  const { formatToParts } = DateTimeFormat.prototype;
+  const formatToParts = Reflect.get(DateTimeFormat.prototype, 'formatToParts');
   let calls = 0;
   const counted = <Fn extends object>(fn: Fn): Fn =>
     new Proxy(fn, {

@@ -82,7 +82,10 @@ for (const kind of kinds) {
     t.deepEqual(await cluster.history(), []);
     await cluster.passTo(22.9);
     const expected = cluster.calls.slice(2).map(({ id, scheduledAt, tick }) => ({
-      ...{ scheduledAt: scheduledAt.toISOString(), node: id, attempt: 1, durationMs: 30 },
+      scheduledAt: scheduledAt.toISOString(),
+      node: id,
+      attempt: 1,
+      durationMs: 30,
       ...(tick === 21 ? { outcome: 'failed', error: 'Error: no paper' } : { outcome: 'succeeded', error: null }),
     }));
     t.like(await cluster.history(), expected.reverse());
