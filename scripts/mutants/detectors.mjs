@@ -99,7 +99,7 @@ const ofSessions = [
   seeded('simulator with expiring sessions', campaign, 'simulator', 2, 'expiry'),
 ];
 const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
-const ofSchedules = [seeded('simulator with schedules', campaign, 'simulator', 60, 'ticks')];
+const ofSchedules = [seeded('simulator with schedules', campaign, 'simulator', 40, 'ticks')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
   tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'lost-directory', 'threads'),

@@ -21,6 +21,13 @@ function cronOf(expression: string, timeZone: string): Cron {
   return cron;
 }
 
+/** A time, and the first tick after it. That is also the first tick after each time in between. */
+type Gap = readonly [from: number, tick: number];
+
+/** A recent gap of each valid timetable, so that the start of many schedules parses each expression once. A full cache starts anew. */
+const gaps = new Map<string, Gap>();
+const gapsMax = 16_384;
+
 const nextOf = (cron: Cron, time: number): number =>
   cron.nextRun(new Date(time))?.getTime() ?? Number.POSITIVE_INFINITY;
 
@@ -31,17 +38,22 @@ export class CronTimetable implements Timetable {
   /** The last results of `after`. Without them, each run of a backlog would compute all ticks of the backlog again. */
   readonly #known = new Map<number, number>();
   #knownMax = 4;
+  readonly #key: string;
 
   constructor(expression: string, timeZone: string) {
     this.expression = expression;
     this.timeZone = timeZone;
+    this.#key = `${timeZone} ${expression}`;
   }
 
   /** Returns the reason why the expression is invalid, if it is. */
   problem(): string | undefined {
     // To croner, a string with a colon is a single date.
     if (this.expression.includes(':')) return 'it has a colon';
+    if (gaps.has(this.#key)) return undefined;
     try {
+      // The clock of the process only guesses which gap is needed next.
+      if (Number.isFinite(this.#next(Date.now() - 1_000))) return undefined;
       return Number.isFinite(nextOf(cronOf(this.expression, 'UTC'), 0)) ? undefined : 'no date matches it';
     } catch (error) {
       return (error as Error).message.replace(/^CronPattern: |\.$/g, '');
@@ -60,8 +72,17 @@ export class CronTimetable implements Timetable {
     return tick;
   }
 
-  /** Croner is many times slower in a zone than in UTC. So the zone is left to it only near a change of the offset. */
   #next(time: number): number {
+    const gap = gaps.get(this.#key);
+    if (gap !== undefined && gap[0] <= time && time < gap[1]) return gap[1];
+    const tick = this.#compute(time);
+    if (gaps.size >= gapsMax) gaps.clear();
+    if (Number.isFinite(tick)) gaps.set(this.#key, [time, tick]);
+    return tick;
+  }
+
+  /** Croner is many times slower in a zone than in UTC. So the zone is left to it only near a change of the offset. */
+  #compute(time: number): number {
     const { expression, timeZone } = this;
     const offset = steadyOffsetOf(timeZone, time);
     if (offset !== undefined) {

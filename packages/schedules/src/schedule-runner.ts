@@ -19,7 +19,7 @@ import {
 } from './schedule-rules.ts';
 import { type RunParts, ScheduleRuns } from './schedule-runs.ts';
 import { overdueAtOf } from './schedule-status.ts';
-import { type Change, lockOf, type Stored } from './schedule-store.ts';
+import { type Change, type Changed, lockOf, type Stored } from './schedule-store.ts';
 import { Alarm, abortable, endWithin, pause } from './waiting.ts';
 
 /** The parts of a member or a client that its schedules use. */
@@ -30,6 +30,8 @@ export interface RunnerParts extends RunParts {
   /** Aborted when the process begins to stop. */
   readonly stopping: AbortSignal;
 }
+
+type Write = (name: string, change: (stored: Stored) => Change) => Promise<Changed>;
 
 /** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
 const headStartMs = 250;
@@ -56,7 +58,7 @@ const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 
 /**
  * Takes part in one schedule. Each turn of its loop compares the record with the time, and then sleeps, updates the record or claims a
- * run. The watch only tells when to act: each change is a transaction that decides again.
+ * run. The watch only tells when to act: each change reads the record, and decides again.
  */
 export class ScheduleRunner {
   /** Resolves once the cluster knows the schedule, or when the runner has ended. */
@@ -174,7 +176,9 @@ export class ScheduleRunner {
   async #update(): Promise<void> {
     const { signal } = this.#ending;
     const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
-    await this.#parts.gates.updates.pass(async () => this.#change(await this.#readTime(), choose, signal), signal);
+    const { gates, store } = this.#parts;
+    const write: Write = (name, change) => store.update(name, change, signal);
+    await gates.updates.pass(async () => this.#change(write, await this.#readTime(), choose), signal);
   }
 
   async #watch(): Promise<void> {
@@ -285,7 +289,8 @@ export class ScheduleRunner {
     const { token } = lock;
     // The wait for the lock may have been long.
     const time = await abortable(this.#parts.clusterClock.read(), lock.signal);
-    const record = await this.#change(time, (offer) => {
+    const write: Write = (name, change) => this.#parts.store.change(name, change);
+    const record = await this.#change(write, time, (offer) => {
       if (offer.lane !== lane || !lock.isHeld) return undefined;
       const overdueAt = overdueAtOf(offer.record, this.#schedule, time.reached);
       const record = claimed(offer.record, { startedAt: time.reached, node: this.#parts.id, token, lane, overdueAt });
@@ -296,18 +301,18 @@ export class ScheduleRunner {
 
   /** Writes what `choose` makes of the current offer, if anything. Resolves to the record afterwards. */
   async #change(
+    write: Write,
     time: ClusterTime,
     choose: (offer: Offer) => Change | undefined,
-    signal?: AbortSignal,
   ): Promise<ScheduleRecord | undefined> {
-    const { clock, reports, store } = this.#parts;
+    const { clock, reports } = this.#parts;
     const readAt = clock.now();
     const change = (stored: Stored): Change => {
       // Otherwise, a slow transaction would take the progress of other processes for a step of the clocks.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
       return choose(this.#offerOf(stored, { ...time, ceiling })) ?? { record: stored.record };
     };
-    const { before, record } = await store.change(this.#schedule.name, change, signal);
+    const { before, record } = await write(this.#schedule.name, change);
     this.#noteRegistered();
     if (before !== undefined && record !== undefined) reports.changed(this.#schedule, before, record);
     return record;

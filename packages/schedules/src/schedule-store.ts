@@ -22,6 +22,13 @@ export interface Change {
   readonly usesTrigger?: boolean;
 }
 
+/** A change, and the record that it has replaced. */
+export interface Changed extends Change {
+  readonly before: ScheduleRecord | undefined;
+}
+
+const plainAttemptsMax = 12;
+
 /** Keeps the records of schedules, and the requests of `trigger`, in a map. */
 export class ScheduleStore {
   readonly #data: RecipeData;
@@ -48,12 +55,8 @@ export class ScheduleStore {
   }
 
   /** Changes a schedule atomically. May call `change` several times. Resolves to its last result, and to the record that it received. */
-  async change<Result extends Change>(
-    name: string,
-    change: (stored: Stored) => Result,
-    signal?: AbortSignal,
-  ): Promise<Result & { readonly before: ScheduleRecord | undefined }> {
-    const attempt = (keepsHistory: boolean): Promise<Result & { readonly before: ScheduleRecord | undefined }> =>
+  async change(name: string, change: (stored: Stored) => Change, signal?: AbortSignal): Promise<Changed> {
+    const attempt = (keepsHistory: boolean): Promise<Changed> =>
       this.#data.transaction((map) => {
         const stored = storedIn(map, name);
         const result = change(stored);
@@ -70,6 +73,28 @@ export class ScheduleStore {
       if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) return attempt(false);
       throw error;
     }
+  }
+
+  /**
+   * Works like `change`, but ignores triggers. Processes that start together conflict on each of their schedules, and transactions would
+   * then take turns, one at a time. So it first tries plain conditional writes.
+   */
+  async update(name: string, change: (stored: Stored) => Change, signal: AbortSignal): Promise<Changed> {
+    const { map } = this.#data;
+    const key = recordKeyOf(name);
+    for (let attempt = 0; attempt < plainAttemptsMax; attempt += 1) {
+      const item = await map.get(key, { signal });
+      const stored = storedIn({ get: (each) => (each === key ? item?.value : undefined) }, name);
+      const { record } = change(stored);
+      try {
+        if (record !== stored.record) await map.set(key, record, { if: item?.version, signal });
+        return { record, before: stored.record };
+      } catch (error) {
+        if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) break;
+        if (!isPaxakosError(error, 'PAXAKOS_MAP_CONFLICT')) throw error;
+      }
+    }
+    return this.change(name, change, signal);
   }
 
   /** A client needs the right to run this schedule, or to list all. */
