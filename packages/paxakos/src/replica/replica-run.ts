@@ -1,4 +1,4 @@
-import type { ClientEvent, ConnectedClient } from '@paxakos/client';
+import type { ClientEvent, ManagedClient } from '@paxakos/client';
 import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError } from '@paxakos/core';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
@@ -45,7 +45,7 @@ export class ReplicaRun implements Candidate {
   }
 
   /** Resolves to the client once the member serves it. Leaves nothing open if that fails. */
-  async start(signals: readonly (AbortSignal | undefined)[]): Promise<ConnectedClient> {
+  async start(signals: readonly (AbortSignal | undefined)[]): Promise<ManagedClient> {
     const { signal } = this.#ending;
     const unwatches = signals.map((given) => {
       const abort = (): void => this.#ending.abort(new AbortedError('none', given?.reason, undefined, 'a member'));
@@ -132,7 +132,7 @@ export class ReplicaRun implements Candidate {
     return `no process has hosted a member in ${this.#parts.directory}: check the path, or start one without canHost: false`;
   }
 
-  async #connect(address: string, { id, cluster }: Notice): Promise<ConnectedClient> {
+  async #connect(address: string, { id, cluster }: Notice): Promise<ManagedClient> {
     const { watch } = this;
     const { client } = this.#parts;
     const localMember = {

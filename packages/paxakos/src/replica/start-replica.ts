@@ -1,4 +1,4 @@
-import type { ClientHealth, ConnectedClient } from '@paxakos/client';
+import type { ClientHealth, ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, RecipeApis } from '@paxakos/coordination';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core';
 import { directoryLocator } from '@paxakos/storage-fs/shared';
@@ -16,12 +16,12 @@ export interface ReplicaHealth extends ClientHealth {
 }
 
 /** The result of `startReplica`. `stop` also hands the member over to another process. */
-export interface Replica<Values = object, Inputs = object> extends ConnectedClient<Values, AnyLogEntry, Inputs> {
+export interface Replica<Values = object, Inputs = object> extends ManagedClient<Values, AnyLogEntry, Inputs> {
   /** True while this process hosts the member of its machine. This is no election: each machine has a host. */
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
   readonly admin: { readonly url: string | undefined };
-  health(options?: Parameters<ConnectedClient['health']>[0]): Promise<ReplicaHealth>;
+  health(options?: Parameters<ManagedClient['health']>[0]): Promise<ReplicaHealth>;
 }
 
 /**
@@ -66,7 +66,7 @@ export async function startReplica(options: ReplicaOptions): Promise<object> {
   });
 }
 
-function replicaOf(client: ConnectedClient, run: ReplicaRun): Replica {
+function replicaOf(client: ManagedClient, run: ReplicaRun): Replica {
   const { watch } = run;
   const [stopClient, healthOfClient] = [client.stop.bind(client), client.health.bind(client)];
   let stopped: Promise<void> | undefined;
