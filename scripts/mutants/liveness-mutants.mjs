@@ -7,6 +7,11 @@ const strained = ['paxakos', 'liveness'];
 
 export const livenessMutants = [
   ...mutantsOf(
+    `${core}/protocol/terms/resend.ts`,
+    [['P11 resends keep step with a flapping link', 'const offBeat = 0.7;', 'const offBeat = 1;']],
+    ['core', 'protocol/rules-proposer'],
+  ),
+  ...mutantsOf(
     `${core}/protocol/follow/acceptor-handler.ts`,
     [
       [

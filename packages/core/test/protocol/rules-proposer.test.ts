@@ -342,3 +342,16 @@ test('P2: a proposal that has waited for earlier commits is refused if the voter
   const { acceptor, learner } = world.node('c').replica.view;
   t.deepEqual([learner.committed, acceptor.acceptedIn(6)], [5, undefined]);
 });
+
+test('P11: a proposal gets through a link that flaps in step with the longest interval of resends', (t) => {
+  for (const phase of [0, 500, 1_000, 1_500]) {
+    // The leader never gives up here. A real one would not either, because it hears its voters half of the time.
+    const world = World.led('a', { founders: 'abc', tuning: { attemptMs: 60_000 } });
+    world.loses = () => true;
+    const [key] = world.append('a', 'y');
+    world.runFor(10_000);
+    world.loses = (_from, _to, { type }) => type === 'propose' && (world.now + phase) % 2_000 < 1_000;
+    world.runFor(10_000);
+    t.truthy(world.roundOf(key), `phase ${phase}`);
+  }
+});

@@ -6,6 +6,9 @@ interface Step {
   readonly effects: { readonly now: number; wakeAt(at: number): void };
 }
 
+/** The interval after the longest one is this share of it. With a steady interval, a link that flaps in step would lose every resend. */
+const offBeat = 0.7;
+
 /** Times a message that is repeated until it is answered. The interval doubles from `retransmitMs` to `retransmitMsMax`. */
 export class Resend {
   /** The time at which the message must be sent next. */
@@ -23,7 +26,8 @@ export class Resend {
 
   /** Begins the next interval. Unless `grows` is true, it is as long as the last one. The message waits for `factor` intervals. */
   sent({ effects, settings: { tuning } }: Step, grows = true, factor = 1): this {
-    this.ms = Math.min(Math.max(grows ? this.ms * 2 : this.ms, tuning.retransmitMs), tuning.retransmitMsMax);
+    const next = this.ms < tuning.retransmitMsMax ? this.ms * 2 : Math.round(this.ms * offBeat);
+    this.ms = Math.min(Math.max(grows ? next : this.ms, tuning.retransmitMs), tuning.retransmitMsMax);
     this.dueAt = effects.now + this.ms * factor;
     return this;
   }
