@@ -1,5 +1,6 @@
 const lengthMax = 200;
 const causesMax = 3;
+const foreignFrame = /[( ]node:|node_modules|\bschedules.(dist|src|build.src).(job-call|scheduler?)\./;
 
 /** Returns the beginning of the text of anything that was thrown, with its causes. */
 export function textOf(error: unknown): string {
@@ -17,11 +18,11 @@ export function textOf(error: unknown): string {
   }
 }
 
-/** Returns the first frame of the stack that belongs to the application, or else the first one. */
+/** Returns the first frame of the stack that belongs to the application. */
 export function frameOf(error: unknown): string | undefined {
   try {
     const frames = String((error as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
-    return frames.find((frame) => /:\d+:\d+/.test(frame) && !/[( ]node:|node_modules/.test(frame)) ?? frames[0];
+    return frames.find((frame) => /:\d+:\d+/.test(frame) && !foreignFrame.test(frame));
   } catch {
     return undefined;
   }

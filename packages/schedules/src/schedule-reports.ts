@@ -76,8 +76,10 @@ export class ScheduleReports {
     this.#warn(name, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, error);
   }
 
-  jobFailed({ name }: Schedule, error: unknown): void {
-    const text = [textOf(error), frameOf(error)].filter(Boolean).join(', ');
+  jobFailed({ name, origin }: Schedule, error: unknown): void {
+    // A job such as `() => fetch(url)` leaves no frame of its own.
+    const place = frameOf(error) ?? frameOf(origin)?.replace(/^at/, 'scheduled at');
+    const text = [textOf(error), place].filter(Boolean).join(', ');
     // Without the tick, so that the log can leave out repetitions.
     this.#warn(name, `continues, although its job has failed (${text})`, false, error);
   }

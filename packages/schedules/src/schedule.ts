@@ -12,6 +12,8 @@ export interface Schedule extends Required<Omit<ScheduleOptions, 'timeZone' | 's
   readonly job: ScheduledJob;
   readonly signal: AbortSignal | undefined;
   readonly durationMs: number | undefined;
+  /** Its stack shows the call of `run`. */
+  readonly origin: Error;
 }
 
 /** The greatest `missedMax`. */
@@ -66,6 +68,7 @@ export function checkedSchedule(
     timetable,
     job,
     signal,
+    origin: new Error('run'),
     missed,
     missedMax: checkedInteger('run.missedMax', missedMax, 1, waitingMax),
     lateMs: checkedMs('run.lateMs', lateMs),

@@ -189,3 +189,10 @@ for (const kind of kinds) {
     );
   });
 }
+
+test('an error without a frame of the application is logged with the call of run', async (t) => {
+  const cluster = await scheduleCluster('members');
+  cluster.joinAll({ job: () => Promise.reject(Object.assign(new Error('fetch failed'), { stack: 'Error' })) });
+  await cluster.passTo(1.9);
+  t.regex(cluster.warnings[0] as string, /fetch failed, scheduled at .*schedule-cluster/);
+});
