@@ -35,7 +35,7 @@ export async function printReplicas({ scale }: BenchOptions): Promise<void> {
     }
     if (bus !== false) continue;
     const kinds = { host, standby: await start(scope, own), 'canHost: false': await start(scope, script) };
-    await sleep(idleMs * Math.min(scale, 1));
+    await sleep(idleMs);
     for (const [kind, child] of Object.entries(kinds)) {
       child.send('memory');
       const [bytes] = await once(child, 'message');
