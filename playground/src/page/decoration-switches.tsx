@@ -23,7 +23,7 @@ const purposes: Record<DecorationName, string> = {
   presence: 'Lists the live processes',
   maps: 'Keys that all nodes share',
   schedules: 'Runs each tick of a job once',
-  clients: 'Serves processes without a replica',
+  clients: 'Serves processes that are not members',
   schemas: 'Refuses invalid entries',
   logging: 'Reports problems in the journal',
 };

@@ -119,7 +119,7 @@ export function trialCommands(moment: Moment, node: NodeView): Partial<Record<De
   const down = obstacleOf(moment, node);
   return {
     schemas: command('Append −99', ['appendInvalid', id], 'The schema refuses an amount that is not positive.', down),
-    clients: command('Append from a client', ['appendAsClient'], 'A process without a replica appends an entry.'),
+    clients: command('Append from a client', ['appendAsClient'], 'A process that is not a member appends an entry.'),
     presence: command('Join a group', ['joinGroup', id], `Node ${id} joins, and counts the live processes.`, down),
     schedules: command('Run a schedule', ['schedule', id], `Node ${id} offers to run a job every 8 s.`, down),
     maps: command('Set a key', ['setKey', id], `Sets a key of a shared map, on node ${id}.`, down),
