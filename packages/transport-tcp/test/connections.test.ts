@@ -31,9 +31,8 @@ test('H92: tcp: a name is resolved again for each connection, and an address tha
   t.true(a.troubles.some(({ type }) => type === 'reconnected'));
 });
 
-(process.platform === 'linux' ? test : test.skip)(
-  'tcp: an attempt that hangs at the former address of a name follows it to the new one',
-  async (t) => {
+if (process.platform === 'linux')
+  test('tcp: an attempt that hangs at the former address of a name follows it to the new one', async (t) => {
     const b = await openPeer(t, 'b');
     // Linux ignores a connection while the backlog is full, as if nothing had that address.
     const blocked = `require('node:net').createServer().listen({ host: '127.0.0.2', port: ${b.port}, backlog: 1 }, () => {
@@ -60,8 +59,7 @@ test('H92: tcp: a name is resolved again for each connection, and an address tha
       done(null, [{ address: turns++ % 2 === 0 ? '127.0.0.2' : '127.0.0.1', family: 4 }]);
     const c = await openPeer(t, 'c', { lookup: inTurn, silenceMs: 500 });
     await reach(c, b, 'in turn', { id: 'b', address: `tcp://b.example:${b.port}` });
-  },
-);
+  });
 
 test('tcp: few frames wait for a peer that is down, but the answers to a peer that is back all arrive', async (t) => {
   const b = await openPeer(t, 'b');
