@@ -13,7 +13,7 @@ const ofCalls = [
     `${connection}/request-sender.ts`,
     [
       [
-        'a client moves to the leader during an append',
+        'P11 a client moves to the leader during an append',
         "if (request.body.type === 'append') return;",
         "if (request.body.type === 'append') break;",
       ],
@@ -22,7 +22,7 @@ const ofCalls = [
   ),
   ...mutantsOf(
     `${member}/client-server.ts`,
-    [['a client returns at once to a leader that has failed it', '!this.#table.has(client) && ', '']],
+    [['P11 a client returns at once to a leader that has failed it', '!this.#table.has(client) && ', '']],
     ['client', 'leader-referral'],
   ),
   ...mutantsOf(
@@ -50,7 +50,7 @@ const ofCalls = [
     `${connection}/request-sender.ts`,
     [
       ['P14 a client ignores a digest that differs', 'this.#expected.digest === message.digest', 'message.digest >= 0'],
-      ['P14 an older member gets a tally', ' && this.#versionRead() >= tallyVersion', ''],
+      ['P14 an older member gets a tally', " && this.#versionRead(current?.id ?? '') >= tallyVersion", ''],
       ['P14 a client trusts digests for ever', 'this.#tallies + 1', 'this.#tallies'],
       ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
       ['P14 a tally names no withdrawn request', 'last, withdrawn }', 'last, withdrawn: [] }'],
