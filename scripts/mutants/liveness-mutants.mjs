@@ -7,6 +7,17 @@ const strained = ['paxakos', 'liveness'];
 
 export const livenessMutants = [
   ...mutantsOf(
+    `${core}/protocol/follow/early-proposals.ts`,
+    [
+      [
+        'H57 a proposal that finds a full voter waits for its resend',
+        '? 1 : acceptAheadMax',
+        '? acceptAheadMax : acceptAheadMax',
+      ],
+    ],
+    ['core', 'protocol/rules-proposer'],
+  ),
+  ...mutantsOf(
     `${core}/protocol/terms/resend.ts`,
     [['P11 resends keep step with a flapping link', 'const offBeat = 0.7;', 'const offBeat = 1;']],
     ['core', 'protocol/rules-proposer'],

@@ -355,3 +355,20 @@ test('P11: a proposal gets through a link that flaps in step with the longest in
     t.truthy(world.roundOf(key), `phase ${phase}`);
   }
 });
+
+test('H57: a proposal that finds the voters full gets their votes once the gap before it is closed', (t) => {
+  const world = World.led('a', { founders: 'abc', concurrency: 64, tuning: { openBytesMax: 400 } });
+  world.loses = (_from, _to, message) => message.type === 'propose' && message.from === 2;
+  world.append('a', 'gap');
+  world.run();
+  let key: number | undefined;
+  // The rounds behind the gap are committed, but the voters must keep their entries.
+  for (let count = 0; count < 20 && (key === undefined || world.roundOf(key) !== undefined); count += 1) {
+    [key] = world.append('a', `${count}${'x'.repeat(100)}`);
+    world.run();
+  }
+  t.is(world.roundOf(key), undefined);
+  world.loses = (_from, _to, message) => message.type === 'propose' && message.from !== 2;
+  world.runFor(200);
+  t.truthy(world.roundOf(key));
+});

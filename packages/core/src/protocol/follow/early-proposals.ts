@@ -7,7 +7,7 @@ const messagesMax = 256;
 const none: readonly ProposeMessage[] = [];
 
 /**
- * Keeps the proposals that are more than `acceptAheadMax` rounds ahead, until this voter has learned the commits before them. If the leader
+ * Keeps the proposals that are too far ahead, in rounds or in bytes, until this voter has learned the commits before them. If the leader
  * needs this vote, each of them would otherwise wait for a resend.
  */
 export class EarlyProposals {
@@ -20,7 +20,9 @@ export class EarlyProposals {
 
   /** The last round that this voter may accept now. */
   get #limit(): RoundNum {
-    return this.#shared.learner.committed + this.#shared.settings.tuning.acceptAheadMax;
+    const { acceptor, learner, settings } = this.#shared;
+    const { acceptAheadMax, openBytesMax } = settings.tuning;
+    return learner.committed + (acceptor.bytes > openBytesMax * 2 ? 1 : acceptAheadMax);
   }
 
   /** Keeps the part of a proposal that is too far ahead, if there is one. */
