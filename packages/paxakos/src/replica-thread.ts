@@ -10,11 +10,12 @@ const post = (message: ThreadMessage): void => {
 };
 const portable = (error: unknown) => (error === undefined ? undefined : portableOf(error));
 
-/** Hosts the member until the parent sends a message. The thread never waits for its parent, whose event loop may be blocked. */
+/** Hosts the member until the parent asks for the stop. The thread never waits for its parent, whose event loop may be blocked. */
 export async function runThread(version: number, task: unknown): Promise<void> {
   if (version !== threadVersion) throw new Error('it belongs to another release of paxakos');
   const stopping = new AbortController();
-  parentPort?.once('message', () => stopping.abort());
+  const connected = new AbortController();
+  parentPort?.on('message', (message) => (message === 'stop' ? stopping : connected).abort());
   post({ type: 'loaded' });
   const method =
     (level: LogLevel): LogMethod =>
@@ -25,6 +26,7 @@ export async function runThread(version: number, task: unknown): Promise<void> {
   const logger = { error: method('error'), warn: method('warn'), info: method('info'), debug: method('debug') };
   const report = ({ error, ...state }: HostState & { readonly error?: Error }): void =>
     post({ type: 'state', state, error: portable(error) });
-  const failure = await hostMember(task as HostTask, { logger, signal: stopping.signal, report }).catch(portable);
+  const context = { logger, signal: stopping.signal, connected: connected.signal, report };
+  const failure = await hostMember(task as HostTask, context).catch(portable);
   post({ type: 'ended', error: failure ?? undefined });
 }

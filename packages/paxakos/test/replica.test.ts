@@ -1,13 +1,23 @@
 // Goal: replicas share the member of a directory, hand it over, and report its faults. Method: real directories, sockets and threads in
 // one process. The tests of `examples` use several processes.
-import { chmodSync, readdirSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defineRecipe } from '@paxakos/coordination';
 import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { connect, InvalidError, type ReplicaOptions, StorageError, startNode, startReplica } from '../src/index.ts';
+import {
+  connect,
+  connectTransport,
+  InvalidError,
+  type ReplicaOptions,
+  StorageError,
+  startNode,
+  startReplica,
+} from '../src/index.ts';
+import { MachineBus } from '../src/replica/machine-bus.ts';
+import { publish } from '../src/replica/meeting-place.ts';
 
 let starts = 0;
 
@@ -82,6 +92,67 @@ test('startReplica: a damaged directory fails the standby that takes over, and e
   t.like(await standby.health(), { status: 'failed', isHealthy: false, isHost: false });
   await t.throwsAsync(standby.maps.m.get('k'), corrupt);
   await t.throwsAsync(start(t, storage), corrupt);
+});
+
+test('startReplica: a host deletes its socket, but not that of a later host', async (t) => {
+  const storage = dataFolder(t);
+  const listen = async () => {
+    const bus = new MachineBus(undefined);
+    await bus.open({ id: 'a' }, () => {}, 'paxakos');
+    await publish(storage, { id: 'a' });
+    await bus.admit(storage);
+    return bus;
+  };
+  const old = await listen();
+  rmSync(join(storage, 'replicas'), { recursive: true });
+  const next = await listen();
+  await old.close();
+  t.true(existsSync(join(storage, 'replicas/member.sock')));
+  await next.close();
+  t.deepEqual(readdirSync(join(storage, 'replicas')), ['member.json']);
+});
+
+test('startReplica: replicas fail rather than found or follow another cluster', async (t) => {
+  const [storage, trash] = [dataFolder(t), dataFolder(t)];
+  const [host, standby] = [await start(t, storage), await start(t, storage)];
+  const script = await start(t, storage, { canHost: false });
+  const [ofHost, ofStandby, ofScript] = [host, standby, script].map(
+    (each) => new Promise((resolve) => each.on('failure', resolve)),
+  );
+  const names = readdirSync(storage).sort((x, y) => Number(y.endsWith('.seg')) - Number(x.endsWith('.seg')));
+  for (const name of names) renameSync(join(storage, name), join(trash, name));
+  await ofHost;
+  t.like(await ofStandby, { error: { code: 'PAXAKOS_STORAGE_POISONED' } });
+  t.false(readdirSync(storage).some((name) => name.endsWith('.seg')));
+  await start(t, storage);
+  await ofScript;
+  await t.throwsAsync(script.locks.take('x'), { message: /now form the cluster|belongs to the cluster/ });
+});
+
+test('startReplica: a wrong clusterId ends the start of a standby and of a script', async (t) => {
+  const storage = dataFolder(t);
+  await start(t, storage);
+  const refused = (canHost: boolean) =>
+    t.throwsAsync(start(t, storage, { canHost, clusterId: '0'.repeat(32) }), { message: /check the clusterId option/ });
+  await Promise.all([refused(true), refused(false)]);
+});
+
+test('startReplica: a standby knows that the host is still starting', async (t) => {
+  const storage = dataFolder(t);
+  const transport = await connectTransport(`memory:${storage}`);
+  const open = transport.open.bind(transport);
+  let resume: (() => void) | undefined;
+  transport.open = (...args) => new Promise<void>((resolve) => (resume = resolve)).then(() => open(...args));
+  const host = start(t, storage, { id: 'a', members: ['a'], transport });
+  await until('the start', () => resume !== undefined);
+  let standby: Promise<unknown> | undefined;
+  const problem = await new Promise((resolve) => {
+    standby = start(t, storage, { onEvent: (event) => event.type === 'statusChange' && resolve(event.problem) });
+  });
+  resume?.();
+  await Promise.all([host, standby]);
+  t.like(problem, { remedy: 'wait until it has read its log' });
+  t.false(existsSync(join(storage, 'replicas/starting.pid')));
 });
 
 test('H100 startReplica: a process that cannot read a newer directory leaves it to another one, or else fails', async (t) => {

@@ -20,6 +20,8 @@ const candidacies = (): Map<string, Candidacy> => ofProcess(`candidacies.${threa
  */
 export class Candidacy {
   state: HostState | undefined;
+  /** See `HostContext.connected`. */
+  readonly connected: AbortController = new AbortController();
   readonly #key: string | undefined;
   /** The oldest one counts as the host, and receives the log. */
   readonly #candidates: Candidate[];
@@ -71,6 +73,7 @@ export class Candidacy {
   async #run(task: HostTask, forThread: HostTask | string, first: Candidate): Promise<void> {
     const context: ThreadContext = {
       signal: this.#stopping.signal,
+      connected: this.connected.signal,
       log: (...line) => (this.#candidates[0] ?? first).log.always(...line),
       report: (state) => {
         this.state = state;

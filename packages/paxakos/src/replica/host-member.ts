@@ -1,13 +1,14 @@
 // Stands by for the directory, and runs the member once it has the directory. This works on any thread.
+import { readdir } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
-import { InvalidError, isPaxakosError, type PaxakosNode, type Transport } from '@paxakos/core';
+import { InvalidError, isPaxakosError, type PaxakosNode, StorageError, type Transport } from '@paxakos/core';
 import { cleanNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LoggerOption } from '@paxakos/logging';
 import { isAddress } from '../bus/connect-transport.ts';
 import type { Admin } from '../preset/load-admin.ts';
 import { type AnyOptions, startMember } from '../preset/start-node.ts';
 import { MachineBus } from './machine-bus.ts';
-import { publish } from './meeting-place.ts';
+import { announceStart, publish } from './meeting-place.ts';
 import type { MemberOptions } from './replica-options.ts';
 
 export interface HostTask {
@@ -30,11 +31,15 @@ export interface HostContext {
   readonly logger: LoggerOption;
   /** Ends the wait, or stops the member. */
   readonly signal: AbortSignal;
+  /** Aborted once a replica has connected. From then on, the directory must not be empty. */
+  readonly connected: AbortSignal;
   report(this: void, state: HostState): void;
 }
 
 /** The pause after a failed takeover, in milliseconds. The other processes try meanwhile. */
 const retryMs = 1_000;
+/** A process fails after this many takeovers in a row that its own settings have spoiled. */
+const refusalsMax = 60;
 
 /** Resolves once this process neither has the directory nor waits for it. Rejects only if the stop of the member fails. */
 export async function hostMember(task: HostTask, context: HostContext): Promise<void> {
@@ -45,6 +50,7 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
     report({ type: 'waiting', refusal: message });
   };
   let template = task.member.transport;
+  let refusals = 0;
   while (!signal.aborted) {
     // A transport opens only once.
     const spare = template === undefined || isAddress(template) ? template : template.unopened?.();
@@ -53,7 +59,8 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
     const { error } = started;
     if (signal.aborted) return;
     const mayRetry = hasWaited && mayPass(error) && (spare !== undefined || template === undefined);
-    if (!mayRetry) return report(endWith(error));
+    refusals = isRefusal(error) ? refusals + 1 : 0;
+    if (!mayRetry || refusals >= refusalsMax) return report(endWith(error));
     report({ type: 'retrying', error });
     template = spare;
     await pause(signal);
@@ -74,6 +81,19 @@ const mayPass = (error: Error): boolean =>
   isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||
   (isPaxakosError(error, 'PAXAKOS_INVALID') && error.message.startsWith('admin.port'));
 
+/** A port or a login that stays refused needs another setting. A broker or a name server that is down does not. */
+const isRefusal = ({ message }: Error): boolean =>
+  /^admin\.port|cannot listen at (?!.*(EAI_AGAIN|E[MN]FILE|ENOMEM))|(refused the|requires a) (login|credentials)/.test(
+    message,
+  );
+
+/** A member without a bus would found a new cluster there, whose tokens begin again. */
+async function refuseEmptied(directory: string): Promise<void> {
+  if ((await readdir(directory)).some((name) => name.endsWith('.seg'))) return;
+  const remedy = 'restore it, or restart the processes to found an empty cluster';
+  throw new StorageError('PAXAKOS_STORAGE_POISONED', `the log in ${directory} was deleted: ${remedy}`);
+}
+
 function endWith(error: Error): HostState {
   const isOlder = isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION') || isPaxakosError(error, 'PAXAKOS_OUTDATED');
   return { type: isOlder || error instanceof NoBusError ? 'unfit' : 'failed', error };
@@ -82,7 +102,7 @@ function endWith(error: Error): HostState {
 async function start(
   { directory, member }: HostTask,
   transport: MemberOptions['transport'],
-  { logger, signal, report }: HostContext,
+  { logger, signal, connected, report }: HostContext,
   onWait: (refusal: Error) => void,
 ): Promise<PaxakosNode> {
   let bus = new MachineBus(undefined);
@@ -90,7 +110,12 @@ async function start(
     bus = new MachineBus(outer);
     return bus;
   };
-  const wait = { signal, onWait, onLock: () => report({ type: 'starting' }) };
+  const onLock = async (): Promise<void> => {
+    if (connected.aborted && transport === undefined) await refuseEmptied(directory);
+    report({ type: 'starting' });
+    await announceStart(directory).catch(() => {});
+  };
+  const wait = { signal, onWait, onLock };
   const options = { ...member, transport, logger, storage: pathToFileURL(directory) } as AnyOptions;
   const node: PaxakosNode & { readonly admin?: Admin } = await startMember(options, { wait, wrapBus });
   try {

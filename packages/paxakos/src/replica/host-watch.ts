@@ -1,7 +1,7 @@
 import type { ClientProblem } from '@paxakos/client';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import type { HostState } from './host-member.ts';
-import { type Notice, noticeIn } from './meeting-place.ts';
+import { type Notice, noticeIn, starterIn } from './meeting-place.ts';
 
 /** The process that holds the directory of a member. */
 export interface ReplicaHost {
@@ -18,11 +18,17 @@ export class HostWatch {
   /** False while the client knows that it has no connection to the member. */
   isConnected = false;
   readonly #directory: string;
+  #starter: number | undefined;
   #reading: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
 
   constructor(directory: string) {
     this.#directory = directory;
+  }
+
+  /** True while this process or another one starts the member. */
+  get isStarting(): boolean {
+    return this.state?.type === 'starting' || (this.host !== undefined && this.host.pid === this.#starter);
   }
 
   /** Reads the directory again. At most one read runs, and one waits. */
@@ -38,9 +44,10 @@ export class HostWatch {
   async #read(): Promise<void> {
     const nothing = (): undefined => undefined;
     const directory = this.#directory;
-    [this.host, this.notice] = await Promise.all([
+    [this.host, this.notice, this.#starter] = await Promise.all([
       holderOf(directory).catch(nothing),
       noticeIn(directory).catch(nothing),
+      starterIn(directory).catch(nothing),
     ]);
   }
 
@@ -65,7 +72,7 @@ export class HostWatch {
     if (host === undefined)
       return { message: `no process hosts the member in ${directory}`, remedy: 'start one without canHost: false' };
     const who = `process ${host.pid} on ${host.hostname}`;
-    if (state?.type === 'starting')
+    if (this.isStarting)
       return { message: `${who} is starting the member in ${directory}`, remedy: 'wait until it has read its log' };
     const founders = 'a new cluster works once all its founders have started';
     return {

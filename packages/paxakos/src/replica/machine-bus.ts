@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { NodeInfo, Transport } from '@paxakos/core';
 import { tcpTransport } from '@paxakos/transport-tcp';
-import { type SocketAddress, socketAddressIn } from './meeting-place.ts';
+import { placeSocket, type SocketAddress } from './meeting-place.ts';
 
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
@@ -17,6 +17,7 @@ export class MachineBus implements Transport {
   readonly checkedAddress?: NonNullable<Transport['checkedAddress']>;
   #local: Transport = tcpTransport();
   #socket: SocketAddress | undefined;
+  #removeSocket: (() => void) | undefined;
   #opened: OpenArguments | undefined;
   #onTrouble: TroubleListener = () => {};
 
@@ -37,10 +38,12 @@ export class MachineBus implements Transport {
   /** Begins to listen for the processes of this machine. Call it once the node has started, and before it stops. */
   async admit(directory: string): Promise<void> {
     const [{ id }, deliver, cluster] = this.#opened as OpenArguments;
-    this.#socket = await socketAddressIn(directory);
-    this.#local = tcpTransport({ listen: this.#socket.address });
-    this.#local.onTrouble?.(this.#onTrouble);
-    await this.#local.open({ id }, deliver, cluster);
+    this.#removeSocket = await placeSocket(directory, (socket) => {
+      this.#socket = socket;
+      this.#local = tcpTransport({ listen: socket.address });
+      this.#local.onTrouble?.(this.#onTrouble);
+      return this.#local.open({ id }, deliver, cluster);
+    });
   }
 
   send(receivers: readonly NodeInfo[], frame: Uint8Array): void {
@@ -56,10 +59,11 @@ export class MachineBus implements Transport {
   }
 
   async close(): Promise<void> {
+    this.#removeSocket?.();
     try {
       await Promise.all([this.#outer?.close(), this.#local.close()]);
     } finally {
-      // The socket file is deleted by its path, so the address must outlive the listener.
+      // Node.js deletes the original path, so the address must outlive the listener.
       await this.#socket?.release();
     }
   }

@@ -1,10 +1,14 @@
 // The folder `replicas` in the directory of a member, through which its processes find it. Safety does not depend on its content.
-import { chmod, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { randomBytes } from 'node:crypto';
+import { lstatSync, unlinkSync } from 'node:fs';
+import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { withShortPath } from '@paxakos/storage-fs/shared';
 
 const folderName = 'replicas';
 const noticeName = 'member.json';
+const socketName = 'member.sock';
+const starterName = 'starting.pid';
 
 /** What the latest host has published. Later releases may add fields. */
 export interface Notice {
@@ -19,12 +23,24 @@ export interface SocketAddress {
   release(this: void): Promise<void>;
 }
 
+/** Tells the other processes that this one holds the directory and reads its log. `publish` ends that. */
+export async function announceStart(directory: string): Promise<void> {
+  await mkdir(join(directory, folderName), { recursive: true, mode: 0o700 });
+  await writeFile(join(directory, folderName, starterName), String(process.pid));
+}
+
+/** Resolves to the id of the process that has announced its start. That process may have ended. */
+export async function starterIn(directory: string): Promise<number> {
+  return Number(await readFile(join(directory, folderName, starterName), 'utf8'));
+}
+
 /** Creates the folder, which only this user can enter, and writes the notice. Only the holder of the directory may call this. */
 export async function publish(directory: string, notice: Notice): Promise<void> {
   const folder = join(directory, folderName);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   // A copy of the directory may have lost the mode.
   await chmod(folder, 0o700);
+  await rm(join(folder, starterName), { force: true });
   const text = `${JSON.stringify(notice)}\n`;
   const path = join(folder, noticeName);
   if ((await readFile(path, 'utf8').catch(() => '')) === text) return;
@@ -43,7 +59,30 @@ export async function noticeIn(directory: string): Promise<Notice | undefined> {
   }
 }
 
-export function socketAddressIn(directory: string): Promise<SocketAddress> {
+/**
+ * Makes the socket that `listen` opens the member's. Node.js deletes the original path of a socket that closes, although a later host may
+ * have that path by then. So the socket begins under a name of its own. Resolves to a function that deletes it, unless it was replaced.
+ */
+export async function placeSocket(
+  directory: string,
+  listen: (socket: SocketAddress) => Promise<void>,
+): Promise<() => void> {
+  const name = `${randomBytes(4).toString('hex')}.s`;
+  const [draft, path] = [join(directory, folderName, name), join(directory, folderName, socketName)];
+  await listen(await socketAddressIn(directory, name));
+  const { ino } = await lstat(draft);
+  await rename(draft, path);
+  // Synchronous, because the next host may begin once the storage has closed.
+  return () => {
+    try {
+      if (lstatSync(path).ino === ino) unlinkSync(path);
+    } catch {
+      // The next host replaces a socket that remains.
+    }
+  };
+}
+
+export function socketAddressIn(directory: string, name: string = socketName): Promise<SocketAddress> {
   return new Promise((resolve, reject) => {
     const use = (path: string): Promise<void> =>
       new Promise((end) => {
@@ -53,6 +92,6 @@ export function socketAddressIn(directory: string): Promise<SocketAddress> {
         };
         resolve({ address: `unix://${path}`, release });
       });
-    const used = withShortPath(directory, join(folderName, 'member.sock'), use).catch(reject);
+    const used = withShortPath(directory, join(folderName, name), use).catch(reject);
   });
 }

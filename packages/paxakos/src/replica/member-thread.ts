@@ -26,7 +26,7 @@ export interface ThreadContext extends Omit<HostContext, 'logger'> {
  * the directory is untouched.
  */
 export async function hostOnThread(task: HostTask, context: ThreadContext): Promise<string | undefined> {
-  const { signal, report, log } = context;
+  const { signal, connected, report, log } = context;
   let worker: Worker;
   try {
     worker = newThread(task);
@@ -34,19 +34,24 @@ export async function hostOnThread(task: HostTask, context: ThreadContext): Prom
     return notLoaded(error);
   }
   let isLoaded = false;
+  let hasFailed = false;
   let end: { readonly error: Error | undefined } | undefined;
   let crash: Error = new Error('it has exited');
+  let abandon = (): void => {};
   worker.on('message', (message: ThreadMessage) => {
     if (message.type === 'loaded') {
       isLoaded = true;
       return;
     }
     const error = message.error && errorOf(message.error);
+    hasFailed ||= message.type === 'state' && message.state.type === 'failed';
     if (message.type === 'state') report({ ...message.state, error } as HostState);
     else if (message.type === 'log') log(message.level, message.message, { ...message.details, err: error });
     else {
       end = { error };
       void worker.terminate();
+      // A thread cannot exit while a call to the disk hangs.
+      if (error !== undefined || hasFailed) abandon();
     }
   });
   worker.on('error', (error) => {
@@ -54,7 +59,11 @@ export async function hostOnThread(task: HostTask, context: ThreadContext): Prom
   });
   const stop = (): void => worker.postMessage('stop');
   const unwatch = whenAborted(signal, stop);
-  await new Promise((resolve) => worker.once('exit', resolve));
+  whenAborted(connected, () => worker.postMessage('connected'));
+  await new Promise((resolve) => {
+    abandon = () => resolve(worker.unref());
+    worker.once('exit', resolve);
+  });
   unwatch();
   if (!isLoaded) return notLoaded(crash);
   if (end?.error !== undefined) throw end.error;

@@ -1,6 +1,7 @@
-import type { ClientEvent, ManagedClient } from '@paxakos/client';
+import type { ClientEvent, ClientProblem, ManagedClient } from '@paxakos/client';
 import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError } from '@paxakos/core';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { ClusterReplacedError } from '@paxakos/errors';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
@@ -136,7 +137,7 @@ export class ReplicaRun implements Candidate {
     const { watch } = this;
     const { client } = this.#parts;
     const localMember = {
-      explain: watch.explain.bind(watch),
+      explain: this.#explain.bind(this),
       onFailure: (fail: (error: Error) => void): void => {
         this.#failClient = fail;
       },
@@ -145,6 +146,7 @@ export class ReplicaRun implements Candidate {
       throw new InvalidError('onEvent', client.onEvent, 'pass a function');
     for (;;) {
       await watch.refresh();
+      const wasStarting = watch.isStarting;
       // A transport reports a connection only after an attempt has failed.
       watch.isConnected = true;
       try {
@@ -162,17 +164,28 @@ export class ReplicaRun implements Candidate {
           },
         });
         this.#hasStarted = true;
+        this.#candidacy?.connected.abort();
         await watch.refresh();
         return connected;
       } catch (error) {
+        if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT') || this.#ending.signal.aborted) throw error;
+        await watch.refresh();
         // The other founders may start much later, and a long log takes time to read.
-        const isStarting = watch.isConnected || watch.state?.type === 'starting';
-        if (!isStarting || !isPaxakosError(error, 'PAXAKOS_TRANSPORT') || this.#ending.signal.aborted) throw error;
+        if (!watch.isConnected && !wasStarting && !watch.isStarting) throw error;
       }
     }
   }
 
+  #explain(problem: ClientProblem): ClientProblem {
+    // No wait helps, because a replica has no other member to ask. The client is in the middle of a step.
+    if (problem.code === 'otherCluster')
+      queueMicrotask(() => this.#fail(new TransportError(`${problem.message}: ${problem.remedy}`)));
+    return this.watch.explain(problem);
+  }
+
   #onEvent(event: ClientEvent): void {
+    // The tokens of another cluster may be lower.
+    if (event.type === 'clusterChange') this.#fail(new ClusterReplacedError(event.from, event.to, false));
     if (event.type === 'failure') this.close().catch(() => {});
     if (event.type !== 'trouble' || !['reconnected', 'disconnected'].includes(event.trouble.type)) return;
     this.watch.isConnected = event.trouble.type === 'reconnected';

@@ -3,9 +3,9 @@ import type { HostState } from './host-member.ts';
 import type { PortableError } from './portable-error.ts';
 
 /** A bundle may find the thread's file of another release. Raise this number with each change of the task or the messages. */
-export const threadVersion = 1;
+export const threadVersion = 2;
 
-/** A message from the member's thread. The only message to it asks for the stop. */
+/** A message from the member's thread. The messages to it are `'connected'` and `'stop'`. */
 export type ThreadMessage =
   | { readonly type: 'loaded' }
   | { readonly type: 'state'; readonly state: Omit<HostState, 'error'>; readonly error: PortableError | undefined }
