@@ -34,7 +34,7 @@ export const scheduleMutants = [
     ],
     [
       'P12 a stop drops a tick that was claimed but not started',
-      "'unstarted') return { scheduledAt, attempt, isTriggered };",
+      "'unstarted') return same;",
       "'unstarted') return undefined;",
     ],
   ),

@@ -34,7 +34,6 @@ export class JobCall {
   #beatAt: number;
   #blockedMs = 0;
   #warnAfterMs: number;
-  #isOverdue = false;
 
   /** `ending` is aborted when the process stops or withdraws. */
   constructor(parts: CallParts, schedule: Schedule, run: ClaimedRun, lock: Lock, ending: AbortSignal) {
@@ -113,12 +112,9 @@ export class JobCall {
   #beat(): void {
     this.#measureBlock();
     this.#after('beat', beatMs, () => this.#beat());
-    // Nobody can revoke a lock that is lost, so nothing else would end the wait for such a job.
-    if (this.#isOverdue && !this.#lock.isHeld) this.#giveUpAfterGrace();
     if (this.#elapsedMs < this.#warnAfterMs) return;
-    this.#isOverdue = true;
     this.#warnAfterMs = this.#elapsedMs * 2;
-    this.#parts.reports.overdue(this.#schedule, this.#run, this.#elapsedMs);
+    this.#parts.reports.overdue(this.#schedule, this.#run, this.#elapsedMs, this.#lock.isHeld);
   }
 
   #timeOut(): void {

@@ -38,12 +38,15 @@ export function ended(
 }
 
 function nextAttemptOf(run: ClaimedRun, schedule: Schedule, end: RunEnd | 'unstarted'): WaitingRun | undefined {
-  const { scheduledAt, attempt, isTriggered } = run;
-  if (end === 'unstarted') return { scheduledAt, attempt, isTriggered };
+  const { scheduledAt, attempt, isTriggered, firstStartedAt } = run;
+  const same = { scheduledAt, attempt, isTriggered, firstStartedAt };
+  if (end === 'unstarted') return same;
   if (end.outcome === 'succeeded' || schedule[end.outcome] !== 'retry') return undefined;
   if (attempt >= schedule.attemptsMax) return undefined;
-  const next = { scheduledAt, attempt: attempt + 1, isTriggered };
+  const next = { ...same, attempt: attempt + 1 };
   if (end.outcome === 'interrupted') return next;
+  // Only after a failure: an outage may follow an interruption, and `missed` decides about its ticks.
+  if (schedule.overlap === 'skip') next.firstStartedAt ??= run.startedAt;
   return { ...next, notBefore: run.startedAt + (end.durationMs ?? 0) + backoffMsOf(schedule, attempt) };
 }
 

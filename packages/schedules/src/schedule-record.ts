@@ -8,6 +8,8 @@ export interface WaitingRun {
   readonly isTriggered: boolean;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number;
+  /** For `overlap: 'skip'`: the start of the first attempt that has failed. */
+  readonly firstStartedAt?: number | undefined;
 }
 
 /** A run that a process has claimed. The process holds the lock of its lane, with this token. */
@@ -63,6 +65,8 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly line?: readonly NodeId[];
   /** Set by `remove`. Each process that runs the schedule clears it. */
   readonly rollCall?: number | undefined;
+  /** The timetable that the present one has displaced, and when. */
+  readonly rival?: Pick<ScheduleStatus, 'expression' | 'timeZone'> & { readonly at: number };
 }
 
 /** A pause is a span that contains all ticks. So the processes of releases without `pause` obey it too. */
@@ -74,7 +78,7 @@ const isTime = (value: unknown): boolean => typeof value === 'number' && Math.ab
 const isListOf = <Item>(list: readonly Item[], fits: (item: Item) => boolean): boolean =>
   Array.isArray(list) && list.every(fits);
 const isWaiting = (run: WaitingRun | undefined): boolean =>
-  isTime(run?.scheduledAt) && Number.isInteger(run?.attempt) && isTime(run?.notBefore ?? 0);
+  Number.isInteger(run?.attempt) && [run?.scheduledAt, run?.notBefore ?? 0, run?.firstStartedAt ?? 0].every(isTime);
 const isClaimed = (run: ClaimedRun): boolean =>
   isWaiting(run) &&
   [run.startedAt, run.overdueAt ?? 0].every(isTime) &&

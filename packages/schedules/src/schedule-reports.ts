@@ -65,10 +65,10 @@ export class ScheduleReports {
     this.#warn(name, `${problem}: ${cause}. Another process may have started a run meanwhile. ${remedy}`);
   }
 
-  overdue({ name }: Schedule, run: ClaimedRun, elapsedMs: number): void {
+  overdue({ name }: Schedule, run: ClaimedRun, elapsedMs: number, hasLock: boolean): void {
     const problem = `is overdue: its run for ${isoOf(run.scheduledAt)} has not ended after ${secondsOf(elapsedMs)}`;
-    const remedy = `Set timeoutMs. To give up this run, revoke the lock ${JSON.stringify(lockOf(name, run.lane))}`;
-    this.#warn(name, `${problem}, and later ticks may be lost. ${remedy}`);
+    const remedy = hasLock ? `revoke the lock ${JSON.stringify(lockOf(name, run.lane))}` : 'restart this process';
+    this.#warn(name, `${problem}, and later ticks may be lost. Set timeoutMs. To give up this run, ${remedy}`);
   }
 
   timedOut({ name, timeoutMs }: Schedule, error: Error): void {

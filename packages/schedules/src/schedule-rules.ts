@@ -25,7 +25,8 @@ export function created({ timetable }: Schedule, time: ClusterTime, spans: reado
   const { cluster, reached: cursor } = time;
   const counts = { succeeded: 0, failed: 0, interrupted: 0, missed: 0 };
   const record = { cluster, cursor, spans, token: 0, waiting: [], running: [], last: null, counts };
-  return following({ format: 1, expression: '', timeZone: '', nextAt: null, ...record }, timetable, time);
+  const { expression, timeZone } = timetable;
+  return following({ format: 1, expression, timeZone, nextAt: null, ...record }, timetable, time);
 }
 
 /** Adapts a record to a restore, and to a time that has gone back. */
@@ -50,10 +51,25 @@ function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<Sche
   return { cursor: end, spans: [...others, [first, Math.max(last, end)], ...later] };
 }
 
-/** Switches a record to the timetable of a process that begins to run it. The former timetable decides which ticks are due until now. */
-export function redefined(record: ScheduleRecord, schedule: Schedule, time: ClusterTime): ScheduleRecord {
+/**
+ * Switches a record to the timetable of a process that begins to run it. If that is new, the former one decides which ticks are due until
+ * now. A rival is not new for `turnMs`, or while a run may block its process.
+ */
+export function redefined(
+  record: ScheduleRecord,
+  schedule: Schedule,
+  time: ClusterTime,
+  turnMs: number,
+): ScheduleRecord {
   const { timetable } = schedule;
   if (hasTimetable(record, timetable)) return record;
+  const { rival, running } = record;
+  if (
+    rival &&
+    hasTimetable(rival, timetable) &&
+    (Math.abs(time.reached - rival.at) <= turnMs || running.some(({ startedAt }) => startedAt <= rival.at))
+  )
+    return following(record, timetable, time);
   const settled = withDueTicks(
     record,
     { ...schedule, timetable: storedTimetable(record) ?? timetable },
@@ -63,15 +79,18 @@ export function redefined(record: ScheduleRecord, schedule: Schedule, time: Clus
   return following({ ...settled, cursor: Math.max(settled.cursor, time.reached) }, timetable, time);
 }
 
-export const hasTimetable = ({ expression, timeZone }: ScheduleRecord, timetable: Timetable): boolean =>
-  expression === timetable.expression && timeZone === timetable.timeZone;
+export const hasTimetable = (
+  { expression, timeZone }: Pick<Timetable, 'expression' | 'timeZone'>,
+  timetable: Timetable,
+): boolean => expression === timetable.expression && timeZone === timetable.timeZone;
 
 /** Stops the ticks. Those that are due already count as missed. */
 export function paused(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
   if (isPaused(record)) return record;
   const due = storedTimetable(record)?.count(positionOf(record, time), time.reached) ?? 0;
-  const counts = { ...record.counts, missed: record.counts.missed + due };
-  return { ...record, spans: [pauseSpan, ...record.spans], nextAt: null, counts };
+  const waiting = record.waiting.filter(({ attempt, isTriggered }) => isTriggered || attempt > 1);
+  const counts = { ...record.counts, missed: record.counts.missed + due + record.waiting.length - waiting.length };
+  return { ...record, spans: [pauseSpan, ...record.spans], nextAt: null, waiting, counts };
 }
 
 /** Continues with the first tick after `time`. */
@@ -101,11 +120,13 @@ export function nextTickOf(record: ScheduleRecord, timetable: Timetable, time: C
   return isPaused(record) ? Number.POSITIVE_INFINITY : timetable.after(positionOf(record, time));
 }
 
-/** Records the timetable, and its next tick. */
+/** Records the timetable, its next tick, and the timetable that it displaces. */
 export function following(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): ScheduleRecord {
   const next = nextTickOf(record, timetable, time);
   const { expression, timeZone } = timetable;
-  return { ...record, expression, timeZone, nextAt: Number.isFinite(next) ? next : null };
+  const rival = { expression: record.expression, timeZone: record.timeZone, at: time.reached };
+  const displaced = !hasTimetable(record, timetable) && { rival };
+  return { ...record, ...displaced, expression, timeZone, nextAt: Number.isFinite(next) ? next : null };
 }
 
 /** Lets up to `countMax` due ticks wait, and counts those that the options drop. */
@@ -135,7 +156,8 @@ function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterT
 
 /** Returns the time up to which `overlap` drops ticks. It drops none while older ticks wait. */
 function overlapEndOf({ last }: ScheduleRecord, { overlap }: Schedule, firstDue: number): number {
-  if (overlap !== 'skip' || last === null || firstDue <= last.startedAt) return Number.NEGATIVE_INFINITY;
+  if (overlap !== 'skip' || last === null || firstDue <= (last.firstStartedAt ?? last.startedAt))
+    return Number.NEGATIVE_INFINITY;
   return last.startedAt + (last.durationMs ?? 0);
 }
 
@@ -189,9 +211,9 @@ function withFirst(record: ScheduleRecord, run: WaitingRun): ScheduleRecord {
   return { ...record, waiting: [run, ...record.waiting.filter((each) => each !== run)] };
 }
 
-/** Returns the time until a waiting run may start, in milliseconds. During a pause, only the first attempt of a trigger may. */
+/** Returns the time until a waiting run may start, in milliseconds. During a pause, only a trigger may. */
 export function waitMsOf(run: WaitingRun, record: ScheduleRecord, schedule: Schedule, time: ClusterTime): number {
-  if (isPaused(record) && !(run.isTriggered && run.attempt === 1)) return Number.POSITIVE_INFINITY;
+  if (isPaused(record) && !run.isTriggered) return Number.POSITIVE_INFINITY;
   const leftMs = (run.notBefore ?? time.reached) - time.reached;
   // A longer wait means that the clocks have gone back.
   return leftMs > backoffMsOf(schedule, run.attempt) + stepMs ? 0 : Math.max(0, leftMs);

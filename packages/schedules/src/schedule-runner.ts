@@ -223,11 +223,11 @@ export class ScheduleRunner {
   }
 
   #updated(stored: ScheduleRecord, time: ClusterTime): ScheduleRecord {
-    const { clock, id } = this.#parts;
+    const { clock, id, scheduleCount } = this.#parts;
     const schedule = this.#schedule;
     const isNew = this.#onRegistered !== undefined;
     let record = adapted(stored, schedule, time);
-    if (isNew) record = redefined(record, schedule, time);
+    if (isNew) record = redefined(record, schedule, time, 2 * rivalMsMax + scheduleCount() * rivalMsEach);
     else if (clock.now() >= this.#assertsAt && !hasTimetable(record, schedule.timetable))
       record = following(record, schedule.timetable, time);
     if (this.#joins) record = isNew ? joined(record, id, this.#fraction) : rejoined(record, id);

@@ -1,10 +1,10 @@
 import { checkedSignal, Probe, type ProbeReading, type RecipeContext, type SignalOptions } from '@paxakos/coordination';
-import { InvalidError, StoppedError } from '@paxakos/core/contracts';
+import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
 import { doubtAbout } from './dialects.ts';
 import { checkedSchedule, checkName } from './schedule.ts';
 import { historyOf } from './schedule-history.ts';
-import type { ScheduleRecord } from './schedule-record.ts';
+import type { ClaimedRun, ScheduleRecord } from './schedule-record.ts';
 import { ScheduleReports } from './schedule-reports.ts';
 import { paused, resumed } from './schedule-rules.ts';
 import { type RunnerParts, ScheduleRunner } from './schedule-runner.ts';
@@ -141,14 +141,25 @@ export class Scheduler implements ManagedSchedules {
   async remove(name: string, options: SignalOptions = {}): Promise<boolean> {
     checkName('remove', name);
     const signal = checkedSignal('remove', options);
-    const { id, random, store } = this.#parts;
+    const { id, locks, random, store } = this.#parts;
     if (this.#runners.get(name)?.isEnding === false) throw stillRun(name);
+    const othersOf = ({ running }: ScheduleRecord): ClaimedRun[] => running.filter(({ node }) => node !== id);
     const call = (record: ScheduleRecord): ScheduleRecord | undefined =>
-      record.line?.every((each) => each === id) ? undefined : { ...record, rollCall: record.rollCall ?? random() };
+      record.line?.every((each) => each === id) && othersOf(record).length === 0
+        ? undefined
+        : { ...record, rollCall: record.rollCall ?? random() };
     const called = await store.remove(name, call, signal);
     if (typeof called === 'boolean') return called;
     const isAnswered = (record: ScheduleRecord | undefined): boolean => record?.rollCall !== called.rollCall;
     await this.#waitFor(name, isAnswered, signal);
+    try {
+      // A blocked process cannot answer, but holds the lock of its run. `holdersOf` would need the right to list schedules.
+      for (const { lane } of othersOf(called))
+        await (await locks.take(lockOf(name, lane), { ...options, waitMs: 0 })).release();
+    } catch (error) {
+      const isHeld = isPaxakosError(error, 'PAXAKOS_LEASE_TIMEOUT') && 'reason' in error && error.reason === 'held';
+      throw isHeld ? stillRun(name) : error;
+    }
     const result = await store.remove(name, (record) => (isAnswered(record) ? record : undefined), signal);
     if (typeof result === 'boolean') return result;
     throw stillRun(name);

@@ -53,7 +53,7 @@ export interface ScheduleOptions {
   readonly interrupted?: 'skip' | 'retry';
   /**
    * Decides what happens if the job throws, or exceeds `timeoutMs`. `'retry'` runs the tick again after a backoff, in another process if
-   * there is one. Later ticks wait meanwhile, unless `overlap` is `'allow'`.
+   * there is one. Meanwhile, `overlap` applies to later ticks.
    * @defaultValue `'skip'`
    */
   readonly failed?: 'skip' | 'retry';
@@ -162,7 +162,7 @@ export interface Schedules {
  */
 export interface ManagedSchedules extends Schedules {
   /**
-   * Stops the ticks and the retries of a schedule in all processes, until `resume`. A run in progress goes on, and `trigger` still works.
+   * Stops the ticks and their retries in all processes, until `resume`. A run in progress goes on, and `trigger` still works.
    * Rejects with the errors of `node.append`.
    */
   pause(name: string, options?: SignalOptions): Promise<void>;

@@ -1,7 +1,7 @@
 // Goal: `pause`, `resume`, `remove` and `history` work from any process, and an expression ends with its last process. Method: members and
 // clients on a virtual clock.
 import test from 'ava';
-import { kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
+import { type Call, kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
 
 const hourMs = 3_600_000;
 const invalid = (message: RegExp) => ({ code: 'PAXAKOS_INVALID', message });
@@ -55,6 +55,87 @@ for (const kind of kinds) {
     t.true(await cluster.clock.run(schedules.remove('report')));
     for (const call of ['pause', 'resume', 'history'] as const)
       await t.throwsAsync(cluster.clock.run<unknown>(schedules[call]('report')), invalid(/no such schedule/));
+  });
+
+  test(`${kind}: remove refuses a schedule whose only process is blocked in a run, until its lock expires`, async (t) => {
+    const cluster = new ScheduleCluster(kind);
+    cluster.clientsOptions = { authorize: ({ operation }) => operation === 'schedule' };
+    await cluster.begin();
+    const [id, other] = cluster.workers;
+    const remove = () => cluster.clock.run(cluster.worker(other).schedules.remove('report'));
+    void cluster.join(id, { jobMs: 1_000, durationMs: 20_000 });
+    await cluster.passTo(1.5);
+    cluster.pause(id);
+    await t.throwsAsync(remove(), invalid(/pause\(\)/));
+    await cluster.passTo(35);
+    t.true(await remove());
+  });
+
+  test(`${kind}: a pause drops the ticks that a new expression has left waiting`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const [id, other] = cluster.workers;
+    const { schedules } = cluster.worker(other);
+    void cluster.join(id, { missed: 'all', jobMs: 6_000 });
+    await cluster.passTo(5.5);
+    void cluster.join(other, { missed: 'all', expression: 1_000 });
+    await cluster.clock.run(schedules.pause('report'));
+    await cluster.passTo(8.2);
+    await cluster.clock.run(schedules.resume('report'));
+    await cluster.passTo(9.9);
+    t.deepEqual(cluster.ticks, [1, 9]);
+    t.like(await cluster.list(), [{ counts: { missed: 4 } }]);
+  });
+
+  test(`${kind}: a trigger has its retries during a pause, so that none waits for the resume`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const { schedules } = cluster.worker(cluster.workers[0]);
+    cluster.joinAll({ expression: '@yearly', failed: 'retry', job: () => Promise.reject(new Error('no paper')) });
+    await cluster.clock.run(schedules.pause('report'));
+    await cluster.clock.run(schedules.trigger('report'));
+    await cluster.passTo(6);
+    t.like(cluster.calls.splice(0), [{ attempt: 1 }, { attempt: 2 }, { attempt: 3 }]);
+    await cluster.clock.run(schedules.resume('report'));
+    await cluster.passTo(10);
+    t.deepEqual(cluster.calls, []);
+  });
+
+  for (const blockMs of [0, 12_000])
+    test(`${kind}: a process that starts keeps the due ticks of its expression while a rival is listed, after a block of ${blockMs} ms`, async (t) => {
+      const cluster = await scheduleCluster(kind);
+      const [old, first, second] = cluster.workers;
+      const plan = { expression: 1_000, missed: 'all', durationMs: 60_000 } as const;
+      const { clock } = cluster.worker(first);
+      const job = ({ tick }: Call) =>
+        tick === 1 && new Promise<void>((resolve) => clock.after(blockMs + 6_000, resolve));
+      void cluster.join(old, { ...plan, expression: '0 3 1 1 *' });
+      await cluster.list(old);
+      void cluster.join(first, { ...plan, job });
+      await cluster.passTo(3.5);
+      while ((await cluster.list(old))[0]?.expression === 1_000) await cluster.clock.pass(50);
+      if (blockMs > 0) cluster.pause(first);
+      await cluster.clock.pass(blockMs);
+      void cluster.join(second, plan);
+      await cluster.list(second);
+      if (blockMs > 0) cluster.resume(first);
+      await cluster.passTo(34.9);
+      t.deepEqual(cluster.ticks, range(1, 34));
+    });
+
+  test(`${kind}: the expression of a former canary has no ticks in the past when it returns`, async (t) => {
+    const cluster = await new ScheduleCluster(kind).begin(12 * 3_600);
+    const [id, canary] = cluster.workers;
+    const withdrawal = new AbortController();
+    void cluster.join(id, { expression: '0 5 * * *' });
+    await cluster.list(id);
+    void cluster.join(canary, { expression: '0 14 * * *', signal: withdrawal.signal });
+    await cluster.list(canary);
+    withdrawal.abort();
+    await cluster.clock.pass(5_000);
+    cluster.step(3 * hourMs);
+    await cluster.clock.pass(6_000);
+    void cluster.join(canary, { expression: '0 14 * * *' });
+    await cluster.clock.pass(6_000);
+    t.deepEqual(cluster.ticks, []);
   });
 
   for (const end of ['stop', 'kill'] as const)

@@ -83,16 +83,28 @@ for (const kind of kinds) {
     t.is(cluster.lastCall.tick, 16);
   });
 
-  test(`${kind}: a sole process gives up an overdue run whose lock it has lost`, async (t) => {
+  test(`${kind}: a sole process waits for its overdue job, although it has lost the lock`, async (t) => {
     const cluster = await scheduleCluster(kind);
     const [id] = cluster.workers;
-    void cluster.join(id, { job: ({ tick }) => tick === 1 && forever() });
+    void cluster.join(id, { jobMs: 14_300 });
     await cluster.passTo(1.5);
     cluster.pause(id);
     await cluster.passTo(6);
     cluster.resume(id);
-    await cluster.passTo(12.5);
-    t.is(cluster.lastCall.tick, 12);
+    await cluster.passTo(14.5);
+    t.deepEqual(cluster.ticks, [1]);
+    t.regex(cluster.warnings.join('\n'), /is overdue.*restart this process/);
+    await cluster.passTo(21);
+    t.is(cluster.calls.length, 2);
+  });
+
+  test(`${kind}: overlap 'skip' drops the ticks that become due during any attempt`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const job = ({ tick, attempt }: Call) => tick === 1 && attempt < 3 && fail();
+    cluster.joinAll({ overlap: 'skip', missed: 'all', failed: 'retry', backoffMs: 10, jobMs: 1_050, job });
+    await cluster.passTo(5.9);
+    t.is(cluster.attempts, '1#1 1#2 1#3 5#1');
+    t.like(await cluster.list(), [{ counts: { missed: 3 } }]);
   });
 
   test(`${kind}: a schedule that no process runs is overdue after a minute`, async (t) => {
