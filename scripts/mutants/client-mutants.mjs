@@ -352,7 +352,7 @@ const ofAttempts = [
         'if (true) this',
       ],
       ['H55 a client gives up while a version is not known yet', 'delayMs === undefined && !is', '!is'],
-      ['P16 an older member is asked for one attempt', 'this.#versionRead() >= attemptVersion', 'true'],
+      ['P16 an older member is asked for one attempt', 'this.#versionRead(current.id) >= attemptVersion', 'true'],
       ['H58 a withdrawn append is sent again', 'return false;\n    endPause(transmission);', 'return false;'],
       ['P14 a probe cuts the pause of an append short', 'transmission.cancelPause !== undefined || ', ''],
     ],
