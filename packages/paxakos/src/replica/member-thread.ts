@@ -45,7 +45,7 @@ export async function hostOnThread(task: HostTask, context: ThreadContext): Prom
     }
     const error = message.error && errorOf(message.error);
     hasFailed ||= message.type === 'state' && message.state.type === 'failed';
-    if (message.type === 'state') report({ ...message.state, error } as HostState);
+    if (message.type === 'state') report({ ...message.state, ...(error && { error }) } as HostState);
     else if (message.type === 'log') log(message.level, message.message, { ...message.details, err: error });
     else {
       end = { error };
