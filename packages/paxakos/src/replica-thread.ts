@@ -1,7 +1,6 @@
 // The program of the thread on which a replica hosts its member. Applications use `startReplica`.
 import { parentPort } from 'node:worker_threads';
-import type { LogDetails, LogLevel, LogMethod } from '@paxakos/logging';
-import { type HostState, type HostTask, hostMember } from './replica/host-member.ts';
+import { type HostContext, type HostState, type HostTask, hostMember } from './replica/host-member.ts';
 import { portableOf } from './replica/portable-error.ts';
 import { type ThreadMessage, threadVersion } from './replica/thread-messages.ts';
 
@@ -17,16 +16,11 @@ export async function runThread(version: number, task: unknown): Promise<void> {
   const connected = new AbortController();
   parentPort?.on('message', (message) => (message === 'stop' ? stopping : connected).abort());
   post({ type: 'loaded' });
-  const method =
-    (level: LogLevel): LogMethod =>
-    (fields, message) => {
-      const { code, peer, err } = fields as LogDetails;
-      post({ type: 'log', level, message, details: { code, peer }, error: portable(err) });
-    };
-  const logger = { error: method('error'), warn: method('warn'), info: method('info'), debug: method('debug') };
+  const log: HostContext['log'] = (level, message, { code, peer, err }) =>
+    post({ type: 'log', level, message, details: { code, peer }, error: portable(err) });
   const report = ({ error, ...state }: HostState & { readonly error?: Error }): void =>
     post({ type: 'state', state, error: portable(error) });
-  const context = { logger, signal: stopping.signal, connected: connected.signal, report };
+  const context = { log, signal: stopping.signal, connected: connected.signal, report };
   const failure = await hostMember(task as HostTask, context).catch(portable);
   post({ type: 'ended', error: failure ?? undefined });
 }

@@ -3,6 +3,7 @@
 import { chmodSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { defineRecipe } from '@paxakos/coordination';
 import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
@@ -206,6 +207,21 @@ test('H100 startReplica: a process without a bus leaves the member of several ma
   for (const each of [script, client]) t.is((await each.maps.m.get('k'))?.value, 1);
   t.deepEqual([stale.isHost, next.isHost, stale.member, script.member], [false, true, 'a', 'b']);
   await Promise.all([client.stop(), stale.stop(), script.stop()]);
+});
+
+test('startReplica: a replica that stops after the other machines does not ask for their start', async (t) => {
+  const transport = `tcp://a@127.0.0.1:${await freePort()},b@127.0.0.1:${await freePort()}`;
+  const [a, b] = await Promise.all(
+    ['a', 'b'].map((id) => start(t, dataFolder(t), { id, members: ['a', 'b'], transport })),
+  );
+  await b?.locks.take('x');
+  await a?.stop();
+  // A failing write lets the member notice the outage at once.
+  b?.maps.m.set('k', 1).catch(() => {});
+  await sleep(2_000);
+  const before = b?.lines.length;
+  await b?.stop();
+  t.notRegex(String(b?.lines.slice(before)), /Start the missing members/);
 });
 
 test('startReplica: a recipe keeps the thread unless it has a part for members, and then says so', async (t) => {

@@ -1,14 +1,15 @@
-import type { LoggerOption, ProblemLog } from '@paxakos/logging';
+import type { ProblemLog } from '@paxakos/logging';
 import { ofProcess } from '../preset/of-process.ts';
-import { type HostState, type HostTask, hostMember } from './host-member.ts';
-import { hostOnThread, type ThreadContext } from './member-thread.ts';
+import { type HostContext, type HostState, type HostTask, hostMember } from './host-member.ts';
+import { hostOnThread } from './member-thread.ts';
 import { threadVersion } from './thread-messages.ts';
 import { threadTask } from './thread-task.ts';
 
 /** A replica that lets its process host the member. */
 export interface Candidate {
-  readonly logger: LoggerOption;
   readonly log: ProblemLog;
+  /** True once the replica hands its locks over. Its member runs until then. */
+  readonly isStopping: boolean;
   onState(state: HostState): void;
 }
 
@@ -71,10 +72,14 @@ export class Candidacy {
   }
 
   async #run(task: HostTask, forThread: HostTask | string, first: Candidate): Promise<void> {
-    const context: ThreadContext = {
+    const context: HostContext = {
       signal: this.#stopping.signal,
       connected: this.connected.signal,
-      log: (...line) => (this.#candidates[0] ?? first).log.always(...line),
+      log: (level, message, details) => {
+        // The other machines may stop at the same time. A member that knows of its stop is silent about that, too.
+        if (details.code === 'noMajority' && this.#candidates.every(({ isStopping }) => isStopping)) return;
+        (this.#candidates[0] ?? first).log.always(level, message, details);
+      },
       report: (state) => {
         this.state = state;
         if (state.type === 'failed' || state.type === 'unfit') this.#unlist();
@@ -86,6 +91,6 @@ export class Candidacy {
     const effect =
       'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';
     first.log.always('warn', `${effect}: ${cause}`, { code: 'mainThread' });
-    await hostMember(task, { ...context, logger: first.logger });
+    await hostMember(task, context);
   }
 }

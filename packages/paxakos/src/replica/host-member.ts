@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { InvalidError, isPaxakosError, type PaxakosNode, StorageError, type Transport } from '@paxakos/core';
 import { cleanNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
-import type { LoggerOption } from '@paxakos/logging';
+import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import { isAddress } from '../bus/connect-transport.ts';
 import type { Admin } from '../preset/load-admin.ts';
 import { type AnyOptions, startMember } from '../preset/start-node.ts';
@@ -28,12 +28,12 @@ export type HostState =
 
 /** The connection between a host and the replica that it belongs to. */
 export interface HostContext {
-  readonly logger: LoggerOption;
   /** Ends the wait, or stops the member. */
   readonly signal: AbortSignal;
   /** Aborted once a replica has connected. From then on, the directory must not be empty. */
   readonly connected: AbortSignal;
   report(this: void, state: HostState): void;
+  log(this: void, level: LogLevel, message: string, details: LogDetails): void;
 }
 
 /** The pause after a failed takeover, in milliseconds. The other processes try meanwhile. */
@@ -67,9 +67,7 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
   }
 }
 
-class NoBusError extends InvalidError {
-  override name = 'InvalidError';
-}
+const needsBus = 'the cluster has other members; pass id, members and transport, or canHost: false';
 
 const isShortage = (error: unknown): boolean =>
   ['EMFILE', 'ENFILE', 'ENOMEM'].includes(String((error as NodeJS.ErrnoException | undefined)?.code));
@@ -96,13 +94,21 @@ async function refuseEmptied(directory: string): Promise<void> {
 
 function endWith(error: Error): HostState {
   const isOlder = isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION') || isPaxakosError(error, 'PAXAKOS_OUTDATED');
-  return { type: isOlder || error instanceof NoBusError ? 'unfit' : 'failed', error };
+  return { type: isOlder || error.message.includes(needsBus) ? 'unfit' : 'failed', error };
+}
+
+function loggerOver(log: HostContext['log']): Logger {
+  const method =
+    (level: LogLevel): LogMethod =>
+    (fields, message) =>
+      log(level, message, fields as LogDetails);
+  return { error: method('error'), warn: method('warn'), info: method('info'), debug: method('debug') };
 }
 
 async function start(
   { directory, member }: HostTask,
   transport: MemberOptions['transport'],
-  { logger, signal, connected, report }: HostContext,
+  { log, signal, connected, report }: HostContext,
   onWait: (refusal: Error) => void,
 ): Promise<PaxakosNode> {
   let bus = new MachineBus(undefined);
@@ -116,15 +122,13 @@ async function start(
     await announceStart(directory).catch(() => {});
   };
   const wait = { signal, onWait, onLock };
-  const options = { ...member, transport, logger, storage: pathToFileURL(directory) } as AnyOptions;
+  const options = { ...member, transport, logger: loggerOver(log), storage: pathToFileURL(directory) } as AnyOptions;
   const node: PaxakosNode & { readonly admin?: Admin } = await startMember(options, { wait, wrapBus });
   try {
     if (node.status === 'failed') throw node.failure;
     // Such a host would cut its machine off for as long as it runs.
-    if (transport === undefined && node.members.all.some(({ id }) => id !== node.id)) {
-      const remedy = 'the cluster has other members; pass id, members and transport, or canHost: false';
-      throw new NoBusError('transport', undefined, remedy, 'is missing');
-    }
+    if (transport === undefined && node.members.all.some(({ id }) => id !== node.id))
+      throw new InvalidError('transport', undefined, needsBus, 'is missing');
     await publish(directory, { id: node.id, cluster: cleanNames(member).cluster, adminUrl: node.admin?.url });
     await bus.admit(directory);
     return node;

@@ -3,7 +3,6 @@ import { isAbsolute, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import type { LogDetails, LogLevel } from '@paxakos/logging';
 import type { HostContext, HostState, HostTask } from './host-member.ts';
 import { errorOf } from './portable-error.ts';
 import { type ThreadMessage, threadVersion } from './thread-messages.ts';
@@ -17,15 +16,11 @@ if (script !== undefined) process.argv[1] = script;
 import(url).then((module) => (module.runThread ?? module.default.runThread)(version, task));
 `;
 
-export interface ThreadContext extends Omit<HostContext, 'logger'> {
-  log(this: void, level: LogLevel, message: string, details: LogDetails): void;
-}
-
 /**
  * Runs `hostMember` on a new thread, and resolves once that thread has ended. If the thread cannot be loaded, resolves to the reason, and
  * the directory is untouched.
  */
-export async function hostOnThread(task: HostTask, context: ThreadContext): Promise<string | undefined> {
+export async function hostOnThread(task: HostTask, context: HostContext): Promise<string | undefined> {
   const { signal, connected, report, log } = context;
   let worker: Worker;
   try {

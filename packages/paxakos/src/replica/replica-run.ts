@@ -2,7 +2,7 @@ import type { ClientEvent, ClientProblem, ManagedClient } from '@paxakos/client'
 import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError } from '@paxakos/core';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
-import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import { ProblemLog } from '@paxakos/logging';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
 import { Candidacy, type Candidate } from './candidacy.ts';
@@ -20,7 +20,7 @@ const pollMs = 100;
 
 /** One replica: a client of the member in a directory, and a candidate for hosting that member. */
 export class ReplicaRun implements Candidate {
-  readonly logger: LoggerOption;
+  isStopping = false;
   readonly log: ProblemLog;
   readonly watch: HostWatch;
   readonly #parts: ReplicaParts;
@@ -36,8 +36,7 @@ export class ReplicaRun implements Candidate {
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
-    this.logger = parts.client.logger;
-    this.log = new ProblemLog(this.logger, systemClock, String(parts.member.id));
+    this.log = new ProblemLog(parts.client.logger, systemClock, String(parts.member.id));
     this.watch = new HostWatch(parts.directory);
   }
 

@@ -71,6 +71,7 @@ function replicaOf(client: ManagedClient, run: ReplicaRun): Replica {
   const [stopClient, healthOfClient] = [client.stop.bind(client), client.health.bind(client)];
   let stopped: Promise<void> | undefined;
   const stopBoth = async (): Promise<void> => {
+    run.isStopping = true;
     try {
       await stopClient();
     } finally {
