@@ -41,7 +41,15 @@ export const livenessMutants = [
   ),
   ...mutantsOf(
     `${monitor}/canvass.ts`,
-    [['H56 a node that alone misses the leader bids', 'missing.length * 2 > voters.length', 'missing.length > 0']],
+    [
+      ['H56 a node that alone misses the leader bids', 'missing.length * 2 > voters.length', 'missing.length > 0'],
+      ['H56 a voter of unknown formats counts as having no leader', "? 'vacant' : 'free'", "? 'vacant' : 'vacant'"],
+    ],
+    strained,
+  ),
+  ...mutantsOf(
+    `${monitor}/leader-signs.ts`,
+    [['H18 a failed bid counts for a sixth of any interval', 'electionMsMax = 500', 'electionMsMax = 1e9']],
     strained,
   ),
   ...mutantsOf(

@@ -59,6 +59,30 @@ test('a leader that hears nobody is replaced, and does not depose its successor'
   t.true(result.slowestMs < 5_000);
 });
 
+test('a candidate that dies delays the next election only briefly, however long intervalMs is', async (t) => {
+  const { clock, ids, kill, nodeOf } = await strainedCluster(5, 1, { ensureLeadership: { intervalMs: 3_600_000 } });
+  nodeOf(ids[2]).on('directive', ({ kind }) => kind === 'prepare' && kill(ids[1]));
+  kill(ids[0]);
+  void nodeOf(ids[1]).maps.config.set('key', 'lost');
+  const since = clock.now;
+  await clock.pass(3_000);
+  await clock.run(nodeOf(ids[2]).maps.config.set('key', 'new'));
+  t.true(clock.now - since < 10_000);
+});
+
+test('H56: a node that cannot send follows the log, although it has never heard the formats of the restarted voters', async (t) => {
+  const { clock, cut, ids, kill, nodeOf, revive, slow, work } = await strainedCluster(3);
+  const others = ids.slice(1);
+  others.forEach(kill);
+  cut(['01', '02']);
+  slow(400, 0);
+  for (const id of others) await revive(id);
+  await work(20_000);
+  const { round } = nodeOf(ids[1]);
+  await clock.pass(1_000);
+  t.true(nodeOf(ids[0]).round >= round);
+});
+
 const both = (links: string): string[] => links.split(' ').flatMap((link) => [link, `${link[1]}${link[0]}`]);
 
 for (const [name, links] of Object.entries({ star: '02 03 04 23 24 34', chain: '02 03 04 13 14 24' }))

@@ -1,11 +1,10 @@
 import type { Storage } from '@paxakos/core';
-import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
-import { type NodeClock, seeded, TestClock } from '@paxakos/testing';
-import { startNode } from '../src/index.ts';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { type NodeClock, seeded, TestClock, TestDisk } from '@paxakos/testing';
+import { type Features, startNode } from '../src/index.ts';
 
 /** A disk that makes one sync at a time, for all records that have arrived before it. */
-function slowStorage(clock: NodeClock, syncMs: () => number): Storage {
-  const storage = volatileStorage();
+function slowStorage(storage: Storage, clock: NodeClock, syncMs: () => number): Storage {
   const append = storage.append.bind(storage);
   let last: Promise<void> = Promise.resolve();
   let isOpen = false;
@@ -23,13 +22,18 @@ function slowStorage(clock: NodeClock, syncMs: () => number): Storage {
 }
 
 /** Starts nodes with the defaults of `startNode` on a virtual clock. Each holds a lock. The first of `ids` leads. */
-export async function strainedCluster(size: number, seed = 1) {
+export async function strainedCluster(
+  size: number,
+  seed = 1,
+  features: Pick<Features<never>, 'ensureLeadership'> = {},
+) {
   const clock = new TestClock();
   const random = seeded(seed);
   const network = memoryNetwork({ clock: clock.view(), random });
   network.setAll({ delayMs: 1, jitterMs: 1 });
   const names = ['a', 'b', 'c', 'd', 'e'].slice(0, size);
   const syncs = new Map<string, number>();
+  const stores = new Map(names.map((id) => [id, new TestDisk()]));
   const start = async (id: string, at: number) => {
     const [timers, transport] = [clock.view(), network.transport(id)];
     const node = await startNode({
@@ -38,10 +42,11 @@ export async function strainedCluster(size: number, seed = 1) {
       locks: { label: id },
       maps: { config: true },
       transport,
-      storage: slowStorage(timers, () => syncs.get(id) ?? 0),
+      storage: slowStorage((stores.get(id) as TestDisk).storage(), timers, () => syncs.get(id) ?? 0),
       clock: timers,
       random: seeded(seed * 10 + at),
       logger: false,
+      features: features as object,
     });
     return { node, timers, transport };
   };
@@ -72,6 +77,11 @@ export async function strainedCluster(size: number, seed = 1) {
       lives.get(id)?.timers.kill();
       void lives.get(id)?.transport.close();
       lives.delete(id);
+      stores.get(id)?.crash();
+    },
+    /** Starts a node that was killed. It has lost its lock. */
+    async revive(this: void, id: string): Promise<void> {
+      lives.set(id, await clock.run(start(id, size + names.indexOf(id))));
     },
     /** Cuts links one way. `'01'` is the link from the first of `ids` to the second. */
     cut(this: void, links: readonly string[]): void {

@@ -287,7 +287,8 @@ export class Canvass {
     // A new cluster has no leader to protect.
     if (promised === undefined && node.committed === 0) return 'free';
     this.#isEndorsed = this.#isVacant(hasAnswered);
-    if (this.#isEndorsed) return 'vacant';
+    // A voter that cannot answer the canvass may well have a leader, which this node must not come to refuse (H56).
+    if (this.#isEndorsed) return this.#isVacant(() => false) ? 'vacant' : 'free';
     this.check();
     if (likelyLeader.detour !== undefined || (this.signs.aliveAt >= since && node.leader !== node.id)) return 'led';
     return 'unknown';

@@ -7,6 +7,8 @@ import type { CoordNum, DecorationHost, EventOfType, PaxakosEvent, RoundNum } fr
 const patienceMin = 4;
 /** The number of bids in a row that get time to win. Without a limit, a candidate that cannot win would prevent any election. */
 const bidsMax = 3;
+/** On a fast network, a bid gets a sixth of the interval to win, but at most this many milliseconds: calls wait while a failed one counts. */
+const electionMsMax = 500;
 const longAgo = Number.NEGATIVE_INFINITY;
 
 const isSame = (a: CoordNum, b: CoordNum | undefined): boolean => a.counter === b?.counter && a.node === b.node;
@@ -35,7 +37,7 @@ export class LeaderSigns {
   }
 
   get #electionMs(): number {
-    return Math.max(this.#interval() / 6, this.#host.pace.roundMs * 3);
+    return Math.max(Math.min(this.#interval() / 6, electionMsMax), this.#host.pace.roundMs * 3);
   }
 
   note({ at, kind, number, rounds }: EventOfType<PaxakosEvent, 'directive'>): void {
