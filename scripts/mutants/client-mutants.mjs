@@ -348,9 +348,10 @@ const ofAttempts = [
     [
       [
         'H55 a client leaves its member after each change of leader',
-        'if (delayMs === undefined) this',
+        'if (delayMs === undefined && !hasTriedAll) this',
         'if (true) this',
       ],
+      ['P14 a client moves without a pause between overloaded members', ' && !hasTriedAll', ''],
       ['H55 a client gives up while a version is not known yet', 'delayMs === undefined && !is', '!is'],
       ['P16 an older member is asked for one attempt', 'this.#versionRead(current.id) >= attemptVersion', 'true'],
       ['H58 a withdrawn append is sent again', 'return false;\n    endPause(transmission);', 'return false;'],

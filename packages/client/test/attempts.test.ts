@@ -208,6 +208,27 @@ test('attempts: the client moves at once if its member is overloaded', async (t)
   t.deepEqual(attempts, ['c', client.member]);
 });
 
+test('attempts: the client pauses between its moves while all members are overloaded', async (t) => {
+  let isOverloaded = false;
+  let refusals = 0;
+  const { clock, client } = await failing((cluster) => {
+    cluster.installBelow = ({ aroundRoute }) =>
+      aroundRoute((next) => ({
+        begin(append, listener) {
+          if (!isOverloaded || append.options?.session === undefined) return next.begin(append, listener);
+          refusals += 1;
+          throw new OverloadedError(0);
+        },
+      }));
+  });
+  isOverloaded = true;
+  const appended = client.append(add(1));
+  await clock.pass(2_000);
+  t.true(refusals <= 50, `${refusals} refusals`);
+  isOverloaded = false;
+  await clock.run(appended, 500);
+});
+
 test('attempts: an append fails at once if a member is known to be too old for it', async (t) => {
   const { clock, client, failures, attempts } = await failing();
   failures.push(new UpgradeError('add', 2, new Map([['b', 1]])));

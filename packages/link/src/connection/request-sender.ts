@@ -83,6 +83,8 @@ export class RequestSender {
   /** The open requests that have not seen a tick yet. */
   readonly #fresh = new Set<OpenRequest>();
   #ticks = 0;
+  /** The number of moves to another member since the last tick. */
+  #moves = 0;
   /** The number of ticks in a row on which this client has waited for its member, without any call being completed. */
   #stalledTicks = 0;
   /** The requests that were withdrawn since the member was last told. */
@@ -172,7 +174,10 @@ export class RequestSender {
     const wasSearching = choice.isSearching;
     if (message.type === 'welcome') this.#welcomedAt = this.#clock.now();
     if (sender === choice.current?.id && !message.isServing) this.pace.onOutage();
-    if (choice.hear(sender, message)) this.#transmitAll();
+    if (choice.hear(sender, message)) {
+      this.#moves += 1;
+      this.#transmitAll();
+    }
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
     else if (sender === choice.current?.id) this.#onCheckAnswer(message);
     if (!wasSearching && choice.isSearching) this.search();
@@ -236,9 +241,10 @@ export class RequestSender {
     if (delayMs === undefined && !isTransient(failure.error)) return false;
     // The member remembers this answer, so the next attempt needs a new id.
     this.#enter(transmission);
-    // Without a delay, a move or a probe leads to that attempt.
-    if (delayMs === undefined) this.#choice.onUnable();
-    else transmission.cancelPause = this.#clock.after(delayMs, () => this.#transmit(transmission));
+    // Without a delay, a move or a probe leads to that attempt. If all members are overloaded, further moves only add to their load.
+    const hasTriedAll = this.#moves > this.#choice.members.length;
+    if (delayMs === undefined && !hasTriedAll) this.#choice.onUnable();
+    else transmission.cancelPause = this.#clock.after(delayMs ?? tickMs, () => this.#transmit(transmission));
     return true;
   }
 
@@ -295,6 +301,7 @@ export class RequestSender {
     const isIdle = this.#outbox.open.size === 0;
     if (!isIdle) this.#outbox.pollLater();
     this.#ticks += 1;
+    this.#moves = 0;
     for (const request of this.#fresh) request.onSlow?.();
     this.#fresh.clear();
     // The leader may be gone by the time that a slow append ends.
