@@ -111,16 +111,12 @@ const ofRoutes = [
 const ofBacklogs = [
   ...of(
     'attempt-window',
-    ['campaigns/liveness'],
+    ['backlog'],
     [
       'H55 each change of leader moves the whole backlog',
       'const attemptsMin = 128;',
       'const attemptsMin = Number.POSITIVE_INFINITY;',
     ],
-  ),
-  ...of(
-    'attempt-window',
-    ['backlog'],
     [
       'H55 a commit lets only one more append begin',
       'Number.POSITIVE_INFINITY : this.#free + 1',

@@ -116,3 +116,13 @@ test('P14: a removed node cannot change the members through the leader', async (
   t.is(idsAt(cluster, 'a'), 'abc');
   await cluster.stopAll();
 });
+
+test('P14: the leader refuses a change from a node that has not heard of its removal', async (t) => {
+  const cluster = await settledCluster(['a', 'b', 'c', 'd']);
+  await cluster.append('d', add());
+  cluster.onFrame = (_from, to, frame) => to !== 'd' || Buffer.from(frame).includes('delegation/requests');
+  await cluster.clock.run(cluster.node('a').members.remove('d'));
+  await cluster.clock.failure(cluster.node('d').members.remove('c'));
+  t.is(idsAt(cluster, 'a'), 'abc');
+  await cluster.stopAll();
+});
