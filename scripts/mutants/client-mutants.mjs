@@ -223,7 +223,10 @@ const ofOutages = [
 const ofAccess = [
   ...mutantsOf(
     'packages/coordination/src/maps/map-guard.ts',
-    [['P14 a refused call of a batch takes effect', "refusals[at] === undefined ? call : 'refused'", 'call']],
+    [
+      ['P14 a refused call of a batch takes effect', "refusals[at] === undefined ? call : 'refused'", 'call'],
+      ['P14 a client appends the entries of members', 'throw onlyMembers(entry);', 'return entry;'],
+    ],
     ['coordination', 'access'],
   ),
   ...mutantsOf(
@@ -236,11 +239,6 @@ const ofAccess = [
         'H26 a member that lags lets a client release the claim of an old client',
         "known.includes(undefined) ? await read('linearizable') : known",
         'known',
-      ],
-      [
-        'P14 a client appends the entries of members',
-        '    default:\n      throw',
-        "    default:\n      if (type === '') throw",
       ],
     ],
     access,

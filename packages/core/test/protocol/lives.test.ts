@@ -252,9 +252,11 @@ test('P15: an old unanswered challenge does not let a new leader replace a runni
   world.checker.toleratesViolations = true;
   world.loses = (from, to, { type }) => from === 'c' && to === 'b' && type === 'response';
   const second = world.startTwin('c', undefined, 'newcomer');
-  world.runFor(8_000);
+  // Long enough for b to give its challenge up, but not for its turn to append.
+  world.runFor(7_000);
   world.heal();
   second.crash();
+  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1');
   world.runFor(3_600_000);
   world.append('b', 'x2');
   world.runFor(5_000);
