@@ -35,6 +35,7 @@ class Ticks implements WorkloadRun<Apis> {
   #gainMs = 0;
   readonly #leastLeads = new WeakMap<Participant<Apis>, number>();
   #triggers = 0;
+  #hasHungLate = false;
   /** The first tick that has become due and run after the faults. */
   #healedTick: number | undefined;
   #healedAt = Number.POSITIVE_INFINITY;
@@ -116,7 +117,7 @@ class Ticks implements WorkloadRun<Apis> {
     if (!run.isTriggered) this.#started.add(tick);
     const ending = new AbortController();
     if (this.#options?.overlap !== 'allow') this.#holders.taken(heldOf(run, ending), participant);
-    const fate = this.#options?.failed === 'retry' && !isHealed() ? random.pick(fates) : 'usual';
+    const fate = this.#fateOf(participant);
     if (fate !== 'usual') count(`a job ${fate}`);
     if (fate === 'never ends') await new Promise(() => {});
     const usualMs = isHealed() ? 0 : random.between(0, random.chance(0.2) ? 1_500 : 300);
@@ -129,6 +130,13 @@ class Ticks implements WorkloadRun<Apis> {
     if (run.isTriggered) return;
     this.#ended.add(tick);
     if (tick > this.#healedAt && this.#pause?.isOpen !== true) this.#healedTick ??= tick;
+  }
+
+  /** One job also hangs after the faults, when no withdrawal or crash frees the schedule. */
+  #fateOf({ context: { isHealed, random } }: Participant<Apis>): (typeof fates)[number] {
+    if (this.#options?.failed !== 'retry' || this.#hasHungLate) return 'usual';
+    this.#hasHungLate = isHealed();
+    return this.#hasHungLate ? 'never ends' : random.pick(fates);
   }
 
   /** Rejects if a fault hinders it. */
