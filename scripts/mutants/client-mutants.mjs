@@ -195,7 +195,7 @@ const ofOutages = [
     [
       [
         'P15 a late message of a crashed client ends its successor',
-        'bursts.length >= proofsMin && now >= (bursts[0] as number) + proofMs',
+        'former.hasNews && bursts.length >= proofsMin && now >= (bursts[0] as number) + proofMs',
         'true',
       ],
     ],
@@ -302,7 +302,10 @@ const ofAccess = [
   ),
   ...mutantsOf(
     `${member}/client-roll.ts`,
-    [['P11 two late messages of a former process end a client', 'bursts.length >= proofsMin && ', '']],
+    [
+      ['P11 two late messages of a former process end a client', 'bursts.length >= proofsMin && ', ''],
+      ['P11 repeated messages of a former process end a client', 'former.hasNews && ', ''],
+    ],
     ['link', 'client-roll'],
   ),
 ];

@@ -16,13 +16,25 @@ const proofsMin = 3;
 /** The shortest interval between two roll calls for one id, in milliseconds. */
 const rollCallMs = 200;
 
+/** The process that had an id before the present one. */
+interface Former {
+  readonly life: LifeId;
+  readonly serial: number;
+  /** The times at which its first bursts of messages have arrived since. */
+  readonly bursts: number[];
+  /** True once one of these messages was no repetition of an earlier one. */
+  hasNews?: true;
+  isRunning?: true;
+}
+
 interface Listed {
   /** The process that this member has seen last for the first time. */
   life: LifeId;
+  /** The greatest id of a request or a check from that process. */
+  serial: number;
   heardAt: number;
   heldUntil: number;
-  /** The process before it, and the times at which its first bursts of messages have arrived since. */
-  former: { readonly life: LifeId; readonly bursts: number[]; isRunning?: true } | undefined;
+  former: Former | undefined;
   calledAt: number;
 }
 
@@ -43,12 +55,14 @@ export class ClientRoll {
     return this.#clients.size === 0;
   }
 
-  /** Records a message. Returns the statement to send if another process may have the sender's id. */
-  hear({ id, life }: Sender, isHello: boolean): TwinStatement | undefined {
+  /** Records a message. A hello has no `serial`. Returns the statement to send if another process may have the sender's id. */
+  hear({ id, life }: Sender, serial: number | undefined): TwinStatement | undefined {
+    const isHello = serial === undefined;
     const now = this.#clock.now();
     const known = this.#clients.get(id);
     const listed = known ?? {
       life,
+      serial: 0,
       heardAt: now,
       heldUntil: now,
       former: undefined,
@@ -57,20 +71,20 @@ export class ClientRoll {
     if (known === undefined || isHello) this.#moveToEnd(id, listed);
     // A newcomer that has fallen silent has given up.
     if (life === listed.former?.life && now >= listed.heardAt + activeMs)
-      [listed.life, listed.former] = [life, undefined];
+      [listed.life, listed.serial, listed.former] = [life, listed.former.serial, undefined];
     const { former } = listed;
     if (life === former?.life) {
-      const { bursts } = former;
-      if (bursts.length < proofsMin && bursts.every((at) => now >= at + rollCallMs)) bursts.push(now);
+      noteSign(former, serial ?? 0, now);
       listed.heldUntil = now + activeHoldMs;
-      if (bursts.length >= proofsMin && now >= (bursts[0] as number) + proofMs) former.isRunning = true;
     } else {
       if (life !== listed.life) {
-        listed.former = { life: listed.life, bursts: [] };
+        listed.former = { life: listed.life, serial: listed.serial, bursts: [] };
         listed.life = life;
+        listed.serial = 0;
         listed.heldUntil = now + (now < listed.heardAt + activeMs ? activeHoldMs : idleHoldMs);
         listed.calledAt = Number.NEGATIVE_INFINITY;
       }
+      listed.serial = Math.max(listed.serial, serial ?? 0);
       listed.heardAt = now;
     }
     // On some buses, only the process that has opened or sent last receives anything, so nobody answers a roll call.
@@ -94,6 +108,7 @@ export class ClientRoll {
       if (listed.former === undefined || !(listed.former.isRunning ?? this.isHeld(id)))
         return void this.#clients.delete(id);
       listed.life = listed.former.life;
+      listed.serial = listed.former.serial;
     }
     listed.former = undefined;
     listed.heldUntil = Number.NEGATIVE_INFINITY;
@@ -104,4 +119,11 @@ export class ClientRoll {
     this.#clients.set(id, listed);
     if (this.#clients.size > idsMax) this.#clients.delete(this.#clients.keys().next().value as NodeId);
   }
+}
+
+function noteSign(former: Former, serial: number, now: number): void {
+  const { bursts } = former;
+  if (bursts.length < proofsMin && bursts.every((at) => now >= at + rollCallMs)) bursts.push(now);
+  if (serial > former.serial) former.hasNews = true;
+  if (former.hasNews && bursts.length >= proofsMin && now >= (bursts[0] as number) + proofMs) former.isRunning = true;
 }

@@ -111,7 +111,8 @@ export class ClientServer {
       this.#roll.remove(sender);
       return this.#watchMembers();
     }
-    const twinStatement = this.#roll.hear(sender, message.type === 'hello');
+    const serial = message.type === 'hello' ? undefined : 'payload' in message ? message.id : message.last;
+    const twinStatement = this.#roll.hear(sender, serial);
     this.#watchMembers();
     if (message.type === 'hello') {
       const hasRoom = this.#table.hasRoomFor(sender) && !this.#roll.isHeld(id);
