@@ -149,8 +149,10 @@ export class HeartbeatSender {
     }
     this.#searchedAt = now;
     this.#proposedAt = never;
+    const wasInDoubt = this.#isInDoubt;
     this.#isInDoubt = false;
-    if (isAble) this.#search(status === 'leading' || this.#host.mandate() !== undefined);
+    // A doubt causes only one further search. A leader whose appends fail at once would otherwise search without a pause.
+    if (isAble) this.#search(!wasInDoubt && (status === 'leading' || this.#host.mandate() !== undefined));
   }
 
   #send(now: number): void {
@@ -169,7 +171,7 @@ export class HeartbeatSender {
     return now < this.#unansweredSince + this.#answerMs;
   }
 
-  #search(wasLeading: boolean): void {
+  #search(mayDoubt: boolean): void {
     const { clock, signal } = this.#host;
     const { entry, interval, pace } = this.#parts;
     const from = clock.now();
@@ -184,7 +186,7 @@ export class HeartbeatSender {
       if (signal.aborted) return;
       if (finding === 'found') this.#connectivity.alive(clock.now());
       else if (finding === 'none' && this.#appliedAt < from) this.#connectivity.lost();
-      else this.#isInDoubt = wasLeading;
+      else this.#isInDoubt = mayDoubt;
       this.#timer.arm();
     });
   }

@@ -241,6 +241,25 @@ test("heartbeats: stay on schedule if the node's own voter rejects them, and sto
   await nodes.stopAll();
 });
 
+test('heartbeats: a leader that is cut off pauses between its searches, although its appends fail at once', async (t) => {
+  let searches = 0;
+  const entry = (): TestEntry => {
+    searches += 1;
+    return add();
+  };
+  // The voter gives in at last, so that a loop ends.
+  const voter = { contemplateProposal: () => ({ vote: searches < 100 ? 'nay' : 'yea' }) as const };
+  const nodes = await cluster({ ...pace, entry }).startAll({ voter });
+  nodes.network.cut('a');
+  await nodes.clock.until(() => nodes.node('a').status === 'cutOff');
+  nodes.network.heal();
+  await t.throwsAsync(nodes.append('a', add()), { code: 'PAXAKOS_UNACCEPTABLE' });
+  await nodes.clock.pass(intervalMs * 3);
+  t.is(nodes.node('a').status, 'cutOff');
+  t.true(searches < 30, `${searches}`);
+  await nodes.stopAll();
+});
+
 test('heartbeats: a follower learns of a missed commit when it asks the others for their progress', async (t) => {
   const nodes = await cluster().startAll();
   await nodes.append('a', add());

@@ -6,7 +6,7 @@ interface Scheduled {
   run: (() => void) | undefined;
 }
 
-/** The maximum number of events at one simulated instant. Exceeding it fails the run, because the cluster is evidently stuck in a loop. */
+/** The maximum number of events in one simulated millisecond. Exceeding it fails the run, because the cluster is evidently stuck in a loop. */
 const momentEventsMax = 200_000;
 
 /**
@@ -76,10 +76,11 @@ export class Scheduler {
       return false;
     }
     this.#pop();
-    this.#moment = next.at > this.now ? 0 : this.#moment + 1;
+    // A timer without a delay may still advance the time a little.
+    this.#moment = Math.floor(next.at) > Math.floor(this.now) ? 0 : this.#moment + 1;
     if (this.#moment > momentEventsMax)
       throw new Error(
-        `the cluster loops at ${this.now} ms: more than ${momentEventsMax} events, and no time has passed`,
+        `the cluster loops at ${this.now} ms: more than ${momentEventsMax} events, and hardly any time has passed`,
       );
     this.now = next.at;
     this.events += 1;
