@@ -46,7 +46,7 @@ const messageBytesMax = 1024 * 1024;
 const loneBytesMin = 64 * 1024;
 /** The maximum number of times that a small request is resent. For larger requests, the limit grows in proportion to their size. */
 const resendsMax = 8;
-/** A poll carries the requests whose resend was lost too, up to this many bytes. */
+/** Requests whose resend was lost too are sent with each poll, up to this many bytes. */
 const repeatedBytesMax = 16 * 1024;
 /** The polling interval for a large request doubles each time the request is resent, up to this many times. */
 const doublingsMax = 4;
@@ -370,6 +370,7 @@ export class DelegateeSession {
     this.#cancels = [];
     const items: RequestItem[] = [];
     const resendMs = this.#parts.times.resendMs();
+    const repeated: RequestItem[] = [];
     let bytesLeft = repeatedBytesMax;
     for (const { id, item, phase, resends, sentAt } of this.#outbox.open.values()) {
       const doublings = item.payload.length < loneBytesMin ? 0 : Math.min(resends, doublingsMax);
@@ -378,10 +379,12 @@ export class DelegateeSession {
       // A link that flaps can deliver each poll, and lose each resend that follows a round trip later.
       if (resends > 1 && item.payload.length + 64 <= bytesLeft) {
         bytesLeft -= item.payload.length + 64;
-        items.push(item);
+        repeated.push(item);
       }
       items.push({ type: 'again', id });
     }
+    // The peer answers a poll at once only if it contains no request.
+    if (repeated.length > 0) this.#send(repeated);
     if (items.length > 0 || this.#waiting.size > 0) this.#send(items);
   }
 }

@@ -178,15 +178,15 @@ test('DelegateeSession: resends a missing request up to eight times, and then ca
   t.deepEqual(items(), []);
 });
 
-test('DelegateeSession: once a resend is lost too, the polls carry the request', async (t) => {
-  const { answer, clock, items, submit, welcome } = sessionOf();
+test('DelegateeSession: once a resend is lost too, the request precedes each poll', async (t) => {
+  const { answer, clock, items, said, submit, welcome } = sessionOf();
   submit();
   await welcome();
   const [first] = items();
   for (let count = 0; count < 2; count += 1) answer({ type: 'missing', id: 1 });
   items();
   await clock.pass(250);
-  t.deepEqual(items(), [first, { type: 'again', id: 1 }]);
+  t.like(said(), [{ items: [first] }, { items: [{ type: 'again', id: 1 }] }]);
 });
 
 test('DelegateeSession: waits for resendMs after resending a request before asking for the result', async (t) => {
