@@ -7,10 +7,12 @@ const base = {
   typescript: { rewritePaths: { 'src/': 'build/src/', 'test/': 'build/test/' }, compile: false },
   // Processes, not threads: signals, exit codes and native add-ons behave as they do in production.
   workerThreads: false,
-  // Simulated clusters spend a tenth of their processor time on a small young generation, and a seventh on optimising functions
-  // that the test soon calls no more. Later versions of Node.js refuse the second option.
+  // Simulated clusters spend a seventh of their processor time on a small heap, and another on optimising functions that the test
+  // soon calls no more. Later versions of Node.js refuse the last option.
   nodeArguments: [
+    '--min-semi-space-size=32',
     '--max-semi-space-size=32',
+    '--initial-old-space-size=512',
     ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
   ],
   // Ends a run that hangs. Tests bound their own waits, so no machine is slow enough to reach this limit.
@@ -37,10 +39,19 @@ export default isWhole && existsSync('test') ? { ...javascript, files: firstTier
 
 /** Hooks and changed globals would reach the tests of other files, and a count of steps misses code that is already optimised. */
 const needsOwnProcess =
-  /\btest\.(serial|before|after)|\b(process|globalThis|prototype)\.\w|node:v8|count-?steps|StepCounter/i;
+  /\btest\.(serial|before|after)|\b(process|globalThis|prototype)\.(?!pid|platform|execPath)\w|node:v8|count-?steps|StepCounter/i;
+
+/** AVA takes no more tests once a module awaits, be it the test file or a helper beside it. */
+function awaitsModule(path, seen = new Set()) {
+  if (seen.has(path)) return false;
+  seen.add(path);
+  const source = readFileSync(path, 'utf8');
+  const helpers = [...source.matchAll(/from '(\.\/.+)'/g)].map(([, name]) => posix.join(posix.dirname(path), name));
+  return /^const [^>\n]*\bawait /m.test(source) || helpers.some((helper) => awaitsModule(helper, seen));
+}
 
 /**
- * The first tier of a package whose tests run on virtual time. To load and optimise the code takes longer than most of these tests, so the
+ * The first tier of a package whose tests seldom wait. To load and optimise the code takes longer than most of these tests, so the
  * files of a folder share a process, and their titles must differ.
  */
 export function sharedProcesses() {
@@ -48,7 +59,7 @@ export function sharedProcesses() {
   const files = new Set();
   const imports = new Map();
   for (const path of firstTier()) {
-    const isAlone = needsOwnProcess.test(readFileSync(path, 'utf8'));
+    const isAlone = needsOwnProcess.test(readFileSync(path, 'utf8')) || awaitsModule(path);
     const file = compiled(isAlone ? path : `${posix.dirname(path)}/shared-process.ts`);
     files.add(file);
     if (!isAlone) imports.set(file, `${imports.get(file) ?? ''}import './${posix.basename(compiled(path))}';\n`);

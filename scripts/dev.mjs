@@ -56,13 +56,19 @@ async function test(task, args) {
   const flags = ['--continue=dependencies-successful', ...args];
   const built = await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
   if (interruption.signal.aborted) return interruption.signal.reason;
+  const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
+  // turbo starts the packages in any order. Core has the longest first tier, and would keep only one processor busy if it came last.
+  const groups = isWhole && task === 'test' ? [['--filter=@paxakos/core'], ['--filter=!@paxakos/core']] : [[]];
   // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task. With
   // `--only`, the key ignores changes to other packages, so a cached result could hide a failure.
-  const tested = await turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, '--', '--tap']);
+  const codes = await Promise.all(
+    groups.map((group) =>
+      turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, ...group, '--', '--tap']),
+    ),
+  );
   if (interruption.signal.aborted) return interruption.signal.reason;
-  const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
   const passes = await printTotals(task, { isWhole });
-  return built || tested || (passes ? 0 : 1);
+  return built || Math.max(...codes) || (passes ? 0 : 1);
 }
 
 function folderOf(name) {
@@ -140,11 +146,14 @@ async function watch([name, ...args]) {
 
 /** Makes the tests accept the current public API and the current sizes of the packages, unless the API breaks that of a release. */
 async function accept() {
-  const broken = await unit(['scripts', 'test/compatibility.test.mjs', '--match=release *']);
+  const broken = await unit(['scripts', 'test/upgrade/released-api.test.mjs', '--match=release *']);
   if (broken !== 0) return broken;
   updateRootManifest();
   process.env.PAXAKOS_ACCEPT = 'true';
-  return unit(['scripts', 'test/api-reports.test.mjs', 'test/packed.test.mjs', '--match=docs/api*', '--match=size-*']);
+  return (
+    (await unit(['scripts', 'test/api-reports.test.mjs'])) ||
+    unit(['scripts', 'test/faults/packed.test.mjs', '--match=size-*'])
+  );
 }
 
 const lint = () =>

@@ -1,3 +1,1 @@
-import base from '../../ava.base.js';
-
-export default { ...base, concurrency: 2 };
+export { sharedProcesses as default } from '../../ava.base.js';

@@ -18,12 +18,12 @@ const ofCalls = [
         "if (request.body.type === 'append') break;",
       ],
     ],
-    ['client', 'leader-referral'],
+    ['client', 'campaigns/leader-referral'],
   ),
   ...mutantsOf(
     `${member}/client-server.ts`,
     [['P11 a client returns at once to a leader that has failed it', '!this.#table.has(client) && ', '']],
-    ['client', 'leader-referral'],
+    ['client', 'campaigns/leader-referral'],
   ),
   ...mutantsOf(
     `${member}/client-attempt.ts`,
@@ -55,12 +55,12 @@ const ofCalls = [
       ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
       ['P14 a tally names no withdrawn request', 'last, withdrawn }', 'last, withdrawn: [] }'],
     ],
-    ['client', 'tallies'],
+    ['client', 'campaigns/tallies'],
   ),
   ...mutantsOf(
     'packages/link/src/wire/client-message.ts',
     [['P14 an id may leave a digest as it is', '>>> 13)) | 1)', '>>> 13)) | 0)']],
-    ['client', 'tallies'],
+    ['client', 'campaigns/tallies'],
   ),
   ...mutantsOf(
     `${connection}/request-sender.ts`,

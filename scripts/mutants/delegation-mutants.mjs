@@ -111,7 +111,7 @@ const ofRoutes = [
 const ofBacklogs = [
   ...of(
     'attempt-window',
-    ['backlog'],
+    ['campaigns/backlog'],
     [
       'H55 each change of leader moves the whole backlog',
       'const attemptsMin = 128;',
@@ -131,7 +131,7 @@ const ofBacklogs = [
   ),
   ...of(
     'delegated-attempt',
-    ['backlog'],
+    ['campaigns/backlog'],
     [
       'H55 an append for particular rounds waits for its turn',
       "rounds === undefined && leadership === 'acquire'",

@@ -3,7 +3,7 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const core = 'packages/core/src';
 const monitor = 'packages/decorations/ensure-leadership/src';
-const strained = ['paxakos', 'liveness'];
+const strained = ['paxakos', 'campaigns/strains'];
 
 export const livenessMutants = [
   ...mutantsOf(

@@ -1,7 +1,8 @@
 // Bugs in the sharing of a member among the processes of a machine.
 import { mutantsOf } from './mutants-of.mjs';
 
-const of = (file, ...changes) => mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'replica']);
+const of = (file, ...changes) =>
+  mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'faults/replica']);
 
 export const replicaMutants = [
   ...of('meeting-place', [

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { parseSync, visitorKeys } from 'oxc-parser';
 
 const parsed = new Map();
+const imports = new Map();
 
 /** Returns the syntax tree of a file. The same text is parsed only once. */
 export function parse(path, text) {
@@ -36,10 +37,13 @@ const isTypeOnly = (node) =>
  * It also includes `new URL('./x.ts', import.meta.url)`, because workers and child processes are started in this way.
  */
 export function importsOf(path, text) {
+  const program = parse(path, text);
+  if (imports.has(program)) return imports.get(program);
   const found = [];
+  imports.set(program, found);
   const add = (node, isType) =>
     typeof node?.value === 'string' && found.push({ specifier: node.value, isType, line: lineOf(text, node.start) });
-  walk(parse(path, text), (node) => {
+  walk(program, (node) => {
     if (node.type === 'ImportDeclaration' || node.type.startsWith('Export')) add(node.source, isTypeOnly(node));
     if (node.type === 'ImportExpression') add(node.source, false);
     if (node.type === 'TSImportType') add(node.source ?? node.argument, true);

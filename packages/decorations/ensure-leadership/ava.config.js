@@ -1,1 +1,1 @@
-export { default } from '../../../ava.base.js';
+export { sharedProcesses as default } from '../../../ava.base.js';

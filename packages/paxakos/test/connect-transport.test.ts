@@ -105,18 +105,21 @@ test('connectTransport: refuses an unknown scheme, and names no package that a s
 
 test('connectTransport: if a package is missing, the error contains the command that installs it', (t) => {
   const application = new ApplicationFolder(t);
+  const [nats, redis = '', zmq = '', tcp = ''] = application.connect([
+    'nats://me:secret@127.0.0.1:4222',
+    'rediss://:secret@host',
+    'zmq+ipc:///run/app',
+    'tcp://127.0.0.1:7000',
+  ]);
   t.is(
-    application.connect('nats://me:secret@127.0.0.1:4222'),
+    nats,
     'PAXAKOS_TRANSPORT: the package for nats: addresses is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/transport-nats',
   );
-  t.regex(
-    application.connect('rediss://:secret@host'),
-    /^PAXAKOS_TRANSPORT: .* the tarball of @paxakos\/transport-redis$/,
-  );
-  t.regex(application.connect('zmq+ipc:///run/app'), /^PAXAKOS_TRANSPORT: .* the tarball of @paxakos\/transport-zmq$/);
-  t.regex(application.connect('tcp://127.0.0.1:7000'), /^\d+$/);
+  t.regex(redis, /^PAXAKOS_TRANSPORT: .* the tarball of @paxakos\/transport-redis$/);
+  t.regex(zmq, /^PAXAKOS_TRANSPORT: .* the tarball of @paxakos\/transport-zmq$/);
+  t.regex(tcp, /^\d+$/);
   application.link('@paxakos/transport-nats');
-  t.regex(application.connect('nats://127.0.0.1:4222'), /^\d+$/);
+  t.regex(application.connect(['nats://127.0.0.1:4222']).join(), /^\d+$/);
 });
 
 test('connectTransport: finds a third-party package in the application, wherever paxakos itself is installed', (t) => {
@@ -131,9 +134,11 @@ test('connectTransport: finds a third-party package in the application, wherever
   application.install('paxakos-transport-deep', { exports: { node: { default: './lib/entry.js' } } }, third);
   // First, `paxakos` is installed in the application. Then it is installed elsewhere, for example globally.
   for (const program of [undefined, resolve('dist/index.js')]) {
-    for (const address of ['foo://x', 'foo+tls://x?y', 'Foo:x', 'bar://x', 'old://x', 'deep://x']) {
-      t.is(application.connect(address, program), `third of ${address.replace('Foo', 'foo')}`);
-    }
+    const addresses = ['foo://x', 'foo+tls://x?y', 'Foo:x', 'bar://x', 'old://x', 'deep://x'];
+    t.deepEqual(
+      application.connect(addresses, program),
+      addresses.map((address) => `third of ${address.replace('Foo', 'foo')}`),
+    );
   }
 });
 
@@ -152,15 +157,18 @@ test('connectTransport: reports an installed package that does not load or expor
     { 'index.js': 'export const transport = 1;' },
   );
   for (const program of [undefined, resolve('dist/index.js')]) {
-    const connect = (address: string) => application.connect(address, program);
-    t.regex(
-      connect('broken://x'),
-      /^PAXAKOS_TRANSPORT: paxakos-transport-broken is installed, but does not load \(no luck\)/,
+    const [broken = '', lacking = '', unbuilt = '', other = ''] = application.connect(
+      ['broken://x', 'lacking://x', 'unbuilt://x', 'other://x'],
+      program,
     );
-    t.regex(connect('lacking://x'), /-lacking is installed, but does not load \(Cannot find package 'some-client'/);
-    t.regex(connect('unbuilt://x'), /-unbuilt is installed, but does not load \(/);
-    t.regex(connect('other://x'), /^PAXAKOS_TRANSPORT: paxakos-transport-other does not export .*: install a/);
+    t.regex(broken, /^PAXAKOS_TRANSPORT: paxakos-transport-broken is installed, but does not load \(no luck\)/);
+    t.regex(lacking, /-lacking is installed, but does not load \(Cannot find package 'some-client'/);
+    t.regex(unbuilt, /-unbuilt is installed, but does not load \(/);
+    t.regex(other, /^PAXAKOS_TRANSPORT: paxakos-transport-other does not export .*: install a/);
   }
   // The program runs in `/`, so only an import from `paxakos` finds the package, and not a search from the current directory.
-  t.regex(application.connect('lacking://x', undefined, '/'), /-lacking is installed, but does not load \(Cannot/);
+  t.regex(
+    application.connect(['lacking://x'], undefined, '/').join(),
+    /-lacking is installed, but does not load \(Cannot/,
+  );
 });

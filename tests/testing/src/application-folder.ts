@@ -88,25 +88,29 @@ export class ApplicationFolder {
   }
 
   /**
-   * Calls `connectTransport` in the application. Returns the `name` or the `frameBytesMax` of the transport, or the code and the message of
-   * the error.
+   * Calls `connectTransport` in the application for each address. Returns the `name` or the `frameBytesMax` of each transport, or the code
+   * and the message of the error.
    */
   connect(
-    address: string,
+    addresses: readonly string[],
     program: string = join(this.#placeOf('paxakos'), 'dist/index.js'),
     cwd: string = this.path,
-  ): string {
+  ): string[] {
     const text = `
       const { connectTransport } = await import(${JSON.stringify(program)});
-      const given = ${JSON.stringify(address)};
-      const { name, frameBytesMax } = await connectTransport(given).catch((error) => ({ name: error.code + ': ' + error.message }));
-      console.log(name ?? frameBytesMax);`;
+      const results = [];
+      for (const given of ${JSON.stringify(addresses)}) {
+        const { name, frameBytesMax } = await connectTransport(given).catch((error) => ({ name: error.code + ': ' + error.message }));
+        results.push(String(name ?? frameBytesMax));
+      }
+      console.log(JSON.stringify(results));`;
     const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', text], {
       cwd,
       env: this.#env,
       encoding: 'utf8',
     });
-    return stderr === '' ? stdout.trimEnd() : stderr;
+    if (stderr !== '') throw new Error(stderr);
+    return JSON.parse(stdout) as string[];
   }
 
   /** Runs the command line of the installed package. */

@@ -26,6 +26,8 @@ export class Checker {
   #model: LogModel | undefined;
   #founding: string | undefined;
   #last: Founding | undefined;
+  /** The voters of each round in the model, where they never change. */
+  readonly #votersTexts: string[] = [];
   readonly #ballots = new Map<RoundNum, Map<string, Ballot>>();
   readonly #unmodelled = new Set<RoundNum>();
   readonly #chosen = new Map<RoundNum, string>();
@@ -247,14 +249,15 @@ export class Checker {
     const model = this.#model;
     if (model === undefined) return;
     must(window.reach <= model.reach, `P9: the window of ${node.id} ends at ${window.reach}, beyond ${model.reach}`);
+    let derived = '';
     for (let round = window.applied + 1; round <= window.reach; round += 1) {
       const epoch = window.epochOf(round);
-      const derived = [...(epoch?.incarnations ?? [])].map(([, incarnation]) => incarnation).sort();
-      const expected = [...(model.votersOf(round)?.values() ?? [])].sort();
-      must(
-        derived.join() === expected.join(),
-        `P9: ${node.id} has ${derived.join()} govern round ${round}, the log says ${expected.join()}`,
-      );
+      if (round === window.applied + 1 || epoch !== window.epochOf(round - 1))
+        derived = sorted([...(epoch?.incarnations ?? [])].map(([, incarnation]) => incarnation));
+      this.#votersTexts[round] ??= sorted([...(model.votersOf(round)?.values() ?? [])]);
+      const expected = this.#votersTexts[round];
+      if (derived !== expected)
+        must(false, `P9: ${node.id} has ${derived} govern round ${round}, the log says ${expected}`);
     }
     must(learner.committed >= node.state.round, `P12: ${node.id} has applied an uncommitted round`);
   }
@@ -276,3 +279,5 @@ export class Checker {
     }
   }
 }
+
+const sorted = (texts: string[]): string => texts.sort().join();

@@ -5,10 +5,10 @@ import { type Clock, createNode, type NodeInfo } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { livenessMs, TestClock } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { calculators } from '../src/demo/calculator/calculator.ts';
-import { calculatorCodec } from '../src/demo/calculator/calculator-codec.ts';
-import type { Answer } from '../src/demo/node/answer.ts';
-import { NodeServer } from '../src/demo/node/node-server.ts';
+import { calculators } from '../../src/demo/calculator/calculator.ts';
+import { calculatorCodec } from '../../src/demo/calculator/calculator-codec.ts';
+import type { Answer } from '../../src/demo/node/answer.ts';
+import { NodeServer } from '../../src/demo/node/node-server.ts';
 
 async function served(t: ExecutionContext, options: { members?: NodeInfo[]; clock?: Clock } = {}) {
   const node = await createNode({

@@ -1,8 +1,8 @@
 // Goal: a change of leader costs the same, however many appends are waiting. Method: count the attempts of a backlog on a virtual clock.
 import { type AppendError, type AppendOptions, backoff, never } from '@paxakos/core';
 import test from 'ava';
-import { ledCluster, type StartOptions, type TestCluster } from './test-cluster.ts';
-import { add } from './test-state.ts';
+import { ledCluster, type StartOptions, type TestCluster } from '../test-cluster.ts';
+import { add } from '../test-state.ts';
 
 /** Returns a cluster in which `c` has sent 1,000 appends to the dead leader `a`. Messages take 50 ms. */
 async function clusterWithBacklog(options: AppendOptions = {}, start: StartOptions = {}) {

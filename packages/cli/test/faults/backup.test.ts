@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { bytesOf, dataFolder } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode } from 'paxakos';
-import { ran } from './run-command.ts';
+import { ran } from '../run-command.ts';
 
 /** A program that knows nothing of backups. */
 const start = (folder: string) =>

@@ -3,8 +3,8 @@
 import { join, sep } from 'node:path';
 import test from 'ava';
 import ts from 'typescript-5.4';
-import { root } from '../bootstrap.mjs';
-import { publicPackages } from './workspace.mjs';
+import { root } from '../../bootstrap.mjs';
+import { publicPackages } from '../workspace.mjs';
 
 const compilerOptions = {
   lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts'],

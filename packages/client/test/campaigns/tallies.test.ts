@@ -4,7 +4,7 @@ import { setFlagsFromString } from 'node:v8';
 import { MemberBus, toggled } from '@paxakos/link/wire';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
-import { collect, startedCluster } from './client-cluster.ts';
+import { collect, startedCluster } from '../client-cluster.ts';
 
 // The calls of an optimised function are not counted.
 setFlagsFromString('--no-opt');

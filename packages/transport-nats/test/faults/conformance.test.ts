@@ -1,11 +1,11 @@
 import { transportCases } from '@paxakos/conformance/transport';
 import test from 'ava';
-import { RedisFixtures, redisCapabilities } from './redis-fixture.ts';
+import { NatsFixtures, natsCapabilities } from '../nats-fixture.ts';
 
-const fixtures = new RedisFixtures();
+const fixtures = new NatsFixtures();
 
 test.after.always(() => fixtures[Symbol.asyncDispose]());
 
-for (const each of transportCases(() => fixtures.create(), redisCapabilities)) {
+for (const each of transportCases(() => fixtures.create(), natsCapabilities)) {
   test.serial(`default server: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
 }

@@ -16,9 +16,9 @@ import {
   StorageError,
   startNode,
   startReplica,
-} from '../src/index.ts';
-import { MachineBus } from '../src/replica/machine-bus.ts';
-import { publish } from '../src/replica/meeting-place.ts';
+} from '../../src/index.ts';
+import { MachineBus } from '../../src/replica/machine-bus.ts';
+import { publish } from '../../src/replica/meeting-place.ts';
 
 let starts = 0;
 

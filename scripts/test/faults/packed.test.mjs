@@ -8,10 +8,10 @@ import test from 'ava';
 import pLimit from 'p-limit';
 import { publint } from 'publint';
 import { list } from 'tar';
-import { binPath } from '../bootstrap.mjs';
-import { packPackages } from './pack-packages.mjs';
-import { acceptSizes, excessSizes, packageSizes, readLimits } from './package-sizes.mjs';
-import { isAccepting, publicPackages, run, succeeds as succeedsAtOnce } from './workspace.mjs';
+import { binPath } from '../../bootstrap.mjs';
+import { packPackages } from '../pack-packages.mjs';
+import { acceptSizes, excessSizes, packageSizes, readLimits } from '../package-sizes.mjs';
+import { isAccepting, publicPackages, run, succeeds as succeedsAtOnce } from '../workspace.mjs';
 
 // AVA starts all tests of a file at the same time. Each tool needs a lot of processor time, so only one runs at a time.
 const oneAtATime = pLimit(1);

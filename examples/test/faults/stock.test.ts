@@ -1,6 +1,6 @@
 // Goal: the program in the tutorial works without changes, and so do the commands around it. Method: real processes, on free ports.
 import test from 'ava';
-import { commandsOf, StockFolder, type StockNode } from './stock-folder.ts';
+import { commandsOf, StockFolder, type StockNode } from '../stock-folder.ts';
 
 test('stock sample: runs on three nodes, survives a kill, and accepts a fourth voter', async (t) => {
   const folder = await StockFolder.create(t);

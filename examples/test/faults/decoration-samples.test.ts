@@ -6,7 +6,7 @@ import test from 'ava';
 
 /** Runs a sample and returns what it prints. */
 async function run(name: string): Promise<string> {
-  const path = fileURLToPath(new URL(`../src/${name}.js`, import.meta.url));
+  const path = fileURLToPath(new URL(`../../src/${name}.js`, import.meta.url));
   const { stdout } = await promisify(execFile)(process.execPath, [path], { timeout: 60_000 });
   return stdout;
 }
@@ -104,7 +104,7 @@ test('leadership sample: the leader hands its leadership to the chosen node', as
 
 test('logging sample: logs the discarded state', async (t) => {
   const { stderr } = await promisify(execFile)(process.execPath, [
-    fileURLToPath(new URL('../src/logging.js', import.meta.url)),
+    fileURLToPath(new URL('../../src/logging.js', import.meta.url)),
   ]);
   t.regex(stderr, /^paxakos error \[a\] this node has discarded its state after round 0: a drill/);
 });

@@ -2,7 +2,7 @@
 import { mock } from 'node:test';
 import { MemberBus } from '@paxakos/link/wire';
 import test from 'ava';
-import { add, collect, startedCluster } from './client-cluster.ts';
+import { add, collect, startedCluster } from '../client-cluster.ts';
 
 async function beginningAtC(ids = ['a', 'b', 'c']) {
   const cluster = await startedCluster();

@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
-import { transportFromUrl } from '../src/udp-transport.ts';
+import { transportFromUrl } from '../../src/udp-transport.ts';
 
 const run = async (name: string, env: Readonly<Record<string, string>> = {}): Promise<string[]> => {
-  const path = fileURLToPath(new URL(`../src/${name}.js`, import.meta.url));
+  const path = fileURLToPath(new URL(`../../src/${name}.js`, import.meta.url));
   const { stdout } = await promisify(execFile)(process.execPath, [path], {
     env: { ...process.env, ...env },
     timeout: 60_000,
@@ -71,17 +71,17 @@ test('define-decoration sample: installs a custom decoration, which a flag can d
 });
 
 test('tcp-tls sample: creates a transport that reads no file before it is opened', async (t) => {
-  const { transport } = (await import('../src/tcp-tls.js')) as { transport: { frameBytesMax: number } };
+  const { transport } = (await import('../../src/tcp-tls.js')) as { transport: { frameBytesMax: number } };
   t.is(transport.frameBytesMax, 1024 * 1024);
 });
 
 test('zmq-curve sample: creates a transport with new keys', async (t) => {
-  const { transport } = (await import('../src/zmq-curve.js')) as { transport: { frameBytesMax: number } };
+  const { transport } = (await import('../../src/zmq-curve.js')) as { transport: { frameBytesMax: number } };
   t.is(transport.frameBytesMax, 16 * 1024 * 1024);
 });
 
 test('authenticated sample: wraps transports with a key pair and with several shared keys', async (t) => {
-  const { transport, changing } = (await import('../src/authenticated.js')) as Record<
+  const { transport, changing } = (await import('../../src/authenticated.js')) as Record<
     string,
     { frameBytesMax: number }
   >;
@@ -90,12 +90,12 @@ test('authenticated sample: wraps transports with a key pair and with several sh
 });
 
 test('nats sample: creates a transport', async (t) => {
-  const { transport } = (await import('../src/nats.js')) as { transport: { frameBytesMax: number } };
+  const { transport } = (await import('../../src/nats.js')) as { transport: { frameBytesMax: number } };
   t.is(transport.frameBytesMax, 1_048_576 - 1_024);
 });
 
 test('redis sample: creates a transport', async (t) => {
-  const { transport } = (await import('../src/redis.js')) as { transport: { frameBytesMax: number } };
+  const { transport } = (await import('../../src/redis.js')) as { transport: { frameBytesMax: number } };
   t.is(transport.frameBytesMax, 64 * 1024);
 });
 

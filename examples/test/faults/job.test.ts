@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { freePort } from '@paxakos/servers';
 import test from 'ava';
 
-const modules = fileURLToPath(new URL('../../node_modules', import.meta.url));
+const modules = fileURLToPath(new URL('../../../node_modules', import.meta.url));
 
 test('job sample: one of three nodes runs the job, and another one takes over when it stops', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'paxakos-job-'));
@@ -18,7 +18,7 @@ test('job sample: one of three nodes runs the job, and another one takes over wh
   await symlink(modules, join(folder, 'node_modules'));
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
   const ports = [await freePort(), await freePort(), await freePort()];
-  const sample = await readFile(new URL('../src/job.js', import.meta.url), 'utf8');
+  const sample = await readFile(new URL('../../src/job.js', import.meta.url), 'utf8');
   await writeFile(
     join(folder, 'job.js'),
     sample.replace(/\b720([123])\b/g, (_, number) => `${ports[Number(number) - 1]}`),

@@ -1,7 +1,7 @@
 // Goal: a connected majority commits, and keeps a working leader, on slow disks and bad links. Method: nodes with the defaults of
-// `startNode` write and hold locks on a virtual clock. `campaigns/liveness.test.ts` tries the whole range that docs/liveness.md promises.
+// `startNode` write and hold locks on a virtual clock. `liveness.test.ts` tries the whole range that docs/liveness.md promises.
 import test from 'ava';
-import { strainedCluster } from './strained-cluster.ts';
+import { strainedCluster } from '../strained-cluster.ts';
 
 const calm = { elections: 0, lost: [], errors: [] };
 

@@ -3,7 +3,7 @@
 import { type TransportCapability, type TransportFixture, transportCases } from '@paxakos/conformance/transport';
 import { memoryNetwork } from '@paxakos/core/memory';
 import test from 'ava';
-import { type AuthenticatedOptions, authenticated, type KeyPair, newKey, newKeyPair } from '../src/index.ts';
+import { type AuthenticatedOptions, authenticated, type KeyPair, newKey, newKeyPair } from '../../src/index.ts';
 
 /** With `hasNodeKeys`, each node has its own key pair. Otherwise, all nodes share the same keys. */
 function memoryFixture(scribbles: boolean, hasNodeKeys: boolean): TransportFixture {

@@ -1,11 +1,10 @@
-// Goal: the program rejects invalid arguments and unusable files with a helpful message. Method: run the program. The tests in
-// `faults/` run the whole demonstration, which kills processes.
+// Goal: the program rejects invalid arguments and unusable files with a helpful message. Method: run the program.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test from 'ava';
-import { program } from './demo-run.ts';
+import { program } from '../demo-run.ts';
 
 test('command line: prints help, and reports unknown commands, unknown options and invalid values', (t) => {
   const cli = (...args: string[]) => {

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { freePort, type NatsServer, natsServer, type RedisServer, redisServer } from '@paxakos/servers';
 import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { connect, connectTransport, flagsFromEnvironment, startNode } from '../src/index.ts';
+import { connect, connectTransport, flagsFromEnvironment, startNode } from '../../src/index.ts';
 
 /** The clean settings of node b. The client gets the same ones, and its id is spelled like that of b. */
 interface Settings {

@@ -1,9 +1,8 @@
-// Goal: an invalid bus address is reported in one line. Method: run the program. The tests in `faults/` run whole demonstrations over
-// each bus.
+// Goal: an invalid bus address is reported in one line. Method: run the program.
 import { freePort } from '@paxakos/servers';
 import { ApplicationFolder } from '@paxakos/testing';
 import test from 'ava';
-import { refusal } from './demo-run.ts';
+import { refusal } from '../demo-run.ts';
 
 test.serial('demo: rejects an invalid or unsuitable bus address in one line', async (t) => {
   t.regex(

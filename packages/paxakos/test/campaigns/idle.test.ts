@@ -4,7 +4,7 @@ import type { Storage } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
 import { add, DecoratedCluster, type DecoratedNode, TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import { type Apis, decorate } from './preset-features.ts';
+import { type Apis, decorate } from '../preset-features.ts';
 
 const minuteMs = 60_000;
 
