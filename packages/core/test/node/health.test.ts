@@ -1,6 +1,6 @@
 // Goal: `health()` and the errors of appends say what is wrong, with names and times.
 import test from 'ava';
-import type { AppendError, Health, Transport } from '../../src/index.ts';
+import type { AppendError, Health, RetryPolicy, Transport } from '../../src/index.ts';
 import { type StartOptions, startedCluster, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
@@ -162,4 +162,20 @@ test('health: a missing storage is a problem, unless it is intended or the bus i
   t.deepEqual(await codesOf((cluster) => ({ storage, transport: renamed(cluster) })), [false, 'noStorage']);
   t.deepEqual(await codesOf((cluster) => ({ storage: false, transport: renamed(cluster) })), [true]);
   t.deepEqual(await codesOf(() => ({ storage })), [true]);
+});
+
+test('append: an attempt that is repeated captures no stack, and other errors keep theirs', async (t) => {
+  const cluster = await startedCluster();
+  cluster.network.cut('a');
+  const stacks: (string | undefined)[] = [];
+  const retry: RetryPolicy = ({ attempts, error }) => {
+    stacks.push(error.stack, new Error('other').stack);
+    return attempts < 2 ? 0 : undefined;
+  };
+  await cluster.clock.failure(cluster.node('a').append(add(), { retry }));
+  t.deepEqual(
+    stacks.map((stack) => stack?.includes('\n    at ')),
+    [false, true, false, true],
+  );
+  await cluster.stopAll();
 });

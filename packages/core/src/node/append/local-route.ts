@@ -85,6 +85,21 @@ export class LocalRoute implements Route {
   }
 }
 
+/**
+ * A change of leader fails all open attempts at once, and a stack costs several times as much as an append. It would show only a message
+ * handler. If the error ends a call, it gets the stack of the caller.
+ */
+function withoutStack(create: () => AppendError): AppendError {
+  const limit: unknown = Reflect.get(Error, 'stackTraceLimit');
+  // Unlike an assignment, this does not throw if the intrinsics are frozen.
+  Reflect.set(Error, 'stackTraceLimit', 0);
+  try {
+    return create();
+  } finally {
+    Reflect.set(Error, 'stackTraceLimit', limit);
+  }
+}
+
 /** One attempt. Once its entry has a round, it stays there until the committed entry of that round is known. */
 class LocalAttempt implements Attempt, AppendRequest {
   readonly key: number;
@@ -127,7 +142,7 @@ class LocalAttempt implements Attempt, AppendRequest {
       return this.#fail(this.#cancelError(effect, parts.awaited(effect === 'unknown')));
     }
     if (settlement.type === 'committed') return this.#committed(parts.commitOf(settlement.round));
-    const error = parts.errorOf(settlement.failure);
+    const error = withoutStack(() => parts.errorOf(settlement.failure));
     // After `converged`, there is no longer any way to tell whether the entry was committed.
     if (error.effect === 'none' || error.code === 'PAXAKOS_CONVERGED') return this.#fail(error);
     const delayMs = this.#listener.onStall(error);
