@@ -2,19 +2,20 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
+// Simulated clusters spend a tenth of their processor time on a small young generation, and a seventh on optimising functions that the
+// test soon calls no more. Later versions of Node.js refuse the second option.
+const nodeArguments = [
+  '--max-semi-space-size=32',
+  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
+];
+
 const base = {
   files: ['test/**/*.test.ts', '!test/{browser,campaigns,faults}/**'],
   typescript: { rewritePaths: { 'src/': 'build/src/', 'test/': 'build/test/' }, compile: false },
   // Processes, not threads: signals, exit codes and native add-ons behave as they do in production.
   workerThreads: false,
-  // Simulated clusters spend a seventh of their processor time on a small heap, and another on optimising functions that the test
-  // soon calls no more. Later versions of Node.js refuse the last option.
-  nodeArguments: [
-    '--min-semi-space-size=32',
-    '--max-semi-space-size=32',
-    '--initial-old-space-size=512',
-    ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
-  ],
+  // A heap that starts large saves another twentieth.
+  nodeArguments: [...nodeArguments, '--min-semi-space-size=32', '--initial-old-space-size=512'],
   // Ends a run that hangs. Tests bound their own waits, so no machine is slow enough to reach this limit.
   timeout: '10m',
 };
@@ -68,8 +69,8 @@ export function sharedProcesses() {
   return { ...javascript, files: [...files], serial: true };
 }
 
-/** Scenarios in which real brokers, processes and disks fail. */
-export const faults = { ...base, files: ['test/faults/**/*.test.ts'], concurrency: 3 };
+/** Scenarios in which real brokers, processes and disks fail. Some measure resident memory, which a large heap would distort. */
+export const faults = { ...base, nodeArguments, files: ['test/faults/**/*.test.ts'], concurrency: 3 };
 
 /** Many seeds of simulated clusters. */
 export const campaigns = { ...base, files: ['test/campaigns/**/*.test.ts'], concurrency: 2 };
