@@ -1,5 +1,6 @@
 // Functions that several tests share. They list the public packages, and run tools.
 import { spawn } from 'node:child_process';
+import { withoutSlowness } from '@paxakos/testing';
 import { environment, publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const publicPackages = publicPackagesOf(root);
@@ -23,10 +24,10 @@ export function run(command, args, { cwd = root, env = {}, timeout } = {}) {
   });
 }
 
-/** Runs a program and returns its output. Fails the test, with that output, if the exit code is not 0. */
+/** Runs a program and returns its output, without warnings of a slow machine. Fails the test if the exit code is not 0. */
 export async function succeeds(t, ...args) {
   const { code, output } = await run(...args);
   if (code !== 0) t.log(output);
   t.is(code, 0, `${args[0]} ${args[1].join(' ')}`);
-  return output;
+  return withoutSlowness(output);
 }

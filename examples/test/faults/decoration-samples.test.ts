@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
 
 /** Runs a sample and returns what it prints. */
@@ -106,7 +107,7 @@ test('logging sample: logs the discarded state', async (t) => {
   const { stderr } = await promisify(execFile)(process.execPath, [
     fileURLToPath(new URL('../../src/logging.js', import.meta.url)),
   ]);
-  t.regex(stderr, /^paxakos error \[a\] this node has discarded its state after round 0: a drill/);
+  t.regex(withoutSlowness(stderr), /^paxakos error \[a\] this node has discarded its state after round 0: a drill/);
 });
 
 test('metrics sample: a scrape shows the majority', async (t) => {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, livenessMs, until } from '@paxakos/testing';
+import { dataFolder, livenessMs, until, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import type { Health } from 'paxakos';
 
@@ -23,16 +23,20 @@ type Edit = readonly [string | RegExp, string];
 
 class Job {
   readonly #child: ChildProcess;
+  #err = '';
   readonly loaded: Promise<unknown>;
   out = '';
-  err = '';
 
   constructor(t: ExecutionContext, file: string, id: string) {
     this.#child = fork(file, [id], { cwd: join(file, '..'), silent: true, execArgv: [] });
     this.loaded = once(this.#child, 'message');
     this.#child.stdout?.on('data', (text) => (this.out += text));
-    this.#child.stderr?.on('data', (text) => (this.err += text));
+    this.#child.stderr?.on('data', (text) => (this.#err += text));
     t.teardown(() => this.#child.kill('SIGKILL'));
+  }
+
+  get err(): string {
+    return withoutSlowness(this.#err);
   }
 
   async start(): Promise<void> {

@@ -1,6 +1,6 @@
 // Goal: the message for a common mistake names its cause and one remedy. Method: make the mistake with real nodes.
 import { freePort } from '@paxakos/servers';
-import { bytesOf, dataFolder, freshId, until } from '@paxakos/testing';
+import { bytesOf, dataFolder, freshId, until, withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
 import { startNode } from '../src/index.ts';
 
@@ -32,7 +32,7 @@ test('health: a node that was only written into the members option is told to us
   await using a = await startNode({ ...options, members: ['a', 'b', 'c'], storage });
   await using b = await startNode({ ...options, members: ['a', 'b', 'c'], id: 'b' });
   await until('b has the log', () => b.clusterId !== undefined && b.round >= a.round);
-  const { details } = await b.health();
+  const details = (await b.health()).details.filter(({ message }) => withoutSlowness(message));
   t.like(details, [{ code: 'notMember' }]);
   for (const { remedy } of details) t.regex(remedy, /^call members\.add/);
   await a.members.add({ id: 'b' });
