@@ -42,7 +42,10 @@ test('startNode: logs to standard error by default, and nothing with logger: fal
     await node.eject('a drill');
     await node.stop();`;
   const application = new ApplicationFolder(t);
-  t.regex(withoutSlowness(application.run(program('undefined'))).trimEnd(), /^stderr: paxakos error \[a\] .*a drill[^\n]*$/);
+  t.regex(
+    withoutSlowness(application.run(program('undefined'))).trimEnd(),
+    /^stderr: paxakos error \[a\] .*a drill[^\n]*$/,
+  );
   t.is(application.run(program('false')), '');
 });
 
