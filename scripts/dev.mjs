@@ -156,7 +156,9 @@ async function accept() {
   );
 }
 
-const lint = () =>
+/** oxlint and knip follow imports into the compiled packages. */
+const lint = async () =>
+  (await build()) ||
   runAll(
     [binPath('biome'), 'check', '--error-on-warnings', '--diagnostic-level=warn'],
     [binPath('oxlint'), '--type-aware', '--deny-warnings'],
