@@ -102,7 +102,8 @@ test('serve: stays alive and unready on an old copy of its directory, so that no
   const startC = 'paxakos serve --id c --data data/c --admin-port 7403 2>c.log & c=$!';
   await shell.kill('c');
   await shell.run(`mkdir old; cp data/c/log-* old; ${startC}; paxakos ready --wait 2m; kill -9 $a; wait $a || true`);
-  await shell.commits(7403);
+  // Once b knows of this commit, it has seen the vote of c, whichever of them leads.
+  await shell.commits(7402);
   await shell.lose('c');
   await shell.run(`mv old data/c; ${startC}; until grep -q operator c.log; do sleep 1; done`);
   await shell.run('until paxakos ready --url http://127.0.0.1:7403 2>&1 | grep -q conflict; do sleep 1; done');
