@@ -52,8 +52,12 @@ export const restartMutants = [
   ...mutantsOf('packages/core/src/protocol/state/shared-state.ts', [
     [
       'H9 a healthy node is treated as if its disk had been rolled back',
-      'promised !== undefined && compareCoordNums(promised, number) >= 0)',
-      'promised !== undefined && compareCoordNums(promised, number) <= 0)',
+      'promised !== undefined && compareCoordNums(promised, number) >= 0;',
+      'promised !== undefined && compareCoordNums(promised, number) <= 0;',
     ],
+    ['H9 fetched entries hide that a disk was rolled back', '(this.hasVoted || accepted <= this.lastAtStart)', 'true'],
+  ]),
+  ...mutantsOf('packages/core/src/protocol/message-router.ts', [
+    ['H9 a member lets a life vote without a reminder of earlier votes', 'if (!message.voted)', 'if (false)'],
   ]),
 ];

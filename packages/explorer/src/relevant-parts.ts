@@ -25,7 +25,7 @@ const ignored = [
 /** The parts that a replica needs only to fetch entries that it missed. */
 const fetching = ['Fetcher', 'Peers'];
 /** The parts that a replica needs only to detect a copied disk. */
-const watching = ['hasVoted', 'known', 'lives'];
+const watching = ['hasVoted', 'known', 'lastAtStart', 'lives'];
 /** Fields that contain a write ticket. Only the distance from the last durable ticket matters. */
 const tickets = new Set(['ticket', 'bondTicket']);
 /** Lists whose order does not matter. */

@@ -103,6 +103,7 @@ export class MessageRouter {
         return this.#roles.lives.challenged(from, message);
       case 'response':
         this.#shared.addresses.noteAnswer(from.id, message.nonce, this.#shared.now);
+        if (!message.voted) this.#roles.fetcher.remind(sender, from.life);
         return this.#roles.lives.responded(from, message);
       case 'overlap':
         return this.#roles.lives.overlapped(from, message);

@@ -170,6 +170,7 @@ export class Replica {
   /** Makes this node take part in the protocol. */
   start(now: number): readonly Effect[] {
     this.#shared.effects.begin(now, true);
+    this.#shared.lastAtStart = Math.max(this.#shared.acceptor.last, this.#shared.learner.greatest);
     if (this.#shared.clusterId !== undefined) this.#shared.effects.join(this.#shared.clusterId);
     this.#shared.refreshAudience();
     this.#shared.refreshParticipation();

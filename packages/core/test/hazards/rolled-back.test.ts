@@ -54,6 +54,33 @@ for (const [first, leaders] of [
     await cluster.stopAll();
   });
 
+const hardships: Readonly<Record<string, (cluster: TestCluster) => void>> = {
+  'its link loses frames': ({ network }) => network.setAll({ loss: 0.3 }),
+  'its disk hangs': ({ disks }) => Object.assign(disks.get('b') ?? {}, { mode: 'hangs' }),
+};
+
+for (const [name, impose] of Object.entries(hardships))
+  for (const leader of ['b', 'c'])
+    test(`H9: the only running peer stops a node with a rolled-back disk, although ${name} and ${leader} has led`, async (t) => {
+      for (let seed = 1; seed <= 25; seed += 1) {
+        const cluster = await startedCluster({ disks: true, seed });
+        await cluster.append(leader, add());
+        await cluster.level();
+        const disk = cluster.disks.get('c') ?? { records: [] };
+        const early = { records: [...disk.records] };
+        cluster.kill('a');
+        await cluster.append(leader, add());
+        await cluster.level();
+        cluster.kill('c');
+        Object.assign(disk, early);
+        impose(cluster);
+        const c = await cluster.start('c');
+        c.append(add()).catch(() => {});
+        await cluster.clock.pass(60_000);
+        t.like(c.failure, { code: 'PAXAKOS_ROLLED_BACK' }, `seed ${seed}`);
+      }
+    });
+
 test('H9: a node whose disk was rolled back rejoins if it starts with an empty disk instead', async (t) => {
   const cluster = await rolledBack('b');
   Object.assign(cluster.disks.get('c') ?? {}, { records: [], recordsSince: 0 });

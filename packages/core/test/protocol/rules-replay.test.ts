@@ -204,6 +204,28 @@ test('H9: a leader whose disk was rolled back learns this from a peer, even if i
   t.is(world.node('a').conflict?.kind, 'rolledBack');
 });
 
+test('H9: a node whose disk was rolled back stops before it votes, although it has fetched the entries that it lost', (t) => {
+  const world = World.led('a', { founders: 'abc' });
+  world.checker.idle = true;
+  const disk = world.node('c').disk;
+  const before = [...(disk?.records ?? [])];
+  world.append('a', 'x2');
+  world.runFor(1_000);
+  world.crash('c');
+  if (disk !== undefined) disk.records = before;
+  world.loses = (_from, to, { type }) => to === 'c' && (type === 'progress' || type === 'announced');
+  world.start('c');
+  const votes = world.watch('c → a: acceptance');
+  world.append('a', 'x3');
+  world.runFor(5_000);
+  t.is(world.textsOf('c'), world.textsOf('a'));
+  world.heal();
+  world.append('a', 'x4');
+  world.runFor(5_000);
+  t.is(world.node('c').conflict?.kind, 'rolledBack');
+  t.is(votes(), 0);
+});
+
 /** Node b accepts x in round 3, promises a greater number, and accepts y there. Then b restarts, and hears of its vote for x or y. */
 function conflictAfterSecondAcceptance(losesIt: boolean, reported: 'x' | 'y'): string | undefined {
   const world = World.led('a', { founders: 'abc', concurrency: 8 });

@@ -1,6 +1,7 @@
 import type {
   EntriesMessage,
   FetchMessage,
+  LifeId,
   NodeId,
   NodeInfo,
   ProgressMessage,
@@ -309,6 +310,15 @@ export class Fetcher {
     const message = seen === undefined ? progress : { ...progress, seen };
     if (reply || isUrgent) effects.send(to, message);
     else for (const node of to) effects.sendStored(node, message);
+  }
+
+  /**
+   * Tells a life that has not voted yet of the last vote of an earlier one (H9). This goes ahead of the message that lets it vote, because
+   * an answer to its own question may be lost, or wait for the disk.
+   */
+  remind(node: NodeInfo, life: LifeId): void {
+    const seen = this.#shared.peers.get(node.id)?.seen;
+    if (seen !== undefined && seen.life !== life) this.sendProgress([node], false, true);
   }
 
   /** Answers a request for entries, from memory or from the storage. */

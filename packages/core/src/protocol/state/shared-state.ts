@@ -46,6 +46,8 @@ export class SharedState {
   isConfirmed: boolean;
   /** True once this life has voted. */
   hasVoted = false;
+  /** The last round for which the storage had an entry when this life started. */
+  lastAtStart: RoundNum = 0;
   /** Incarnations whose votes no longer count, because two of their lives have voted (rule P15). */
   readonly finished: Set<IncarnationId> = new Set();
   /** Until this time, the owner of this node's id may be running, so this node must neither get state nor append. */
@@ -162,9 +164,13 @@ export class SharedState {
     // An accepted proposal is kept until its round is known to be committed, or until a proposal with a greater number replaces it.
     const held = this.acceptor.acceptedIn(accepted);
     const holds = this.learner.knows(accepted) || (held !== undefined && compareCoordNums(held.number, number) >= 0);
-    if (holds && promised !== undefined && compareCoordNums(promised, number) >= 0) return;
-    if (life === this.settings.life || !this.settings.createdLife(life))
-      return this.distrust(peer, `the peer reports a vote that this node never cast, in life ${life}`);
+    const isKept = holds && promised !== undefined && compareCoordNums(promised, number) >= 0;
+    // Entries that this life has fetched must not hide the loss while its first vote can still be prevented.
+    if (isKept && (this.hasVoted || accepted <= this.lastAtStart)) return;
+    if (life === this.settings.life || !this.settings.createdLife(life)) {
+      if (!isKept) this.distrust(peer, `the peer reports a vote that this node never cast, in life ${life}`);
+      return;
+    }
     throw new IdentityConflict(
       'rolledBack',
       `"${peer}" has seen a vote under counter ${number.counter}, in life ${life}`,
