@@ -53,6 +53,11 @@ export const livenessMutants = [
     strained,
   ),
   ...mutantsOf(
+    `${monitor}/canvass.ts`,
+    [['H18 a node waits for a candidate that has given up', 'if (answer.misses > questions)', 'if (false)']],
+    ['decorations/ensure-leadership', 'campaigns/ensure-leadership'],
+  ),
+  ...mutantsOf(
     `${monitor}/read-proxy.ts`,
     [['P11 a read through a peer is stale', "consistency: 'linearizable'", "consistency: 'stale'"]],
     strained,

@@ -209,9 +209,14 @@ export class Canvass {
     // The sender could not use an older leader, and a node that cannot ask knows of none.
     if ((isReached && reached.isOlder) || !this.#mayAsk) return answer(questions, []);
     const rest = isReached ? [reached.leader] : this.#host.likelyLeader.detour;
+    answer(this.#misses, rest && rest.length < hopsMax ? [node.id, ...rest] : []);
+  }
+
+  get #misses(): number {
+    const misses = this.#questionsSince(this.silentSince);
     // A candidate that a majority wanted is about to lead.
-    const misses = this.#isEndorsed && this.#host.isBidding() ? 0 : this.#questionsSince(this.silentSince);
-    answer(misses, rest && rest.length < hopsMax ? [node.id, ...rest] : []);
+    if (this.#host.isBidding()) return this.#isEndorsed ? 0 : misses;
+    return misses < questions ? misses : questions + 1;
   }
 
   /** The time for which a message of another node describes the present. That node may ask at its slowest rate, and lose two messages. */
@@ -225,6 +230,7 @@ export class Canvass {
     const sentAt = this.#sentAt.get(answer.id);
     if (sentAt === undefined) return;
     pace.noteRoundTrip(sender, at - sentAt);
+    if (answer.misses > questions) this.signs.noteIdle(sender, sentAt);
     if (answer.path.length === 1 && sender === node.leader) this.#onReached(sender, false);
     if (this.#since === never || answer.id < (this.#answers.get(sender)?.id ?? 0)) return;
     this.#answers.set(sender, { ...answer, at });

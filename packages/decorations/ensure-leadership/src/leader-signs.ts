@@ -1,4 +1,4 @@
-import type { CoordNum, DecorationHost, EventOfType, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
+import type { CoordNum, DecorationHost, EventOfType, NodeId, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
 
 /**
  * The number of intervals, or of rounds if these take longer, for which a leader may leave a proposal open. After that, its heartbeats no
@@ -25,6 +25,7 @@ export class LeaderSigns {
   #bid: CoordNum | undefined;
   #bidAt = longAgo;
   #bids = 0;
+  #hasBidFailed = false;
 
   constructor(host: DecorationHost, interval: () => number) {
     this.#host = host;
@@ -33,7 +34,7 @@ export class LeaderSigns {
 
   /** The time until which the last candidate may still win. Another bid would only depose it. */
   get electingUntil(): number {
-    return this.#bidAt + this.#electionMs;
+    return this.#hasBidFailed ? longAgo : this.#bidAt + this.#electionMs;
   }
 
   get #electionMs(): number {
@@ -66,9 +67,16 @@ export class LeaderSigns {
     this.#bidAt = longAgo;
   }
 
+  /** Records that a member had no bid when it answered a question from the time `askedAt`. An earlier bid of it can no longer win. */
+  noteIdle(member: NodeId, askedAt: number): void {
+    if (member === this.#bid?.node && askedAt >= this.#bidAt) this.#hasBidFailed = true;
+  }
+
   #noteBid(at: number): void {
-    if (at > this.electingUntil + Math.max(this.#electionMs, this.#interval() * 2)) this.#bids = 0;
+    if (at > this.#bidAt + this.#electionMs + Math.max(this.#electionMs, this.#interval() * 2)) this.#bids = 0;
     this.#bids += 1;
-    if (this.#bids <= bidsMax) this.#bidAt = at;
+    if (this.#bids > bidsMax) return;
+    this.#bidAt = at;
+    this.#hasBidFailed = false;
   }
 }

@@ -1,7 +1,7 @@
 // Goal: a cluster replaces a dead leader in time, and its nodes do not duel for leadership. Method: complete nodes on a virtual
 // clock, an in-memory network with delays, and many seeds.
 import { createNode, flagsFromEnvironment, type NodeBuilder } from '@paxakos/core';
-import { memoryNetwork } from '@paxakos/core/memory';
+import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import {
   add,
   DecoratedCluster,
@@ -78,6 +78,35 @@ test('ensureLeadership: a node that has voted for a candidate waits for it, even
     t.deepEqual([leaderOf(nodes), bids(nodes).size - before], ['b', 1], `seed ${seed}`);
     await nodes.stopAll();
   }
+});
+
+test('ensureLeadership: a node with one slow write does not wait for a candidate whose bid has failed', async (t) => {
+  const nodes = cluster();
+  const storage = volatileStorage();
+  const append = storage.append.bind(storage);
+  let syncMs = 0;
+  storage.append = (records) =>
+    Promise.all([append(records), new Promise((end) => nodes.clock.view().after(syncMs, end as () => void))]).then();
+  await Promise.all([nodes.start('a'), nodes.start('b'), nodes.start('c', { storage })]);
+  await nodes.append('a', add());
+  await nodes.clock.pass(intervalMs * 2);
+  syncMs = 4_000;
+  await nodes.append('a', add());
+  await nodes.clock.pass(syncMs - 1);
+  syncMs = 0;
+  await nodes.clock.pass(intervalMs);
+  // The promise of c is lost until b has given up.
+  nodes.node('c').on('directive', ({ kind }) => {
+    if (kind === 'prepare' && nodes.node('b').ensureLeadership.attempts === 1)
+      nodes.network.link('c', 'b').set({ loss: 1 });
+  });
+  nodes.kill('a');
+  await nodes.clock.until(() => nodes.node('b').ensureLeadership.lastError !== undefined);
+  t.is(leaderOf(nodes), undefined);
+  nodes.network.link('c', 'b').set({ loss: 0 });
+  await nodes.clock.pass(intervalMs * 3);
+  t.not(leaderOf(nodes), undefined);
+  await nodes.stopAll();
 });
 
 test('ensureLeadership: a candidate that cannot win delays the election only for a while', async (t) => {
