@@ -128,6 +128,7 @@ const acceptorHandler = mutantsOf('packages/core/src/protocol/follow/acceptor-ha
 ]);
 
 const heartbeats = mutantsOf('packages/core/src/protocol/lead/heartbeat.ts', [
+  ['H47 a leader that can propose nothing keeps its heartbeats', ' || writes.isStuck(now)', ''],
   [
     'P10 the answer from an old incarnation supports a leader',
     ': support.answers.get(id))',

@@ -231,3 +231,24 @@ test('H47: a leader whose slow disk is storing a large entry does not assume tha
   world.runFor(2_000);
   t.is(a.replica.status, 'following');
 });
+
+test('H47: a leader that can propose nothing ends its heartbeats before it steps down, and resumes them with its disk', (t) => {
+  const world = worldOf();
+  const a = world.node('a');
+  const beats = world.watch('b → a: support');
+  const beatsAfter = (ms: number): number => {
+    const before = beats();
+    world.runFor(ms);
+    a.feed({ type: 'lead', to: undefined });
+    world.run();
+    return beats() - before;
+  };
+  a.holdWrites = true;
+  appendLarge(world, 'a', 1);
+  t.is(beatsAfter(3_000), 1, 'the others commit without this disk');
+  a.completeWrite();
+  appendLarge(world, 'a', 60);
+  t.deepEqual([beatsAfter(2_000), beatsAfter(1_000), a.replica.status], [1, 0, 'leading']);
+  a.completeWrite();
+  t.is(beatsAfter(0), 1);
+});

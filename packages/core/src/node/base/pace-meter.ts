@@ -16,7 +16,7 @@ export class PaceMeter implements Pace {
   readonly #clock: Clock;
   readonly #options: CheckedOptions;
   readonly #replica: () => Replica;
-  readonly #tuning: { -readonly [Name in keyof Tuning | 'hangMs']: number };
+  readonly #tuning: { -readonly [Name in keyof Tuning | 'hangMs' | 'stuckMs']: number };
   readonly #sync = new Estimate();
   readonly #round = new Estimate();
   readonly #trips = new Map<NodeId, Estimate>();
@@ -33,7 +33,7 @@ export class PaceMeter implements Pace {
     this.#clock = options.clock;
     this.#options = options;
     this.#replica = replica;
-    this.#tuning = { ...options.tuning, hangMs: options.tuning.persistMsMax };
+    this.#tuning = { ...options.tuning, hangMs: options.tuning.persistMsMax, stuckMs: options.tuning.persistMsMax / 2 };
   }
 
   /** The limits of the protocol. They change only in `retune`, which runs between its steps. */
@@ -79,6 +79,7 @@ export class PaceMeter implements Pace {
     // A write that begins a new file needs several syncs.
     const writesMs = Math.min(this.#sync.typicalMs(now), tuning.persistMsMax) * 4;
     this.#tuning.hangMs = givenTuning.persistMsMax ?? Math.max(tuning.persistMsMax, writesMs);
+    this.#tuning.stuckMs = Math.max(tuning.persistMsMax / 2, writesMs);
   }
 
   noteWrite(ticket: number): void {

@@ -16,7 +16,7 @@ const calmMs = 10_000;
 /** A deferred write begins immediately if more than this many bytes of entries wait for it. */
 const deferredBytesMax = 1024 * 1024;
 
-type Limits = Pick<ReplicaSettings['tuning'], 'openBytesMax' | 'persistMsMax' | 'hangMs'>;
+type Limits = Pick<ReplicaSettings['tuning'], 'openBytesMax' | 'persistMsMax' | 'hangMs' | 'stuckMs'>;
 
 /** A write that the storage has not confirmed yet: records, and the messages that wait until they are durable. */
 interface Write {
@@ -104,10 +104,18 @@ export class WriteQueue {
 
   /** The time at which the storage counts as hung, unless it confirms a write before then; infinite if no write is waiting. */
   get hangsAt(): number {
+    return this.#overdueAt(this.#tuning.hangMs ?? this.#tuning.persistMsMax);
+  }
+
+  /** Returns true if the queue keeps a leader from proposing, and the storage has confirmed nothing for `stuckMs`. */
+  isStuck(now: number): boolean {
+    return this.isBusy && now >= this.#overdueAt(this.#tuning.stuckMs ?? this.#tuning.persistMsMax / 2);
+  }
+
+  #overdueAt(limitMs: number): number {
     const { first } = this.#writes;
     if (first === undefined) return Number.POSITIVE_INFINITY;
-    const { persistMsMax, hangMs = persistMsMax } = this.#tuning;
-    return this.#progressAt + hangMs + Math.ceil(first.bytes / bytesPerMsMin);
+    return this.#progressAt + limitMs + Math.ceil(first.bytes / bytesPerMsMin);
   }
 
   /** Returns a report if the storage has become slow, or has been keeping up again for a while. */

@@ -76,6 +76,7 @@ export interface Tuning {
   /**
    * The time after which a write counts as late, in milliseconds. If a write is late, the node reports that its storage is slow. The node
    * gives up leadership if no write completes within this time plus 1 ms per KB of the oldest pending write (H47).
+   * If its writes fill `openBytesMax`, it ends its heartbeats after half of this time or four usual writes, whichever is longer.
    * Unless this option is set, a disk that is always slow gets the time of four usual writes, up to 20 s.
    * @defaultValue 5,000
    */
@@ -179,8 +180,11 @@ export interface ReplicaSettings {
   /** Must not throw. Without it, the node bids whenever it needs a leader. */
   readonly bidGuard?: BidGuard;
   readonly entries: SystemEntries;
-  /** The driver may change the delays between two steps. `hangMs` replaces `persistMsMax` as the time until a disk counts as hung. */
-  readonly tuning: Tuning & { readonly hangMs?: number };
+  /**
+   * The driver may change the delays between two steps. `hangMs` replaces `persistMsMax` as the time until a disk counts as hung, and
+   * `stuckMs` replaces half of it as the time until a leader with a full queue ends its heartbeats.
+   */
+  readonly tuning: Tuning & { readonly hangMs?: number; readonly stuckMs?: number };
   /** Returns true if the replica must emit `vote` events. */
   readonly votesWanted: () => boolean;
 }
