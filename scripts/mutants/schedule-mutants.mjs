@@ -8,12 +8,12 @@ const simulated = (file, ...changes) => mutantsOf(`packages/schedules/src/${file
 
 export const scheduleMutants = [
   ...of(
-    'schedule-rules',
+    'tick-transitions',
     'schedules',
     ['H26 two runs of a schedule overlap', "schedule.overlap === 'allow' ? lanesMax : 1", 'lanesMax'],
     ['P12 a dropped tick is not counted', 'record.counts.missed + dropped + excess', 'record.counts.missed'],
   ),
-  ...of('run-rules', 'schedules', [
+  ...of('run-transitions', 'schedules', [
     'H51 a claimed tick stays in line',
     'token: claim.token, waiting, running',
     'token: claim.token, running',
@@ -24,7 +24,7 @@ export const scheduleMutants = [
     'if (false)',
   ]),
   ...of(
-    'run-rules',
+    'run-transitions',
     'schedule-interruptions',
     ['H51 an interrupted tick always runs again', " || schedule[end.outcome] !== 'retry'", ''],
     [
@@ -39,7 +39,7 @@ export const scheduleMutants = [
     ],
   ),
   ...of(
-    'run-rules',
+    'run-transitions',
     'schedule-failures',
     ['H51 the attempt beside a late success is repeated', 'run.isFinal ? undefined : ', ''],
     ['P12 a failed tick runs again without a backoff', ' + backoffMsOf(schedule, attempt)', ''],
@@ -52,13 +52,13 @@ export const scheduleMutants = [
     ['P12 a run that never ends causes no warning', 'this.#elapsedMs < this.#warnAfterMs', 'true'],
   ),
   ...of(
-    'schedule-runner',
+    'claim-loop',
     'schedule-controls',
     ['P12 an expression outlives its last process', 'clock.now() >= this.#assertsAt && ', 'false && '],
     ['P12 remove forgets a schedule that a process runs', '{ ...record, rollCall: undefined }', 'record'],
   ),
   ...of(
-    'schedule-rules',
+    'tick-transitions',
     'schedule-clocks',
     [
       'H24 a tick runs again after the clocks step back',
@@ -73,7 +73,7 @@ export const scheduleMutants = [
     'reached: sorted.at(-1)',
   ]),
   ...of(
-    'schedule-rules',
+    'tick-transitions',
     'schedule-operations',
     ['H9 a restored schedule repeats the ticks of the lost cluster', '...record, ...doubtful,', '...record,'],
     ['P12 a new expression has ticks in the past', 'Math.max(settled.cursor, time.reached)', 'settled.cursor'],
@@ -84,7 +84,7 @@ export const scheduleMutants = [
     '',
   ]),
   ...simulated(
-    'schedule-rules',
+    'tick-transitions',
     ['H51 a paused schedule runs its ticks', 'spans: [pauseSpan, ...record.spans], ', ''],
     ['H51 a resume runs the ticks of the pause', 'spans, cursor: Math.max(record.cursor, time.reached) }', 'spans }'],
   ),
@@ -94,7 +94,7 @@ export const scheduleMutants = [
     'this.#aborting.abort(this.#timeout);',
   ]),
   ...simulated(
-    'run-rules',
+    'run-transitions',
     [
       'P12 a failed tick never runs again',
       "schedule[end.outcome] !== 'retry'",

@@ -67,7 +67,7 @@ export class ClusterClock {
 
   #poll(): void {
     this.#cancelPoll?.();
-    // A runner gets the same error when it needs the time.
+    // A loop gets the same error when it needs the time.
     if (this.#followers.size > 0) this.#cancelPoll = this.#clock.after(pollMs, () => void this.read().catch(() => {}));
   }
 

@@ -1,4 +1,3 @@
-export { clientSchedules, type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules.ts';
 export type {
   ManagedSchedules,
   RunResult,
@@ -9,3 +8,4 @@ export type {
   ScheduleStatus,
   Schedules,
 } from './schedules-api.ts';
+export { clientSchedules, type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules-recipe.ts';

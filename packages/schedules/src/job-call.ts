@@ -2,7 +2,7 @@ import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { textOf } from './error-text.ts';
-import type { Schedule } from './schedule.ts';
+import type { Schedule } from './run-arguments.ts';
 import type { ClaimedRun, RunEnd } from './schedule-record.ts';
 import type { ScheduleReports } from './schedule-reports.ts';
 

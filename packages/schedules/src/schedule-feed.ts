@@ -42,7 +42,7 @@ class Mirror {
   }
 }
 
-/** Tells the runners of one process about the changes of their schedules. */
+/** Tells the loops of one process about the changes of their schedules. */
 export class ScheduleFeed {
   readonly #map: VersionedMap;
   /** By the prefix of their watch. */

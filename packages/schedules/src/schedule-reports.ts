@@ -1,7 +1,7 @@
 import { type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
 import { frameOf, textOf } from './error-text.ts';
-import { repeats } from './run-rules.ts';
-import type { Schedule } from './schedule.ts';
+import type { Schedule } from './run-arguments.ts';
+import { repeats } from './run-transitions.ts';
 import { type ClaimedRun, isoOf, type ScheduleRecord } from './schedule-record.ts';
 import { lockOf } from './schedule-store.ts';
 

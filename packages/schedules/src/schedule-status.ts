@@ -1,9 +1,9 @@
 // What `list`, `history` and the metrics tell about a record.
-import type { Schedule } from './schedule.ts';
+import type { Schedule } from './run-arguments.ts';
 import { type EndedRun, historyOf } from './schedule-history.ts';
 import { type ClaimedRun, isoOf, isPaused, type ScheduleRecord } from './schedule-record.ts';
-import { storedTimetable } from './schedule-rules.ts';
 import type { RunResult, RunStatus, ScheduleStatus } from './schedules-api.ts';
+import { storedTimetable } from './tick-transitions.ts';
 
 /** The range of the time after which a run without `timeoutMs` is overdue, unless earlier runs were that slow, in milliseconds. */
 const patienceMsMin = 5_000;

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import test from 'ava';
 import { joined } from '../../src/process-line.ts';
-import { claimed, ended } from '../../src/run-rules.ts';
-import { checkedSchedule } from '../../src/schedule.ts';
+import { checkedSchedule } from '../../src/run-arguments.ts';
+import { claimed, ended } from '../../src/run-transitions.ts';
 import { isRecord, type ScheduleRecord } from '../../src/schedule-record.ts';
-import { created, offerOf, paused } from '../../src/schedule-rules.ts';
+import { created, offerOf, paused } from '../../src/tick-transitions.ts';
 
 const golden = JSON.parse(readFileSync('test/golden/version-1.json', 'utf8'));
 

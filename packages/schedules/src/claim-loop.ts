@@ -3,9 +3,12 @@ import { isPaxakosError, type NodeId, type Random } from '@paxakos/core/contract
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
 import { joined, placeOf, rejoined } from './process-line.ts';
-import { claimed } from './run-rules.ts';
-import type { Schedule } from './schedule.ts';
+import type { Schedule } from './run-arguments.ts';
+import { type RunParts, RunSupervisor } from './run-supervisor.ts';
+import { claimed } from './run-transitions.ts';
 import type { ClaimedRun, ScheduleRecord, Span } from './schedule-record.ts';
+import { overdueAtOf } from './schedule-status.ts';
+import { type Change, type Changed, lockOf, type Stored } from './schedule-store.ts';
 import {
   adapted,
   created,
@@ -16,14 +19,11 @@ import {
   offerOf,
   redefined,
   waitMsOf,
-} from './schedule-rules.ts';
-import { type RunParts, ScheduleRuns } from './schedule-runs.ts';
-import { overdueAtOf } from './schedule-status.ts';
-import { type Change, type Changed, lockOf, type Stored } from './schedule-store.ts';
+} from './tick-transitions.ts';
 import { Alarm, abortable, endWithin, pause } from './waiting.ts';
 
 /** The parts of a member or a client that its schedules use. */
-export interface RunnerParts extends RunParts {
+export interface LoopParts extends RunParts {
   readonly id: NodeId;
   readonly random: Random;
   readonly clusterClock: ClusterClock;
@@ -35,12 +35,12 @@ type Write = (name: string, change: (stored: Stored) => Change) => Promise<Chang
 
 /** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
 const headStartMs = 250;
-/** The time for which a runner waits after an error, and for the news of its own change, in milliseconds. */
+/** The time for which a loop waits after an error, and for the news of its own change, in milliseconds. */
 const errorMs = 1_000;
 const newsMs = 100;
 /** A bid leaves its gate after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
 const gateMsMax = 5_000;
-/** The range of the time for which a runner leaves another expression in the record, in milliseconds. It doubles with each turn. */
+/** The range of the time for which a loop leaves another expression in the record, in milliseconds. It doubles with each turn. */
 const rivalMsMin = 250;
 const rivalMsMax = 4_000;
 /** With many schedules, that time grows by this many milliseconds for each, to limit the rate of entries. */
@@ -57,17 +57,17 @@ const finalCodes: readonly string[] = [
 const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 
 /**
- * Takes part in one schedule. Each turn of its loop compares the record with the time, and then sleeps, updates the record or claims a
+ * Takes part in one schedule. Each turn compares the record with the time, and then sleeps, updates the record or claims a
  * run. The watch only tells when to act: each change reads the record, and decides again.
  */
-export class ScheduleRunner {
-  /** Resolves once the cluster knows the schedule, or when the runner has ended. */
+export class ClaimLoop {
+  /** Resolves once the cluster knows the schedule, or when the loop has ended. */
   readonly registered: Promise<void>;
-  readonly #parts: RunnerParts;
+  readonly #parts: LoopParts;
   readonly #schedule: Schedule;
   readonly #ending = new AbortController();
   readonly #alarm: Alarm;
-  readonly #runs: ScheduleRuns;
+  readonly #runs: RunSupervisor;
   #onRegistered: (() => void) | undefined;
   #isWatching = false;
   #seen: Stored | undefined;
@@ -81,17 +81,17 @@ export class ScheduleRunner {
   readonly #fraction: number;
   /** False if the maps have no room for this process in the line. */
   #joins = true;
-  /** While the record has another expression: the time on the process's clock at which this runner writes its own. */
+  /** While the record has another expression: the time on the process's clock at which this loop writes its own. */
   #assertsAt = Number.POSITIVE_INFINITY;
   #rivalMs = rivalMsMin;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(parts: RunnerParts, schedule: Schedule) {
+  constructor(parts: LoopParts, schedule: Schedule) {
     this.#parts = parts;
     this.#schedule = schedule;
     this.#fraction = parts.random();
     this.#alarm = new Alarm(parts.clock);
-    this.#runs = new ScheduleRuns(parts, schedule, async (error) =>
+    this.#runs = new RunSupervisor(parts, schedule, async (error) =>
       error === undefined ? this.#alarm.ring() : this.#onError(error),
     );
     this.registered = new Promise((resolve) => {

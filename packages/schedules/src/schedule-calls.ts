@@ -1,20 +1,20 @@
 import { checkedSignal, Probe, type ProbeReading, type RecipeContext, type SignalOptions } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
+import { ClaimLoop, type LoopParts } from './claim-loop.ts';
 import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
 import { doubtAbout } from './dialects.ts';
-import { checkedSchedule, checkName } from './schedule.ts';
+import { checkedSchedule, checkName } from './run-arguments.ts';
 import { historyOf } from './schedule-history.ts';
 import type { ClaimedRun, ScheduleRecord } from './schedule-record.ts';
 import { ScheduleReports } from './schedule-reports.ts';
-import { paused, resumed } from './schedule-rules.ts';
-import { type RunnerParts, ScheduleRunner } from './schedule-runner.ts';
 import { resultOf, statusOf } from './schedule-status.ts';
 import { lockOf, ScheduleStore } from './schedule-store.ts';
 import type { ManagedSchedules, RunResult, ScheduledJob, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
+import { paused, resumed } from './tick-transitions.ts';
 import { abortable, endWithin, Gate, pause } from './waiting.ts';
 
 /** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
-const runnersMax = 12_000;
+const loopsMax = 12_000;
 /** The time for which a call waits for the schedules that its own process has just begun to run, in milliseconds. */
 const registrationMsMax = 10_000;
 /** The number of schedules that may pass each gate at once. */
@@ -32,9 +32,9 @@ const stillRun = (name: string): InvalidError =>
   );
 
 /** The schedules of a member or a client. */
-export class Scheduler implements ManagedSchedules {
-  readonly #parts: RecipeContext & RunnerParts;
-  readonly #runners = new Map<string, ScheduleRunner>();
+export class ScheduleCalls implements ManagedSchedules {
+  readonly #parts: RecipeContext & LoopParts;
+  readonly #loops = new Map<string, ClaimLoop>();
 
   constructor(context: RecipeContext) {
     const probe = new Probe(() => this.#reading());
@@ -43,7 +43,7 @@ export class Scheduler implements ManagedSchedules {
     const reports = new ScheduleReports(context.reportTrouble);
     const store = ScheduleStore.of(context.data);
     const gates = { updates: new Gate(gateWidth), claims: new Gate(gateWidth), ends: new Gate(gateWidth) };
-    const scheduleCount = (): number => Math.max(1, this.#runners.size, clusterClock.scheduleCount);
+    const scheduleCount = (): number => Math.max(1, this.#loops.size, clusterClock.scheduleCount);
     this.#parts = { ...context, store, clusterClock, reports, probe, gates, scheduleCount };
   }
 
@@ -52,7 +52,7 @@ export class Scheduler implements ManagedSchedules {
   }
 
   async #reading(): Promise<ProbeReading> {
-    const limits = { schedules: { used: this.#runners.size, max: runnersMax } };
+    const limits = { schedules: { used: this.#loops.size, max: loopsMax } };
     const missedTicks = await this.#parts.store.sum(({ counts }) => counts.missed);
     return { limits, ...(missedTicks !== undefined && { missedTicks }) };
   }
@@ -65,25 +65,25 @@ export class Scheduler implements ManagedSchedules {
   ): Promise<void> {
     const schedule = checkedSchedule(name, expression, job, options);
     if (this.#parts.stopping.aborted || schedule.signal?.aborted) return;
-    const former = this.#runners.get(name);
+    const former = this.#loops.get(name);
     if (former?.isEnding === false)
       throw new InvalidError('run: the name', name, 'this process already runs that schedule; abort its signal first');
-    if (former === undefined && this.#runners.size >= runnersMax)
+    if (former === undefined && this.#loops.size >= loopsMax)
       throw new InvalidError('run: the name', name, 'a process can run up to 12,000 schedules; abort some of them');
     const doubt = doubtAbout(schedule.timetable);
     if (doubt !== undefined) this.#parts.reports.ambiguous(schedule, doubt);
-    const runner = new ScheduleRunner(this.#parts, schedule);
-    this.#runners.set(name, runner);
+    const loop = new ClaimLoop(this.#parts, schedule);
+    this.#loops.set(name, loop);
     try {
-      await runner.run();
+      await loop.run();
     } finally {
-      if (this.#runners.get(name) === runner) this.#runners.delete(name);
+      if (this.#loops.get(name) === loop) this.#loops.delete(name);
     }
   }
 
   async list(options: SignalOptions = {}): Promise<readonly ScheduleStatus[]> {
     const signal = checkedSignal('list', options);
-    await this.#registered([...this.#runners.values()], signal);
+    await this.#registered([...this.#loops.values()], signal);
     const all = (await this.#parts.store.all(signal)).toSorted(([one], [other]) => (one < other ? -1 : 1));
     if (all.length === 0) return [];
     const { reached: now } = await abortable(this.#parts.clusterClock.read(), signal);
@@ -142,7 +142,7 @@ export class Scheduler implements ManagedSchedules {
     checkName('remove', name);
     const signal = checkedSignal('remove', options);
     const { id, locks, random, store } = this.#parts;
-    if (this.#runners.get(name)?.isEnding === false) throw stillRun(name);
+    if (this.#loops.get(name)?.isEnding === false) throw stillRun(name);
     const othersOf = ({ running }: ScheduleRecord): ClaimedRun[] => running.filter(({ node }) => node !== id);
     const call = (record: ScheduleRecord): ScheduleRecord | undefined =>
       record.line?.every((each) => each === id) && othersOf(record).length === 0
@@ -184,12 +184,12 @@ export class Scheduler implements ManagedSchedules {
   async #begin(call: string, name: string, options: SignalOptions): Promise<AbortSignal | undefined> {
     checkName(call, name);
     const signal = checkedSignal(call, options);
-    await this.#registered([this.#runners.get(name)], signal);
+    await this.#registered([this.#loops.get(name)], signal);
     return signal;
   }
 
-  async #registered(runners: readonly (ScheduleRunner | undefined)[], signal: AbortSignal | undefined): Promise<void> {
-    const all = Promise.all(runners.flatMap((runner) => runner?.registered ?? []));
+  async #registered(loops: readonly (ClaimLoop | undefined)[], signal: AbortSignal | undefined): Promise<void> {
+    const all = Promise.all(loops.flatMap((loop) => loop?.registered ?? []));
     await abortable(endWithin(this.#parts.clock, registrationMsMax, all), signal);
   }
 }

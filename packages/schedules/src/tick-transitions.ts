@@ -1,6 +1,6 @@
 // The changes of a record that concern its ticks. The functions are pure, and return the same record if nothing changes.
 import type { ClusterTime } from './cluster-clock.ts';
-import { backoffMsOf, type Schedule, waitingMax } from './schedule.ts';
+import { backoffMsOf, type Schedule, waitingMax } from './run-arguments.ts';
 import {
   type ClaimedRun,
   isPaused,

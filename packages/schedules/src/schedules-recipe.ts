@@ -12,11 +12,11 @@ import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
 import { MemberClocks } from './member-clocks.ts';
-import { checkName } from './schedule.ts';
+import { checkName } from './run-arguments.ts';
+import { ScheduleCalls } from './schedule-calls.ts';
 import { isPaused } from './schedule-record.ts';
 import { isOverdue, statusOf } from './schedule-status.ts';
 import { ScheduleStore } from './schedule-store.ts';
-import { Scheduler } from './scheduler.ts';
 import type { ManagedSchedules } from './schedules-api.ts';
 
 /** The options of `schedules`. */
@@ -51,7 +51,7 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', M
   return defineRecipe({
     name: 'schedules',
     ...reservedNames.schedules,
-    create: (context): ManagedSchedules => new Scheduler(context),
+    create: (context): ManagedSchedules => new ScheduleCalls(context),
     services: (context) => servicesOf(context, () => nowOf(context)),
     metrics: {
       schedule_runs_total: {

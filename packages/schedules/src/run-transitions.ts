@@ -1,6 +1,6 @@
 // The changes of a record when a run begins or ends. The functions are pure, and return the same record if nothing changes.
 import { overtakenBy, sentBack } from './process-line.ts';
-import { backoffMsOf, type Schedule } from './schedule.ts';
+import { backoffMsOf, type Schedule } from './run-arguments.ts';
 import { historyOf, packedHistory } from './schedule-history.ts';
 import type { ClaimedRun, RunEnd, ScheduleRecord, WaitingRun } from './schedule-record.ts';
 

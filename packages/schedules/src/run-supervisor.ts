@@ -1,7 +1,7 @@
 import type { Lock, Locks } from '@paxakos/coordination';
 import { type CallParts, JobCall } from './job-call.ts';
-import { ended, succeededLate } from './run-rules.ts';
-import type { Schedule } from './schedule.ts';
+import type { Schedule } from './run-arguments.ts';
+import { ended, succeededLate } from './run-transitions.ts';
 import { historyBytesOf } from './schedule-history.ts';
 import type { ClaimedRun, RunEnd, ScheduleRecord } from './schedule-record.ts';
 import { lockOf, type ScheduleStore, type Stored } from './schedule-store.ts';
@@ -31,7 +31,7 @@ const suspectMs = 500;
 const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };
 
 /** Sees the claimed runs of one schedule to their end: calls the job for those of this process, and notices if another process dies. */
-export class ScheduleRuns {
+export class RunSupervisor {
   readonly #parts: RunParts;
   readonly #schedule: Schedule;
   readonly #onEnd: (error?: unknown) => Promise<void>;
