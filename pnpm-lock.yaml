@@ -1614,6 +1614,9 @@ importers:
       '@paxakos/authenticated':
         specifier: workspace:^
         version: link:../packages/authenticated
+      '@paxakos/coordination':
+        specifier: workspace:^
+        version: link:../packages/coordination
       '@paxakos/core':
         specifier: workspace:^
         version: link:../packages/core

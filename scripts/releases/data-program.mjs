@@ -1,12 +1,14 @@
-// Writes the data directories of three nodes, or checks them. The record of a release contains a copy of this file, which stays unchanged.
+// Writes the data directories of three nodes and of a replica, or checks them. The record of a release contains a copy of this file, which
+// stays unchanged.
 //
-//   node data-program.mjs stop|kill   writes the directories a, b and c, a backup, and facts.json; then stops cleanly, or by SIGKILL
+//   node data-program.mjs stop|kill   writes the directories a, b, c and machine, a backup, and facts.json; then stops cleanly, or by SIGKILL
 //   node data-program.mjs open        starts the nodes on these directories, and checks all data
 //   node data-program.mjs restore     founds a new cluster from the backup, and checks all data
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { applyWith, BytesMap, fsStorage, StateMap, startNode } from 'paxakos';
+import { defineRecipe } from '@paxakos/coordination';
+import { applyWith, BytesMap, fsStorage, StateMap, startNode, startReplica } from 'paxakos';
 
 const [, , mode] = process.argv;
 const ids = ['a', 'b', 'c'];
@@ -30,6 +32,17 @@ class Notes {
   freeze = () => ({ order: [...this.order], texts: this.texts.freeze(), blobs: this.blobs.freeze() });
 }
 
+const drafts = defineRecipe({
+  name: 'drafts',
+  locks: { prefix: 'acme/draft/', accessOf: (name) => ({ operation: 'drafts.write', name }) },
+  map: { name: 'acme/drafts', accessOf: ({ key }) => ({ operation: 'drafts.write', name: key }) },
+  create: ({ data, locks }) => ({
+    write: (key, text) => locks.using(`acme/draft/${key}`, ({ token }) => data.map.set(key, { text, token })),
+    all: () => data.map.entries(linearizable),
+  }),
+});
+const features = { maps: { config: true, visits: true }, presence: true, schedules: true, decorations: [drafts] };
+
 async function start(id) {
   const isRestoring = mode === 'restore';
   const node = await startNode({
@@ -42,9 +55,7 @@ async function start(id) {
     ...(id !== 'c' && { snapshotEveryBytes: 2_048 }),
     // The locks of a and b expire soon after a restart, and those of c stay.
     locks: { durationMs: id === 'c' ? 3_600_000 : 1_000 },
-    maps: { config: true, visits: true },
-    presence: true,
-    schedules: true,
+    ...features,
     ...(isRestoring && { starting: { as: 'founder', snapshot: await readFile('backup') } }),
   });
   // A node that discards its data would get a correct copy from the others, and hide the fault.
@@ -71,12 +82,29 @@ async function runOnce({ schedules }, name) {
   return token;
 }
 
-/** Adds ten notes, the last one with a ticket. Uses maps, a schedule and a lock. Resolves to what a reader must find. */
+/** Adds ten notes, the last one with a ticket, and uses all features. Resolves to what a reader must find. */
 async function writePart(node, part) {
   const last = part * 10 + 10;
   for (let number = last - 9; number < last; number += 1) await node.append(noteOf(number));
   const ticket = (await node.session()).next();
   await node.append(noteOf(last), { session: ticket });
+  return { last, ticket, ...(await useFeatures(node, part)) };
+}
+
+/** Resolves to the data of all features. Whether a schedule is overdue depends on the day of the test. */
+async function contentsOf({ drafts, maps, schedules }) {
+  const statuses = await schedules.list();
+  return {
+    keys: await maps.config.entries(linearizable),
+    counters: await maps.visits.entries(linearizable),
+    drafts: await drafts.all(),
+    schedules: statuses.map(({ isOverdue: _, ...status }) => status),
+    histories: await Promise.all(statuses.map(({ name }) => schedules.history(name))),
+  };
+}
+
+/** Uses maps, a recipe, schedules and a lock, on a node or a replica. Resolves to what a reader must find. */
+async function useFeatures(node, part) {
   const { config } = node.maps;
   await config.set(`deleted ${part}`, 0);
   await config.delete(`deleted ${part}`);
@@ -87,22 +115,30 @@ async function writePart(node, part) {
   await node.maps.visits.increment('deleted/1');
   await node.maps.visits.delete({ prefix: 'deleted/' });
   const runToken = await runOnce(node, `schedule ${part}`);
+  for (const name of [`paused ${part}`, `resumed ${part}`, `removed ${part}`]) {
+    await runOnce(node, name);
+    await node.schedules.pause(name);
+  }
+  await node.schedules.resume(`resumed ${part}`);
+  await node.schedules.remove(`removed ${part}`);
+  await node.drafts.write(`draft ${part}`, 'é');
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
-  const [keys, counters] = [await config.entries(linearizable), await node.maps.visits.entries(linearizable)];
-  return { last, ticket, token, runToken, keys, counters, schedules: await node.schedules.list() };
+  return { token, runToken, contents: await contentsOf(node) };
 }
 
-async function write([a, b, c]) {
+async function write([a, b, c], replica) {
   await a.setConcurrency(77);
   const early = await writePart(a, 0);
-  const { token } = await c.locks.take('held', { value: 'by c' });
+  const { token } = await c.locks.take('held', { value: 'by c', outlivesProcess: true });
   await c.presence.join('api', { url: 'é' });
   const present = await a.presence.list('api');
   await a.read(() => undefined, linearizable);
   await writeFile('backup', await a.takeSnapshot());
   const late = await writePart(b, 1);
   const held = [{ node: 'c', token, value: 'by c' }];
-  await writeFile('facts.json', JSON.stringify({ mode, clusterId: a.clusterId, held, present, parts: [early, late] }));
+  const machine = await useFeatures(replica, 0);
+  const facts = { mode, clusterId: a.clusterId, held, present, parts: [early, late], machine };
+  await writeFile('facts.json', JSON.stringify(facts));
   if (mode === 'kill') process.kill(process.pid, 'SIGKILL');
 }
 
@@ -115,10 +151,16 @@ function likeRecorded(found, recorded) {
 
 const assertLike = (found, recorded) => assert.deepEqual(likeRecorded(found, recorded), recorded);
 
-async function check(nodes) {
+async function checkReplica(replica, { contents, runToken, token }) {
+  assertLike(await contentsOf(replica), contents);
+  assert.ok((await replica.locks.take('lock 0')).token > token, 'the tokens of a replica keep rising');
+  assert.ok((await runOnce(replica, 'paused 0')) > runToken, 'the tokens of its runs keep rising');
+}
+
+async function check(nodes, replica) {
   const facts = JSON.parse(await readFile('facts.json', 'utf8'));
   const parts = facts.parts.slice(0, mode === 'restore' ? 1 : 2);
-  const { last, keys, counters, schedules } = parts.at(-1);
+  const { last, contents } = parts.at(-1);
   for (const [part, { ticket, token, last: repeated }] of parts.entries()) {
     const commit = await nodes[2].append(noteOf(repeated), { session: ticket });
     assert.equal(await commit.applied(), repeated, 'a repeated ticket returns its first outcome');
@@ -127,7 +169,8 @@ async function check(nodes) {
   }
   const wasReleased = mode === 'open' && facts.mode === 'stop';
   if (!wasReleased) assert.deepEqual(await nodes[0].locks.holdersOf('held'), facts.held);
-  if (!wasReleased) assertLike(await nodes[0].presence.list('api'), facts.present);
+  // A member that restarts on its directory ends the presence of its former life.
+  if (mode === 'restore') assertLike(await nodes[0].presence.list('api'), facts.present);
   const numbers = Array.from({ length: last }, (_, at) => at + 1);
   for (const node of nodes) {
     const found = await node.read(
@@ -139,16 +182,20 @@ async function check(nodes) {
       found,
       numbers.map((number) => [number, textOf(number), [number, 255]]),
     );
-    assert.deepEqual(await node.maps.config.entries(linearizable), keys);
-    assertLike(await node.maps.visits.entries(linearizable), counters);
-    assertLike(await node.schedules.list(), schedules);
+    assertLike(await contentsOf(node), contents);
     assert.equal(node.clusterId === facts.clusterId, mode === 'open');
   }
   assert.equal(await nodes[1].maps.visits.increment('all'), last + 1, 'a counter goes on');
   assert.ok((await runOnce(nodes[2], 'schedule 0')) > parts[0].runToken, 'the tokens of runs keep rising');
+  if (replica !== undefined) await checkReplica(replica, facts.machine);
   console.log('all data is there');
 }
 
 const nodes = await Promise.all(ids.map(start));
-await (['stop', 'kill'].includes(mode) ? write(nodes) : check(nodes));
-await Promise.all(nodes.map((node) => node.stop()));
+// The backup belongs to the three nodes.
+const replica =
+  mode === 'restore'
+    ? undefined
+    : await startReplica({ ...features, storage: 'machine', locks: { durationMs: 1_000 } });
+await (['stop', 'kill'].includes(mode) ? write : check)(nodes, replica);
+await Promise.all([...nodes, replica].map((each) => each?.stop()));

@@ -33,7 +33,7 @@ function recordData(consumer, record) {
     if (ending === 'kill' ? signal !== 'SIGKILL' : status !== 0)
       throw new Error(`the release cannot write its data (${ending})`);
     // The claim on a directory names this machine. The upgrade of a running cluster tests the claims of a release.
-    for (const path of readdirSync(cwd, { recursive: true }).filter((each) => /^[abc]\/claim-/.test(each)))
+    for (const path of readdirSync(cwd, { recursive: true }).filter((each) => /^\w+\/claim-/.test(each)))
       rmSync(join(cwd, path), { recursive: true, force: true });
   }
   writeArchive(join(record, 'data.tar.br'), data, { brotli: true });
