@@ -77,7 +77,9 @@ async function voidClaims(directory: string, self: Claimant): Promise<readonly C
     // The rival may have released or withdrawn its claim in the meantime.
     const again = await claimsIn(directory);
     if (again.length === claims.length && again.every(({ text }, at) => text === claims[at]?.text))
-      throw new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self));
+      throw new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self), {
+        reason: rival.liveness === 'alive' ? 'inUse' : 'mayBeInUse',
+      });
   }
 }
 

@@ -108,7 +108,7 @@ test('H97 a directory is refused if its holder may run on another machine with t
     const directory = await temporaryDirectory(t);
     await leaveClaim(directory, other);
     const message = /may be in use by process \d+ on .*: make sure that it has ended, and only then delete .*claim-5$/;
-    await t.throwsAsync(lock(directory), { ...locked, message });
+    t.like(await t.throwsAsync(lock(directory), { ...locked, message }), { reason: 'mayBeInUse' });
     await rm(join(directory, 'claim-5'));
     await (await lock(directory)).release();
   }

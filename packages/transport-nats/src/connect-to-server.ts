@@ -54,7 +54,7 @@ export async function connectToServer(
     } catch (cause) {
       if (signal.aborted) throw new TransportError('the transport was closed while it was opening');
       const final = finalReason(cause, client);
-      if (final !== undefined) throw new TransportError(final, { cause });
+      if (final !== undefined) throw new TransportError(final, { cause, isRefusal: isBadLogin(cause) });
       if (performance.now() + retryMs > end) throw unreachable(client, timeMsMax, cause);
       await delay(retryMs, undefined, { signal }).catch(() => {});
     }
@@ -110,6 +110,11 @@ function isRefusedLogin(cause: unknown): boolean {
   return /AuthorizationError|AuthenticationExpired/.test(describeCauses(cause));
 }
 
+/** The client itself refuses a malformed key. */
+function isBadLogin(cause: unknown): boolean {
+  return isRefusedLogin(cause) || /NKeysError|(^|; )\w*Error: nkeys?\b/.test(describeCauses(cause));
+}
+
 /**
  * Destroys the socket of a connection that this transport has created. The client does not always do this itself: it overlooks a
  * socket that is still connecting, and on a dead connection it first waits until its last bytes are sent.
@@ -127,7 +132,7 @@ const tlsCodes = /\b(ERR_(TLS|SSL|OSSL)\w*|CERT_\w+|UNABLE_TO_\w+|SELF_SIGNED\w*
 function finalReason(cause: unknown, client: NodeConnectionOptions, at = addressOf(client)): string | undefined {
   const text = describeCauses(cause);
   if (text.includes('the authenticator threw')) return `${firstLine(text)}: check the authenticator option`;
-  if (isRefusedLogin(cause) || /NKeysError|(^|; )\w*Error: nkeys?\b/.test(text)) {
+  if (isBadLogin(cause)) {
     return `the NATS server at ${at} refused the credentials: check user and pass, token, or authenticator`;
   }
   if (client.tls && /(ENOENT|EACCES|EISDIR): /.test(text)) {

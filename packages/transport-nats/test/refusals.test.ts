@@ -34,6 +34,7 @@ async function refusal(t: ExecutionContext, options: NatsTransportOptions): Prom
   await transport.close();
   t.true(isPaxakosError(error, 'PAXAKOS_TRANSPORT'), String(error));
   t.notRegex(error.message, /secret|\n/);
+  t.like(error, { isRefusal: error.message.includes('refused the credentials') });
   return error.message;
 }
 

@@ -14,14 +14,18 @@ export interface OpenErrorContext {
 
 type Explanation = readonly [sign: RegExp, text: (context: OpenErrorContext) => string];
 
-// `open` does not try again after these errors. A retry cannot succeed, and might even lock the user out.
-const permanentErrors: readonly Explanation[] = [
+const loginErrors: readonly Explanation[] = [
   [/^WRONGPASS|invalid password/, ({ server }) => `${server} refused the login: check username and password`],
   [
     /^NOAUTH/,
     ({ server }) =>
       `${server} requires a login: set password, and also username if the server defines users, or put both into url`,
   ],
+];
+
+// `open` does not try again after these errors. A retry cannot succeed, and might even lock the user out.
+const permanentErrors: readonly Explanation[] = [
+  ...loginErrors,
   [
     /^NOPERM/,
     ({ server, channels, isSharded }) => {
@@ -107,9 +111,9 @@ function openError(text: string, error: unknown): TransportError {
   const sign = signOf(error);
   const message = `the Redis server at ${text}`;
   // The cause is a new error, because the error from the client library contains the command, and possibly a password.
-  return sign === ''
-    ? new TransportError(message)
-    : new TransportError(`${message} (${sign})`, { cause: new Error(sign) });
+  if (sign === '') return new TransportError(message);
+  const isRefusal = loginErrors.some(([pattern]) => pattern.test(sign));
+  return new TransportError(`${message} (${sign})`, { cause: new Error(sign), isRefusal });
 }
 
 /** Returns the error message from the server. For a system error, returns the code and the message. */

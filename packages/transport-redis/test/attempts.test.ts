@@ -91,8 +91,9 @@ test('open: falls back to RESP2 if the server demands a login before it admits t
   });
   const url = `redis://127.0.0.1:${await portOf(t, front)}`;
   await reach(t, await openNode(t, 'a', { url, password: 'p' }), await openNode(t, 'b', { url, password: 'p' }));
-  await t.throwsAsync(openNode(t, 'c', { url, password: 'wrong' }), { message: /refused the login/ });
-  await t.throwsAsync(openNode(t, 'c', { url }), { message: /requires a login/ });
+  const wrong = await t.throwsAsync(openNode(t, 'c', { url, password: 'wrong' }), { message: /refused the login/ });
+  const missing = await t.throwsAsync(openNode(t, 'c', { url }), { message: /requires a login/ });
+  t.like([wrong, missing], [{ isRefusal: true }, { isRefusal: true }]);
 });
 
 test('open: a password from a file works with its line end, whether or not the server expects one', async (t) => {

@@ -30,13 +30,16 @@ export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<
   if (directory !== undefined && (await stat(directory).then((stats) => !stats.isDirectory(), isMissing)))
     return new TransportError(`${start}, because the directory ${showText(directory)} does not exist: create it`, {
       cause,
+      isRefusal: true,
     });
   const { code = String(cause) } = cause as NodeJS.ErrnoException;
   const remedy =
     code === 'EACCES'
       ? 'choose a port from 1024 up, or a directory that this user can write to'
       : 'use an address of this machine at which no other process listens';
-  return new TransportError(`${start} (${code}): ${remedy}`, { cause });
+  // A name server that is down, or a shortage in this process, passes without another setting.
+  const isRefusal = !['EAI_AGAIN', 'EMFILE', 'ENFILE', 'ENOMEM'].includes(code);
+  return new TransportError(`${start} (${code}): ${remedy}`, { cause, isRefusal });
 }
 
 async function isAbandoned(path: string): Promise<boolean> {

@@ -164,6 +164,7 @@ function cannotListen(endpoint: string, cause: unknown): TransportError {
   const { code = '', message } = cause as NodeJS.ErrnoException;
   return new TransportError(`cannot listen at ${escapeText(endpoint)}: ${remedies[code] ?? message} (${code})`, {
     cause,
+    isRefusal: code in remedies,
   });
 }
 

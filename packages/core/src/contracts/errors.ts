@@ -30,9 +30,13 @@ export function isBranded(error: unknown): error is PaxakosError {
 
 /** An option, an argument or another value from the application is invalid. Code: `PAXAKOS_INVALID`. */
 export class InvalidError extends PaxakosError {
+  /** The name of the option or argument, such as `admin.port` or `members[1]`. The message begins with it. */
+  readonly option: string;
+
   /** `problem` replaces `is <value>` in the message, for example if the value is a secret. */
   constructor(option: string, value: unknown, remedy: string, problem = `is ${describe(value)}`) {
     super('PAXAKOS_INVALID', `${option} ${problem}: ${remedy}`);
+    this.option = option;
   }
 }
 
@@ -94,8 +98,12 @@ export class SnapshotError extends PaxakosError {
 
 /** The package for a bus could not be loaded, or the bus could not be opened. Code: `PAXAKOS_TRANSPORT`. */
 export class TransportError extends PaxakosError {
-  constructor(message: string, options?: { readonly cause?: unknown }) {
+  /** True if the login or the address to listen at was refused. False for an outage, and for all other causes. */
+  readonly isRefusal: boolean;
+
+  constructor(message: string, options?: { readonly cause?: unknown; readonly isRefusal?: boolean }) {
     super('PAXAKOS_TRANSPORT', message, options);
+    this.isRefusal = options?.isRefusal ?? false;
   }
 }
 
@@ -137,9 +145,16 @@ export type StorageErrorCode =
 /** A storage failed. `code` is the reason: for example, the storage is locked, full or corrupt, or it belongs to another node. */
 export class StorageError extends PaxakosError {
   declare readonly code: StorageErrorCode;
+  /** Why a directory is locked: its holder runs (`'inUse'`), or nothing shows whether that holder has ended (`'mayBeInUse'`). */
+  declare readonly reason?: 'inUse' | 'mayBeInUse';
 
-  constructor(code: StorageErrorCode, message: string, options?: { readonly cause?: unknown }) {
+  constructor(
+    code: StorageErrorCode,
+    message: string,
+    options?: { readonly cause?: unknown; readonly reason?: StorageError['reason'] },
+  ) {
     super(code, message, options);
+    if (options?.reason !== undefined) this.reason = options.reason;
   }
 }
 

@@ -33,5 +33,5 @@ export function storageWait(
 export function withRemedies(error: unknown): never {
   if (!isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED')) throw error;
   const remedies = 'If copies of one program share the directory, use startReplica. To wait for it, set storageWaitMs';
-  throw new StorageError(error.code, `${error.message}. ${remedies}`, { cause: error });
+  throw new StorageError(error.code, `${error.message}. ${remedies}`, { cause: error, reason: error.reason });
 }

@@ -22,7 +22,7 @@ export interface HostTask {
  * - `unfit`: this process cannot host the member, but another one may. `failed`: the member has failed. Both are final.
  */
 export type HostState =
-  | { readonly type: 'waiting'; readonly refusal: string }
+  | { readonly type: 'waiting'; readonly refusal: string; readonly reason: StorageError['reason'] }
   | { readonly type: 'starting' | 'hosting' }
   | { readonly type: 'retrying' | 'unfit' | 'failed'; readonly error: Error };
 
@@ -45,9 +45,9 @@ const refusalsMax = 60;
 export async function hostMember(task: HostTask, context: HostContext): Promise<void> {
   const { signal, report } = context;
   let hasWaited = false;
-  const onWait = ({ message }: Error): void => {
+  const onWait = ({ message, reason }: StorageError): void => {
     hasWaited = true;
-    report({ type: 'waiting', refusal: message });
+    report({ type: 'waiting', refusal: message, reason });
   };
   let template = task.member.transport;
   let refusals = 0;
@@ -60,7 +60,8 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
     if (signal.aborted) return;
     const mayRetry = hasWaited && mayPass(error) && (spare !== undefined || template === undefined);
     refusals = isRefusal(error) ? refusals + 1 : 0;
-    if (!mayRetry || refusals >= refusalsMax) return report(endWith(error));
+    if (!mayRetry || refusals >= refusalsMax)
+      return report(template === undefined && isAbout(error, 'transport') ? { type: 'unfit', error } : endWith(error));
     report({ type: 'retrying', error });
     template = spare;
     await pause(signal);
@@ -68,6 +69,9 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
 }
 
 const needsBus = 'the cluster has other members; pass id, members and transport, or canHost: false';
+
+const isAbout = (error: Error, option: string): boolean =>
+  isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === option;
 
 const isShortage = (error: unknown): boolean =>
   ['EMFILE', 'ENFILE', 'ENOMEM'].includes(String((error as NodeJS.ErrnoException | undefined)?.code));
@@ -77,13 +81,11 @@ const mayPass = (error: Error): boolean =>
   isShortage(error) ||
   isShortage(error.cause) ||
   isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||
-  (isPaxakosError(error, 'PAXAKOS_INVALID') && error.message.startsWith('admin.port'));
+  isAbout(error, 'admin.port');
 
 /** A port or a login that stays refused needs another setting. A broker or a name server that is down does not. */
-const isRefusal = ({ message }: Error): boolean =>
-  /^admin\.port|cannot listen at (?!.*(EAI_AGAIN|E[MN]FILE|ENOMEM))|(refused the|requires a) (login|credentials)/.test(
-    message,
-  );
+const isRefusal = (error: Error): boolean =>
+  isAbout(error, 'admin.port') || (isPaxakosError(error, 'PAXAKOS_TRANSPORT') && error.isRefusal);
 
 /** A member without a bus would found a new cluster there, whose tokens begin again. */
 async function refuseEmptied(directory: string): Promise<void> {
@@ -94,7 +96,7 @@ async function refuseEmptied(directory: string): Promise<void> {
 
 function endWith(error: Error): HostState {
   const isOlder = isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION') || isPaxakosError(error, 'PAXAKOS_OUTDATED');
-  return { type: isOlder || error.message.includes(needsBus) ? 'unfit' : 'failed', error };
+  return { type: isOlder ? 'unfit' : 'failed', error };
 }
 
 function loggerOver(log: HostContext['log']): Logger {
@@ -109,7 +111,7 @@ async function start(
   { directory, member }: HostTask,
   transport: MemberOptions['transport'],
   { log, signal, connected, report }: HostContext,
-  onWait: (refusal: Error) => void,
+  onWait: (refusal: StorageError) => void,
 ): Promise<PaxakosNode> {
   let bus = new MachineBus(undefined);
   const wrapBus = (outer: Transport | undefined): Transport => {

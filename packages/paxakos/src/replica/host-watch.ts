@@ -67,7 +67,7 @@ export class HostWatch {
         message: `no process hosts the member in ${directory}, and this one cannot: ${state.error.message}`,
         remedy: 'remove that cause, or start a process that can host the member',
       };
-    if (state?.type === 'waiting' && state.refusal.includes(' may be in use by '))
+    if (state?.type === 'waiting' && state.reason === 'mayBeInUse')
       return { message: 'this process cannot take the member over', remedy: state.refusal };
     if (host === undefined)
       return { message: `no process hosts the member in ${directory}`, remedy: 'start one without canHost: false' };
