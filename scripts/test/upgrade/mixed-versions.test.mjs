@@ -23,6 +23,7 @@ const traits = {
   // A snapshot ends just after the last segment is sealed.
   e08190f3: { knownFailure: /Cannot destructure property 'number' of 'writer\.segments\[dropped\.length\]'/ },
   a4d013c6: { formatMax: 3, env: withSchedules },
+  '9238eb6e': { formatMax: 3, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,

@@ -1,0 +1,30 @@
+import { defineDecoration, flagsFromEnvironment } from '@paxakos/core';
+import { sumNode } from './sum-node.ts';
+
+/** A plugin that counts the appends of this node and measures their duration. */
+const appendStats = () =>
+  defineDecoration()({
+    name: 'appendStats',
+    install({ clock, aroundAppend }) {
+      const stats = { count: 0, totalMs: 0 };
+      aroundAppend((next) => async (entry, options) => {
+        const startedAt = clock.now();
+        const commit = await next(entry, options);
+        stats.count += 1;
+        stats.totalMs += clock.now() - startedAt;
+        return commit;
+      });
+      return { read: () => Promise.resolve({ ...stats }) };
+    },
+  });
+
+const node = await sumNode('a', {
+  members: [{ id: 'a' }],
+  flags: flagsFromEnvironment(process.env), // PAXAKOS_FLAGS="appendStats=off" makes calls to node.appendStats reject
+})
+  .with(appendStats())
+  .start();
+
+await node.append({ id: '1', type: 'add', value: 1 });
+console.log((await node.appendStats.read()).count);
+await node.stop();
