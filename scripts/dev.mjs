@@ -5,12 +5,12 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join, relative, resolve } from 'node:path';
-import { binPath, ensureInstalled, ensurePnpm, environment, root, turboPath } from './bootstrap.mjs';
+import { binPath, ensureInstalled, ensurePnpm, environment, mustRun, root, turboPath } from './bootstrap.mjs';
 import { ensureBrowser } from './ensure-browser.mjs';
 import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
 import { runForeground } from './foreground.mjs';
 import { updateRootManifest } from './pack/root-manifest.mjs';
-import { raisePeerRanges, versionsOfPackages } from './peer-ranges.mjs';
+import { addCarriersChangeset, raisePeerRanges, versionsOfPackages } from './versions.mjs';
 
 /** Runs a tool, and resolves to its exit code. Signals to this process are passed to the tool. */
 const run = (command, args, { stdio = 'inherit', cwd = root, env = environment() } = {}) =>
@@ -176,9 +176,19 @@ function changesetStatus() {
   return run(binPath('changeset'), ['status', ...(tag === '' ? [] : [`--since=${tag}`])]);
 }
 
-/** Runs changesets. If it raises versions, also updates the manifests that follow from them. */
+/** Returns the names of the packages whose versions the present changesets raise. */
+function plannedReleases() {
+  const plan = '.tools/release-plan.json';
+  mustRun(binPath('changeset'), ['status', `--output=${plan}`], root);
+  const { releases } = JSON.parse(readFileSync(join(root, plan), 'utf8'));
+  return releases.filter(({ type }) => type !== 'none').map(({ name }) => name);
+}
+
+/** Runs changesets. If it raises versions, also raises the tarballs that carry these packages, and updates the manifests. */
 async function changeset(args) {
   const before = versionsOfPackages();
+  // A raised carrier may be carried too.
+  for (let isOpen = args[0] === 'version'; isOpen; ) isOpen = addCarriersChangeset(plannedReleases());
   const code = await run(binPath('changeset'), args);
   if (code !== 0 || args[0] !== 'version') return code;
   raisePeerRanges(before);

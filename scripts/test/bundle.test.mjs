@@ -8,7 +8,7 @@ import { publicPackagesOf } from '../bootstrap.mjs';
 import { writeBundle } from '../pack/bundle.mjs';
 import { bundleManifest } from '../pack/contents.mjs';
 import { rootManifestText, wantedRootManifestText } from '../pack/root-manifest.mjs';
-import { raisePeerRanges, versionsOfPackages } from '../peer-ranges.mjs';
+import { addCarriersChangeset, raisePeerRanges, versionsOfPackages } from '../versions.mjs';
 import { publicPackages } from './workspace.mjs';
 
 const range = 'workspace:>=0.1.0 <1.0.0';
@@ -107,4 +107,18 @@ test('raisePeerRanges: only a package with a new version needs the current versi
   raisePeerRanges(before, workspace);
   t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
   t.deepEqual(read('tool').peerDependencies, { '@paxakos/core': range });
+});
+
+test('addCarriersChangeset: a tarball gets a new version with each package that it carries', (t) => {
+  const workspace = workspaceOf(t);
+  mkdirSync(join(workspace, '.changeset'));
+  const raisedWith = (...released) =>
+    addCarriersChangeset(released, workspace)
+      ? readFileSync(join(workspace, `.changeset/carriers-${released.length}.md`), 'utf8').match(
+          /(?<=^').*(?=': patch)/gm,
+        )
+      : [];
+  t.deepEqual(raisedWith('@paxakos/core'), ['paxakos']);
+  t.deepEqual(raisedWith('@paxakos/core', '@paxakos/cron'), ['paxakos', '@paxakos/tool']);
+  t.deepEqual(raisedWith('@paxakos/core', 'paxakos', '@paxakos/program'), []);
 });

@@ -1,0 +1,45 @@
+// The two rules about versions that changesets lacks. `npm run changeset -- version` applies them.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { publicPackagesOf, root } from './bootstrap.mjs';
+import { contentsOf } from './pack/contents.mjs';
+
+/** Returns the version of each public package by name. */
+export const versionsOfPackages = (workspace = root) =>
+  new Map(publicPackagesOf(workspace).map(({ manifest }) => [manifest.name, manifest.version]));
+
+/**
+ * Raises the ranges of the peers of each package whose version differs from the one in `before`. changesets leaves a range alone while the
+ * new version of the peer is inside it. But a new version of a plugin may need what the new version of core adds.
+ */
+export function raisePeerRanges(before, workspace = root) {
+  const versions = versionsOfPackages(workspace);
+  for (const { folder, manifest } of publicPackagesOf(workspace)) {
+    if (manifest.version === before.get(manifest.name)) continue;
+    for (const [peer, version] of versions)
+      if (manifest.peerDependencies?.[peer] !== undefined)
+        manifest.peerDependencies[peer] = `workspace:>=${version} <${Number.parseInt(version, 10) + 1}.0.0`;
+    writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  }
+}
+
+/**
+ * Returns the names of the packages that would keep their versions, although their tarballs carry a package in `released`. changesets
+ * knows nothing of these copies, so one file name would stand for two contents.
+ */
+function staleCarriers(released, workspace) {
+  const packages = publicPackagesOf(workspace);
+  const isReleased = ({ manifest }) => released.includes(manifest.name);
+  return packages
+    .filter((each) => !isReleased(each) && contentsOf(each.manifest.name, packages).carried.some(isReleased))
+    .map(({ manifest }) => manifest.name);
+}
+
+/** Adds a changeset for the stale carriers of the packages in `released`. Returns false if there are none. */
+export function addCarriersChangeset(released, workspace = root) {
+  const names = staleCarriers(released, workspace);
+  if (names.length === 0) return false;
+  const text = `---\n${names.map((name) => `'${name}': patch\n`).join('')}---\n\nThe tarball carries newer versions of other packages.\n`;
+  writeFileSync(join(workspace, `.changeset/carriers-${released.length}.md`), text);
+  return true;
+}
