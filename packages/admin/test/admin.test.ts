@@ -62,6 +62,17 @@ test('fields: a body in another encoding is refused, and a byte order mark is sk
   t.is((await node.maps.config.get('key'))?.value, 'ä');
 });
 
+test('fields: an integer that would lose digits is refused, and not stored as another one', async (t) => {
+  const node = await startAlone(t);
+  const set = async (value: string): Promise<number> => {
+    const body = `{"map":"config","key":"key","value":${value}}`;
+    return (await fetch(`${node.admin.url}/api/map/set`, { method: 'POST', headers: bearer, body })).status;
+  };
+  t.is(await set('["9007199254740993",9007199254740992,1152921504606847000,0.12345678901234568]'), 200);
+  for (const value of ['9007199254740993', '{"id":[-12345678901234567891]}', '1e999']) t.is(await set(value), 400);
+  t.deepEqual((await node.maps.config.get('key'))?.value, ['9007199254740993', 2 ** 53, 2 ** 60, 0.12345678901234568]);
+});
+
 test('fields: a token in the query is refused, and not shown', async (t) => {
   const { json } = await ask(await startAlone(t), `/api/status?token=${token}`, undefined, {});
   t.is(json.message, 'token is no field: send "Authorization: Bearer TOKEN"');

@@ -8,6 +8,8 @@ import { Refusal } from './refusal.ts';
 /** A map takes values of up to 1 MiB, and a client may write them less densely. */
 const bodyBytesMax = 2 * 1_024 * 1_024;
 
+const stringsAndNumbers = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
+
 /** The fields of a request: those of its query, and for `POST` those of its JSON body. Each getter throws an `InvalidError`. */
 export class Fields {
   readonly #values: Readonly<Record<string, unknown>>;
@@ -74,11 +76,22 @@ export async function readBody({ request, body: known }: Exchange, signal: Abort
 }
 
 function parsed(text: string): unknown {
+  let body: unknown;
   try {
-    return text === '' ? {} : JSON.parse(text);
+    body = text === '' ? {} : JSON.parse(text);
   } catch {
     return undefined;
   }
+  const changed = /\d{16}/.test(text) ? text.match(stringsAndNumbers)?.find(losesDigits) : undefined;
+  if (changed === undefined) return body;
+  throw new InvalidError('a number in the body', changed, 'it would lose digits, so send it as a string');
+}
+
+/** Returns true for an integer that becomes another one, such as an id of 64 bits. */
+function losesDigits(token: string): boolean {
+  const number = Number(token);
+  if (!/^-?\d{16,}$/.test(token) || String(number) === token) return false;
+  return !Number.isFinite(number) || BigInt(number) !== BigInt(token);
 }
 
 function readBytes(request: IncomingMessage, signal: AbortSignal): Promise<Buffer> {

@@ -1,11 +1,12 @@
-import { type Codec, type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
+import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
 import { currentState } from '../state/coordinated.ts';
 import type { TransactionMap } from './map-transaction.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
+import { recipeCodec } from './recipe-codec.ts';
 import type { TransactionOptions } from './transaction-runner.ts';
 import type { ClusterMap, VersionedMap } from './versioned-map.ts';
 
-/** A map in which a plugin keeps its data. The values are JSON, whatever the codec. A value that is no JSON reads as `null`. */
+/** A map in which a plugin keeps its data. The values are JSON, whatever the codec. `set` refuses a value that JSON would change. */
 export interface PluginMap {
   readonly map: VersionedMap;
   transaction<Result>(fn: (map: TransactionMap) => Result, options?: TransactionOptions): Promise<Result>;
@@ -16,23 +17,12 @@ export interface RecipeData extends PluginMap {
   readonly map: ClusterMap;
 }
 
-const json: Codec = {
-  encode: (value) => new TextEncoder().encode(JSON.stringify(value)),
-  decode: (bytes): unknown => {
-    try {
-      return JSON.parse(new TextDecoder().decode(bytes));
-    } catch {
-      return null;
-    }
-  },
-};
-
 /** Returns a further map of the member or the client whose API is `maps`. Applications do not need this function. */
 export function pluginMap(maps: object, name: string): RecipeData {
   const opener = openerOf(maps);
   if (opener === undefined)
     throw new InvalidError('maps', maps, 'pass node.maps or client.maps, and do not switch maps off with a flag');
-  const own = opener.separate(name, json) as ClusterMaps<Record<string, unknown>>;
+  const own = opener.separate(name, recipeCodec) as ClusterMaps<Record<string, unknown>>;
   return {
     map: own[name] as ClusterMap,
     transaction: (fn, options) => own.transaction((all) => fn(all[name] as TransactionMap), options),

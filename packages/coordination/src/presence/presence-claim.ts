@@ -57,6 +57,7 @@ export function checkedValue(call: string, value: unknown): unknown {
   } catch {
     // The error of the leaser states the limits of a lock.
   }
-  const remedy = 'pass plain data of at most 1,000 characters as JSON, nested at most 31 levels deep and not circular';
+  const remedy =
+    'pass plain data of at most 1,000 characters as JSON, nested at most 31 levels deep and not circular, with no symbol or __proto__ as a key';
   throw new InvalidError(`${call}: value`, value, remedy);
 }

@@ -26,6 +26,7 @@ export { LeaseFormat, leaseFormats } from './lease-format.ts';
 export { type FrozenLeases, LeaseTable } from './lease-table.ts';
 export { type LeaserApi, leaser } from './leaser.ts';
 export { checkedLeaseNames, type LeaserOptions, type TakeLeaseOptions } from './leaser-options.ts';
+export { hasLostProperty } from './plain-copy.ts';
 export type { PortableLeases } from './portable-leases.ts';
 export { RemoteLeaser } from './remote-leaser.ts';
 export type { RemoteTable } from './remote-session.ts';

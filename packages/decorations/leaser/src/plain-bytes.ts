@@ -16,7 +16,7 @@ const itemsMax = 1_024;
 export function writePlain(writer: ByteWriter, value: unknown): void {
   if (value === null || typeof value === 'boolean') {
     writer.u8(tags[`${value}`]);
-  } else if (Number.isSafeInteger(value) && (value as number) >= 0) {
+  } else if (Number.isSafeInteger(value) && (value as number) >= 0 && !Object.is(value, -0)) {
     writer.u8(tags.count);
     writer.varint(value as number);
   } else if (typeof value === 'number') {

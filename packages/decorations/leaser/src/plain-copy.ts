@@ -16,3 +16,18 @@ export function plainCopy(value: unknown, depth = 0): unknown {
   }
   throw new TypeError('the value is not plain data');
 }
+
+/** Returns true if a copy of the object would lack a property: one with a symbol as its key, or an extra one of an array. */
+export function hasLostProperty(value: object): boolean {
+  if (Array.isArray(value) && Object.keys(value).length > value.length) return true;
+  return Object.getOwnPropertySymbols(value).some((key) => Object.prototype.propertyIsEnumerable.call(value, key));
+}
+
+/**
+ * Returns true if the table keeps all of a value that `plainCopy` accepts. The default codec refuses the key `__proto__`, so no snapshot
+ * could be stored while a claim has it. Only callers check this, because the table must apply an entry as older releases do.
+ */
+export function isKeptWhole(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return true;
+  return !hasLostProperty(value) && !Object.hasOwn(value, '__proto__') && Object.values(value).every(isKeptWhole);
+}

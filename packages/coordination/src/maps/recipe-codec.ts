@@ -1,0 +1,54 @@
+import { type Codec, InvalidError } from '@paxakos/core/contracts';
+import { hasLostProperty } from '@paxakos/leaser';
+
+/** The maximum nesting of a value. It is far below the depth at which the stack overflows. */
+const depthMax = 500;
+
+/**
+ * The codec of the maps of recipes: JSON without extensions, which every release reads alike. It refuses a value that JSON would change. It
+ * leaves out a property that is `undefined`, because that reads back the same. Bytes that are no JSON decode to `null`.
+ */
+export const recipeCodec: Codec = {
+  encode: (value) => new TextEncoder().encode(textOf(value, [])),
+  decode: (bytes): unknown => {
+    try {
+      return JSON.parse(new TextDecoder().decode(bytes));
+    } catch {
+      return null;
+    }
+  },
+};
+
+type Path = (string | number)[];
+
+function textOf(value: unknown, path: Path): string {
+  // `JSON.stringify` drops the sign of -0, but `JSON.parse` reads it.
+  if (Number.isFinite(value)) return Object.is(value, -0) ? '-0' : String(value);
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return JSON.stringify(value);
+  if (typeof value !== 'object' || !isPlain(value))
+    throw refused(value, path, 'use only null, booleans, finite numbers, strings, arrays and plain objects');
+  if (path.length >= depthMax)
+    throw refused(value, path.slice(0, 16), `it must not be circular, or nested deeper than ${depthMax} levels`);
+  if (hasLostProperty(value))
+    throw refused(value, path, 'JSON keeps neither symbol keys nor the extra properties of an array: remove them');
+  const inner = (item: unknown, step: string | number): string => {
+    path.push(step);
+    const text = textOf(item, path);
+    path.pop();
+    return text;
+  };
+  if (Array.isArray(value)) return `[${Array.from(value, inner).join(',')}]`;
+  const properties = Object.entries(value).filter(([, item]) => item !== undefined);
+  return `{${properties.map(([key, item]) => `${JSON.stringify(key)}:${inner(item, key)}`).join(',')}}`;
+}
+
+/** The object may come from another realm, for example in a test runner. */
+function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+function refused(value: unknown, path: Path, remedy: string): InvalidError {
+  const place = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
+  return new InvalidError(`value${place}`, value, remedy);
+}
