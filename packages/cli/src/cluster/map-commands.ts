@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import type { MapGetAnswer, MapListAnswer, MapSetAnswer, WatchLine } from '@paxakos/admin';
+import { longMsMax } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { addName, addSwitch, addText } from '../cli/options.ts';
@@ -18,9 +19,6 @@ interface MapArguments extends ConnectionArguments, ValueArguments {
   readonly ttl?: string;
   readonly after?: string;
 }
-
-/** The limit of a map: almost 25 days. */
-const ttlMsMax = 2 ** 31 - 1;
 
 /** Adds `paxakos map`. */
 export function addMapCommands(program: Command): void {
@@ -66,7 +64,7 @@ async function getKey(map: string, key: string, given: MapArguments): Promise<vo
 async function setKey(map: string, key: string, typed: string, given: MapArguments): Promise<void> {
   const options = {
     if: given.if?.toLowerCase() === 'absent' ? 'absent' : versionOf('--if', given.if),
-    ttlMs: millisecondsOf('--ttl', given.ttl, 1, ttlMsMax),
+    ttlMs: millisecondsOf('--ttl', given.ttl, 1, longMsMax),
   };
   const value = await readValue(typed, given);
   const answer = await (await connect(given)).post<MapSetAnswer>('/api/map/set', { map, key, value, ...options });

@@ -90,7 +90,7 @@ test.serial('map: --raw carries any text there and back, and without it each cha
   }
   t.regex((await sh('paxakos map get m k')).err, /^warning: .*--raw/);
   t.regex((await sh('paxakos map set m k --text - < in')).err, /^warning: the last line end.*--raw/);
-  t.regex((await sh('paxakos map set m k 1.10 --ttl 7d')).err, /^warning: "1.10" becomes the number 1.1: .*--text/);
+  t.regex((await sh('paxakos map set m k 1.10 --ttl 400d')).err, /^warning: "1.10" becomes the number 1.1: .*--text/);
   t.is((await node.maps.m.get('k'))?.value, 1.1);
   await node.maps.m.set('k', '\ud800');
   t.like(await sh('paxakos map get m k --raw'), { code: 1, out: '' });
@@ -154,7 +154,7 @@ test.serial('a slip is named in the words of the command line', async (t) => {
   const { sh } = await startShell(t);
   for (const [line, code, message] of [
     ['map delete m lnog', 0, /^warning: the map "m" had no key "lnog"/],
-    ['map set m k 1 --if ABSENT --ttl 30d', 2, /--ttl is "30d".* to 24d/],
+    ['map set m k 1 --if ABSENT --ttl 40000d', 2, /--ttl is "40000d".* to 36525d/],
     ['schedules trigger x', 2, /see paxakos schedules list\n/],
     ['backup new/', 2, /add the name of the file/],
     ['inspect absent', 5, /absent does not exist/],

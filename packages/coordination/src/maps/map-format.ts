@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { checkedMs } from '@paxakos/core/plugin-kit';
+import { checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
 import { writesJsonNumbers } from '../state/counter-bytes.ts';
 import type { MapChange, MapCondition, MapOperation } from '../state/map-entry.ts';
 import { keyLengthMax, valueBytesMax } from '../state/map-table.ts';
@@ -28,7 +28,7 @@ export class MapFormat<Value> {
   /** Returns the operation that sets a valid value. */
   set(key: string, value: unknown, ttlMs: number | undefined): MapOperation | Promise<MapOperation> {
     this.checkKey(key);
-    if (ttlMs !== undefined) checkedMs('set.ttlMs', ttlMs);
+    if (ttlMs !== undefined) checkedMs('set.ttlMs', ttlMs, 1, longMsMax);
     const result = this.#schema?.['~standard'].validate(value) ?? { value: value as Value };
     // The promise may come from another realm, for example in a test runner.
     if ('then' in result) return Promise.resolve(result).then((late) => this.#encoded(key, late, ttlMs));

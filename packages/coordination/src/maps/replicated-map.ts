@@ -1,5 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
+import { checkedInteger, checkedMs, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
 import { isCountable } from '../state/counter-bytes.ts';
 import type { MapOperation, Transaction } from '../state/map-entry.ts';
 import { keyLengthMax } from '../state/map-table.ts';
@@ -82,7 +82,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
     checkNames('increment', options, ['ttlMs', 'signal']);
     const { ttlMs } = options;
-    if (ttlMs !== undefined) checkedMs('increment.ttlMs', ttlMs);
+    if (ttlMs !== undefined) checkedMs('increment.ttlMs', ttlMs, 1, longMsMax);
     const step = { kind: 'increment', map: this.#format.name, key, by, ttlMs } as const;
     return increment(this.#parts, this.#format, step, checkedSignal('increment', options.signal));
   }

@@ -3,6 +3,9 @@ import { InvalidError, type OfState } from '../contracts/index.ts';
 /** The longest delay of a platform timer, in milliseconds: about 25 days. */
 const msMax = 2 ** 31 - 1;
 
+/** The longest duration that an application may name, such as a time to live, in milliseconds: 100 years. `Clock.after` takes any delay. */
+export const longMsMax: number = 36_525 * 86_400_000;
+
 /**
  * Returns `value` if it is a number of milliseconds from `min` to `max`. By default, the range is 1 to 2^31 - 1.
  *

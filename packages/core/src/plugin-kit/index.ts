@@ -7,7 +7,7 @@ export { majorityOf } from '../contracts/majority.ts';
 export { type RealTime, realTime } from '../platform/real-time.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
 export { checkNames } from './check-names.ts';
-export { checkedInteger, checkedMs, checkedMsSetting } from './checked-ms.ts';
+export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checked-ms.ts';
 export { cleanNames, type TypedNames } from './clean-names.ts';
 export { DueQueue } from './due-queue.ts';
 export { Estimate } from './estimate.ts';

@@ -1,8 +1,9 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
-import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-kit';
+import { checkedMs, checkedMsSetting, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
 import { checkedLabel } from './claim-notes.ts';
 import { isLimit, isNames, isPublishable } from './is-claim-request.ts';
 import type { LeaseTable } from './lease-table.ts';
+import { isKeptWhole } from './plain-copy.ts';
 
 /** The options of `leaser`. */
 export interface LeaserOptions<S> {
@@ -143,23 +144,24 @@ export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions): rea
     );
   checkNames('takeLease', options, takeLeaseNames);
   const { durationMs, waitMs, limit, value, onPlace, graceMs, holdMsMax, label } = options;
-  if (holdMsMax !== undefined && holdMsMax !== Number.POSITIVE_INFINITY) checkedMs('takeLease.holdMsMax', holdMsMax);
+  if (holdMsMax !== undefined && holdMsMax !== Number.POSITIVE_INFINITY)
+    checkedMs('takeLease.holdMsMax', holdMsMax, 1, longMsMax);
   if (options.outlivesProcess !== undefined && typeof options.outlivesProcess !== 'boolean')
     throw new InvalidError('takeLease.outlivesProcess', options.outlivesProcess, 'pass true or false');
   if (label !== undefined) checkedLabel('takeLease.label', label);
   if (graceMs !== undefined) checkedMs('takeLease.graceMs', graceMs, 0, graceMsMax);
   if (durationMs !== undefined) checkedMs('takeLease.durationMs', durationMs);
-  if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs('takeLease.waitMs', waitMs, 0);
+  if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs('takeLease.waitMs', waitMs, 0, longMsMax);
   for (const option of ['signal', 'endSignal'] as const)
     if (options[option] !== undefined && !(options[option] instanceof AbortSignal))
       throw new InvalidError(`takeLease.${option}`, options[option], 'pass an AbortSignal');
   if (limit !== undefined && !isLimit(limit))
     throw new InvalidError('takeLease.limit', limit, 'pass an integer of 1 or more');
-  if (value !== undefined && !isPublishable(value))
+  if (value !== undefined && !(isPublishable(value) && isKeptWhole(value)))
     throw new InvalidError(
       'takeLease.value',
       value,
-      'pass plain data that is not circular, is nested at most 32 levels deep and serialises to at most 1,024 characters of JSON',
+      'pass plain data that has no symbol or __proto__ as a key, is not circular, is nested at most 32 levels deep and serialises to at most 1,024 characters of JSON',
     );
   if (onPlace !== undefined && typeof onPlace !== 'function')
     throw new InvalidError('takeLease.onPlace', onPlace, 'pass a function');
