@@ -15,6 +15,18 @@ export const adminMutants = [
     ['cli', 'rules'],
   ),
   ...mutantsOf(
+    'packages/link/src/member/client-policy.ts',
+    [
+      [
+        'P14 a listing shows a denied item',
+        'if (await screen.hides(access)) return false',
+        'await screen.hides(access)',
+      ],
+      ['P14 a listing shows all if authorize begins to refuse all', 'if (screen.hasDoubt)', 'if (false)'],
+    ],
+    ['coordination', 'screened-listings'],
+  ),
+  ...mutantsOf(
     `${admin}/http/guard.ts`,
     [
       ['P14 any admin token is accepted', 'timingSafeEqual(digestOf(sent), this.#digest)', 'true'],

@@ -253,8 +253,8 @@ const ofAccess = [
     [
       [
         'P14 any truthy result allows a request',
-        '(await authorize(request)) === true',
-        'Boolean(await authorize(request))',
+        '(await authorize(request, explain)) === true',
+        'Boolean(await authorize(request, explain))',
       ],
       ['P14 an error in authorize allows the request', '      return false;', '      return true;'],
       ['P14 every id counts as proven', 'isProven === true', 'true'],

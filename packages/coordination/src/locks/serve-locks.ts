@@ -1,7 +1,7 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { type LeaseTable, type SessionFeeds, type SessionRequest, sessionReport } from '@paxakos/leaser';
 import { type ClientService, type ClientServices, checkRequest, type MemberLink, type QueryWait } from '@paxakos/link';
-import { lockPage, type PageRequest } from '../locks/lock-page.ts';
+import { type LockPage, lockPage, type PageRequest } from '../locks/lock-page.ts';
 import { lockStatus, statusMark } from '../locks/lock-status.ts';
 import type { LockStatus } from '../locks/locks-api.ts';
 import { combinedState } from '../state/coordinated.ts';
@@ -122,6 +122,19 @@ function listService(clock: Clock): ClientService {
     prepare: (request) => {
       const page = checked(request);
       return (state) => lockPage(combinedState(state).leases, page, clock);
+    },
+    async screen(answer, request, { ask, shown }): Promise<LockPage> {
+      const { prefix, limit } = checked(request);
+      const accessesOf = ({ name }: LockStatus) =>
+        (['listLocks', 'readLock'] as const).map((operation) => ({ operation, name }));
+      for (let page = answer as LockPage; ; ) {
+        const locks = await shown({ operation: 'listLocks', name: prefix }, page.locks, accessesOf);
+        const after = page.locks.at(-1)?.name;
+        if (locks.length > 0 || !page.hasMore || after === undefined)
+          return { locks: locks.slice(0, limit), hasMore: page.hasMore || locks.length > limit };
+        // The client continues after the last lock that it gets, so an empty page would hold it up for ever.
+        page = (await ask({ prefix, after, limit: Math.max(limit, 256) })) as LockPage;
+      }
     },
   };
 }

@@ -1,6 +1,5 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
-import { ForbiddenError } from '@paxakos/errors';
 import { type ClusterLink, checkRequest, type QueryOptions } from '@paxakos/link';
 import { requestFor, SharedCall } from '../maps/shared-call.ts';
 import type { KeyAddress } from '../state/key-selection.ts';
@@ -56,13 +55,14 @@ export class KeyFetcher {
     if (calls.length === 0) return;
     try {
       const results = await requestFor(calls, (signal) => this.#query(calls, isBinary, signal));
-      for (const [at, result] of results.entries()) settle(calls[at], result);
+      for (const [at, result] of results.entries()) this.#settle(calls[at], result);
       // A long answer ends early.
-      if (results.length < calls.length) void this.#fetch(calls, isBinary);
+      if (results.length < calls.length) void this.#fetch(calls.slice(results.length), isBinary);
     } catch (error) {
-      const isRefused = isPaxakosError(error, 'PAXAKOS_INVALID') || isPaxakosError(error, 'PAXAKOS_FORBIDDEN');
+      const isInvalid = isPaxakosError(error, 'PAXAKOS_INVALID');
+      const isRefused = isInvalid || isPaxakosError(error, 'PAXAKOS_FORBIDDEN');
       // An older member lacks the binary service, and its own service refuses all keys if it refuses one.
-      if (isRefused && isBinary) void this.#fetch(calls, false);
+      if (isInvalid && isBinary) void this.#fetch(calls, false);
       else if (isRefused && calls.length > 1) for (const call of calls) void this.#fetch([call], false);
       else for (const call of calls) call.reject(error);
     }
@@ -84,11 +84,12 @@ export class KeyFetcher {
     checkRequest(value, results.length > 0);
     return results;
   }
-}
 
-function settle(call: GetCall | undefined, result: KeyResult): void {
-  if (call === undefined) return;
-  const { map, key } = call;
-  if (result === 'refused') call.reject(new ForbiddenError(`read key ${JSON.stringify(key)} of map ${map}`));
-  else call.resolve(result === 'absent' ? undefined : { map, key, version: result.version, value: result.value });
+  #settle(call: GetCall | undefined, result: KeyResult): void {
+    if (call === undefined) return;
+    const { map, key } = call;
+    // Only a request for this key alone gets the reason of the refusal.
+    if (result === 'refused') void this.#fetch([call], false);
+    else call.resolve(result === 'absent' ? undefined : { map, key, version: result.version, value: result.value });
+  }
 }

@@ -14,7 +14,7 @@ import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.
 import type { MapItem } from '../state/map-entry.ts';
 import { KeyFetcher } from './key-fetcher.ts';
 import { readKeysMax } from './key-query.ts';
-import type { ItemPage, RangePage, SelectionRequest } from './serve-maps.ts';
+import type { ItemPage, RangePage, SelectionRequest } from './map-pages.ts';
 import type { ChangeBatch } from './waiting-watches.ts';
 
 /** The maximum number of times that a transaction fetches keys. Each key whose name depends on another value needs one more fetch. */

@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import {
+  type AnswerScreen,
   type ClientAccess,
   type ClientCaller,
   type ClientService,
@@ -10,11 +11,13 @@ import {
 import type { LocalMapStore } from '../maps/local-map-store.ts';
 import { bytesOf } from '../state/change-history.ts';
 import { combinedState } from '../state/coordinated.ts';
-import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
-import { type MapChange, type MapItem, mapsVersion } from '../state/map-entry.ts';
+import type { KeyAddress } from '../state/key-selection.ts';
+import { type MapItem, mapsVersion } from '../state/map-entry.ts';
 import type { MapTable } from '../state/map-table.ts';
 import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from './key-query.ts';
 import { refusalsOf } from './map-guard.ts';
+import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from './map-pages.ts';
+import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
 import { WaitingWatches } from './waiting-watches.ts';
 
 /** The maximum size of the keys that one transaction of a client can read, in bytes. */
@@ -24,36 +27,6 @@ const pageBytes = 1024 * 1024;
 /** Takes the place of a key that the client may not read. No map has this name. */
 const refusedKey: KeyAddress = { map: '', key: '' };
 
-/** Asks for the selected items or changes with a version greater than `after`. */
-export interface SelectionRequest extends KeySelection {
-  readonly after: number;
-  /** For a page other than the first: the version of the table at the previous page. */
-  readonly since?: number;
-  /** True if a page belongs to a watch. */
-  readonly isWatch?: boolean;
-}
-
-/** Some items of a map, in the order of their versions. */
-export interface ItemPage {
-  /** The version of the table. */
-  readonly version: number;
-  readonly items: readonly MapItem[];
-  /** The keys that have changed since the previous page; `null` if the table no longer remembers them. */
-  readonly outdated: readonly string[] | null;
-  readonly isLast: boolean;
-}
-
-interface RangeRequest extends KeyRange {
-  /** The version of the table at the previous page; 0 for the first page. */
-  readonly since: number;
-}
-
-/** The first items of a range, in the order of their keys. */
-export interface RangePage extends Omit<ItemPage, 'outdated'> {
-  /** The changes to the keys up to `after` since the previous page; `null` if the table no longer remembers them. */
-  readonly changes: readonly MapChange[] | null;
-}
-
 /** Lets clients read and watch maps. */
 export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
   const watches = new WaitingWatches(store.feed, store.clock);
@@ -62,8 +35,10 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     check: (request: unknown) => Request,
     accessesOf: (request: Request) => readonly ClientAccess[],
     prepare: (request: Request, wait: QueryWait) => (table: MapTable) => unknown,
+    screen?: (answer: never, request: Request, screen: AnswerScreen) => Promise<unknown>,
   ): void =>
     clients.serve(name, {
+      ...(screen && { screen: (answer, request, tools) => screen(answer as never, check(request), tools) }),
       isAffectedBy: () => false,
       authorize: async (request, caller) => caller.demand(accessesOf(check(request))).then(() => request),
       prepare: (request, wait: QueryWait) => {
@@ -79,14 +54,21 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     (keys) => keys.map(([map, key]) => accessTo({ map, key })),
     (keys) => (table) => itemsAt(table, keys),
   );
-  serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request));
+  serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request), screenPage);
   serve(
     'maps/range',
     checkedRange,
     ({ map, prefix }) => [accessTo({ map, key: prefix, isPrefix: true })],
     (request) => (table) => rangePageOf(table, request),
+    screenRange,
   );
-  serve('maps/changes', checkedSelection, watching, (request, wait) => watches.prepare(request, request.after, wait));
+  serve(
+    'maps/changes',
+    checkedSelection,
+    watching,
+    (request, wait) => watches.prepare(request, request.after, wait),
+    screenChanges,
+  );
   // Answers with the version of the entries that all members read.
   serve(
     'maps/format',
@@ -97,16 +79,14 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
   clients.serve('maps/get', getService);
 }
 
-function accessTo({ map, key, isPrefix = false }: KeyAddress & Partial<KeySelection>, isWatch = false): ClientAccess {
-  return { operation: isWatch ? 'watch' : 'read', name: map, key, ...(isPrefix && { isPrefix }) };
-}
-
 const getService: ClientService = {
   isBinary: true,
   isAffectedBy: () => false,
   async authorize(request, caller: ClientCaller): Promise<Uint8Array> {
     const keys = checkedKeyBytes(request);
     const refusals = await refusalsOf(keys, (key) => caller.demand([accessTo(key)]));
+    // The error has the reason, for which the answer has no room.
+    if (keys.length === 1 && refusals[0] !== undefined) throw refusals[0];
     return encodeKeys(keys.map((key, at) => (refusals[at] === undefined ? key : refusedKey)));
   },
   prepare(request) {

@@ -22,7 +22,8 @@ export interface RecipeNames extends Pick<AccessMeanings, 'verbs'> {
 }
 
 const groupPrefix = 'paxakos/presence/';
-const listing: ClientAccess = { operation: 'listSchedules', name: '' };
+/** Whoever may list the schedules may read the record and the locks of each one, unless `authorize` singles it out. */
+const listed = (name: string): ClientAccess => ({ operation: 'listSchedules', name, ...(name && { within: '' }) });
 
 /** The names of the built-in recipes. A member protects them even if it lacks these recipes. */
 export const reservedNames: {
@@ -58,15 +59,16 @@ export const reservedNames: {
 function laneAccess(lane: string, isTaking: boolean): ClientAccess | undefined {
   const name = /^\d+\/(.*)/s.exec(lane)?.[1];
   if (name === undefined) return undefined;
-  return isTaking ? { operation: 'schedule', name } : listing;
+  return isTaking ? { operation: 'schedule', name } : listed(name);
 }
 
-function recordAccess({ operation, key = '', isPrefix }: ClientAccess): ClientAccess {
+function recordAccess({ operation, key = '', isPrefix, within }: ClientAccess): ClientAccess {
   const [schedule = '', part] = key.split('\n');
   // Without the line break, a prefix selects several schedules.
+  if (within?.includes('\n') === false) return listed(schedule);
   if (part === undefined && isPrefix === true)
     return operation === 'read' || operation === 'watch'
-      ? listing
+      ? listed(schedule)
       : { operation: 'schedule', name: '', isPrefix: true };
   return { operation: operation === 'set' && key === `${schedule}\ntrigger` ? 'trigger' : 'schedule', name: schedule };
 }

@@ -8,7 +8,7 @@ export interface ClientAccess {
    * - `'elect'`, `'readElection'`: the same for an election.
    * - `'join'`, `'readPresence'`: `name` is a group that the client wants to join, or to list or watch.
    * - `'schedule'`, `'trigger'`: `name` is a schedule that the client wants to run, pause or remove, or to trigger.
-   * - `'listSchedules'`: `name` is empty.
+   * - `'listSchedules'`: `name` is empty, or with `within` a schedule.
    * - `'listLocks'`: `name` is the prefix of the locks that the client wants to list.
    * - `'revoke'`: `name` is a lock that the client wants to revoke. The client must also be allowed to take and to read it.
    * - `'append'`: `name` is the type of an entry of the application.
@@ -38,6 +38,8 @@ export interface ClientAccess {
   readonly key?: string;
   /** True if the client reads, watches or deletes all keys that begin with `key`. */
   readonly isPrefix?: boolean;
+  /** Set if the access is to one item of a listing that was allowed. It is the prefix of that listing. A refusal leaves the item out. */
+  readonly within?: string;
   /** The entry of an `'append'`. */
   readonly entry?: AnyLogEntry;
 }
@@ -62,6 +64,18 @@ export interface QueryWait {
   onEnd(end: () => void): void;
 }
 
+/** Lets a service remove from an answer what its caller must not see. */
+export interface AnswerScreen {
+  /** Resolves to the items that the caller may see. `listing` is the access that was allowed for all of them. */
+  shown<Item>(
+    listing: ClientAccess,
+    items: readonly Item[],
+    accessesOf: (item: Item) => readonly ClientAccess[],
+  ): Promise<readonly Item[]>;
+  /** Resolves to the unscreened answer to a further request, such as that for the next page. */
+  ask(request: unknown): Promise<unknown>;
+}
+
 /** Answers one kind of query from clients. Requests and answers are values that `jsonCodec` can encode. */
 export interface ClientService {
   /** If true, requests and answers are bytes, and are not encoded. */
@@ -80,10 +94,12 @@ export interface ClientService {
    * @defaultValue demands the operation `'query'`
    */
   authorize?(request: unknown, caller: ClientCaller): Promise<unknown>;
+  /** Called with a copy of each answer if the caller is restricted. Resolves to the answer that the caller gets. */
+  screen?(answer: unknown, request: unknown, screen: AnswerScreen): Promise<unknown>;
 }
 
 /** A service whose answers take time, or do not come from the state. It may run twice for one query, so it should only read. */
-export interface AsyncService extends Pick<ClientService, 'authorize'> {
+export interface AsyncService extends Pick<ClientService, 'authorize' | 'screen'> {
   /** An `InvalidError` reaches the caller at once. After most other errors, a client tries the next member. */
   answer(request: unknown, signal: AbortSignal): Promise<unknown>;
 }

@@ -8,8 +8,15 @@ import {
 } from '@paxakos/core/contracts';
 import { unlessAborted } from '@paxakos/core/plugin-kit';
 import { ForbiddenError } from '@paxakos/errors';
-import { showText } from '@paxakos/settings';
-import type { AccessMeanings, ClientAccess, ClientCaller, EntryGuard } from '../contracts/client-service.ts';
+import { escapeText, showText } from '@paxakos/settings';
+import type {
+  AccessMeanings,
+  AnswerScreen,
+  ClientAccess,
+  ClientCaller,
+  EntryGuard,
+} from '../contracts/client-service.ts';
+import { ListingScreen } from './listing-screen.ts';
 
 /** A request of a client, as the `authorize` function sees it. */
 export interface ClientRequest extends ClientAccess {
@@ -19,8 +26,15 @@ export interface ClientRequest extends ClientAccess {
   readonly isProven: boolean;
 }
 
-/** Allows a request by returning `true`. */
-export type Authorize = (request: ClientRequest) => boolean | Promise<boolean>;
+/** Allows a request by returning `true`. Before it refuses, it can pass a reason to `explain`, which the error of the client shows. */
+export type Authorize = (request: ClientRequest, explain?: (reason: string) => void) => boolean | Promise<boolean>;
+
+/** A client whose answers can be screened. */
+export type ScreenedCaller = ClientCaller & Pick<AnswerScreen, 'shown'>;
+
+/** `authorize` is asked about this many items of a listing at once. */
+const itemsAtOnce = 64;
+const reasonLengthMax = 500;
 
 /** The entries of locks and maps. A client can append them only through a guard, because no application checks them. */
 const guardedTypes =
@@ -61,9 +75,17 @@ export class ClientPolicy {
     }
   }
 
-  callerOf(sender: Sender, signal: AbortSignal): ClientCaller {
-    const isRestricted = this.#authorize !== undefined;
-    return { id: sender.id, signal, isRestricted, demand: (accesses) => this.#demand(sender, accesses, signal) };
+  callerOf(sender: Sender, signal: AbortSignal): ScreenedCaller {
+    // A function that never returns must not delay the later appends of the client for ever.
+    const bounded = <Result>(work: Promise<Result>): Promise<Result> =>
+      unlessAborted(work, signal, (reason) => new AbortedError('none', reason));
+    return {
+      id: sender.id,
+      signal,
+      isRestricted: this.#authorize !== undefined,
+      demand: (accesses) => bounded(this.#demand(sender, accesses)),
+      shown: (listing, items, accessesOf) => bounded(this.#shown(sender, signal, listing, items, accessesOf)),
+    };
   }
 
   /** Resolves to the entry that the member appends for a client. */
@@ -84,23 +106,60 @@ export class ClientPolicy {
     return entry;
   }
 
-  async #demand({ id, isProven }: Sender, accesses: readonly ClientAccess[], signal: AbortSignal): Promise<void> {
+  async #demand(sender: Sender, accesses: readonly ClientAccess[]): Promise<void> {
     const check = async (access: ClientAccess): Promise<void> => {
-      if (!(await this.#allows({ client: id, isProven: isProven === true, ...access })))
-        throw new ForbiddenError(textOf(access, this.#verbs));
+      const { operation, within } = access;
+      let reason: string | undefined;
+      const explain = (text: string): void => {
+        reason = escapeText(`${text}`, reasonLengthMax);
+      };
+      // A recipe may declare that one of its locks or keys is an item of a listing, even if a client asks for it alone.
+      const isAllowed =
+        within === undefined
+          ? await this.#allows(sender, access, explain)
+          : (await this.#allows(sender, { operation, name: within }, explain)) &&
+            !(await this.#screenOf(sender, within, explain).hides(access));
+      if (!isAllowed) throw new ForbiddenError(textOf(access, this.#verbs), reason);
     };
-    // A function that never returns must not delay the later appends of the client for ever.
-    await unlessAborted(
-      Promise.all(accesses.map((access) => this.#meaningOf(access)).map(check)),
-      signal,
-      (reason) => new AbortedError('none', reason),
-    );
+    await Promise.all(accesses.map((access) => this.#meaningOf(access)).map(check));
   }
 
-  async #allows(request: ClientRequest): Promise<boolean> {
+  async #shown<Item>(
+    sender: Sender,
+    signal: AbortSignal,
+    listing: ClientAccess,
+    items: readonly Item[],
+    accessesOf: (item: Item) => readonly ClientAccess[],
+  ): Promise<readonly Item[]> {
+    const screen = this.#screenOf(sender, listing.key ?? listing.name);
+    const isShown = async (item: Item): Promise<boolean> => {
+      for (const access of accessesOf(item)) if (await screen.hides(access)) return false;
+      return true;
+    };
+    const shown: Item[] = [];
+    for (let at = 0; at < items.length; at += itemsAtOnce) {
+      if (signal.aborted) throw new AbortedError('none', signal.reason);
+      const portion = items.slice(at, at + itemsAtOnce);
+      const verdicts = await Promise.all(portion.map(isShown));
+      shown.push(...portion.filter((_, index) => verdicts[index]));
+    }
+    if (screen.hasDoubt) await this.#demand(sender, [listing]);
+    // A recipe acts on what it watches. It would wait for ever for a change that is left out, but it can watch less after a refusal.
+    if (shown.length < items.length && listing.operation === 'watch' && this.#meaningOf(listing) !== listing)
+      throw new ForbiddenError(textOf(listing, this.#verbs), 'some of these keys are denied, so watch the others');
+    return shown;
+  }
+
+  #screenOf(sender: Sender, within: string, explain?: (reason: string) => void): ListingScreen {
+    const allows = (access: ClientAccess): Promise<boolean> => this.#allows(sender, access, explain);
+    return new ListingScreen({ meaningOf: (access) => this.#meaningOf(access), allows }, within);
+  }
+
+  async #allows(sender: Sender, access: ClientAccess, explain: (reason: string) => void = () => {}): Promise<boolean> {
     const authorize = this.#authorize;
+    const request = { client: sender.id, isProven: sender.isProven === true, ...access };
     try {
-      return authorize === undefined || (await authorize(request)) === true;
+      return authorize === undefined || (await authorize(request, explain)) === true;
     } catch (error) {
       this.#host.reportError('authorize', error);
       return false;

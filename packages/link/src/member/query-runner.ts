@@ -8,9 +8,10 @@ import {
   StoppedError,
 } from '@paxakos/core/contracts';
 import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
-import type { AsyncService, ClientCaller, ClientService } from '../contracts/client-service.ts';
+import type { AsyncService, ClientService } from '../contracts/client-service.ts';
 import type { QueryRequest } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
+import type { ScreenedCaller } from './client-policy.ts';
 import { RunningQuery, type Served } from './running-query.ts';
 
 /** A client asks this service for a recent round. Every client may do that. */
@@ -71,25 +72,29 @@ export class QueryRunner {
   }
 
   /** Answers the query of a client. */
-  async run({ service: name, payload, minRound, isLinearizable }: QueryRequest, caller: ClientCaller): Promise<Answer> {
+  async run(
+    { service: name, payload, minRound, isLinearizable }: QueryRequest,
+    caller: ScreenedCaller,
+  ): Promise<Answer> {
     const service: Partial<ClientService> = this.#asyncServices.get(name) ?? this.#servedAs(name).service;
     let request: unknown = service.isBinary ? payload : jsonCodec.decode(payload);
     if (caller.isRestricted && service.authorize !== undefined) request = await service.authorize(request, caller);
     else if (caller.isRestricted) await caller.demand([{ operation: 'query', name }]);
-    const finish = (value: unknown, round: RoundNum): Answer => ({
+    const finish = (value: unknown, round: RoundNum): Extract<Answer, { type: 'value' }> => ({
       type: 'value',
       round,
       value: value === undefined ? undefined : this.#encode(service, value),
     });
-    return this.answer({
-      service: name,
-      request,
-      minRound,
-      isLinearizable,
-      isPatient: false,
-      signal: caller.signal,
-      finish,
-    });
+    const query = { service: name, request, minRound, isLinearizable, isPatient: false, signal: caller.signal, finish };
+    let answer = await this.answer(query);
+    if (!caller.isRestricted || service.screen === undefined) return answer;
+    const copy = ({ value } = answer): unknown => (service.isBinary || !value ? value : jsonCodec.decode(value));
+    const ask = async (next: unknown): Promise<unknown> => {
+      answer = await this.answer({ ...query, request: next, minRound: answer.round, isLinearizable: false });
+      return copy();
+    };
+    const screened = await service.screen(copy(), request, { shown: caller.shown, ask });
+    return finish(screened, answer.round);
   }
 
   /** Answers a query that is allowed. */
