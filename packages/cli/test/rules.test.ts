@@ -9,8 +9,11 @@ import { rulesOf } from '../src/serve/rules-file.ts';
 
 function rulesWith(t: ExecutionContext, content: unknown, warn: (message: string) => void = () => {}) {
   const file = join(dataFolder(t), 'rules.json');
-  writeFileSync(file, typeof content === 'string' ? content : `\uFEFF${JSON.stringify(content)}`);
-  const authorize = authorizeBy(rulesOf(file) ?? [], warn);
+  writeFileSync(
+    file,
+    typeof content === 'string' || Buffer.isBuffer(content) ? content : `\uFEFF${JSON.stringify(content)}`,
+  );
+  const authorize = authorizeBy(rulesOf(file, warn) ?? [], warn);
   return (operation: Operation, name: string, more = {}) =>
     authorize({ client: 'web-1', isProven: true, operation, name, ...more });
 }
@@ -78,4 +81,106 @@ test('rules: a mistake is refused with its place and its remedy', (t) => {
     [[{ allow: '*' }, { deny: 'revoke' }], /^rule 2 .* move it before rule 1/],
   ] as const)
     t.throws(() => rulesWith(t, content), { instanceOf: UsageError, message });
+});
+
+test('rules: a refusal names its rule', (t) => {
+  const file = join(dataFolder(t), 'rules.json');
+  writeFileSync(file, '[\n{ "allow": "lock" },\n\n{ "deny": "read" }]');
+  const authorize = authorizeBy(rulesOf(file) ?? [], () => {});
+  const reasons: string[] = [];
+  for (const operation of ['lock', 'watch', 'set'] as const)
+    void authorize({ client: 'a', isProven: true, operation, name: 'x' }, (reason) => reasons.push(reason));
+  t.deepEqual(reasons, ['rule 2 in line 4 of --rules denies it', 'no rule of --rules allows it']);
+});
+
+test('rules: a list of locks lacks those of a denied schedule', (t) => {
+  const may = rulesWith(t, [{ deny: 'listSchedules', name: 'billing*' }, { allow: 'listLocks' }]);
+  t.true(may('listLocks', ''));
+  t.true(may('listLocks', 'paxakos/schedule/15/bill', { within: '' }));
+  t.false(may('listLocks', 'paxakos/schedule/15/billing', { within: '' }));
+});
+
+test('rules: comments, trailing commas, and the encodings and line ends of Windows change nothing', (t) => {
+  const text =
+    '\uFEFF// Who may do what\r\n[\r\n{ "deny": "set", "name": "é", }, /* else */\r\n{ "allow": "*" },\r\n]\r\n';
+  const wide = Buffer.from(text, 'utf16le');
+  for (const content of [text, text.replaceAll('\n', ''), wide, Buffer.from(wide).swap16()]) {
+    const may = rulesWith(t, content, (message) => t.fail(message));
+    t.deepEqual([may('set', 'é'), may('set', 'e')], [false, true]);
+  }
+});
+
+/** Returns what is said about a file whose third line has this rule. */
+function saidAbout(t: ExecutionContext, rule: string, first = '{ "deny": "append" }'): string {
+  const said: string[] = [];
+  try {
+    rulesWith(t, `\uFEFF[\r\n${first},\r\n${rule},\r\n{ "allow": "*" }]`, (message) => said.push(message));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    said.push(`error: ${error.message}`);
+  }
+  return said.join('\n');
+}
+
+test('rules: a text that matches less than it seems to gets its line, and the spelling that was meant', (t) => {
+  for (const [field, text, meant, level = 'warning'] of [
+    ['client', 'web-1, web-2', '["web-1", "web-2"]'],
+    ['client', 'web-1 web-2', '["web-1", "web-2"]'],
+    ['client', "['web-1','web-2']", '["web-1", "web-2"]'],
+    ['client', 'web-{1,2}', '["web-1", "web-2"]'],
+    ['name', 'a|b', '["a", "b"]'],
+    ['name', 'a/*; b/', '["a/*", "b/*"]', 'error'],
+    ['key', 'secret/', '"secret/*"'],
+    ['key', 'user:', '"user:*"'],
+    ['client', 'web-', '"web-*"'],
+    ['client', 'web-.*', '"web-*"'],
+    ['client', '^web-\\d+$', '"web-*"'],
+    ['client', 'web-?', '"web-*"'],
+    ['key', 'secret/%', '"secret/*"'],
+    ['key', 'secret/**', '"secret/*"', 'error'],
+    ['key', 'secret/ *', '"secret/*"'],
+    ['key', 'secret/* ', '"secret/*"', 'error'],
+    ['name', ' billing', '"billing"'],
+    ['name', 'bill\u200bing\u00a0', '"billing"'],
+    ['name', "'billing'", '"billing"'],
+    ['name', 'cafe\u0301', '"café"'],
+    ['name', 'caf\uFFFD', 'as UTF-8'],
+    ['client', '!operator', 'exception first'],
+    ['client', '$CLIENT', 'the value itself'],
+    ['name', 'election/job', '["elect","readElection"], "name": "job"'],
+    ['name', 'paxakos/schedules', '"listSchedules"], "name": "*"'],
+    ['clients', 'a', 'write "client"', 'error'],
+  ] as const) {
+    const said = saidAbout(t, JSON.stringify({ deny: '*', [field]: text }));
+    t.regex(said, new RegExp(`^${level}: .*rule 2 in line 3 of .*$`), text);
+    t.true(said.endsWith(meant), said);
+  }
+});
+
+test('rules: a field or a rule without effect gets its line and its remedy', (t) => {
+  for (const [rule, message, first] of [
+    ['{ "deny": "set", "deny": "delete" }', /^warning: .*line 3 .* twice.*"deny": \["set", "delete"\]/],
+    ['{ "deny": "set, Delete" }', /^error: .*line 3 .*\["set", "delete"\]$/],
+    ['{ “deny”: "set" }', /^error: .*line 3, column 3 .*straight double quotes/],
+    ['['.repeat(100_000), /^error: .*nested too deeply/],
+    ['{ "deny": "append", "name": "a" }', /^warning: .*line 3 .*rule 1 in line 2 decides the same/],
+    ['{ "allow": "watch" }', /^warning: .*line 3 .*never applies, .*before rule 1 in line 2/, '{ "deny": "read" }'],
+    ['{ "deny": ["read", "set"], "key": "a" }', /^warning: .*line 3 .*never applies to "read"/, '{ "allow": "read" }'],
+    ['{ "deny": "*", "client": ["a", "b"] }', /never applies to "b"/, '{ "allow": "*", "client": "b*" }'],
+    ['{ "deny": ["read", "set"] }', /^warning: rule 3 .*never applies, /, '{ "allow": "read" }, { "allow": "set" }'],
+  ] as const)
+    t.regex(saidAbout(t, rule, first), message);
+  const said: string[] = [];
+  rulesWith(t, [{ allow: 'listSchedules', name: 'web*' }], (message) => said.push(message));
+  t.regex(said.join(), /never allows listSchedules/);
+});
+
+test('rules: ordinary rules get no warning', (t) => {
+  for (const rule of [
+    { deny: '*', client: 'guest' },
+    { deny: '*', name: ['daily report', 'billing.*', 'a/b:c', 'job', 'election/job'] },
+    { deny: 'revoke', name: 'election/other' },
+    { deny: 'set', key: 'secret/*', proven: false, comment: 'a, b' },
+  ])
+    t.is(saidAbout(t, JSON.stringify(rule), '{ "allow": "read" }'), '');
 });

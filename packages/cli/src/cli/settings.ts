@@ -43,7 +43,10 @@ export function secretOf(
 /** Returns the text of the file that a setting names. */
 export function contentOf({ name, text }: Setting): string {
   try {
-    return readFileSync(text, 'utf8');
+    const bytes = readFileSync(text);
+    // Windows PowerShell and Notepad write UTF-16, with a byte order mark.
+    if (bytes[0] === 0xfe && bytes[1] === 0xff && bytes.length % 2 === 0) bytes.swap16();
+    return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
   } catch (cause) {
     throw new UsageError(
       `${name} cannot be read (${(cause as NodeJS.ErrnoException).code} for ${showPath(text)}): name a readable file`,

@@ -10,61 +10,75 @@ export interface Range {
 }
 
 export interface Rule {
+  /** The position of the rule in its file, from 1. */
+  readonly number: number;
+  readonly line: number;
   readonly allows: boolean;
   readonly operations: readonly Operation[];
+  /** True if the operations were written as `*`. */
+  readonly isForAll: boolean;
   readonly isProven: boolean | undefined;
   readonly clients: readonly Range[];
   readonly names: readonly Range[];
   readonly keys: readonly Range[];
+  /** True if a denial leaves its names out of a wider list, instead of refusing that list. */
+  readonly isFilter?: boolean;
 }
 
-const covers = (outer: Range, inner: Range): boolean =>
-  outer.isPrefix ? inner.text.startsWith(outer.text) : !inner.isPrefix && inner.text === outer.text;
+/** A schedule has one lock for each run that can be in progress. */
+const lanes = Array.from({ length: 16 }, (_, lane) => `paxakos/schedule/${lane}/`);
 
-/** Returns true if `earlier` matches each request that `later` names. */
-export const hides = (earlier: Rule, later: Rule): boolean =>
-  later.operations.every((operation) => earlier.operations.includes(operation)) &&
-  (earlier.isProven === undefined || earlier.isProven === later.isProven) &&
-  (['clients', 'names', 'keys'] as const).every((part) =>
-    later[part].every((inner) => earlier[part].some((outer) => covers(outer, inner))),
-  );
+export const covers = (outer: Range, inner: Range): boolean =>
+  outer.isPrefix ? inner.text.startsWith(outer.text) : !inner.isPrefix && inner.text === outer.text;
 
 /** The first rule that matches decides, and without one the request is refused. Warns once if a decision rests on an unproven id. */
 export function authorizeBy(given: readonly Rule[], warn: (message: string) => void): Authorize {
   const rules = given.flatMap(withImplied);
   let mustWarn = rules.some(({ clients, isProven }) => isProven !== true && clients.some(({ text }) => text !== ''));
-  return (request) => {
+  return (request, explain) => {
     if (mustWarn && !request.isProven) {
       mustWarn = false;
       warn(
         `warning: the rules name clients, but the bus has not proven the id ${showText(request.client)}, so any process can use it: give each process its own key or certificate`,
       );
     }
-    return rules.find((rule) => matches(rule, request))?.allows === true;
+    const rule = rules.find((each) => matches(each, request));
+    if (rule?.allows === true) return true;
+    explain?.(
+      rule === undefined
+        ? 'no rule of --rules allows it'
+        : `rule ${rule.number} in line ${rule.line} of --rules denies it`,
+    );
+    return false;
   };
 }
 
 /** A watch or a list must not show what a client is denied to read. */
-function withImplied(rule: Rule): readonly Rule[] {
+export function withImplied(rule: Rule): readonly Rule[] {
   if (rule.allows) return [rule];
-  const terms = rule.names.map((name) => ({ ...name, text: `election/${name.text}` }));
+  const below = (prefix: string): Range[] => rule.names.map((name) => ({ ...name, text: prefix + name.text }));
   const implied: Partial<Record<Operation, Rule>> = {
     read: { ...rule, operations: ['watch'] },
     readLock: { ...rule, operations: ['listLocks'] },
-    readElection: { ...rule, operations: ['listLocks'], names: terms },
+    readElection: { ...rule, operations: ['listLocks'], names: below('election/') },
+    listSchedules: { ...rule, operations: ['listLocks'], names: lanes.flatMap(below), isFilter: true },
   };
   return [rule, ...rule.operations.flatMap((operation) => implied[operation] ?? [])];
 }
 
-function matches(rule: Rule, { client, isProven, operation, name, key, isPrefix = false }: ClientRequest): boolean {
+function matches(
+  rule: Rule,
+  { client, isProven, operation, name, key, isPrefix = false, within }: ClientRequest,
+): boolean {
   // A request for a range is allowed only as a whole, and denied for any part.
   const meets = (ranges: readonly Range[], asked: Range): boolean =>
-    ranges.some((range) => covers(range, asked) || (!rule.allows && covers(asked, range)));
+    ranges.some((range) => covers(range, asked) || (!rule.isFilter && !rule.allows && covers(asked, range)));
+  const isList = operation === 'listLocks' && within === undefined;
   return (
     rule.operations.includes(operation) &&
     (rule.isProven ?? isProven) === isProven &&
     meets(rule.clients, { text: client, isPrefix: false }) &&
-    meets(rule.names, { text: name, isPrefix: operation === 'listLocks' || (isPrefix && key === undefined) }) &&
+    meets(rule.names, { text: name, isPrefix: isList || (isPrefix && key === undefined) }) &&
     meets(rule.keys, { text: key ?? '', isPrefix })
   );
 }

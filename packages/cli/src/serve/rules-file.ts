@@ -1,15 +1,19 @@
-// Reads the file of `--rules`. It refuses whatever it does not understand, because a rule that never matches would protect nothing.
+// Reads the file of `--rules`. A rule that never matches protects nothing, so it refuses what it does not understand, and warns about what
+// is valid but probably a mistake.
 import { showText } from '@paxakos/settings';
+import type { Node } from 'jsonc-parser';
 import { pathOf } from '../cli/options.ts';
 import { contentOf, settingOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
-import { reasonOf } from '../reason-of.ts';
-import { hides, type Operation, type Range, type Rule } from './client-rules.ts';
+import { say } from '../terminal/output.ts';
+import type { Operation, Range, Rule } from './client-rules.ts';
+import { idleRules, overruling } from './idle-rules.ts';
+import { doubtAbout, itemsIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
+import { example, parseRules } from './rules-syntax.ts';
 
 /** A member may try all rules for each request. */
 const rulesMax = 1_000;
 const fieldNames = ['allow', 'deny', 'client', 'proven', 'name', 'key', 'comment'];
-const example = '[{ "deny": "revoke" }, { "allow": "*" }]';
 
 const hasKeys: Readonly<Record<Operation, boolean>> = {
   read: true,
@@ -32,81 +36,136 @@ const hasKeys: Readonly<Record<Operation, boolean>> = {
 };
 const allOperations = Object.keys(hasKeys) as readonly Operation[];
 
+/** The words of other systems for our operations. */
+const synonyms: Readonly<Record<string, readonly string[]>> = {
+  all: ['*'],
+  get: ['read'],
+  put: ['set'],
+  write: ['set', 'delete'],
+};
+
+/** One rule in its file. */
+interface Source {
+  /** Returns the words that say where a part of the rule stands. */
+  placeOf(node: Node): string;
+  warn(problem: string): void;
+}
+
 /** Returns the rules in the file that the option or its variable names. Throws a `UsageError` if one is invalid. */
-export function rulesOf(given: string | undefined): readonly Rule[] | undefined {
+export function rulesOf(given: string | undefined, warn: (message: string) => void = say): readonly Rule[] | undefined {
   const setting = settingOf('--rules', given);
   if (setting === undefined) return undefined;
   const path = given ?? pathOf(setting.name, setting.text);
   const file = `${setting.name} ${showText(path)}`;
-  const list = parsed(file, contentOf({ ...setting, text: path }));
-  if (!Array.isArray(list) || list.length > rulesMax)
+  const { root, lineOf } = parseRules(file, contentOf({ ...setting, text: path }));
+  const nodes = root?.type === 'array' ? root.children : undefined;
+  if (nodes === undefined || nodes.length > rulesMax)
     throw new UsageError(`${file} is no list of up to ${rulesMax} rules: write one such as ${example}`);
-  const rules = list.map((rule: unknown, at) => ruleOf(`rule ${at + 1} of ${file}`, rule));
+  const nameOf = ({ number, line }: Pick<Rule, 'number' | 'line'>): string =>
+    `rule ${number} in line ${line} of ${file}`;
+  const rules = nodes.map((node, at): Rule => {
+    const source: Source = {
+      placeOf: (part) => nameOf({ number: at + 1, line: lineOf(part) }),
+      warn: (problem) => warn(`warning: ${problem}`),
+    };
+    return { number: at + 1, line: lineOf(node), ...ruleOf(source, node) };
+  });
   if (!rules.some(({ allows }) => allows))
     throw new UsageError(`${file} allows nothing: add a rule, such as a last { "allow": "*" }`);
   for (const [at, rule] of rules.entries()) {
-    const earlier = rules.slice(0, at).findIndex((each) => each.allows !== rule.allows && hides(each, rule));
-    if (earlier >= 0)
+    const earlier = overruling(rule, rules.slice(0, at));
+    if (earlier !== undefined)
       throw new UsageError(
-        `rule ${at + 1} of ${file} never applies, because the first match decides: move it before rule ${earlier + 1}`,
+        `${nameOf(rule)} never applies, because the first match decides: move it before rule ${earlier.number} in line ${earlier.line}`,
       );
   }
+  for (const [rule, problem] of idleRules(rules)) warn(`warning: ${nameOf(rule)} ${problem}`);
   return rules;
 }
 
-function parsed(file: string, text: string): unknown {
-  try {
-    return JSON.parse(text.trim());
-  } catch (cause) {
-    // The parser may quote the file, which could be that of a secret.
-    const place = / at position \d+/.exec(reasonOf(cause))?.[0] ?? '';
-    throw new UsageError(`${file} is no valid JSON${place}: write a list such as ${example}`);
-  }
-}
-
-function ruleOf(where: string, given: unknown): Rule {
-  const fields = Object(given) as Readonly<Record<string, unknown>>;
-  const allows = 'allow' in fields;
-  if (allows === 'deny' in fields) throw new UsageError(`${where} needs either "allow" or "deny", as in ${example}`);
-  const unknown = Object.keys(fields).find((name) => !fieldNames.includes(name));
-  if (unknown !== undefined)
-    throw new UsageError(
-      `${where} has the field ${showText(unknown)}: use ${fieldNames.join(', ')}; a prefix is "name": "jobs/*"`,
-    );
-  const { client = '*', name = '*', key = '*', proven } = fields;
-  if (proven !== undefined && typeof proven !== 'boolean')
-    throw new UsageError(`"proven" in ${where} is no boolean: write true or false`);
+function ruleOf(source: Source, node: Node): Omit<Rule, 'number' | 'line'> {
+  const fields = fieldsOf(source, node);
+  const allows = fields.has('allow');
+  if (allows === fields.has('deny'))
+    throw new UsageError(`${source.placeOf(node)} needs either "allow" or "deny", as in ${example}`);
+  const proven = fields.get('proven');
+  if (proven !== undefined && proven.type !== 'boolean')
+    throw new UsageError(`"proven" in ${source.placeOf(proven)} is no boolean: write true or false`);
   const verb = allows ? 'allow' : 'deny';
+  const named = textsOf(source, verb, fields.get(verb) as Node);
+  const operations = named.flatMap((text) =>
+    operationsOf(`"${verb}" in ${source.placeOf(text)}`, text.value, fields.has('key')),
+  );
   return {
     allows,
-    operations: operationsOf(`"${verb}" in ${where}`, fields[verb], 'key' in fields),
-    isProven: proven,
-    clients: rangesOf(`"client" in ${where}`, client),
-    names: rangesOf(`"name" in ${where}`, name),
-    keys: rangesOf(`"key" in ${where}`, key),
+    operations,
+    isForAll: named.some(({ value }) => value === '*'),
+    isProven: proven?.value,
+    clients: rangesOf(source, 'client', fields.get('client')),
+    names: rangesOf(source, 'name', fields.get('name')),
+    keys: rangesOf(source, 'key', fields.get('key')),
   };
 }
 
-function operationsOf(where: string, given: unknown, hasKey: boolean): readonly Operation[] {
-  const possible = allOperations.filter((operation) => hasKeys[operation] || !hasKey);
-  return textsOf(where, given).flatMap((text) => {
-    const found = possible.filter((operation) => text === '*' || text === operation);
-    if (found.length > 0) return found;
-    throw new UsageError(
-      `${where} has ${showText(text)}: ${hasKey ? 'with "key", ' : ''}use *, ${possible.join(', ')}`,
-    );
-  });
+/** Returns the value of each field. As in `JSON.parse`, the last one of a name counts. */
+function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
+  const fields = new Map<string, Node>();
+  for (const { children } of (rule.type === 'object' && rule.children) || []) {
+    const [key, value] = children as [Node, Node];
+    const name: string = key.value;
+    if (!fieldNames.includes(name)) {
+      const meant = wordLike(name, fieldNames);
+      const remedy = meant ? `write "${meant}"` : `use ${fieldNames.join(', ')}; a prefix is "name": "jobs/*"`;
+      throw new UsageError(`${source.placeOf(key)} has the field ${showText(name)}: ${remedy}`);
+    }
+    const former = fields.get(name);
+    if (former !== undefined && name !== 'comment') {
+      const both = [
+        ...new Set([former, value].flatMap((each) => each.children ?? each).map((each) => `${each.value}`)),
+      ];
+      const remedy = name === 'proven' ? 'delete one' : `write "${name}": ${spelled(both)}, or two rules`;
+      source.warn(`${source.placeOf(key)} has "${name}" twice, and only the last one counts: ${remedy}`);
+    }
+    fields.set(name, value);
+  }
+  return fields;
 }
 
-function rangesOf(where: string, given: unknown): readonly Range[] {
-  return textsOf(where, given).map((text) => {
-    if (text.slice(0, -1).includes('*')) throw new UsageError(`${where} has ${showText(text)}: use * only at the end`);
+function operationsOf(where: string, text: string, hasKey: boolean): readonly Operation[] {
+  const possible = allOperations.filter((operation) => hasKeys[operation] || !hasKey);
+  const found = possible.filter((operation) => text === '*' || text === operation);
+  if (found.length > 0) return found;
+  const meant = itemsIn(text, true).flatMap(
+    (item) => wordLike(item, ['*', ...possible]) ?? synonyms[wordLike(item, Object.keys(synonyms)) ?? ''] ?? '',
+  );
+  const guess = meant.length > 0 && !meant.includes('') ? `; you may mean ${spelled(meant)}` : '';
+  throw new UsageError(
+    `${where} has ${showText(text)}: ${hasKey ? 'with "key", ' : ''}use *, ${possible.join(', ')}${guess}`,
+  );
+}
+
+function rangesOf(source: Source, field: TextField, given: Node | undefined): readonly Range[] {
+  if (given === undefined) return [{ text: '', isPrefix: true }];
+  return textsOf(source, field, given).map((node) => {
+    const text: string = node.value;
+    const isInvalid = text.slice(0, -1).includes('*');
+    const doubt = doubtAbout(text, field);
+    if (doubt !== undefined || isInvalid) {
+      const { problem = 'is no pattern', meant = 'use * only at the end' } = doubt ?? {};
+      const remedy = typeof meant === 'string' ? meant : `write ${spelled(meant)}`;
+      const message = `"${field}" in ${source.placeOf(node)} has ${showText(text)}, which ${problem}: ${remedy}`;
+      if (isInvalid) throw new UsageError(message);
+      source.warn(message);
+    }
     return { text: text.replace(/\*$/, ''), isPrefix: text.endsWith('*') };
   });
 }
 
-function textsOf(where: string, given: unknown): readonly string[] {
-  const list: readonly unknown[] = [given].flat();
-  if (list.length > 0 && list.every((text): text is string => typeof text === 'string' && text !== '')) return list;
-  throw new UsageError(`${where} is empty, or no text: write a string, or a list of strings`);
+function textsOf(source: Source, field: string, given: Node): readonly Node[] {
+  const list = (given.type === 'array' && given.children) || [given];
+  const wrong = list.length === 0 ? given : list.find(({ type, value }) => type !== 'string' || value === '');
+  if (wrong === undefined) return list;
+  throw new UsageError(
+    `"${field}" in ${source.placeOf(wrong)} is empty, or no text: write a string, or a list of strings`,
+  );
 }

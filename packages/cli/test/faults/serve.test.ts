@@ -67,6 +67,18 @@ test('serve: a narrow rule is enough for its own operations', async (t) => {
   t.true(ending.signal.aborted);
 });
 
+test('serve: a rule hides a schedule from list and history, and a refusal names the rule', async (t) => {
+  const { clientOf } = await served(t, '[{ "deny": "*", "client": "web-*", "name": "billing*" },\n{ "allow": "*" }]');
+  const [web, worker] = [await clientOf('web-1'), await clientOf('worker')];
+  for (const name of ['billing', 'mail']) void worker.schedules.run(name, '@yearly', () => {});
+  t.is((await worker.schedules.list()).length, 2);
+  t.deepEqual(
+    (await web.schedules.list()).map(({ name }) => name),
+    ['mail'],
+  );
+  await t.throwsAsync(web.schedules.history('billing'), { ...forbidden, message: /rule 1 in line 1 of --rules/ });
+});
+
 test('serve: a refusal of the library names the flag', async (t) => {
   const { code, err } = await ran(t, [...serveArgs(t, await freePort()), '--admin-port=0', '--allowed-hosts=a:1']);
   t.is(code, 2);

@@ -1,0 +1,112 @@
+// Finds the rules, and the parts of rules, that never decide a request.
+import { covers, type Range, type Rule, withImplied } from './client-rules.ts';
+
+/** One value of a field of a rule, and a test for whether another rule matches that value too. */
+interface Value {
+  readonly text: string;
+  isIn(rule: Rule): boolean;
+}
+
+/** A member translates the locks and the map of these recipes before it asks the rules, so their raw names are never matched. */
+const translations = [
+  { prefix: /^election\//, raw: ['lock', 'readLock'], operations: ['elect', 'readElection'] },
+  { prefix: /^paxakos\/presence\//, raw: ['lock', 'readLock'], operations: ['join', 'readPresence'] },
+  { prefix: /^paxakos\/schedule\/(\d+\/)?/, raw: ['lock', 'readLock'], operations: ['schedule', 'listSchedules'] },
+  {
+    prefix: /^paxakos\/(schedules)?$/,
+    raw: ['read', 'watch', 'set', 'delete'],
+    operations: ['schedule', 'trigger', 'listSchedules'],
+  },
+] as const;
+
+const textOf = ({ text, isPrefix }: Range): string => (isPrefix ? `${text}*` : text);
+
+function fieldsOf(rule: Rule): readonly (readonly Value[])[] {
+  const ranges = (['clients', 'names', 'keys'] as const).map((part) =>
+    rule[part].map((inner) => ({
+      text: textOf(inner),
+      isIn: (other: Rule) => other[part].some((outer) => covers(outer, inner)),
+    })),
+  );
+  const proofs = [true, false].filter((each) => (rule.isProven ?? each) === each);
+  return [
+    rule.operations.map((text) => ({ text, isIn: (other: Rule) => other.operations.includes(text) })),
+    ...ranges,
+    proofs.map((each) => ({ text: '*', isIn: (other: Rule) => (other.isProven ?? each) === each })),
+  ];
+}
+
+/** Returns the first rule for each combination of values; `undefined` if a combination has none. */
+function decidersOf(rules: readonly Rule[], [values, ...rest]: readonly (readonly Value[])[]): Set<Rule> | undefined {
+  if (rules.length === 0) return undefined;
+  if (values === undefined) return new Set(rules.slice(0, 1));
+  const all = new Set<Rule>();
+  for (const { isIn } of values) {
+    const some = decidersOf(rules.filter(isIn), rest);
+    if (some === undefined) return undefined;
+    for (const rule of some) all.add(rule);
+  }
+  return all;
+}
+
+/** Returns the first of the earlier rules that alone matches all that a rule names, and decides the other way. */
+export function overruling(rule: Rule, earlier: readonly Rule[]): Rule | undefined {
+  const fields = fieldsOf(rule);
+  return earlier.find(
+    (each) => each.allows !== rule.allows && fields.every((values) => values.every(({ isIn }) => isIn(each))),
+  );
+}
+
+/** Returns what is wrong with each rule that has no effect, or a part without one. Each text follows the name of its rule. */
+export function idleRules(rules: readonly Rule[]): readonly (readonly [Rule, string])[] {
+  const earlier: Rule[] = [];
+  return rules.flatMap((rule) => {
+    const problems = [shadowOf(rule, earlier), rawNameOf(rule, rules), partialListOf(rule, rules)];
+    earlier.push(...withImplied(rule));
+    return problems.flatMap((problem) => (problem === undefined ? [] : [[rule, problem] as const]));
+  });
+}
+
+function shadowOf(rule: Rule, earlier: readonly Rule[]): string | undefined {
+  const fields = fieldsOf(rule);
+  const opponentIn = (deciders: Set<Rule> | undefined): Rule | undefined =>
+    earlier.find((each) => each.allows !== rule.allows && deciders?.has(each));
+  const moveBefore = ({ number, line }: Rule): string =>
+    `because the first match decides: move it before rule ${number} in line ${line}`;
+  const deciders = decidersOf(earlier, fields);
+  if (deciders !== undefined) {
+    const [opponent, first] = [opponentIn(deciders), [...deciders][0] as Rule];
+    if (opponent !== undefined) return `never applies, ${moveBefore(opponent)}`;
+    return `never applies, because rule ${first.number} in line ${first.line} decides the same first: delete it, or narrow that rule`;
+  }
+  // A rule for `*` is meant for all that earlier rules leave over.
+  for (const [at, values] of fields.entries())
+    for (const value of values.length === 1 || (at === 0 && rule.isForAll) ? [] : values) {
+      const opponent = value.text === '*' ? undefined : opponentIn(decidersOf(earlier, fields.with(at, [value])));
+      if (opponent !== undefined) return `never applies to ${JSON.stringify(value.text)}, ${moveBefore(opponent)}`;
+    }
+  return undefined;
+}
+
+function rawNameOf(rule: Rule, rules: readonly Rule[]): string | undefined {
+  for (const name of rule.names)
+    for (const { prefix, raw, operations } of translations) {
+      if (!prefix.test(name.text) || !raw.some((each) => rule.operations.includes(each))) continue;
+      const text = name.text.replace(prefix, '');
+      const meant = { text, isPrefix: name.isPrefix || text === '' };
+      const isNamed = ({ allows, names, operations: named }: Rule): boolean =>
+        allows === rule.allows && named.includes(operations[0]) && names.some((each) => covers(each, meant));
+      if (rules.some(isNamed)) continue;
+      const fields = `"${rule.allows ? 'allow' : 'deny'}": ${JSON.stringify(operations)}, "name": ${JSON.stringify(textOf(meant))}`;
+      return `does not match ${raw.join(', ')} on ${JSON.stringify(textOf(name))}, which has operations of its own: write ${fields}`;
+    }
+  return undefined;
+}
+
+function partialListOf(rule: Rule, rules: readonly Rule[]): string | undefined {
+  const grantsList = ({ allows, names, operations }: Rule): boolean =>
+    allows && operations.includes('listSchedules') && names.some(({ text }) => text === '');
+  if (!rule.allows || rule.isForAll || !rule.operations.includes('listSchedules') || rules.some(grantsList))
+    return undefined;
+  return 'never allows listSchedules, which needs all names: allow it without "name", and deny it before that for the names to hide';
+}

@@ -1,0 +1,41 @@
+// Parses the file of `--rules`: JSON with comments and trailing commas. No error quotes the file, which could be that of a secret.
+import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
+import { UsageError } from '../command-error.ts';
+
+export const example = '[{ "deny": "revoke" }, { "allow": "*" }]';
+
+/** The tree of a file. */
+export interface Parsed {
+  readonly root: Node | undefined;
+  lineOf(node: Node): number;
+}
+
+/** The remedies for the characters at which other formats and word processors fail. */
+const remedies: readonly (readonly [RegExp, string])[] = [
+  [/^['“”„‘’]/, 'use straight double quotes'],
+  [/^#/, 'begin a comment with //'],
+  [/^[^\S \t\r\n]|^\p{Cf}/u, 'replace the invisible character there by a space'],
+];
+
+/** `file` names the file in errors. */
+export function parseRules(file: string, content: string): Parsed {
+  // Blanks take the place of a byte order mark and its like, so that the lines keep their numbers.
+  const text = content.trimEnd().replace(/^\s+/, (start) => start.replace(/[^\r\n]/g, ' '));
+  const starts = [0, ...Array.from(text.matchAll(/\r\n?|\n/g), (end) => end.index + end[0].length)];
+  const lineOf = ({ offset }: { readonly offset: number }): number => starts.findLastIndex((at) => at <= offset) + 1;
+  const errors: ParseError[] = [];
+  let root: Node | undefined;
+  try {
+    root = parseTree(text, errors, { allowTrailingComma: true });
+  } catch (cause) {
+    throw new UsageError(`${file} is nested too deeply: write a list such as ${example}`, { cause });
+  }
+  const [error] = errors;
+  if (error === undefined) return { root, lineOf };
+  const line = lineOf(error);
+  const place = `line ${line}, column ${error.offset - (starts[line - 1] as number) + 1}`;
+  const problem = printParseErrorCode(error.error).replace(/\B[A-Z]/g, ' $&');
+  const [, remedy = `write a list such as ${example}`] =
+    remedies.find(([start]) => start.test(text.slice(error.offset))) ?? [];
+  throw new UsageError(`${file} is no valid JSON in ${place} (${problem.toLowerCase()}): ${remedy}`);
+}
