@@ -9,7 +9,9 @@ import type {
   Locks,
   ManagedLocks,
   Presence,
+  QueryCalls,
   RecipeApis,
+  UnknownQueries,
 } from '@paxakos/coordination';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
@@ -38,9 +40,14 @@ export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLog
   readonly schedules: Schedules;
 }
 
-/** The result of `connect`. It adds the calls that a test double of `ConnectedClient` need not have. */
-export interface ManagedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
-  extends ConnectedClient<Values, E, Inputs> {
+/** The result of `connect`. It adds the calls that a test double of `ConnectedClient` need not have. `Q` is the type of the queries. */
+export interface ManagedClient<
+  Values = object,
+  E extends AnyLogEntry = AnyLogEntry,
+  Inputs = object,
+  Q = UnknownQueries,
+> extends ConnectedClient<Values, E, Inputs>,
+    QueryCalls<Q> {
   readonly schedules: ManagedSchedules;
 }
 

@@ -1,4 +1,4 @@
-export { ClusterReplacedError, ForbiddenError } from '@paxakos/errors';
+export { ClusterReplacedError, ForbiddenError, QueryError } from '@paxakos/errors';
 export type { Authorize, ClientEvent, ClientHealth, ClientProblem, ClientRequest, ClientStatus } from '@paxakos/link';
 export { type Clients, type ClientsDecoration, type ClientsOptions, clients } from '@paxakos/link';
 export type { ConnectOptions } from './connect.ts';

@@ -63,6 +63,7 @@ export type {
   VersionedMap,
   WatchOptions,
 } from './maps/versioned-map.ts';
+export * from './own/index.ts';
 export { eachGroupIn, groupsIn, type PresenceGroup } from './presence/group-listing.ts';
 export { type PresenceNeeds, presence } from './presence/presence.ts';
 export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-api.ts';

@@ -10,4 +10,5 @@ export {
 export { MapCompactedError, MapConflictError, MapFullError } from './map-errors.ts';
 export { LeaseError, type LeaseRefusal } from './master-lease-error.ts';
 export { NoAnswerError } from './no-answer-error.ts';
+export { QueryError, type QueryFailure } from './query-error.ts';
 export { TransferError } from './transfer-error.ts';

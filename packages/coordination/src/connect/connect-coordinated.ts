@@ -6,6 +6,7 @@ import type { LocksOptions } from '../locks/locks.ts';
 import type { ManagedLocks } from '../locks/locks-api.ts';
 import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
 import { RemoteMapStore } from '../maps/remote-map-store.ts';
+import { queryCalls } from '../own/query-calls.ts';
 import type { ClientRecipe, RecipeApis, RecipeBase } from '../recipe/recipe.ts';
 import { disabledCall } from '../shared/disabled-watch.ts';
 /** The options of a client with locks, maps and recipes. */
@@ -40,7 +41,12 @@ export async function connectCoordinated<Values extends object, const D extends 
   const { locks = {}, maps = {}, decorations = [], flags = {}, ...others } = options;
   const added = switched(decorations, flags);
   const recipes = [...builtIn.filter(({ name }) => !added.some((each) => each.name === name)), ...added];
-  return (await connectLink(others, (link) => clientFeatures(link, { locks, maps }, recipes))) as never;
+  const equip = (link: ClusterLink): ClientFeatures<object> => {
+    const { apis, handOver } = clientFeatures(link, { locks, maps }, recipes);
+    // A recipe may have the name `query` or `watch`.
+    return { apis: { ...queryCalls(link, []), ...apis }, handOver };
+  };
+  return (await connectLink(others, equip)) as never;
 }
 
 /** Builds the locks, the maps and the recipes of a client. */

@@ -66,6 +66,10 @@ export class CombinedState {
       throw new InvalidError('state', own, 'remove this type from it', `handles ${twice}, as coordinated() does`);
   }
 
+  get isOwnUsed(): boolean {
+    return this.#isOwnUsed;
+  }
+
   /** The deprecated methods with which the application's own state may name the members. */
   get cluster(): unknown {
     return methodOf(this.own, 'cluster');

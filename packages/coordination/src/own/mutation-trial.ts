@@ -1,0 +1,84 @@
+import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
+import type { OwnState } from '../state/combined-state.ts';
+
+/** A larger state is never copied, because the member would stand still meanwhile. */
+const stateBytesMax = 128 * 1024;
+/** The bytes of states that the trials of one query may copy: at once, and then in each millisecond. Other calls run without a trial. */
+const budgetBytesMax = 1024 * 1024;
+const budgetBytesPerMs = 8;
+/** What a trial costs at least, in the same bytes. */
+const trialBytesMin = 256;
+
+/**
+ * Finds out whether a query changes the state, which would make this member differ from the others. A read-only view cannot protect private
+ * fields, so the query first runs on a copy. That is affordable only for a small state, as in development and in tests.
+ */
+export class MutationTrial {
+  readonly #factory: StateFactory<OwnState, never>;
+  readonly #codec: Codec;
+  readonly #clock: Clock;
+  #budgetBytes = budgetBytesMax;
+  #filledAt: number;
+  #canCopy = true;
+  #hasMutated = false;
+
+  constructor(factory: StateFactory<OwnState, never>, codec: Codec, clock: Clock) {
+    this.#factory = factory;
+    this.#codec = codec;
+    this.#clock = clock;
+    this.#filledAt = clock.now();
+  }
+
+  /** Returns true if `run` changes a copy of `state`, or if an earlier call has done so. */
+  mutates(state: OwnState, run: (copy: OwnState) => unknown): boolean {
+    if (this.#hasMutated || !this.#canCopy) return this.#hasMutated;
+    const now = this.#clock.now();
+    this.#budgetBytes = Math.min(this.#budgetBytes + (now - this.#filledAt) * budgetBytesPerMs, budgetBytesMax);
+    this.#filledAt = now;
+    if (this.#budgetBytes <= 0) return false;
+    const made = this.#copyOf(state);
+    this.#canCopy = made !== undefined;
+    if (made === undefined) return false;
+    const { copy, before } = made;
+    this.#budgetBytes -= Math.max(before.length, trialBytesMin);
+    run(copy);
+    const after = this.#encoded(copy);
+    this.#hasMutated = after?.length !== before.length || after.some((byte, at) => byte !== before[at]);
+    return this.#hasMutated;
+  }
+
+  #copyOf(state: OwnState): { readonly copy: OwnState; readonly before: Uint8Array } | undefined {
+    try {
+      const frozen = state.freeze();
+      if (!isSmall(frozen)) return undefined;
+      const copy = this.#factory.thaw(this.#codec.decode(new Uint8Array(this.#codec.encode(frozen))) as never);
+      const before = this.#encoded(copy);
+      return before && { copy, before };
+    } catch {
+      // The next snapshot reports this fault of the state.
+      return undefined;
+    }
+  }
+
+  #encoded(state: OwnState): Uint8Array | undefined {
+    try {
+      return new Uint8Array(this.#codec.encode(state.freeze()));
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/** Estimates the encoded size, and gives up at the limit. */
+function isSmall(frozen: unknown): boolean {
+  let left = stateBytesMax;
+  const fits = (value: unknown): boolean => {
+    left -= 4 + (typeof value === 'string' ? value.length : ArrayBuffer.isView(value) ? value.byteLength : 0);
+    if (left < 0 || typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return left >= 0;
+    if (Symbol.iterator in value) {
+      for (const item of value as Iterable<unknown>) if (!fits(item)) return false;
+    } else for (const key in value) if (!fits(key) || !fits(Reflect.get(value, key))) return false;
+    return true;
+  };
+  return fits(frozen);
+}

@@ -1,0 +1,68 @@
+import type { Codec } from '@paxakos/core/contracts';
+import type { QueryFailure } from '@paxakos/errors';
+import type { OwnState } from '../state/combined-state.ts';
+import type { MutationTrial } from './mutation-trial.ts';
+import { type QueryAnswer, resultBytesMax } from './query-messages.ts';
+
+const textLengthMax = 1_000;
+
+/** One query of the application on a member. Whatever its function does wrong becomes an answer, so that it harms only its caller. */
+export class OwnQuery {
+  readonly #read: (state: never, argument: never) => unknown;
+  readonly #codec: Codec;
+  readonly #trial: MutationTrial;
+
+  constructor(read: (state: never, argument: never) => unknown, codec: Codec, trial: MutationTrial) {
+    this.#read = read;
+    this.#codec = codec;
+    this.#trial = trial;
+  }
+
+  answer(state: OwnState, argument: Uint8Array | undefined): QueryAnswer {
+    if (this.#trial.mutates(state, (copy) => this.#run(copy, argument)))
+      return failure('mutation', 'changes the state, so this member refuses it: only read, and sort or edit a copy');
+    return this.#run(state, argument);
+  }
+
+  #run(state: OwnState, argument: Uint8Array | undefined): QueryAnswer {
+    const read = this.#read;
+    let result: unknown;
+    try {
+      // Decodes a copy, because a watch runs again, and the function may change its argument.
+      result = read(state as never, (argument && this.#codec.decode(argument.slice())) as never);
+    } catch (thrown) {
+      const cause = causeOf(thrown);
+      return { ...failure('thrown', `has thrown: ${cause.message}`), cause };
+    }
+    try {
+      return this.#encoded(result);
+    } catch (thrown) {
+      return failure('result', `returns a value that the codec cannot encode: ${causeOf(thrown).message}`);
+    }
+  }
+
+  #encoded(result: unknown): QueryAnswer {
+    if (result === undefined) return { type: 'result' };
+    if (typeof (result as Partial<PromiseLike<unknown>> | null)?.then === 'function') {
+      // An unhandled rejection would end the member's process.
+      Promise.resolve(result).catch(() => {});
+      return failure('result', 'returns a promise: make it synchronous, because entries change the state meanwhile');
+    }
+    const bytes = this.#codec.encode(result);
+    // Keeps a copy, because some codecs reuse their output buffer.
+    if (bytes.length <= resultBytesMax) return { type: 'result', value: new Uint8Array(bytes) };
+    return failure('result', `returns ${bytes.length} bytes, but a result can be up to 1 MiB: return it in pages`);
+  }
+}
+
+function failure(reason: QueryFailure, problem: string): Extract<QueryAnswer, { type: 'failure' }> {
+  return { type: 'failure', reason, problem };
+}
+
+function causeOf(thrown: unknown): { readonly name: string; readonly message: string; readonly code?: string } {
+  const { name, message = thrown, code } = Object(thrown) as Readonly<Record<string, unknown>>;
+  const text = (value: unknown): string | undefined =>
+    typeof value === 'string' ? value.slice(0, textLengthMax) : undefined;
+  const known = text(code);
+  return { name: text(name) ?? 'Error', message: text(message) ?? 'no error', ...(known && { code: known }) };
+}

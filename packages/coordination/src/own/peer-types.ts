@@ -1,0 +1,103 @@
+import type { Channel, DecorationHost, Format, NodeId } from '@paxakos/core/contracts';
+import {
+  ByteReader,
+  ByteWriter,
+  MalformedError,
+  readCodeUnits,
+  WorkPauses,
+  whenAborted,
+  writeCodeUnits,
+} from '@paxakos/core/plugin-kit';
+
+/** The types of entries that a state handles; `undefined` if it does not list them. */
+export type HandledTypes = readonly string[] | undefined;
+
+/** Tells a member the types of the sender. A question asks for the same in return. */
+export interface TypesMessage {
+  readonly isQuestion: boolean;
+  readonly types: HandledTypes;
+}
+
+const version = 1;
+/** A member gets this many questions, with this pause in milliseconds, before it counts as silent. */
+const questionsMax = 5;
+const pauseMs = 200;
+
+export function encodeTypesMessage({ isQuestion, types }: TypesMessage): Uint8Array {
+  const writer = new ByteWriter();
+  for (const byte of [version, Number(isQuestion), Number(types !== undefined)]) writer.u8(byte);
+  for (const type of types ?? []) writeCodeUnits(writer, type);
+  return writer.copy();
+}
+
+export function decodeTypesMessage(bytes: Uint8Array): TypesMessage | undefined {
+  const reader = new ByteReader();
+  try {
+    reader.open(bytes, 1);
+    const [isQuestion, isListed] = [reader.boolean(), reader.boolean()];
+    const types: string[] = [];
+    while (reader.remaining > 0) types.push(readCodeUnits(reader));
+    return { isQuestion, types: isListed ? types : undefined };
+  } catch (error) {
+    if (error instanceof MalformedError) return undefined;
+    throw error;
+  }
+}
+
+/** Knows which types of entries the other members handle. Each member tells the others when it starts, and whenever it is asked. */
+export class PeerTypes {
+  readonly #host: DecorationHost;
+  readonly #own: HandledTypes;
+  readonly #channel: Channel;
+  readonly #format: Format;
+  readonly #pauses: WorkPauses;
+  /** The last answer of each member. It outlasts that member, which may return with the same code. */
+  readonly #heard = new Map<NodeId, HandledTypes>();
+
+  constructor(host: DecorationHost, own: HandledTypes) {
+    this.#host = host;
+    this.#own = own;
+    this.#format = host.format('entryTypes', version);
+    this.#channel = host.channel('types');
+    this.#pauses = new WorkPauses(host.clock);
+    whenAborted(host.signal, () => this.#pauses.end());
+    this.#channel.onMessage((sender, bytes) => {
+      const message = this.#format.accepts(sender.id, bytes[0]) ? decodeTypesMessage(bytes) : undefined;
+      if (message === undefined || !host.node.members.all.some(({ id }) => id === sender.id)) return;
+      this.#heard.set(sender.id, message.types);
+      if (message.isQuestion) this.#channel.send([sender], encodeTypesMessage({ isQuestion: false, types: own }));
+    });
+    host.poll(async () => {
+      // A node drops these messages until it belongs to a cluster.
+      if (host.node.clusterId === undefined) return pauseMs;
+      await this.#ask((id) => !this.#heard.has(id));
+      return undefined;
+    });
+  }
+
+  /**
+   * Resolves to the members that do not handle `type`, after at most a second. A member that is down and has never answered does not count,
+   * because an outage must not block a rare type. A member that runs but does not answer has no member definition, and counts if
+   * `needsDefinition` is true.
+   */
+  async lacking(type: string, needsDefinition: boolean): Promise<readonly NodeId[]> {
+    const isUnconfirmed = (id: NodeId): boolean =>
+      !this.#heard.has(id) || this.#heard.get(id)?.includes(type) === false;
+    const runs = (id: NodeId): boolean => this.#host.node.versions.members.get(id) !== undefined;
+    const unconfirmed = await this.#ask(isUnconfirmed);
+    return unconfirmed.filter((id) => this.#heard.has(id) || (needsDefinition && runs(id)));
+  }
+
+  /** Asks the members for which `isOpen` is true, and resolves to those for which it stays true. */
+  async #ask(isOpen: (id: NodeId) => boolean): Promise<readonly NodeId[]> {
+    const { node } = this.#host;
+    for (let questions = 0; ; questions += 1) {
+      const open = node.members.all.filter(({ id }) => id !== node.id && isOpen(id));
+      if (open.length === 0 || questions === questionsMax) return open.map(({ id }) => id);
+      this.#channel.send(open, encodeTypesMessage({ isQuestion: true, types: this.#own }));
+      // Followers rarely hear from each other. The search for a version that nobody reads makes every running member send a frame.
+      if (questions > 0) this.#format.refusalOf(version + 1, 'a probe');
+      await this.#pauses.pause(pauseMs);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { QueryError } from '@paxakos/errors';
+import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { followRemote } from '../shared/follow-remote.ts';
+import type { QueryCalls, RunQueryOptions, WatchQueryOptions } from './query-api.ts';
+import {
+  argumentBytesMax,
+  digestOf,
+  nameLengthMax,
+  type QueryAnswer,
+  type QueryMessage,
+  queryService,
+} from './query-messages.ts';
+import { untilReloaded } from './until-reloaded.ts';
+
+const isLacking = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'query';
+
+/**
+ * Returns `query` and `watch` for a member or a client. `expected` names the queries of the caller's own member definition. If a member
+ * lacks one of these, a reload is probably under way, and the call waits. Applications do not need this function.
+ */
+export function queryCalls(link: ClusterLink, expected: readonly string[]): QueryCalls {
+  const decoded = (value: Uint8Array | undefined): unknown => value && link.codec.decode(value);
+  const query = async (name: string, argument?: unknown, options: RunQueryOptions = {}): Promise<unknown> => {
+    const signal = signalIn('query', options, ['consistency']);
+    const { consistency: mode = 'linearizable' } = options;
+    if (mode !== 'linearizable' && mode !== 'stale')
+      throw new InvalidError('query.consistency', mode, "pass 'linearizable' or 'stale'");
+    const message = messageOf(link, name, argument);
+    const isTooOld = (error: unknown): boolean => isLacking(error) && expected.includes(name);
+    return decoded(await untilReloaded(link, () => ask(link, message, { mode, signal }), { isTooOld, signal }));
+  };
+  const watch = (name: string, argument?: unknown, options: WatchQueryOptions = {}): AsyncIterableIterator<unknown> => {
+    const given = signalIn('watch', options, []);
+    let message = messageOf(link, name, argument);
+    // A watch that has had a result must also outlast a takeover by an older process. On a member, the first read can lack a majority.
+    const isTooOld = (error: unknown): boolean =>
+      isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ||
+      (isLacking(error) && (message.last !== undefined || expected.includes(name)));
+    const next = async (signal: AbortSignal): Promise<readonly unknown[]> => {
+      const asked = { mode: 'waiting', isLinearizable: message.last === undefined, signal } as const;
+      const value = await untilReloaded(link, () => ask(link, message, asked), { isTooOld, signal, isPatient: true });
+      message = { ...message, last: digestOf(value) };
+      return [decoded(value)];
+    };
+    return followRemote(next, [given, link.signal]);
+  };
+  return { query, watch };
+}
+
+function signalIn(call: string, options: WatchQueryOptions, others: readonly string[]): AbortSignal | undefined {
+  if (typeof options !== 'object' || options === null)
+    throw new InvalidError(`${call}: options`, options, 'a query takes one argument; pass several values in an object');
+  checkNames(call, options, ['signal', ...others]);
+  const { signal } = options;
+  if (signal === undefined || typeof signal?.aborted === 'boolean') return signal;
+  throw new InvalidError(`${call}.signal`, signal, 'pass an AbortSignal');
+}
+
+function messageOf({ codec }: ClusterLink, name: string, given: unknown): QueryMessage {
+  if (typeof name !== 'string' || name === '' || name.length > nameLengthMax)
+    throw new InvalidError('query: name', name, 'pass the name of one of the queries in defineMember()');
+  if (given === undefined) return { name };
+  // Keeps a copy, because some codecs reuse their output buffer.
+  const argument = new Uint8Array(codec.encode(given));
+  if (argument.length <= argumentBytesMax) return { name, argument };
+  throw new InvalidError('query: argument', undefined, 'it can be up to 64 KiB', `has ${argument.length} bytes`);
+}
+
+async function ask(link: ClusterLink, message: QueryMessage, options: QueryOptions): Promise<Uint8Array | undefined> {
+  const { name } = message;
+  const lacking = (remedy: string): InvalidError =>
+    new InvalidError('query', name, remedy, `${showText(name)} does not exist on the member`);
+  const { value: answer } = await link.query<QueryAnswer>(queryService, message, options).catch((cause: unknown) => {
+    // The message is well-formed, so the member refuses the service itself.
+    if (!isPaxakosError(cause, 'PAXAKOS_INVALID')) throw cause;
+    const remedy = 'it has no queries; pass the option member to each node, and to each replica that can host';
+    throw Object.assign(lacking(remedy), { cause });
+  });
+  if (answer.type === 'result') return answer.value;
+  if (answer.type === 'unknown')
+    throw lacking(
+      `correct the name, or reload the member's process; its queries are: ${answer.known.join(', ') || 'none'}`,
+    );
+  const { reason, problem, cause } = answer;
+  throw new QueryError(name, reason, problem, cause && { cause: Object.assign(new Error(cause.message), cause) });
+}

@@ -1,0 +1,153 @@
+// Keeps a member with older code from getting an entry that it does not handle, and from thawing a state that such an entry has changed.
+import {
+  AbortedError,
+  type AppendFunction,
+  type DecorationHost,
+  defineDecoration,
+  InvalidError,
+  isPaxakosError,
+  type NodeId,
+  optional,
+  type StateFactory,
+  showText,
+  UpgradeError,
+} from '@paxakos/core/contracts';
+import { isAppendError, unlessAborted } from '@paxakos/core/plugin-kit';
+import { mapOutlineIn } from '../maps/map-listing.ts';
+import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
+import { CombinedState } from '../state/combined-state.ts';
+import { type HandledTypes, PeerTypes } from './peer-types.ts';
+
+/** This map has a key for each type that the log may contain. It is an ordinary map, so every release reads it, and snapshots keep it. */
+const usedTypesMap = 'paxakos/entry-types';
+
+function usedTypesIn(state: unknown): readonly string[] {
+  if (!(state instanceof CombinedState)) return [];
+  return mapOutlineIn(state, usedTypesMap, Number.MAX_SAFE_INTEGER).first.map(({ key }) => key);
+}
+
+/** The parts of a member that let a new type of entry wait for all members. */
+export interface TypeGate {
+  /** The decoration that holds appends back. It belongs below `clients`. */
+  readonly below: object;
+  /** The decoration that records the types in use. It belongs above `maps`. */
+  readonly above: object;
+  /** Wraps the `state` option of the node. */
+  guarded<S>(this: void, factory: StateFactory<S>): StateFactory<S>;
+}
+
+/** Creates the gate of a member whose own state handles `types`. Applications use `defineMember`. */
+export function typeGate(types: HandledTypes): TypeGate {
+  let record = async (_type: string): Promise<void> => {};
+  const below = defineDecoration()({
+    name: 'entryTypes',
+    install(host): object {
+      const peers = new PeerTypes(host, types);
+      const admit = (type: string): Promise<void> => admitType(host, peers, type, record);
+      if (types !== undefined && types.length > 0) host.aroundAppend((next) => holding(types, admit, next));
+      if (types === undefined) host.poll(() => void host.reportTrouble({ type: 'warning', reason: unlisted }));
+      return {};
+    },
+  });
+  const above = defineDecoration()({
+    name: 'usedEntryTypes',
+    needs: { maps: optional<object>() },
+    install(host): object {
+      if (host.uses.maps !== undefined) record = recorderOf(host, host.uses.maps);
+      return {};
+    },
+  });
+  const guarded = <S>(factory: StateFactory<S>): StateFactory<S> => ({
+    ...factory,
+    create: () => factory.create(),
+    thaw(frozen) {
+      const state = factory.thaw(frozen);
+      // The older `thaw` would drop what it does not know, and this member would go on with another state than the others.
+      const newer = usedTypesIn(state).find((type) => types?.includes(type) === false);
+      if (newer === undefined) return state;
+      const remedy = 'run the newer member definition, and never remove the handler of a type that was used';
+      throw new InvalidError('member', undefined, remedy, `lacks the type ${showText(newer)}, which the log has used`);
+    },
+  });
+  return { below, above, guarded };
+}
+
+const unlisted =
+  'the state does not list its types of entries, so a member with older code would apply a new type wrongly: use applyWith(), set its entryTypes, or give each type a schema';
+
+function recorderOf(host: DecorationHost, maps: object): (type: string) => Promise<void> {
+  const { map } = pluginMap(maps, usedTypesMap);
+  const refusal = coordinationRefusal(host, 'a record of types');
+  return async (type) => {
+    // A member without locks and maps would not handle the record itself.
+    if (refusal()?.isRetryable === false) return;
+    await map.set(type, true).catch((error: unknown) => {
+      if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) return;
+      // Whatever has become of the record, the application's entry was not appended.
+      throw isAppendError(error) ? Object.assign(error, { effect: 'none' }) : error;
+    });
+  };
+}
+
+/** Resolves once entries of this type may be appended. */
+async function admitType(
+  host: DecorationHost,
+  peers: PeerTypes,
+  type: string,
+  record: (type: string) => Promise<void>,
+): Promise<void> {
+  const { node } = host;
+  // If the log has no entry of the application yet, a member without a definition may have no state at all.
+  const look = (state: unknown) => ({
+    isUsed: usedTypesIn(state).includes(type),
+    needsDefinition: state instanceof CombinedState && !state.isOwnUsed,
+  });
+  const { isUsed, needsDefinition } = await node.read(look, { consistency: 'linearizable' });
+  if (isUsed) return;
+  const older = await peers.lacking(type, needsDefinition);
+  if (older.length > 0) throw tooOld(type, older, host);
+  await record(type);
+}
+
+function tooOld(type: string, older: readonly NodeId[], { node: { versions } }: DecorationHost): UpgradeError {
+  const error = new UpgradeError(type, versions.own, new Map(older.map((id) => [id, versions.members.get(id) ?? 1])));
+  const names = older.map((id) => showText(id)).join(', ');
+  error.message = `entries of type ${showText(type)} need every member, but the code of ${names} does not handle them: reload these members with the new member definition, or remove those that are gone`;
+  return error;
+}
+
+/** Holds the entries of a type back until it is admitted. The application's later entries keep their order behind them. */
+function holding(
+  types: readonly string[],
+  admit: (type: string) => Promise<void>,
+  next: AppendFunction,
+): AppendFunction {
+  const admissions = new Map<string, Promise<void> | 'admitted' | undefined>(types.map((type) => [type, undefined]));
+  const admissionOf = (type: string): Promise<void> | 'admitted' => {
+    const admission =
+      admissions.get(type) ??
+      admit(type).then(
+        () => void admissions.set(type, 'admitted'),
+        (error: unknown) => {
+          admissions.set(type, undefined);
+          throw error;
+        },
+      );
+    admissions.set(type, admission);
+    return admission;
+  };
+  let last: Promise<unknown> | undefined;
+  return (entry, options) => {
+    if (!admissions.has(entry?.type)) return next(entry, options);
+    const admission = admissionOf(entry.type);
+    if (admission === 'admitted' && last === undefined) return next(entry, options);
+    const turn = Promise.allSettled([last, admission]).then(async () => await admission);
+    const aborted = (reason: unknown): Error => new AbortedError('none', reason);
+    const commit = unlessAborted(turn, options.signal, aborted).then(() => next(entry, options));
+    const passed: Promise<void> = Promise.allSettled([turn]).then(() => {
+      if (last === passed) last = undefined;
+    });
+    last = passed;
+    return commit;
+  };
+}

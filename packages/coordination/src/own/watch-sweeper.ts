@@ -1,0 +1,115 @@
+import type { DecorationHost, DueTimer, RoundNum } from '@paxakos/core/contracts';
+import type { QueryWait } from '@paxakos/link';
+import { CombinedState } from '../state/combined-state.ts';
+import { digestOf, type QueryAnswer } from './query-messages.ts';
+
+/** The number of different pairs of a query and an argument that may wait on one member. A further watch fails. */
+const groupsMax = 10_000;
+/** A slice ends after this many milliseconds. The pause after it takes `pauseFactor` times as long, and at least `pauseMsMin`. */
+const sliceMs = 4;
+const pauseFactor = 4;
+const pauseMsMin = 10;
+
+/** A watch that waits for another result than `last`. */
+interface Waiter {
+  readonly last: string;
+  readonly wait: QueryWait;
+  /** The caller may have seen this round. After an ejection, the state passes through earlier rounds again. */
+  since: RoundNum;
+  answer: QueryAnswer | undefined;
+}
+
+/** The watches with the same query and argument, which share each run of that query. */
+interface Group {
+  readonly run: (state: unknown) => QueryAnswer;
+  readonly waiters: Set<Waiter>;
+}
+
+/**
+ * Runs the queries of waiting watches again after the state has changed. An entry only sets a flag. The queries run later and in turn, in
+ * at most a fifth of the member's time, so more watches get their results later, and do not slow the appends down further.
+ */
+export class WatchSweeper {
+  readonly #host: DecorationHost;
+  readonly #groups = new Map<string, Group>();
+  /** The groups whose query must run, in the order in which they became due. */
+  readonly #due = new Set<Group>();
+  readonly #timer: DueTimer;
+  #isChanged = false;
+  #pausedUntil = Number.NEGATIVE_INFINITY;
+  #unlisten: (() => void) | undefined;
+  #isOfCoordination: (type: string) => boolean = () => false;
+
+  constructor(host: DecorationHost) {
+    this.#host = host;
+    this.#timer = host.dueTimer(
+      () => (this.#isChanged || this.#due.size > 0 ? this.#pausedUntil : Number.POSITIVE_INFINITY),
+      () => this.#sweep(),
+    );
+  }
+
+  /** Returns the function with which the `QueryRunner` looks for the next result of a watch. `key` identifies the query and its argument. */
+  lookFor(key: string, run: Group['run'], last: string, wait: QueryWait): () => QueryAnswer | undefined {
+    const waiter: Waiter = { last, wait, since: 0, answer: undefined };
+    wait.onEnd(() => this.#leave(key, waiter));
+    return () => {
+      if (waiter.answer !== undefined) return waiter.answer;
+      if (!this.#groups.has(key) && this.#groups.size >= groupsMax) {
+        const problem = `cannot be watched, because the member has ${groupsMax} different watches: end some, or combine them`;
+        return { type: 'failure', reason: 'limit', problem };
+      }
+      const group = this.#groups.get(key) ?? { run, waiters: new Set() };
+      waiter.since = this.#host.node.round;
+      group.waiters.add(waiter);
+      this.#groups.set(key, group);
+      this.#due.add(group);
+      this.#unlisten ??= this.#host.node.on('apply', ({ entry }) => this.#onApply(entry?.type));
+      this.#timer.arm();
+      return undefined;
+    };
+  }
+
+  #leave(key: string, waiter: Waiter): void {
+    const group = this.#groups.get(key);
+    if (!group?.waiters.delete(waiter) || group.waiters.size > 0) return;
+    this.#groups.delete(key);
+    this.#due.delete(group);
+    if (this.#groups.size > 0) return;
+    this.#unlisten?.();
+    this.#unlisten = undefined;
+  }
+
+  #onApply(type: string | undefined): void {
+    if (this.#isChanged || type === undefined || this.#isOfCoordination(type)) return;
+    this.#isChanged = true;
+    this.#timer.arm();
+  }
+
+  #sweep(): void {
+    const { clock, node } = this.#host;
+    const startedAt = clock.now();
+    if (this.#isChanged) for (const group of this.#groups.values()) this.#due.add(group);
+    this.#isChanged = false;
+    const slice = (state: unknown, round: RoundNum): void => {
+      if (state instanceof CombinedState) this.#isOfCoordination = (type) => state.coordinates(type);
+      for (const group of this.#due) {
+        this.#due.delete(group);
+        offer(group, state, round);
+        if (clock.now() >= startedAt + sliceMs) return;
+      }
+    };
+    // Without a state, nothing is due. The `QueryRunner` lets each watch look again once there is one.
+    node.read(slice, { consistency: 'stale' }).catch(() => this.#due.clear());
+    this.#pausedUntil = clock.now() + Math.max((clock.now() - startedAt) * pauseFactor, pauseMsMin);
+  }
+}
+
+function offer({ run, waiters }: Group, state: unknown, round: RoundNum): void {
+  const answer = run(state);
+  const digest = answer.type === 'result' ? digestOf(answer.value) : undefined;
+  for (const waiter of waiters) {
+    if (waiter.last === digest || round < waiter.since) continue;
+    waiter.answer = answer;
+    waiter.wait.wake();
+  }
+}
