@@ -1,16 +1,18 @@
-import { type Decoration, InvalidError, optional } from '@paxakos/core/contracts';
+import { type Decoration, InvalidError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { appendMeter, metrics, timedStorage } from '@paxakos/metrics';
+import { adminBase, type OperatorApi, operatorApi } from './admin-base.ts';
 import { type AdminOptions, checkedOptions } from './admin-options.ts';
 import { type AdminNeeds, AdminNode } from './cluster/admin-node.ts';
 import { Endpoint } from './http/endpoint.ts';
+import { Guard } from './http/guard.ts';
 import { Listener } from './http/listener.ts';
 import { allRoutes } from './routes/all-routes.ts';
 
 export type { AdminNeeds };
 
 /** The API of this decoration: `node.admin`. */
-export interface Admin {
+export interface Admin extends OperatorApi {
   /** The address of the status page, such as `http://127.0.0.1:9100`; `undefined` without the option `port`. */
   readonly url: string | undefined;
   /**
@@ -43,24 +45,12 @@ export interface AdminDecoration extends Decoration<'admin', Admin, AdminNeeds> 
  */
 export function admin(options: AdminOptions = {}): AdminDecoration {
   const checked = checkedOptions(options);
-  const endpoint = new Endpoint(checked, allRoutes());
+  const endpoint = new Endpoint(checked.basePath, new Guard(checked), allRoutes());
   const handler = endpoint.handle;
   const listener = new Listener(checked, (request, response) => handler(request, response));
   return {
-    contract: 1,
-    name: 'admin',
-    stability: 'stable',
-    needs: {
-      catchUp: optional(),
-      elections: optional(),
-      leadership: optional(),
-      locks: optional(),
-      maps: optional(),
-      metrics: optional(),
-      presence: optional(),
-      schedules: optional(),
-    },
-    inert: { url: undefined, handler },
+    ...adminBase(),
+    inert: { url: undefined, handler, serveOperator: undefined },
     metricsPackage: { appendMeter, metrics, timedStorage },
     listen: async () => void (await listener.listen()),
     close: () => listener.close(),
@@ -70,7 +60,7 @@ export function admin(options: AdminOptions = {}): AdminDecoration {
       whenAborted(host.signal, () => void listener.close());
       const url = await listener.listen();
       endpoint.node = await AdminNode.install(host);
-      return { url, handler };
+      return { url, handler, ...operatorApi(endpoint.node) };
     },
   };
 }

@@ -1,11 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { showText } from '@paxakos/core/contracts';
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
-import type { CheckedOptions } from '../admin-options.ts';
 import type { AdminNode } from '../cluster/admin-node.ts';
 import { type Exchange, exchangeOf } from './exchange.ts';
 import { Fields, readBody, readQuery } from './fields.ts';
-import { Guard } from './guard.ts';
+import type { Admission } from './guard.ts';
 import { answerOf, Refusal, statusOf } from './refusal.ts';
 import { Reply } from './reply.ts';
 import type { Call, Route } from './route.ts';
@@ -21,13 +20,13 @@ const probePaths: readonly unknown[] = ['/livez', '/readyz'];
 export class Endpoint {
   node: AdminNode | undefined;
   readonly #basePath: string;
-  readonly #guard: Guard;
+  readonly #guard: Admission;
   readonly #routes: ReadonlyMap<string, Route>;
   readonly #running = new Map<string, number>();
 
-  constructor(options: CheckedOptions, routes: readonly Route[]) {
-    this.#basePath = options.basePath;
-    this.#guard = new Guard(options);
+  constructor(basePath: string, guard: Admission, routes: readonly Route[]) {
+    this.#basePath = basePath;
+    this.#guard = guard;
     this.#routes = new Map(routes.map((route) => [route.path, route]));
   }
 

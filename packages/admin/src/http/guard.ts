@@ -13,6 +13,9 @@ import { Refusal } from './refusal.ts';
  */
 export type Access = 'open' | 'local' | 'token';
 
+/** Decides which requests an endpoint admits. */
+export type Admission = Pick<Guard, 'checkSite' | 'admit'>;
+
 /** Digests have one length, so the time of a comparison says nothing about the token. */
 const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
 

@@ -15,6 +15,18 @@ const idleMs = 30_000;
 
 const wildcards: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' };
 
+/** Returns a server with the limits of an endpoint, which does not listen yet. */
+export function httpServer(handle: RequestListener): Server {
+  // The checks of some balancers have no Host header, even in HTTP/1.1.
+  const server = createServer({ ...arrival, requireHostHeader: false }, (request, response) => {
+    response.on('timeout', () => response.writableEnded && response.destroy());
+    handle(request, response);
+  });
+  server.maxConnections = connectionsMax;
+  server.timeout = idleMs;
+  return server;
+}
+
 /** The HTTP server of an endpoint that has a port. */
 export class Listener {
   readonly #options: CheckedOptions;
@@ -42,13 +54,7 @@ export class Listener {
   async #listen(): Promise<string | undefined> {
     const { basePath, host, port } = this.#options;
     if (port === undefined) return undefined;
-    // The checks of some balancers have no Host header, even in HTTP/1.1.
-    const server = createServer({ ...arrival, requireHostHeader: false }, (request, response) => {
-      response.on('timeout', () => response.writableEnded && response.destroy());
-      this.#handle(request, response);
-    });
-    server.maxConnections = connectionsMax;
-    server.timeout = idleMs;
+    const server = httpServer(this.#handle);
     await once(server.listen(port, host), 'listening').catch((error: unknown) => {
       throw listenError(error as NodeJS.ErrnoException, host, port);
     });

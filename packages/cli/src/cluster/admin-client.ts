@@ -1,8 +1,10 @@
 import { once } from 'node:events';
 import type { ClientRequest, IncomingMessage } from 'node:http';
+import type { Socket } from 'node:net';
 import type { ErrorAnswer } from '@paxakos/admin';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
+import { connectToHost, NoHostError } from './directory-socket.ts';
 import { fitsRoute } from './fits-route.ts';
 
 /** The options of one request. */
@@ -48,14 +50,18 @@ export function errorOf({ code, effect, message, remedy }: ErrorAnswer, status =
 
 /** An HTTP client for the admin endpoint of one member. Each call rejects with a `CommandError`. */
 export class AdminClient {
-  /** The URL for people: without a user, a password, a query or a fragment, which may be secret. */
+  /** The directory, or the URL for people: without a user, a password, a query or a fragment, which may be secret. */
   readonly url: string;
   readonly #target: string;
   readonly #token: string | undefined;
   readonly #timeoutMs: number;
+  readonly #directory: string | undefined;
 
-  constructor(url: string, token: string | undefined, timeoutMs: number) {
-    this.url = url.replace(/^(\w+:\/*).*@/s, '$1').replace(/[?#].*/s, '');
+  /** `place` is the URL of an endpoint, or the directory of replicas. */
+  constructor(place: string | { readonly directory: string }, token: string | undefined, timeoutMs: number) {
+    const [url, directory] = typeof place === 'string' ? [place] : ['http://localhost', place.directory];
+    this.url = directory ?? url.replace(/^(\w+:\/*).*@/s, '$1').replace(/[?#].*/s, '');
+    this.#directory = directory;
     this.#target = url.replace(/[?#].*/s, '');
     this.#token = token;
     this.#timeoutMs = timeoutMs;
@@ -144,9 +150,11 @@ export class AdminClient {
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
     };
+    const toHost = await this.#socketToHost({ signal, timeoutMs });
     // With a connection of its own, a change has certainly not arrived if the connection fails.
-    const outgoing: ClientRequest = request(url, { method, headers, signal, agent: false, timeout: timeoutMs });
-    let isConnected = false;
+    const way = toHost === undefined ? { agent: false } : { createConnection: () => toHost };
+    const outgoing: ClientRequest = request(url, { method, headers, signal, timeout: timeoutMs, ...way });
+    let isConnected = toHost !== undefined;
     let response: IncomingMessage | undefined;
     outgoing.once('socket', (socket) =>
       socket.once(url.protocol === 'https:' ? 'secureConnect' : 'connect', () => {
@@ -161,6 +169,15 @@ export class AdminClient {
       return response;
     } catch (cause) {
       throw this.#unreachable(cause, isConnected && body !== undefined);
+    }
+  }
+
+  async #socketToHost({ signal, timeoutMs }: RequestOptions): Promise<Socket | undefined> {
+    if (this.#directory === undefined) return undefined;
+    try {
+      return await connectToHost(this.#directory, timeoutMs, signal);
+    } catch (cause) {
+      throw this.#unreachable(cause, false);
     }
   }
 
@@ -187,9 +204,10 @@ export class AdminClient {
 
   #unreachable(cause: unknown, mayHaveEffect: boolean): CommandError {
     const reason = reasonOf(cause) || (cause as NodeJS.ErrnoException).code;
-    const remedy = mayHaveEffect
-      ? 'the change may still take effect, so look before you repeat it'
-      : 'start the member with its admin endpoint, or set --url or PAXAKOS_URL to another one';
+    let remedy = 'start the member with its admin endpoint, or set --url or PAXAKOS_URL to another one';
+    if (this.#directory !== undefined) remedy = 'check that its host runs and is not paused, and try again';
+    if (cause instanceof NoHostError) remedy = cause.remedy;
+    if (mayHaveEffect) remedy = 'the change may still take effect, so look before you repeat it';
     const exitCode = mayHaveEffect ? exitCodes.unknownOutcome : exitCodes.unavailable;
     return new CommandError(`${this.url} does not answer (${reason}): ${remedy}`, {
       cause,

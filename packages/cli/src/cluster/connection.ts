@@ -7,6 +7,7 @@ import { millisecondsOf, secretOf, settingOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import type { OutputArguments } from '../terminal/output.ts';
 import { AdminClient } from './admin-client.ts';
+import { checkOfReplicas } from './directory-socket.ts';
 
 /** The port at which `serve` and `dev` listen by default. */
 export const adminPortDefault = 7_401;
@@ -23,6 +24,7 @@ export interface TokenArguments {
 /** The values of the options that `addConnection` adds. */
 export interface ConnectionArguments extends OutputArguments, TokenArguments {
   readonly url?: string;
+  readonly data?: string;
   readonly timeout?: string;
 }
 
@@ -46,6 +48,8 @@ export function addClusterCommand(parent: Command, usage: string, description: s
   const command = parent.command(usage).description(description);
   const url = 'Admin endpoint of a member, or several with commas between them';
   addText(command, '--url <URL>', `${url} (Default: PAXAKOS_URL, or else ${urlDefault})`);
+  // PAXAKOS_DATA does not count: in the container of `paxakos serve`, it is set while commands use the URL.
+  addPath(command, '--data <DIR>', 'Directory of the replicas on this machine, instead of --url and a token');
   addToken(command);
   addText(command, '--timeout <10s>', 'Time limit for the answer (Default: 10s; 2m for long changes)');
   addSwitch(command, '--json', 'Print JSON');
@@ -61,7 +65,7 @@ function localUrl(): string {
   return `http://${hostText(isAnyHost ? '127.0.0.1' : host, Number(port) > 0 ? port : adminPortDefault)}`;
 }
 
-/** Returns a client for each URL. */
+/** Returns a client for each URL, or the one for the directory. */
 export function clientsOf(
   given: ConnectionArguments,
   timeoutMsDefault = 10_000,
@@ -69,6 +73,11 @@ export function clientsOf(
 ): readonly [AdminClient, ...AdminClient[]] {
   const { name, text } = settingOf('--url', given.url) ?? { name: '--url', text: localUrl() };
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? timeoutMsDefault;
+  if (given.data !== undefined) {
+    if (given.url !== undefined) throw new UsageError('--url and --data are both set: use one of them');
+    checkOfReplicas(given.data);
+    return [new AdminClient({ directory: given.data }, undefined, timeoutMs)];
+  }
   const clientOf = (url: string): AdminClient => {
     if (URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return new AdminClient(url, token, timeoutMs);
     throw new UsageError(`${name} is ${text}: use the URL of a node, such as ${urlDefault}`);

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CanStopAnswer, ClusterStatus, ProbeAnswer } from '@paxakos/admin';
 import type { Command } from 'commander';
-import { addPath, addSwitch, addText } from '../cli/options.ts';
+import { addSwitch, addText } from '../cli/options.ts';
 import { millisecondsOf, settingOf } from '../cli/settings.ts';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { demoNodesIn, isDemoRunning, printDemoStatus } from '../demo/demo-status.ts';
@@ -9,10 +9,10 @@ import { print, say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { type AdminClient, clientCodes } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, clientsOf, connect } from './connection.ts';
+import { isOfReplicas } from './directory-socket.ts';
 import { statusLines } from './status-view.ts';
 
 interface StatusArguments extends ConnectionArguments {
-  readonly data?: string;
   readonly watch?: boolean;
   readonly canStop?: string;
 }
@@ -29,11 +29,12 @@ export function addStatusCommands(program: Command): void {
   );
   addSwitch(status, '--watch', 'Keep showing the members until Ctrl-C');
   addText(status, '--can-stop <ID>', 'Exit 0 only if the cluster keeps its majority without this member');
-  addPath(status, '--data <DIR>', 'Ask the nodes of the demonstration that uses this directory');
-  status.action(async (given: StatusArguments) => {
-    const { canStop, data, url, watch = false } = given;
-    if ([canStop !== undefined, watch, data !== undefined && url === undefined].filter(Boolean).length > 1)
-      throw new UsageError('--can-stop, --watch and --data cannot be combined: use one of them');
+  status.action(async ({ data, ...others }: StatusArguments) => {
+    // As released, --url comes before --data in this command.
+    const given = { ...others, ...(others.url === undefined && data !== undefined && { data }) };
+    const { canStop, watch = false } = given;
+    if (canStop !== undefined && watch)
+      throw new UsageError('--can-stop and --watch cannot be combined: use one of them');
     if (canStop !== undefined) await printCanStop(canStop, given);
     else await (watch ? watchStatus(given) : printStatus(given));
   });
@@ -45,7 +46,7 @@ export function addStatusCommands(program: Command): void {
 async function printStatus(given: StatusArguments): Promise<void> {
   const { data, json = false } = given;
   const url = settingOf('--url', given.url);
-  if (given.url === undefined && (data !== undefined || (url === undefined && (await isDemoRunning()))))
+  if (data === undefined ? url === undefined && (await isDemoRunning()) : !isOfReplicas(data))
     return await printDemoStatus(await demoNodesIn(data), json);
   const client = await connect(given);
   try {

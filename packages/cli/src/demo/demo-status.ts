@@ -40,7 +40,7 @@ export async function demoNodesIn(data: string = dataDefault): Promise<readonly 
     throw new CommandError(`data directory ${data} not found: check the --data path, or set --url to a node's URL`);
   if (statSync(data).isDirectory() && !isOfDemo(data))
     throw new CommandError(
-      `${data} belongs to no demonstration: for your own cluster, set --url to the admin endpoint of a member`,
+      `${data} belongs neither to replicas nor to a demonstration: for startNode and paxakos serve, set --url to the admin endpoint`,
     );
   const directory = new DataDirectory(data);
   return await Promise.all(nodeIds.map(async (id) => ({ name: id, url: await directory.urlOf(id) })));

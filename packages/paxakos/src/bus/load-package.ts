@@ -24,6 +24,17 @@ export async function loadPackage(names: readonly string[]): Promise<LoadedPacka
   return undefined;
 }
 
+/** Resolves to the small entry point of `@paxakos/admin`, or to `undefined` without that package. The tarball of `paxakos` carries it. */
+export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undefined> {
+  try {
+    return await import('@paxakos/admin/local');
+  } catch (error) {
+    const isOlder = (error as NodeJS.ErrnoException).code === 'ERR_PACKAGE_PATH_NOT_EXPORTED';
+    if (isOlder || isMissing(error, '@paxakos/admin')) return undefined;
+    throw doesNotLoad('@paxakos/admin', error);
+  }
+}
+
 async function importBeside(name: string): Promise<LoadedPackage['exports'] | undefined> {
   try {
     // A bundler includes a package only if its name is a literal. Inside `try`, a bundler also accepts that the package is missing.

@@ -1,3 +1,4 @@
+import { loadLocalAdmin } from '../bus/load-package.ts';
 import { packageOf } from './load-monitoring.ts';
 
 // These types repeat those of `@paxakos/admin`, because the compiler must accept `paxakos` without that package.
@@ -46,6 +47,11 @@ export type AdminApi<A> = [A] extends [false | undefined]
   : [A] extends [true | object]
     ? { readonly admin: Admin }
     : { readonly admin?: Admin };
+
+/** Resolves to the decoration that serves only `paxakos … --data`, for a host without the option `admin`. */
+export async function loadOperatorAdmin(): Promise<object | undefined> {
+  return ((await loadLocalAdmin()) as { localAdmin(): object } | undefined)?.localAdmin();
+}
 
 /** Resolves to the decoration for a setting. Loads its package only if the setting has options. */
 export async function loadAdmin(setting: AdminSetting): Promise<AdminDecoration | undefined> {

@@ -222,6 +222,8 @@ export type AnyOptions = StartNodeOptions<
 interface Sharing {
   readonly wait: DirectoryWait | undefined;
   readonly wrapBus?: (bus: Transport | undefined) => Transport;
+  /** Takes the place of `admin` if that option is off. */
+  readonly operatorAdmin?: object | undefined;
 }
 
 /** Starts a node for `startNode` or `startReplica`. */
@@ -240,7 +242,7 @@ async function startWith(
   options: Omit<AnyOptions, 'admin' | 'flags'>,
   flags: Readonly<Record<string, boolean>>,
   admin: AdminDecoration | undefined,
-  { wait, wrapBus = (bus) => bus as Transport }: Sharing,
+  { wait, wrapBus = (bus) => bus as Transport, operatorAdmin }: Sharing,
 ): Promise<PaxakosNode> {
   const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
   const { logger, schemas: byType, schedules, presence, ...more } = others;
@@ -279,7 +281,8 @@ async function startWith(
   all.splice(above < 0 ? all.length : above, 0, ...measured.below, ...checks);
   // A program may bring its own decoration of this name.
   if (!all.some((decoration) => decoration?.name === 'logging')) all.push(logging({ logger }) as never);
-  if (admin !== undefined) all.push(admin as never);
+  const operated = admin ?? (all.some((each) => each?.name === 'admin') ? undefined : operatorAdmin);
+  if (operated !== undefined) all.push(operated as never);
   const switches = checkedFlags(flags, all);
   // Probes must be answered while the bus connects and the log is read.
   if (wait === undefined) await listen();

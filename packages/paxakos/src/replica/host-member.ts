@@ -5,10 +5,11 @@ import { InvalidError, isPaxakosError, type PaxakosNode, StorageError, type Tran
 import { cleanNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import { isAddress } from '../bus/connect-transport.ts';
-import type { Admin } from '../preset/load-admin.ts';
+import { type Admin, loadOperatorAdmin } from '../preset/load-admin.ts';
 import { type AnyOptions, startMember } from '../preset/start-node.ts';
 import { MachineBus } from './machine-bus.ts';
 import { announceStart, publish } from './meeting-place.ts';
+import type { OperatorApi } from './operator-socket.ts';
 import type { MemberOptions } from './replica-options.ts';
 
 export interface HostTask {
@@ -125,14 +126,15 @@ async function start(
   };
   const wait = { signal, onWait, onLock };
   const options = { ...member, transport, logger: loggerOver(log), storage: pathToFileURL(directory) } as AnyOptions;
-  const node: PaxakosNode & { readonly admin?: Admin } = await startMember(options, { wait, wrapBus });
+  const sharing = { wait, wrapBus, operatorAdmin: await loadOperatorAdmin() };
+  const node: PaxakosNode & { readonly admin?: Admin & OperatorApi } = await startMember(options, sharing);
   try {
     if (node.status === 'failed') throw node.failure;
     // Such a host would cut its machine off for as long as it runs.
     if (transport === undefined && node.members.all.some(({ id }) => id !== node.id))
       throw new InvalidError('transport', undefined, needsBus, 'is missing');
     await publish(directory, { id: node.id, cluster: cleanNames(member).cluster, adminUrl: node.admin?.url });
-    await bus.admit(directory);
+    await bus.admit(directory, node.admin ?? {});
     return node;
   } catch (error) {
     await node.stop().catch(() => {});

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { NodeInfo, Transport } from '@paxakos/core';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { placeSocket, type SocketAddress } from './meeting-place.ts';
+import { type OperatorApi, openOperatorSocket } from './operator-socket.ts';
 
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
@@ -18,6 +19,7 @@ export class MachineBus implements Transport {
   #local: Transport = tcpTransport();
   #socket: SocketAddress | undefined;
   #removeSocket: (() => void) | undefined;
+  #closeOperatorSocket: (() => Promise<void>) | undefined;
   #opened: OpenArguments | undefined;
   #onTrouble: TroubleListener = () => {};
 
@@ -36,7 +38,8 @@ export class MachineBus implements Transport {
   }
 
   /** Begins to listen for the processes of this machine. Call it once the node has started, and before it stops. */
-  async admit(directory: string): Promise<void> {
+  async admit(directory: string, { serveOperator }: OperatorApi): Promise<void> {
+    if (serveOperator !== undefined) this.#closeOperatorSocket = await openOperatorSocket(directory, serveOperator);
     const [{ id }, deliver, cluster] = this.#opened as OpenArguments;
     this.#removeSocket = await placeSocket(directory, (socket) => {
       this.#socket = socket;
@@ -61,7 +64,7 @@ export class MachineBus implements Transport {
   async close(): Promise<void> {
     this.#removeSocket?.();
     try {
-      await Promise.all([this.#outer?.close(), this.#local.close()]);
+      await Promise.all([this.#outer?.close(), this.#local.close(), this.#closeOperatorSocket?.()]);
     } finally {
       // Node.js deletes the original path, so the address must outlive the listener.
       await this.#socket?.release();

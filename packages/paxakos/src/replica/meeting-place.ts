@@ -8,6 +8,8 @@ import { withShortPath } from '@paxakos/storage-fs/shared';
 const folderName = 'replicas';
 const noticeName = 'member.json';
 const socketName = 'member.sock';
+/** Through this socket, `paxakos … --data` reaches the admin routes. */
+export const operatorSocketName = 'admin.sock';
 const starterName = 'starting.pid';
 
 /** What the latest host has published. Later releases may add fields. */
@@ -66,9 +68,10 @@ export async function noticeIn(directory: string): Promise<Notice | undefined> {
 export async function placeSocket(
   directory: string,
   listen: (socket: SocketAddress) => Promise<void>,
+  finalName: string = socketName,
 ): Promise<() => void> {
   const name = `${randomBytes(4).toString('hex')}.s`;
-  const [draft, path] = [join(directory, folderName, name), join(directory, folderName, socketName)];
+  const [draft, path] = [join(directory, folderName, name), join(directory, folderName, finalName)];
   await listen(await socketAddressIn(directory, name));
   const { ino } = await lstat(draft);
   await rename(draft, path);

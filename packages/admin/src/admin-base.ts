@@ -1,0 +1,38 @@
+// The parts that `admin` and `localAdmin` share.
+import type { Socket } from 'node:net';
+import { type Decoration, optional } from '@paxakos/core/contracts';
+import type { AdminNeeds, AdminNode } from './cluster/admin-node.ts';
+
+/** The API through which `startReplica` passes on the connections of `paxakos … --data`. */
+export interface OperatorApi {
+  /** Serves all routes on a paused connection, without a token. The caller must have proof that the peer is an operator. */
+  readonly serveOperator?: ((socket: Socket) => void) | undefined;
+}
+
+export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'install' | 'inert'> => ({
+  contract: 1,
+  name: 'admin',
+  stability: 'stable',
+  needs: {
+    catchUp: optional(),
+    elections: optional(),
+    leadership: optional(),
+    locks: optional(),
+    maps: optional(),
+    metrics: optional(),
+    presence: optional(),
+    schedules: optional(),
+  },
+});
+
+/** The first connection loads HTTP and the routes, so a host that no operator asks does not pay for them. */
+export function operatorApi(node: AdminNode): OperatorApi {
+  let serving: Promise<(socket: Socket) => void> | undefined;
+  return {
+    serveOperator(socket) {
+      socket.on('error', () => {});
+      serving ??= import('./operator-server.ts').then(({ operatorServer }) => operatorServer(node));
+      serving.then((serve) => serve(socket)).catch(() => socket.destroy());
+    },
+  };
+}

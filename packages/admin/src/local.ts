@@ -1,0 +1,13 @@
+// The part of `admin` that the host of replicas runs without that option. Applications use `startReplica`.
+import type { Decoration } from '@paxakos/core/contracts';
+import { adminBase, type OperatorApi, operatorApi } from './admin-base.ts';
+import { type AdminNeeds, AdminNode } from './cluster/admin-node.ts';
+
+/** Creates an `admin` decoration without a port, a handler or metrics. It answers only the other members, and `serveOperator`. */
+export function localAdmin(): Decoration<'admin', OperatorApi, AdminNeeds> {
+  return {
+    ...adminBase(),
+    inert: { serveOperator: undefined },
+    install: async (host) => operatorApi(await AdminNode.install(host)),
+  };
+}

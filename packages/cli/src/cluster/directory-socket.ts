@@ -1,0 +1,72 @@
+// The way to the host of replicas through their directory. `meeting-place.ts` of paxakos writes these files.
+import { once } from 'node:events';
+import { existsSync, statSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { showPath } from '@paxakos/settings';
+import { CommandError, exitCodes } from '../command-error.ts';
+
+const folderName = 'replicas';
+/** The socket is absent between two hosts. A command waits this many milliseconds for the next one to begin. */
+const handOverMs = 2_000;
+const pollMs = 50;
+
+/** Returns true if `startReplica` has used the directory, or if this user may not look. */
+export function isOfReplicas(directory: string): boolean {
+  try {
+    return statSync(join(directory, folderName)).isDirectory();
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EACCES';
+  }
+}
+
+/** Throws a `CommandError` unless replicas have used the directory. */
+export function checkOfReplicas(directory: string): void {
+  if (isOfReplicas(directory)) return;
+  const problem = existsSync(directory) ? 'which startReplica has not used' : 'which does not exist';
+  const remedy = 'name the storage of your replicas; for startNode and paxakos serve, use --url';
+  throw new CommandError(`--data is ${showPath(directory)}, ${problem}: ${remedy}`, { exitCode: exitCodes.usage });
+}
+
+/** A connection that has failed, with the remedy for its cause. */
+export class NoHostError extends Error {
+  readonly remedy: string;
+
+  constructor(message: string, remedy: string) {
+    super(message);
+    this.remedy = remedy;
+  }
+}
+
+/** Resolves to a connection to the host. Waits up to `timeoutMs` for a host that reads its log. */
+export async function connectToHost(directory: string, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {
+  const { holderOf, withShortPath } = await import('@paxakos/storage-fs/shared');
+  const startedAt = performance.now();
+  for (let startingAt = startedAt; ; await sleep(pollMs, undefined, { signal })) {
+    try {
+      return await withShortPath(directory, join(folderName, 'admin.sock'), connectTo);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === 'EACCES' || code === 'EPERM')
+        throw new NoHostError('this user may not enter it', 'run the command as the user of the replicas');
+      if (code !== 'ENOENT' && code !== 'ECONNREFUSED' && code !== 'EAGAIN') throw error;
+    }
+    const holder = await holderOf(directory).catch(() => undefined);
+    const isStarting = holder !== undefined && existsSync(join(directory, folderName, 'starting.pid'));
+    const now = performance.now();
+    if (isStarting) startingAt = now;
+    if (now - startedAt < timeoutMs && now - startingAt < handOverMs) continue;
+    if (holder === undefined) throw new NoHostError('no process hosts the member', 'start a replica');
+    const who = `process ${holder.pid} on ${holder.hostname}`;
+    if (isStarting) throw new NoHostError(`${who} is still reading its log`, 'wait, or pass a greater --timeout');
+    const remedy = 'run the command on that machine; the host needs paxakos 0.4 or newer, and the flag admin on';
+    throw new NoHostError(`${who} holds it, but takes no commands`, remedy);
+  }
+}
+
+async function connectTo(path: string): Promise<Socket> {
+  const socket = connect(path);
+  await once(socket, 'connect');
+  return socket;
+}
