@@ -7,7 +7,8 @@ import type { ManagedLocks } from '../locks/locks-api.ts';
 import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
 import { RemoteMapStore } from '../maps/remote-map-store.ts';
 import { queryCalls } from '../own/query-calls.ts';
-import type { ClientRecipe, RecipeApis, RecipeBase } from '../recipe/recipe.ts';
+import { defineRecipe } from '../recipe/define-recipe.ts';
+import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../recipe/recipe.ts';
 import { disabledCall } from '../shared/disabled-watch.ts';
 /** The options of a client with locks, maps and recipes. */
 export interface CoordinatedClientOptions<Values = object, Inputs = object> extends LinkOptions {
@@ -59,7 +60,8 @@ export function clientFeatures(
   const maps = mapsOver(new RemoteMapStore(link), checkedSchemas(options.maps), link.codec);
   const endings: (() => Promise<void>)[] = [];
   const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => endWithin(link, fn, msMax));
-  const base = { link, locks, maps, stopping: link.signal, beforeStop };
+  const apiOf = (definition: RecipeDefinition): object => defineRecipe(definition as never).onClient(base);
+  const base: RecipeBase = { link, locks, maps, stopping: link.signal, beforeStop, apiOf };
   return {
     apis: { locks, maps, ...Object.fromEntries(recipes.map((recipe) => [recipe.name, recipe.onClient(base)])) },
     async handOver() {

@@ -4,8 +4,6 @@ import {
   type DecorationHost,
   InvalidError,
   type Needs,
-  optional,
-  required,
 } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { type InstalledRecipe, MemberLink } from '@paxakos/link';
@@ -13,8 +11,10 @@ import type { ManagedLocks } from '../locks/locks-api.ts';
 import { serveLockReads } from '../locks/serve-locks.ts';
 import { pluginMap } from '../maps/plugin-map.ts';
 import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/reserved-names.ts';
-import { checkBeside, checkDefinition } from './check-definition.ts';
+import { checkBeside } from './check-definition.ts';
 import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds } from './recipe.ts';
+import { recipeOf } from './recipe-of.ts';
+
 /**
  * Defines a feature that is built on locks and maps. `startNode` and `connect` both accept the result in `decorations`.
  *
@@ -39,20 +39,10 @@ export function defineRecipe<
     readonly map?: M;
   } & Pick<DecorationDefinition<Name, NoInfer<Api>, Needs>, 'inert'>,
 ): Recipe<Name, Api, RecipeNeeds<L, M>> {
-  checkDefinition(definition);
-  const { name, stability = 'stable', inert = {}, locks, map } = definition;
-  const needs = { clients: optional(), ...(locks && { locks: required() }), ...(map && { maps: required() }) };
-  const hasMemberPart = (definition.services ?? definition.metrics ?? definition.list) !== undefined;
-  return {
-    hasMemberPart,
-    contract: 1,
-    name,
-    stability,
-    needs: needs as never,
-    inert: inert as never,
+  return recipeOf(definition, {
     install: (host) => install(definition, host as never),
     onClient: (base) => definition.create(contextOf(definition, base, [])),
-  };
+  }) as never;
 }
 
 /** Returns the recipes of a node, for a decoration that shows them. Call it during `install`. Later recipes join the same array. */

@@ -69,6 +69,8 @@ export interface RecipeDefinition<Name extends string = string, Api extends obje
 export interface RecipeBase extends Pick<RecipeContext, 'link' | 'stopping' | 'beforeStop'> {
   readonly locks: Locks;
   readonly maps: object;
+  /** Builds the API for a recipe that has not loaded the code for that, as those of `paxakos` have not. */
+  apiOf?(definition: RecipeDefinition): object;
 }
 
 /** The part of a recipe that a client uses. */
