@@ -3,6 +3,7 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const core = 'packages/core/src';
 const monitor = 'packages/decorations/ensure-leadership/src';
+const transcripts = ['decorations/ensure-leadership', 'transcripts'];
 const strained = ['paxakos', 'campaigns/strains'];
 
 export const livenessMutants = [
@@ -40,22 +41,19 @@ export const livenessMutants = [
     ['paxakos', 'pace'],
   ),
   ...mutantsOf(
-    `${monitor}/canvass.ts`,
+    `${monitor}/failure-detector.ts`,
     [
       ['H56 a node that alone misses the leader bids', 'missing.length * 2 > voters.length', 'missing.length > 0'],
       ['H56 a voter of unknown formats counts as having no leader', "? 'vacant' : 'free'", "? 'vacant' : 'vacant'"],
+      ['H18 a node waits for a candidate that has given up', 'if (answer.misses > questions)', 'if (false)'],
+      ['H56 a pause of this process counts as silence of the leader', 'inquiry.resumedAt = this.#now;', ''],
     ],
-    strained,
+    transcripts,
   ),
   ...mutantsOf(
-    `${monitor}/leader-signs.ts`,
+    `${monitor}/detector-times.ts`,
     [['H18 a failed bid counts for a sixth of any interval', 'electionMsMax = 500', 'electionMsMax = 1e9']],
-    strained,
-  ),
-  ...mutantsOf(
-    `${monitor}/canvass.ts`,
-    [['H18 a node waits for a candidate that has given up', 'if (answer.misses > questions)', 'if (false)']],
-    ['decorations/ensure-leadership', 'campaigns/ensure-leadership'],
+    transcripts,
   ),
   ...mutantsOf(
     `${monitor}/read-proxy.ts`,

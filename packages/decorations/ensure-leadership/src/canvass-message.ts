@@ -22,7 +22,10 @@ export interface Answer {
   readonly type: 'answer';
   /** The id of the question. */
   readonly id: number;
-  /** The number of the sender's own questions since the last sign of a working leader. Above 3, it also has no bid. */
+  /**
+   * How often the sender has asked the leader in vain, from 0 to 3. The value 4 means three misses and no bid in progress, so nobody needs
+   * to wait for the sender's last bid.
+   */
   readonly misses: number;
   /** The members from the sender to the leader, both included; empty if the sender does not know that it reaches one. */
   readonly path: readonly NodeId[];

@@ -1,7 +1,7 @@
 import type { AnyLogEntry, Decoration, Later, OfState } from '@paxakos/core/contracts';
 import { defineDecoration, InvalidError, later } from '@paxakos/core/contracts';
 import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-kit';
-import { LeaderMonitor } from './leader-monitor.ts';
+import { DetectorDriver } from './detector-driver.ts';
 
 /** The options of `ensureLeadership`. */
 export interface EnsureLeadershipOptions<S = unknown, E extends AnyLogEntry = never> {
@@ -58,7 +58,8 @@ export function ensureLeadership<S = unknown, const E extends AnyLogEntry = neve
           host.pace.roundTripMs * 1.25,
           options.intervalMs === undefined ? Number.POSITIVE_INFINITY : interval() / 4,
         );
-      return new LeaderMonitor(host, { interval, answerMs, dependsOnState: typeof intervalMs === 'function', entry });
+      const dependsOnState = typeof intervalMs === 'function';
+      return new DetectorDriver(host, { intervalMs: interval, answerMs, dependsOnState, entry });
     },
   });
 }

@@ -1,48 +1,35 @@
-import type { CoordNum, DecorationHost, EventOfType, NodeId, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
-
-/**
- * The number of intervals, or of rounds if these take longer, for which a leader may leave a proposal open. After that, its heartbeats no
- * longer count. The number doubles with each leader that commits nothing, because a large entry takes a long time on a slow network.
- */
-const patienceMin = 4;
-/** The number of bids in a row that get time to win. Without a limit, a candidate that cannot win would prevent any election. */
-const bidsMax = 3;
-/** On a fast network, a bid gets a sixth of the interval to win, but at most this many milliseconds: calls wait while a failed one counts. */
-const electionMsMax = 500;
-const longAgo = Number.NEGATIVE_INFINITY;
+import type { CoordNum, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { Directive, NodeView } from './detector-terms.ts';
+import { bidsMax, cycleMs, electionMs, longAgo, patienceMin } from './detector-times.ts';
 
 const isSame = (a: CoordNum, b: CoordNum | undefined): boolean => a.counter === b?.counter && a.node === b.node;
 
-/** Collects the signs that a leader works, or is about to, from the messages of leaders and candidates. */
+/** The failure detector's memory of leaders and candidates: the signs that a leader works, or is about to. */
 export class LeaderSigns {
   /** The time of the last commit, or of the last heartbeat of a leader that is not stuck. */
   aliveAt: number = longAgo;
-  readonly #host: DecorationHost;
-  readonly #interval: () => number;
+  readonly #node: NodeView;
   /** The first proposal since the last commit. */
   #open: { readonly number: CoordNum; readonly round: RoundNum; readonly at: number } | undefined;
   #patience = patienceMin;
+  /** The last bid of another node. */
   #bid: CoordNum | undefined;
+  /** The time of the last bid that got time to win, and the number of bids in a row. */
   #bidAt = longAgo;
   #bids = 0;
   #hasBidFailed = false;
 
-  constructor(host: DecorationHost, interval: () => number) {
-    this.#host = host;
-    this.#interval = interval;
+  constructor(node: NodeView) {
+    this.#node = node;
   }
 
-  /** The time until which the last candidate may still win. Another bid would only depose it. */
+  /** The time until which the last candidate may still win. */
   get electingUntil(): number {
-    return this.#hasBidFailed ? longAgo : this.#bidAt + this.#electionMs;
+    return this.#hasBidFailed ? longAgo : this.#bidAt + electionMs(this.#node);
   }
 
-  get #electionMs(): number {
-    return Math.max(Math.min(this.#interval() / 6, electionMsMax), this.#host.pace.roundMs * 3);
-  }
-
-  note({ at, kind, number, rounds }: EventOfType<PaxakosEvent, 'directive'>): void {
-    const { node, pace } = this.#host;
+  note({ at, kind, number, rounds }: Directive): void {
+    const node = this.#node;
     if (kind === 'prepare') {
       if (!isSame(number, this.#bid)) this.#noteBid(at);
       this.#bid = number;
@@ -56,7 +43,7 @@ export class LeaderSigns {
       if (isCommitted || !isSame(number, open.number)) {
         this.#patience = isCommitted ? patienceMin : this.#patience * 2;
         this.#open = undefined;
-      } else if (kind === 'accept' || at > open.at + Math.max(this.#interval(), pace.roundMs) * this.#patience) return;
+      } else if (kind === 'accept' || at > open.at + Math.max(node.intervalMs, node.commitMs) * this.#patience) return;
     }
     if (kind === 'accept') this.#open = { number, round: rounds.from, at };
     else this.noteAlive(at);
@@ -73,7 +60,8 @@ export class LeaderSigns {
   }
 
   #noteBid(at: number): void {
-    if (at > this.#bidAt + this.#electionMs + Math.max(this.#electionMs, this.#interval() * 2)) this.#bids = 0;
+    const ms = electionMs(this.#node);
+    if (at > this.#bidAt + ms + Math.max(ms, cycleMs(this.#node))) this.#bids = 0;
     this.#bids += 1;
     if (this.#bids > bidsMax) return;
     this.#bidAt = at;

@@ -1,7 +1,7 @@
 // Goal: the nodes take turns to ask whether there is a leader, often enough but not too often. Method: compute the turns of all nodes for
 // each cluster size up to 9 and each possible last leader.
 import test from 'ava';
-import { turnMs } from '../src/turn-ms.ts';
+import { turnMs } from '../src/detector-times.ts';
 
 const intervalMs = 1_000;
 

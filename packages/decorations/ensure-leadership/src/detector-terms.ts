@@ -1,0 +1,73 @@
+import type { BidVerdict, EventOfType, NodeId, NodeInfo, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
+import type { Answer, Question } from './canvass-message.ts';
+
+/** The figures from which all time limits follow, in milliseconds. */
+export interface Timing {
+  readonly intervalMs: number;
+  /** The time that an answer needs on this network. */
+  readonly answerMs: number;
+  /** The time from a proposal to its commit. */
+  readonly commitMs: number;
+}
+
+/** What the failure detector reads of its node. No value changes during a step. */
+export interface NodeView extends Timing {
+  readonly id: NodeId;
+  /** The node that last led, as far as this node knows. */
+  readonly leader: NodeId | undefined;
+  readonly committed: RoundNum;
+  readonly hasMandate: boolean;
+  /** True while the status is `leading`. A leader that is cut off has a mandate, but takes turns like a follower. */
+  readonly isLeading: boolean;
+  readonly isBidding: boolean;
+  /** True if this node has never voted, and knows of no commit. */
+  readonly isNew: boolean;
+  /** False for a node that has failed, or that is no member. */
+  readonly mayAsk: boolean;
+  /** False for a node whose appends would all fail, such as a learner or a node without a state. */
+  readonly mayAppend: boolean;
+  /** The voters of the next round, who decide an election. */
+  readonly voters: readonly NodeInfo[];
+  /** The voters of the last round of the window, who take turns. */
+  readonly latestVoters: readonly NodeInfo[];
+  /** Returns true if a member is not known to answer questions. A leader of such a release answers only with a heartbeat. */
+  isOlder(member: NodeId): boolean;
+}
+
+export type Directive = EventOfType<PaxakosEvent, 'directive'>;
+
+export type DetectorInput =
+  /** The node has started or installed a snapshot. `draw` is a random number from 0 to 1. */
+  | { readonly type: 'started'; readonly draw: number }
+  /** The append that the detector has requested has succeeded or failed. */
+  | { readonly type: 'appended'; readonly draw: number }
+  | { readonly type: 'applied' }
+  /** This node has won an election. */
+  | { readonly type: 'elected' }
+  /** The timer for `questionDueAt` has fired. It was set for the time `dueAt`. */
+  | { readonly type: 'questionDue'; readonly dueAt: number }
+  | { readonly type: 'turnDue' }
+  /** A leader or a candidate has sent a message. */
+  | Directive
+  | { readonly type: 'question'; readonly from: NodeInfo; readonly question: Question }
+  /** `askedAt` is the time of the question that is answered. */
+  | { readonly type: 'answer'; readonly from: NodeId; readonly answer: Answer; readonly askedAt: number }
+  /** Core wants to bid, and passes the arguments of a `BidGuard`. The last effect is the verdict. */
+  | { readonly type: 'mayBid'; readonly since: number; readonly hasAnswered: (member: NodeId) => boolean };
+
+export type DetectorEffect =
+  /** Asks all voters, because this node may not know yet that another node leads. */
+  | { readonly type: 'ask'; readonly urgency: Question['urgency']; readonly via: NodeId }
+  | { readonly type: 'answer'; readonly to: NodeInfo; readonly answer: Answer }
+  /** Passes the commits after the round `committed` on to a member, for `forMs` milliseconds. */
+  | { readonly type: 'feed'; readonly to: NodeInfo; readonly committed: RoundNum; readonly forMs: number }
+  | { readonly type: 'detour'; readonly path: readonly NodeId[] | undefined }
+  /** Tells the operator about a detour that lasts. */
+  | { readonly type: 'warn'; readonly path: readonly NodeId[] }
+  /** Appends an entry, so that core wants to bid. */
+  | { readonly type: 'append' }
+  /** Makes core ask again, if a bid waits. */
+  | { readonly type: 'reconsider' }
+  | { readonly type: 'verdict'; readonly verdict: BidVerdict }
+  /** A due time may have moved earlier. */
+  | { readonly type: 'wake'; readonly timer: 'question' | 'turn' | 'turnSoon' };

@@ -1,0 +1,91 @@
+// Every time limit of the failure detector, with its reason. All times are in milliseconds.
+import type { NodeInfo, PaxakosNode } from '@paxakos/core/contracts';
+import type { Timing } from './detector-terms.ts';
+
+export const never: number = Number.POSITIVE_INFINITY;
+export const longAgo: number = Number.NEGATIVE_INFINITY;
+
+/** The number of unanswered questions after which the leader counts as out of reach. One lost message must not cause an election. */
+export const questions = 3;
+/** The longest time between two questions on a fast network, so that a long interval does not delay the calls that wait for a leader. */
+export const stepMsMax = 100;
+/** After this long without an answer, a node asks less often, and reports its detour. */
+const lastingMs = 3_000;
+/** The number of pauses of this process in a row that excuse the leader. Without a limit, a busy process would never elect one. */
+export const pausesMax = 3;
+/**
+ * The number of intervals, or of commit times if these are longer, for which a leader may leave a proposal open. After that, its heartbeats
+ * no longer count. The number doubles with each leader that commits nothing, because a large entry takes a long time on a slow network.
+ */
+export const patienceMin = 4;
+/** The number of bids in a row that get time to win. Without a limit, a candidate that cannot win would prevent any election. */
+export const bidsMax = 3;
+/** The longest time that a bid gets on a fast network, because calls wait for as long as a failed bid counts. */
+const electionMsMax = 500;
+/** The fraction of the interval over which the nodes' first turns are spread. */
+const spread = 0.75;
+
+/** The silence after which a node appends in its turn. */
+export const checkMs = ({ intervalMs }: Timing): number => intervalMs / 2;
+
+/** The silence that counts as one miss. All `questions` fit into `checkMs`. */
+export const stepMs = (timing: Timing): number => Math.min(checkMs(timing) / questions, stepMsMax);
+
+/** Returns the number of misses in a silence. One that is almost complete counts, because the timers of two nodes differ a little. */
+export const missesIn = (timing: Timing, silenceMs: number): number =>
+  Math.min(Math.max(Math.floor(silenceMs / stepMs(timing) + 0.25), 0), questions);
+
+/** Returns the time from a question at `askedAt` to the next one. On a slow network, about eight questions are on their way at once. */
+export const gapMs = (timing: Timing, since: number, askedAt: number): number =>
+  Math.max(stepMs(timing) * (askedAt > since + lastingMs ? questions : 1), timing.answerMs / 8);
+
+/** The time for which a message of another node describes the present. That node may ask at its slowest rate, and lose two messages. */
+export const freshMs = ({ answerMs }: Timing): number => Math.max(stepMsMax * questions, answerMs / 8) * questions;
+
+/** Returns the time at which a detour is no longer a passing fault, if the first question was asked at `since`. */
+export const warnAt = ({ answerMs }: Timing, since: number): number => since + answerMs * 4 + lastingMs;
+
+/** A timer that is later than this shows that the process was paused. */
+export const pauseMs = ({ intervalMs }: Timing): number => intervalMs / 4;
+
+/** The time between two turns of a node in an idle cluster. A busy node asks no more often. */
+export const cycleMs = ({ intervalMs }: Pick<Timing, 'intervalMs'>): number => intervalMs * 2;
+
+/** The time that a candidate gets to win: for its promise, that of its voters, and its first entry. Another bid would only depose it. */
+export const electionMs = ({ commitMs, intervalMs }: Timing): number =>
+  Math.max(Math.min(intervalMs / 6, electionMsMax), commitMs * 3);
+
+/** The inputs that determine when a node's turns occur. */
+interface TurnParts {
+  readonly node: Pick<PaxakosNode, 'id' | 'leader'>;
+  readonly voters: readonly NodeInfo[];
+  readonly intervalMs: number;
+  /** A random number from 0 to 1. */
+  readonly draw: number;
+}
+
+/**
+ * Returns the time of this node's first turn after `afterMs`. Both times are measured from the last entry, in milliseconds. When
+ * its turn comes, a node asks whether the leader is still there.
+ *
+ * Soon after the last entry, each voter has a turn in its own slot, in the order of the ids. The first slot belongs to the voter
+ * after the last leader. The last leader is probably dead, so it gets the last slot. `draw` selects a moment in the first half of
+ * the slot. If the node then bids for leadership, the other nodes learn of the bid during the second half.
+ *
+ * From then on, each follower has a turn every two intervals. The turns are evenly spread, so that at least one follower asks in
+ * each interval, even if almost half of the nodes are dead.
+ */
+export function turnMs({ node, voters, intervalMs, draw }: TurnParts, afterMs: number): number {
+  const { id, leader } = node;
+  const ids = voters.map((voter) => voter.id).sort();
+  const after = leader === undefined ? -1 : ids.indexOf(leader);
+  const rank = (ids.indexOf(id) - after - 1 + ids.length) % Math.max(ids.length, 1);
+  const slotMs = (spread * intervalMs) / (ids.length + 0.5);
+  const firstMs = intervalMs / 2 + (rank + 1 + draw / 2) * slotMs;
+  if (firstMs > afterMs) return firstMs;
+  const everyMs = cycleMs({ intervalMs });
+  const secondMs = intervalMs * 1.5 + (rank * everyMs) / Math.max(ids.length - 1, 1);
+  // Skips the next turn if this node last asked so late that the two turns would be close together.
+  const cycles = Math.max(0, Math.floor((afterMs - secondMs) / everyMs + 0.25) + 1);
+  return secondMs + cycles * everyMs;
+}

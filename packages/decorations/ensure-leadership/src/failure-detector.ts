@@ -1,0 +1,334 @@
+import type { BidVerdict, NodeId } from '@paxakos/core/contracts';
+import { hopsMax, type Question } from './canvass-message.ts';
+import { type Contact, following, type Inquiry, inquiring, type Turn } from './detector-state.ts';
+import type { DetectorEffect, DetectorInput, Directive, NodeView } from './detector-terms.ts';
+import {
+  checkMs,
+  cycleMs,
+  freshMs,
+  gapMs,
+  longAgo,
+  missesIn,
+  never,
+  pauseMs,
+  pausesMax,
+  questions,
+  stepMs,
+  stepMsMax,
+  turnMs,
+  warnAt,
+} from './detector-times.ts';
+import { LeaderSigns } from './leader-signs.ts';
+
+type InputOf<Type> = Extract<DetectorInput, { readonly type: Type }>;
+
+const noEffects: readonly DetectorEffect[] = [];
+const nobody = (): boolean => false;
+
+/**
+ * Decides when a node asks for the leader, takes a detour, and may bid. It asks until the leader answers. If the leader does not, the other
+ * voters ask it too, and report what they find: this is the pre-vote. The detector is pure: it takes an input and returns effects.
+ */
+export class FailureDetector {
+  contact: Contact = following;
+  turn: Turn = { name: 'unstarted' };
+  readonly #node: NodeView;
+  readonly #signs: LeaderSigns;
+  /** A random number from 0 to 1, which chooses the moment of this node's turn. */
+  #draw: number;
+  /** The time of the last question, or at which a busy node last found that it needs none. */
+  #askedAt = longAgo;
+  /** The last answer of a leader. One of an older release takes no calls through a peer. */
+  #reached: { readonly leader: NodeId; readonly at: number; readonly isOlder: boolean } | undefined;
+  /** The period in which other nodes have missed the leader. Only an answer of the leader within it tells them anything. */
+  #doubted = { from: longAgo, until: longAgo };
+  /** The time and the effects of the current step. Most steps are for an applied entry, have no effect, and must allocate nothing. */
+  #now = longAgo;
+  #effects: DetectorEffect[] | undefined;
+
+  constructor(node: NodeView, draw: number) {
+    this.#node = node;
+    this.#signs = new LeaderSigns(node);
+    this.#draw = draw;
+  }
+
+  step(input: DetectorInput, now: number): readonly DetectorEffect[] {
+    this.#now = now;
+    this.#take(input);
+    const effects = this.#effects ?? noEffects;
+    this.#effects = undefined;
+    return effects;
+  }
+
+  get questionDueAt(): number {
+    const { inquiry } = this.contact;
+    return inquiry === undefined ? never : this.#askedAt + gapMs(this.#node, inquiry.since, this.#askedAt);
+  }
+
+  get turnDueAt(): number {
+    const { turn } = this;
+    const node = this.#node;
+    if (turn.name === 'unstarted' || turn.name === 'appending' || node.isLeading) return never;
+    const { since, turnAt } = turn.quiet;
+    if (this.#isCheckOpen) return Math.max(this.#silentSince, turnAt) + checkMs(node);
+    const parts = { node, voters: node.latestVoters, intervalMs: node.intervalMs, draw: this.#draw };
+    // Without the margin, rounding could yield the turn that has just been taken.
+    return since + turnMs(parts, turnAt - since + 0.001);
+  }
+
+  #take(input: DetectorInput): void {
+    switch (input.type) {
+      case 'started':
+      case 'appended':
+        return this.#restartTurns(input);
+      case 'applied':
+        return this.#onApplied();
+      case 'elected':
+        this.#signs.noteAlive(this.#now);
+        return this.#follow();
+      case 'questionDue':
+        return this.#askAgain(input.dueAt);
+      case 'turnDue':
+        return this.#takeTurn();
+      case 'directive':
+        return this.#onDirective(input);
+      case 'question':
+        return this.#onQuestion(input);
+      case 'answer':
+        return this.#onAnswer(input);
+      case 'mayBid':
+        return this.#emit({ type: 'verdict', verdict: this.#decideBid(input) });
+    }
+  }
+
+  #emit(effect: DetectorEffect): void {
+    this.#effects ??= [];
+    this.#effects.push(effect);
+  }
+
+  // What follows from the state. Nothing in this part changes it.
+
+  /** The time from which the silence of the leader counts; infinite if no question is open. */
+  get #silentSince(): number {
+    const { inquiry } = this.contact;
+    if (inquiry === undefined) return never;
+    const { aliveAt, electingUntil } = this.#signs;
+    return Math.max(Math.max(inquiry.since, aliveAt, inquiry.resumedAt) + this.#node.answerMs, electingUntil);
+  }
+
+  /** The number of questions since the last sign of a working leader. */
+  get #misses(): number {
+    return missesIn(this.#node, this.#now - this.#silentSince);
+  }
+
+  /** The number of questions that the leader has not answered. It may send heartbeats meanwhile, if only the way to it is cut. */
+  get #unanswered(): number {
+    return missesIn(this.#node, this.#now - ((this.contact.inquiry?.since ?? never) + this.#node.answerMs));
+  }
+
+  get #isCheckOpen(): boolean {
+    return this.turn.name === 'checking' && this.contact.name !== 'following';
+  }
+
+  get #mayAsk(): boolean {
+    return this.#node.mayAsk && !this.#node.hasMandate;
+  }
+
+  /** Returns true if this node and a majority of the voters miss the leader. An older voter cannot say so, and only has to answer. */
+  #isVacant(hasAnswered: (member: NodeId) => boolean): boolean {
+    const node = this.#node;
+    const { voters } = node;
+    const { inquiry } = this.contact;
+    // A detour makes the voters ask all the time, so that one of their questions is bound to get lost.
+    const needed = inquiry?.hadDetour ? questions : 1;
+    const missing = voters.filter(({ id }) => {
+      const answer = inquiry?.answers.get(id);
+      return id === node.id || (answer === undefined ? node.isOlder(id) && hasAnswered(id) : answer.misses >= needed);
+    });
+    const isAlone = voters.length === 1 && voters[0]?.id === node.id;
+    return isAlone || (missing.length * 2 > voters.length && this.#misses >= needed);
+  }
+
+  /** The `misses` of this node's answers. */
+  get #reportedMisses(): number {
+    const misses = this.#misses;
+    // A candidate that a majority wanted is about to lead.
+    if (this.#node.isBidding) return this.contact.name === 'vacant' ? 0 : misses;
+    return misses < questions ? misses : questions + 1;
+  }
+
+  // The transitions of `turn`.
+
+  #restartTurns({ draw, type }: InputOf<'started' | 'appended'>): void {
+    if (type === 'appended' || this.turn.name !== 'appending')
+      this.turn = { name: 'waiting', quiet: { since: this.#now, turnAt: longAgo } };
+    this.#draw = draw;
+    this.#emit({ type: 'wake', timer: 'turn' });
+  }
+
+  /** Starts a new quiet period, and with it a new schedule of this node's turns. */
+  #rest(): void {
+    const { turn } = this;
+    if (turn.name !== 'waiting' && turn.name !== 'checking') return;
+    turn.quiet.since = this.#now;
+    turn.quiet.turnAt = longAgo;
+    if (turn.name === 'checking') this.turn = { name: 'waiting', quiet: turn.quiet };
+  }
+
+  #takeTurn(): void {
+    const { contact, turn } = this;
+    if (turn.name !== 'waiting' && turn.name !== 'checking') return;
+    if (!this.#isCheckOpen) {
+      turn.quiet.turnAt = this.#now;
+      this.turn = { name: 'checking', quiet: turn.quiet };
+      return this.#inquire();
+    }
+    const isLedElsewhere = contact.path !== undefined && !this.#isVacant(nobody);
+    if (!this.#node.mayAppend || isLedElsewhere) return this.#rest();
+    this.turn = { name: 'appending' };
+    this.#emit({ type: 'append' });
+  }
+
+  // The transitions of `contact`.
+
+  /** Asks for the leader, unless a question is open already. */
+  #inquire(): void {
+    if (this.contact.name !== 'following' || !this.#mayAsk) return;
+    const inquiry: Inquiry = {
+      since: this.#now,
+      answers: new Map(),
+      pauses: 0,
+      resumedAt: longAgo,
+      hadDetour: false,
+      hasWarned: false,
+    };
+    this.contact = { name: 'asking', inquiry };
+    this.#ask('first');
+    this.#emit({ type: 'wake', timer: 'question' });
+  }
+
+  #ask(urgency: Question['urgency']): void {
+    this.#askedAt = this.#now;
+    this.#emit({ type: 'ask', urgency, via: this.contact.path?.[0] ?? '' });
+  }
+
+  #askAgain(dueAt: number): void {
+    const { inquiry } = this.contact;
+    if (inquiry === undefined || !this.#mayAsk) return this.#follow();
+    if (this.#now - dueAt > pauseMs(this.#node) && inquiry.pauses < pausesMax) {
+      // This process must handle the messages that arrived during its pause before it concludes that the leader is gone.
+      inquiry.pauses += 1;
+      inquiry.resumedAt = this.#now;
+    }
+    this.#chooseDetour(inquiry);
+    this.#ask(this.#unanswered > 0 ? 'overdue' : 'again');
+    this.#emit({ type: 'reconsider' });
+  }
+
+  /** Takes the shortest path to the leader that another voter offers. */
+  #chooseDetour(inquiry: Inquiry): void {
+    const node = this.#node;
+    const { answers } = inquiry;
+    for (const [id, { at }] of answers) if (this.#now > at + freshMs(node)) answers.delete(id);
+    const [path] = (this.#unanswered < questions ? [] : [...answers.values()])
+      .map((answer) => answer.path)
+      .filter((offered) => offered.length > 1 && !offered.includes(node.id))
+      .sort((a, b) => a.length - b.length);
+    this.#enter(inquiring(inquiry, path, this.contact.name === 'vacant'));
+    if (path === undefined) return;
+    inquiry.hadDetour = true;
+    if (inquiry.hasWarned || this.#now < warnAt(node, inquiry.since)) return;
+    inquiry.hasWarned = true;
+    this.#emit({ type: 'warn', path });
+  }
+
+  #follow(): void {
+    this.#enter(following);
+  }
+
+  #enter(contact: Contact): void {
+    if (contact.path?.join() !== this.contact.path?.join()) this.#emit({ type: 'detour', path: contact.path });
+    this.contact = contact;
+  }
+
+  #onReached(leader: NodeId, isOlder: boolean): void {
+    // The heartbeat that comes with the answer has not counted, so the leader is stuck or replaced.
+    if (this.#signs.aliveAt < this.#now - stepMs(this.#node)) return;
+    this.#reached = { leader, at: this.#now, isOlder };
+    this.#follow();
+  }
+
+  #decideBid({ hasAnswered, since }: InputOf<'mayBid'>): BidVerdict {
+    const node = this.#node;
+    // A new cluster has no leader to protect.
+    if (node.isNew) return 'free';
+    const { inquiry, path } = this.contact;
+    const isVacant = this.#isVacant(hasAnswered);
+    if (inquiry !== undefined) this.#enter(inquiring(inquiry, path, isVacant));
+    // A voter that cannot answer questions may well have a leader, which this node must not come to refuse (H56).
+    if (isVacant) return this.#isVacant(nobody) ? 'vacant' : 'free';
+    this.#inquire();
+    const isLed = path !== undefined || (this.#signs.aliveAt >= since && node.leader !== node.id);
+    return isLed ? 'led' : 'unknown';
+  }
+
+  // The news from the log and from other nodes.
+
+  #onApplied(): void {
+    const { turn } = this;
+    const node = this.#node;
+    const now = this.#now;
+    if (turn.name === 'unstarted') return;
+    // While the log is idle, this node's turns are far apart. After an entry, the next one is due earlier.
+    if (turn.name !== 'appending' && turn.quiet.turnAt > turn.quiet.since)
+      this.#emit({ type: 'wake', timer: 'turnSoon' });
+    this.#rest();
+    if (this.contact.name !== 'following' || now < this.#askedAt + cycleMs(node)) return;
+    this.#askedAt = now;
+    // A busy node asks only if the entries do not come from the leader, or if it needs to know why they are slow.
+    if (this.#signs.aliveAt < now - node.intervalMs || node.commitMs > stepMsMax) this.#inquire();
+  }
+
+  #onDirective(directive: Directive): void {
+    const { kind, leader } = directive;
+    const { turn } = this;
+    this.#signs.note(directive);
+    if (this.contact.name !== 'following') {
+      if (kind === 'lead' && this.#node.isOlder(leader)) this.#onReached(leader, true);
+      this.#emit({ type: 'reconsider' });
+    }
+    if (turn.name !== 'checking' || this.#signs.aliveAt < turn.quiet.turnAt) return;
+    this.turn = { name: 'waiting', quiet: turn.quiet };
+    this.#emit({ type: 'wake', timer: 'turn' });
+  }
+
+  #onQuestion({ from, question: { committed, id, urgency, via } }: InputOf<'question'>): void {
+    const node = this.#node;
+    const now = this.#now;
+    const answer = (misses: number, path: readonly NodeId[]): void =>
+      this.#emit({ type: 'answer', to: from, answer: { type: 'answer', id, misses, path } });
+    if (node.hasMandate) return answer(0, [node.id]);
+    if (urgency === 'first') return;
+    if (urgency === 'overdue') {
+      this.#doubted = { from: now > this.#doubted.until ? now : this.#doubted.from, until: now + freshMs(node) };
+      if (now >= this.#askedAt + stepMs(node) / 2) this.#inquire();
+    }
+    if (via === node.id) this.#emit({ type: 'feed', to: from, committed, forMs: freshMs(node) });
+    const reached = this.#unanswered < questions && now <= this.#doubted.until ? this.#reached : undefined;
+    const isReached = reached !== undefined && reached.at >= this.#doubted.from;
+    // The sender could not use an older leader, and a node that cannot ask knows of none.
+    if ((isReached && reached.isOlder) || !this.#mayAsk) return answer(questions, []);
+    const rest = isReached ? [reached.leader] : this.contact.path;
+    answer(this.#reportedMisses, rest && rest.length < hopsMax ? [node.id, ...rest] : []);
+  }
+
+  #onAnswer({ answer, askedAt, from }: InputOf<'answer'>): void {
+    if (answer.misses > questions) this.#signs.noteIdle(from, askedAt);
+    if (answer.path.length === 1 && from === this.#node.leader) this.#onReached(from, false);
+    const { inquiry } = this.contact;
+    if (inquiry === undefined || answer.id < (inquiry.answers.get(from)?.id ?? 0)) return;
+    inquiry.answers.set(from, { ...answer, at: this.#now });
+    this.#chooseDetour(inquiry);
+    this.#emit({ type: 'reconsider' });
+  }
+}
