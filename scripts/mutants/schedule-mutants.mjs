@@ -18,6 +18,11 @@ export const scheduleMutants = [
     'token: claim.token, waiting, running',
     'token: claim.token, running',
   ]),
+  ...of('cron-timetable', 'zone-changes', [
+    'H51 a fixed time runs again in the repeated hour',
+    'recent ? recent.at - 1 + recent.before',
+    'recent ? 0',
+  ]),
   ...of('job-call', 'schedules', [
     'P12 the error of a scheduled job is not reported',
     'if (!isExpected)',

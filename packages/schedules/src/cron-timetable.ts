@@ -1,24 +1,33 @@
 import { Cron, CronPattern } from 'croner';
 import type { Timetable } from './ticks.ts';
-import { offsetOf, steadyOffsetOf } from './zone-offset.ts';
+import { changeIn, offsetOf } from './zone-offset.ts';
 
 const dayMs = 86_400_000;
-/** A zone changes its offset only at a multiple of this many milliseconds. */
-const quarterMs = 900_000;
-/** `count` takes a step for each day with ticks, and about 300 for each change of the offset. Then it returns what it has. */
+/** `count` takes a step for each day with ticks, and two more for each change of the offset. Then it returns what it has. */
 const countStepsMax = 4_000;
-/** A parsed expression takes 80 kB, so the process keeps only the latest ones. */
-const parsedMax = 32;
-const parsed = new Map<string, Cron>();
+/** An expression has no further tick if this many steps find none, because each of its times lies in a gap. */
+const searchStepsMax = 200;
 
-function cronOf(expression: string, timeZone: string): Cron {
-  const key = `${timeZone} ${expression}`;
-  const zone = timeZone === 'UTC' ? { utcOffset: 0 } : { timezone: timeZone };
-  // With this rule, `30 2,14 * * *` also keeps its tick when daylight saving time begins.
-  const cron = parsed.get(key) ?? new Cron(expression, { ...zone, fixedTimeRule: 'no-wildcard', sloppyRanges: true });
-  parsed.set(key, cron);
+/** Croner only finds the local times that match. Its own rules for zones lose the tick of a gap that ends at midnight. */
+interface Parsed {
+  readonly cron: Cron;
+  readonly pattern: CronPattern;
+}
+
+/** A parsed expression takes 160 kB, so the process keeps only the latest ones. */
+const parsedMax = 16;
+const parsed = new Map<string, Parsed>();
+
+function parse(expression: string): Parsed {
+  // With this rule, `30 2,14 * * *` has fixed times too.
+  const options = { fixedTimeRule: 'no-wildcard', sloppyRanges: true } as const;
+  const result = parsed.get(expression) ?? {
+    cron: new Cron(expression, { ...options, utcOffset: 0 }),
+    pattern: new CronPattern(expression, undefined, options),
+  };
+  parsed.set(expression, result);
   if (parsed.size > parsedMax) parsed.delete(parsed.keys().next().value as string);
-  return cron;
+  return result;
 }
 
 /** A time, and the first tick after it. That is also the first tick after each time in between. */
@@ -27,9 +36,6 @@ type Gap = readonly [from: number, tick: number];
 /** A recent gap of each valid timetable, so that the start of many schedules parses each expression once. A full cache starts anew. */
 const gaps = new Map<string, Gap>();
 const gapsMax = 16_384;
-
-const nextOf = (cron: Cron, time: number): number =>
-  cron.nextRun(new Date(time))?.getTime() ?? Number.POSITIVE_INFINITY;
 
 /** The ticks of a cron expression in a time zone. */
 export class CronTimetable implements Timetable {
@@ -54,7 +60,7 @@ export class CronTimetable implements Timetable {
     try {
       // The clock of the process only guesses which gap is needed next.
       if (Number.isFinite(this.#next(Date.now() - 1_000))) return undefined;
-      return Number.isFinite(nextOf(cronOf(this.expression, 'UTC'), 0)) ? undefined : 'no date matches it';
+      return Number.isFinite(this.#matchAfter(0)) ? undefined : 'no date matches it';
     } catch (error) {
       return (error as Error).message.replace(/^CronPattern: |\.$/g, '');
     }
@@ -62,7 +68,7 @@ export class CronTimetable implements Timetable {
 
   /** Returns the expression in words. */
   describe(): string {
-    return String(cronOf(this.expression, 'UTC').describe());
+    return String(parse(this.expression).cron.describe());
   }
 
   after(time: number): number {
@@ -75,22 +81,43 @@ export class CronTimetable implements Timetable {
   #next(time: number): number {
     const gap = gaps.get(this.#key);
     if (gap !== undefined && gap[0] <= time && time < gap[1]) return gap[1];
-    const tick = this.#compute(time);
+    const tick = parse(this.expression).pattern.isFixedTime ? this.#nextFixed(time) : this.#nextShown(time);
     if (gaps.size >= gapsMax) gaps.clear();
     if (Number.isFinite(tick)) gaps.set(this.#key, [time, tick]);
     return tick;
   }
 
-  /** Croner is many times slower in a zone than in UTC. So the zone is left to it only near a change of the offset. */
-  #compute(time: number): number {
-    const { expression, timeZone } = this;
-    const offset = steadyOffsetOf(timeZone, time);
-    if (offset !== undefined) {
-      const local = nextOf(cronOf(expression, 'UTC'), time + offset);
-      const offsetThen = Number.isFinite(local) ? steadyOffsetOf(timeZone, local - offset) : 0;
-      if (offsetThen !== undefined) return local - offsetThen;
+  /** Returns the first local time after `local` that matches. */
+  #matchAfter(local: number): number {
+    return parse(this.expression).cron.nextRun(new Date(local))?.getTime() ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** A fixed time is due when the local clock first reaches or passes it. */
+  #nextFixed(time: number): number {
+    const { timeZone } = this;
+    const recent = changeIn(timeZone, time - dayMs, time);
+    const highest = Math.max(time + offsetOf(timeZone, time), recent ? recent.at - 1 + recent.before : -Infinity);
+    const local = this.#matchAfter(highest);
+    if (!Number.isFinite(local)) return local;
+    const change = changeIn(timeZone, local - dayMs, local + dayMs);
+    if (change === undefined) return local - offsetOf(timeZone, local);
+    return local - change.before < change.at ? local - change.before : Math.max(change.at, local - change.after);
+  }
+
+  /** Any other time is due whenever the local clock shows it. */
+  #nextShown(time: number): number {
+    let from = time;
+    for (let steps = 0; steps < searchStepsMax; steps += 1) {
+      const offset = offsetOf(this.timeZone, from + 1);
+      const tick = this.#matchAfter(from + offset) - offset;
+      const seenTo = Math.min(tick, from + 3 * dayMs);
+      const change = changeIn(this.timeZone, from + 1, seenTo);
+      if (change !== undefined) from = change.at - 1;
+      else if (tick === seenTo || !Number.isFinite(tick)) return tick;
+      // Two offsets differ by less than two days, so no tick lies earlier.
+      else from = tick - 2 * dayMs;
     }
-    return nextOf(cronOf(expression, timeZone), time);
+    return Number.POSITIVE_INFINITY;
   }
 
   #earliest(from: number, to: number, count: number): readonly number[] {
@@ -103,24 +130,34 @@ export class CronTimetable implements Timetable {
     const ticks = this.#earliest(from, to, count + 1);
     this.#knownMax = Math.max(ticks.length * 2, 4);
     if (ticks.length <= count) return ticks;
-    return cronOf(this.expression, this.timeZone)
-      .previousRuns(count, new Date(Math.floor(to / 1_000) * 1_000 + 1_000))
-      .map(Number)
-      .filter((tick) => tick > from && tick <= to)
-      .reverse();
+    const start = this.#startBefore(from, to, count);
+    return this.#earliest(start, to, Number.POSITIVE_INFINITY).slice(-count);
   }
 
-  /** From each tick, it counts the rest of the local day at once. Near a change of the offset, it counts a quarter of an hour. */
+  /** Returns a time after which `count` to twice as many ticks follow until `to`. More than `count` must follow after `from`. */
+  #startBefore(from: number, to: number, count: number): number {
+    let [earlier, later] = [from, to];
+    for (let spanMs = 1_000; later - earlier > 1; spanMs *= 4) {
+      const start = Math.max(to - spanMs, Math.floor((earlier + later) / 2));
+      const found = this.count(start, to);
+      if (found < count) later = start;
+      else if (found > 2 * count) earlier = start;
+      else return start;
+    }
+    return earlier;
+  }
+
+  /** From each tick, it counts the rest of the local day at once, or the part of it before a change of the offset. */
   count(from: number, to: number): number {
-    let tick = this.after(from);
-    if (tick > to) return 0;
-    const pattern = new CronPattern(this.expression, undefined, { sloppyRanges: true });
+    const { expression, timeZone } = this;
     let count = 0;
-    for (let steps = 0; tick <= to && steps < countStepsMax; steps += 1) {
-      const steady = steadyOffsetOf(this.timeZone, tick);
-      const offset = steady ?? offsetOf(this.timeZone, tick);
-      const stepMs = steady === undefined ? quarterMs : dayMs;
-      const end = Math.min(to, tick - ((tick + offset) % stepMs) + stepMs - 1);
+    for (let tick = this.after(from), steps = 0; tick <= to && steps < countStepsMax; steps += 1) {
+      const { pattern } = parse(expression);
+      const offset = offsetOf(timeZone, tick);
+      const dayEnd = Math.min(to, (Math.floor((tick + offset) / dayMs) + 1) * dayMs - offset - 1);
+      // The tick at the end of a gap may belong to the day before, so it tells nothing about its own day.
+      const change = changeIn(timeZone, tick - 1, dayEnd);
+      const end = change === undefined ? dayEnd : Math.max(tick, change.at - 1);
       count += 1 + ticksOfDayUpTo(pattern, end + offset) - ticksOfDayUpTo(pattern, tick + offset);
       tick = this.#next(end);
     }

@@ -7,6 +7,16 @@ interface Zone {
   readonly format: Intl.DateTimeFormat;
   /** The offset at the start of a day of UTC, by the number of that day. */
   readonly days: Map<number, number>;
+  /** The change during a day of UTC or at its end, by the number of that day. No zone has two in one day. */
+  readonly changes: Map<number, OffsetChange>;
+}
+
+/** A change of a zone's offset, which is the local time minus UTC. All values are milliseconds. */
+interface OffsetChange {
+  /** The first time with the new offset. */
+  readonly at: number;
+  readonly before: number;
+  readonly after: number;
 }
 
 const zones = new Map<string, Zone>();
@@ -16,29 +26,55 @@ function zoneOf(timeZone: string): Zone {
   const zone: Zone = zones.get(timeZone) ?? {
     format: new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' }),
     days: new Map(),
+    changes: new Map(),
   };
   zones.set(timeZone, zone);
   return zone;
 }
 
-/** Returns the local time minus UTC, in milliseconds. */
-export function offsetOf(timeZone: string, time: number): number {
-  const [, sign, hours = 0, minutes = 0] = /GMT(.)(\d+):(\d+)/.exec(zoneOf(timeZone).format.format(time)) ?? [];
-  return (sign === '+' ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+function read({ format }: Zone, time: number): number {
+  const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT(.)(\d+):(\d+)(?::(\d+))?/.exec(format.format(time)) ?? [];
+  return (sign === '+' ? 1 : -1) * ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000;
 }
 
-function offsetAt(timeZone: string, day: number): number {
-  const { days } = zoneOf(timeZone);
-  if (days.size > daysMax) days.clear();
-  const offset = days.get(day) ?? offsetOf(timeZone, day * dayMs);
+function offsetAt(zone: Zone, day: number): number {
+  const { days, changes } = zone;
+  if (days.size > daysMax) for (const cache of [days, changes]) cache.clear();
+  const offset = days.get(day) ?? read(zone, day * dayMs);
   days.set(day, offset);
   return offset;
 }
 
-/** Returns the offset if it is the same from a day before `time` until a day after it. Most calls cost almost nothing. */
-export function steadyOffsetOf(timeZone: string, time: number): number | undefined {
+function changeOn(zone: Zone, day: number): OffsetChange | undefined {
+  const [before, after] = [offsetAt(zone, day), offsetAt(zone, day + 1)];
+  if (before === after) return undefined;
+  if (!zone.changes.has(day)) {
+    let [earlier, at] = [day * dayMs, (day + 1) * dayMs];
+    while (at - earlier > 1) {
+      const middle = Math.floor((earlier + at) / 2);
+      if (read(zone, middle) === before) earlier = middle;
+      else at = middle;
+    }
+    zone.changes.set(day, { at, before, after });
+  }
+  return zone.changes.get(day);
+}
+
+/** Returns the local time minus UTC, in milliseconds. Most calls cost almost nothing. */
+export function offsetOf(timeZone: string, time: number): number {
   if (timeZone === 'UTC') return 0;
-  const day = Math.floor(time / dayMs);
-  const offset = offsetAt(timeZone, day);
-  return [-1, 1, 2].every((step) => offsetAt(timeZone, day + step) === offset) ? offset : undefined;
+  const [zone, day] = [zoneOf(timeZone), Math.floor(time / dayMs)];
+  const change = changeOn(zone, day);
+  return change !== undefined && time >= change.at ? change.after : offsetAt(zone, day);
+}
+
+/** Returns the first change in the range (`from`, `to`]. It looks at each day, so keep the range short. */
+export function changeIn(timeZone: string, from: number, to: number): OffsetChange | undefined {
+  if (timeZone === 'UTC') return undefined;
+  const zone = zoneOf(timeZone);
+  for (let day = Math.floor(from / dayMs); day * dayMs < to; day += 1) {
+    const change = changeOn(zone, day);
+    if (change !== undefined && change.at > from && change.at <= to) return change;
+  }
+  return undefined;
 }
