@@ -23,6 +23,17 @@ export const scheduleMutants = [
     'recent ? recent.at - 1 + recent.before',
     'recent ? 0',
   ]),
+  ...of(
+    'date-transitions',
+    'schedule-dates',
+    ['H51 a date runs again after its record has expired', 'date < time.reached - dateAgeMsMax || ', ''],
+    ['H51 a former date displaces the present one', 'span[1] >= date', 'false'],
+  ),
+  ...of('claim-loop', 'schedule-dates', [
+    'H51 a paused process repeats a date that was removed',
+    'if (this.hasDate && record === undefined) return { record };',
+    '',
+  ]),
   ...of('job-call', 'schedules', [
     'P12 the error of a scheduled job is not reported',
     'if (!isExpected)',

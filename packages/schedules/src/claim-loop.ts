@@ -1,12 +1,13 @@
 import type { Lock } from '@paxakos/coordination';
-import { isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
+import { InvalidError, isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
+import { dated, isOver, withStoredDate } from './date-transitions.ts';
 import { joined, placeOf, rejoined } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
 import { claimed } from './run-transitions.ts';
-import type { ClaimedRun, ScheduleRecord, Span } from './schedule-record.ts';
+import { type ClaimedRun, dateOf, hasEnded, type ScheduleRecord, type Span } from './schedule-record.ts';
 import { overdueAtOf } from './schedule-status.ts';
 import { type Change, type Changed, lockOf, type Stored } from './schedule-store.ts';
 import {
@@ -56,6 +57,11 @@ const finalCodes: readonly string[] = [
 ];
 const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 
+function otherKind(name: string, hasDate: boolean): InvalidError {
+  const problem = `a schedule of this name ${hasDate ? 'repeats' : 'has a date'}`;
+  return new InvalidError('run: the name', name, `${problem}; choose another name, or call remove() first`);
+}
+
 /**
  * Takes part in one schedule. Each turn compares the record with the time, and then sleeps, updates the record or claims a
  * run. The watch only tells when to act: each change reads the record, and decides again.
@@ -63,6 +69,7 @@ const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 export class ClaimLoop {
   /** Resolves once the cluster knows the schedule, or when the loop has ended. */
   readonly registered: Promise<void>;
+  readonly hasDate: boolean;
   readonly #parts: LoopParts;
   readonly #schedule: Schedule;
   readonly #ending = new AbortController();
@@ -89,6 +96,7 @@ export class ClaimLoop {
   constructor(parts: LoopParts, schedule: Schedule) {
     this.#parts = parts;
     this.#schedule = schedule;
+    this.hasDate = dateOf(schedule.timetable) !== undefined;
     this.#fraction = parts.random();
     this.#alarm = new Alarm(parts.clock);
     this.#runs = new RunSupervisor(parts, schedule, async (error) =>
@@ -101,6 +109,10 @@ export class ClaimLoop {
 
   get isEnding(): boolean {
     return this.#ending.signal.aborted;
+  }
+
+  get #isNew(): boolean {
+    return this.#onRegistered !== undefined;
   }
 
   async run(): Promise<void> {
@@ -118,6 +130,11 @@ export class ClaimLoop {
     this.#noteRegistered();
     await this.#runs.close();
     if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
+  /** Ends the loop, and aborts the signals of its runs, because its schedule is removed or over. */
+  cancel(): void {
+    this.#end(undefined);
   }
 
   #end(reason: unknown): void {
@@ -141,8 +158,7 @@ export class ClaimLoop {
       this.#joins = false;
       return;
     }
-    const isSetup = this.#onRegistered !== undefined;
-    if (!isPaxakosError(error) || finalCodes.includes(error.code) || (isSetup && setupCodes.includes(error.code))) {
+    if (!isPaxakosError(error) || finalCodes.includes(error.code) || (this.#isNew && setupCodes.includes(error.code))) {
       this.#failure = { error };
       return this.#end(error);
     }
@@ -160,6 +176,7 @@ export class ClaimLoop {
     const seen = this.#seen;
     if (seen === undefined) return Number.POSITIVE_INFINITY;
     this.#runs.follow(seen);
+    if (this.#needsRead(seen)) return this.#reread(seen);
     const estimate = this.#parts.clusterClock.estimate();
     const expected = this.#offerOf(seen, estimate);
     if (expected.lane === undefined && expected.record === seen.record) return this.#idle(expected.record, estimate);
@@ -173,12 +190,32 @@ export class ClaimLoop {
     return newsMs;
   }
 
-  async #update(): Promise<void> {
+  /** The watch may lag. So only a read tells whether a date has to be stored, or whether the loop has to end. */
+  #needsRead({ record, hasTrigger }: Stored): boolean {
+    return this.#isOtherKind(record) || (this.hasDate && (this.#isNew || isOver(record, hasTrigger)));
+  }
+
+  #isOtherKind(record: ScheduleRecord | undefined): boolean {
+    return record !== undefined && (dateOf(record) !== undefined) !== this.hasDate;
+  }
+
+  async #reread({ hasTrigger }: Stored): Promise<number> {
+    const wasNew = this.#isNew;
+    const record = await this.#update();
+    if (!this.hasDate) return newsMs;
+    if (wasNew && record?.expression !== this.#schedule.timetable.expression)
+      this.#parts.reports.dateIgnored(this.#schedule, record);
+    if (isOver(record, hasTrigger)) this.cancel();
+    return newsMs;
+  }
+
+  /** Resolves to the record afterwards. */
+  #update(): Promise<ScheduleRecord | undefined> {
     const { signal } = this.#ending;
     const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
     const { gates, store } = this.#parts;
     const write: Write = (name, change) => store.update(name, change, signal);
-    await gates.updates.pass(async () => this.#change(write, await this.#readTime(), choose), signal);
+    return gates.updates.pass(async () => this.#change(write, await this.#readTime(), choose), signal);
   }
 
   async #watch(): Promise<void> {
@@ -205,7 +242,7 @@ export class ClaimLoop {
    */
   #noteExpression(record: ScheduleRecord | undefined): void {
     const { clock, scheduleCount } = this.#parts;
-    if (record === undefined || hasTimetable(record, this.#schedule.timetable))
+    if (record === undefined || this.hasDate || hasTimetable(record, this.#schedule.timetable))
       this.#assertsAt = Number.POSITIVE_INFINITY;
     else if (!Number.isFinite(this.#assertsAt)) {
       this.#assertsAt = clock.now() + Math.max(this.#rivalMs, scheduleCount() * rivalMsEach);
@@ -215,17 +252,21 @@ export class ClaimLoop {
 
   /** The offer has no lane until the record is up to date, so that an update never waits for a lock. */
   #offerOf({ record: stored, hasTrigger }: Stored, time: ClusterTime): Offer {
-    const schedule = this.#schedule;
-    const record = this.#updated(stored ?? created(schedule, time, this.#spans), time);
+    const record = this.#updated(stored ?? created(this.#schedule, time, this.#spans), time);
     if (record !== stored) return { record };
-    this.#noteRegistered();
-    return offerOf(record, schedule, time, { hasTrigger, busy: this.#runs.own });
+    if (!this.hasDate) this.#noteRegistered();
+    return offerOf(record, this.#scheduleIn(record), time, { hasTrigger, busy: this.#runs.own });
+  }
+
+  #scheduleIn(record: ScheduleRecord): Schedule {
+    return this.hasDate ? withStoredDate(this.#schedule, record) : this.#schedule;
   }
 
   #updated(stored: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+    if (hasEnded(stored)) return stored;
     const { clock, id, scheduleCount } = this.#parts;
-    const schedule = this.#schedule;
-    const isNew = this.#onRegistered !== undefined;
+    const schedule = this.#scheduleIn(stored);
+    const isNew = this.#isNew;
     let record = adapted(stored, schedule, time);
     if (isNew) record = redefined(record, schedule, time, 2 * rivalMsMax + scheduleCount() * rivalMsEach);
     else if (clock.now() >= this.#assertsAt && !hasTimetable(record, schedule.timetable))
@@ -236,7 +277,7 @@ export class ClaimLoop {
 
   #idle(record: ScheduleRecord, time: ClusterTime): number {
     const times = [
-      nextTickOf(record, this.#schedule.timetable, time) - time.reached,
+      nextTickOf(record, this.#scheduleIn(record).timetable, time) - time.reached,
       Math.max(1, this.#assertsAt - this.#parts.clock.now()),
       ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
     ];
@@ -308,9 +349,13 @@ export class ClaimLoop {
     const { clock, reports } = this.#parts;
     const readAt = clock.now();
     const change = (stored: Stored): Change => {
+      if (this.#isOtherKind(stored.record)) throw otherKind(this.#schedule.name, this.hasDate);
+      const record = this.hasDate && this.#isNew ? dated(stored.record, this.#schedule, time) : stored.record;
+      // A process that has missed the run of a date and the removal of its record must not repeat that run.
+      if (this.hasDate && record === undefined) return { record };
       // Otherwise, a slow transaction would take the progress of other processes for a step of the clocks.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
-      return choose(this.#offerOf(stored, { ...time, ceiling })) ?? { record: stored.record };
+      return choose(this.#offerOf({ ...stored, record }, { ...time, ceiling })) ?? { record };
     };
     const { before, record } = await write(this.#schedule.name, change);
     this.#noteRegistered();

@@ -1,6 +1,6 @@
 import { checkedSignal } from '@paxakos/coordination';
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger, checkedMs } from '@paxakos/core/plugin-kit';
+import { checkedInteger, checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
 import type { ScheduledJob, ScheduleOptions } from './schedules-api.ts';
 import type { Timetable } from './ticks.ts';
 import { timetableOf } from './timetable.ts';
@@ -71,12 +71,12 @@ export function checkedSchedule(
     origin: new Error('run'),
     missed,
     missedMax: checkedInteger('run.missedMax', missedMax, 1, waitingMax),
-    lateMs: checkedMs('run.lateMs', lateMs),
+    lateMs: checkedMs('run.lateMs', lateMs, 1, longMsMax),
     overlap: choice('overlap', 'wait', 'skip', 'allow'),
     interrupted,
     failed,
     backoffMs: checkedMs('run.backoffMs', backoffMs, 0, dayMs),
-    timeoutMs: timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : checkedMs('run.timeoutMs', timeoutMs),
+    timeoutMs: timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : checkedMs('run.timeoutMs', timeoutMs, 1, longMsMax),
     durationMs: durationMs === undefined ? undefined : checkedMs('run.durationMs', durationMs),
     attemptsMax: checkedInteger('run.attemptsMax', attemptsMax, 1, 1_000),
     graceMs: checkedMs('run.graceMs', graceMs, 0, 60_000),

@@ -5,7 +5,7 @@ import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
 import { doubtAbout } from './dialects.ts';
 import { checkedSchedule, checkName } from './run-arguments.ts';
 import { historyOf } from './schedule-history.ts';
-import type { ClaimedRun, ScheduleRecord } from './schedule-record.ts';
+import { type ClaimedRun, dateOf, type ScheduleRecord } from './schedule-record.ts';
 import { ScheduleReports } from './schedule-reports.ts';
 import { resultOf, statusOf } from './schedule-status.ts';
 import { lockOf, ScheduleStore } from './schedule-store.ts';
@@ -59,7 +59,7 @@ export class ScheduleCalls implements ManagedSchedules {
 
   async run(
     name: string,
-    expression: string | number,
+    expression: string | number | Date,
     job: ScheduledJob,
     options: ScheduleOptions = {},
   ): Promise<void> {
@@ -70,7 +70,7 @@ export class ScheduleCalls implements ManagedSchedules {
       throw new InvalidError('run: the name', name, 'this process already runs that schedule; abort its signal first');
     if (former === undefined && this.#loops.size >= loopsMax)
       throw new InvalidError('run: the name', name, 'a process can run up to 12,000 schedules; abort some of them');
-    const doubt = doubtAbout(schedule.timetable);
+    const doubt = dateOf(schedule.timetable) === undefined ? doubtAbout(schedule.timetable) : undefined;
     if (doubt !== undefined) this.#parts.reports.ambiguous(schedule, doubt);
     const loop = new ClaimLoop(this.#parts, schedule);
     this.#loops.set(name, loop);
@@ -113,7 +113,14 @@ export class ScheduleCalls implements ManagedSchedules {
 
   async trigger(name: string, options: SignalOptions = {}): Promise<void> {
     const signal = await this.#begin('trigger', name, options);
-    if (!(await this.#ask<boolean>('has', name, signal))) throw unknown('trigger', name);
+    const exists = await this.#ask<boolean | 'ended'>('has', name, signal);
+    if (exists === false) throw unknown('trigger', name);
+    if (exists === 'ended')
+      throw new InvalidError(
+        'trigger: the name',
+        name,
+        'its date is over, so no process runs it; call run() with a new date',
+      );
     await this.#parts.store.trigger(name, signal);
   }
 
@@ -142,13 +149,17 @@ export class ScheduleCalls implements ManagedSchedules {
     checkName('remove', name);
     const signal = checkedSignal('remove', options);
     const { id, locks, random, store } = this.#parts;
-    if (this.#loops.get(name)?.isEnding === false) throw stillRun(name);
+    const own = this.#loops.get(name);
+    if (own?.isEnding === false && !own.hasDate) throw stillRun(name);
+    if (own?.isEnding === false) await this.#registered([own], signal);
     const othersOf = ({ running }: ScheduleRecord): ClaimedRun[] => running.filter(({ node }) => node !== id);
     const call = (record: ScheduleRecord): ScheduleRecord | undefined =>
-      record.line?.every((each) => each === id) && othersOf(record).length === 0
+      // No process creates the record of a date again, so its removal cancels it everywhere.
+      dateOf(record) !== undefined || (record.line?.every((each) => each === id) && othersOf(record).length === 0)
         ? undefined
         : { ...record, rollCall: record.rollCall ?? random() };
     const called = await store.remove(name, call, signal);
+    if (own?.hasDate) own.cancel();
     if (typeof called === 'boolean') return called;
     const isAnswered = (record: ScheduleRecord | undefined): boolean => record?.rollCall !== called.rollCall;
     await this.#waitFor(name, isAnswered, signal);

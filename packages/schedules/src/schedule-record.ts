@@ -74,6 +74,17 @@ export const pauseSpan: Span = [0, 221_845_392_000_000];
 export const isPauseSpan = ([, last]: Span): boolean => last === pauseSpan[1];
 export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPauseSpan);
 
+/** Returns the date of a schedule that runs once. Its expression is the ISO string, and no cron expression has a colon. */
+export const dateOf = ({ expression }: Pick<ScheduleRecord, 'expression'>): number | undefined =>
+  typeof expression === 'string' && expression.includes(':') ? Date.parse(expression) : undefined;
+
+/** Returns true if the date of a schedule was taken or missed, and no run is left. */
+export const hasEnded = (record: ScheduleRecord): boolean =>
+  record.cursor >= (dateOf(record) ?? Number.POSITIVE_INFINITY) && record.waiting.length + record.running.length === 0;
+
+/** The time to live of a record that has ended, in milliseconds. Meanwhile, it keeps a restarted process from repeating the run. */
+export const endedKeptMs: number = 8 * 86_400_000;
+
 const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) <= 8.64e15;
 const isListOf = <Item>(list: readonly Item[], fits: (item: Item) => boolean): boolean =>
   Array.isArray(list) && list.every(fits);

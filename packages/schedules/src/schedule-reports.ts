@@ -2,7 +2,7 @@ import { type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contract
 import { frameOf, textOf } from './error-text.ts';
 import type { Schedule } from './run-arguments.ts';
 import { repeats } from './run-transitions.ts';
-import { type ClaimedRun, isoOf, type ScheduleRecord } from './schedule-record.ts';
+import { type ClaimedRun, dateOf, isoOf, type ScheduleRecord } from './schedule-record.ts';
 import { lockOf } from './schedule-store.ts';
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
@@ -23,13 +23,21 @@ export class ScheduleReports {
         `skips its ticks up to ${isoOf(after.cursor)}, because the lost cluster may have run them`,
         true,
       );
-    if (after.cursor < before.cursor) {
+    if (after.cursor < before.cursor && dateOf(after) === undefined) {
       const problem = `finds that the members' clocks went back from ${isoOf(before.cursor)} to ${isoOf(after.cursor)}`;
       this.#warn(name, `${problem}. Ticks that have run do not run again. Check these clocks`);
     }
     const missed = after.counts.missed - before.counts.missed;
     if (missed > 0)
       this.#warn(name, `has missed ${missed} of its ticks, as the options missed and overlap allow`, true);
+  }
+
+  /** `record` is the one that the first step of `run` has left, and does not have the date. */
+  dateIgnored({ name, timetable }: Schedule, record: ScheduleRecord | undefined): void {
+    const cause =
+      record === undefined ? 'it is more than 7 days ago' : 'that or a later date has run, or it is too old';
+    const remedy = 'Pass a later date, or delete the call';
+    this.#warn(name, `ignores the date ${timetable.expression}, because ${cause}. It may have run. ${remedy}`);
   }
 
   ambiguous({ name }: Schedule, doubt: string): void {

@@ -1,7 +1,7 @@
 import { type RecipeData, reservedNames, type TransactionMap } from '@paxakos/coordination';
 import { type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { ScheduleFeed } from './schedule-feed.ts';
-import { isRecord, type ScheduleRecord } from './schedule-record.ts';
+import { endedKeptMs, hasEnded, isRecord, type ScheduleRecord } from './schedule-record.ts';
 
 // `reservedNames` reads these keys and locks, to tell `authorize` what a client does.
 
@@ -28,6 +28,9 @@ export interface Changed extends Change {
 }
 
 const plainAttemptsMax = 12;
+
+const lifetimeOf = (record: ScheduleRecord | undefined): { readonly ttlMs?: number } =>
+  record !== undefined && hasEnded(record) ? { ttlMs: endedKeptMs } : {};
 
 /** Keeps the records of schedules, and the requests of `trigger`, in a map. */
 export class ScheduleStore {
@@ -62,7 +65,7 @@ export class ScheduleStore {
         const result = change(stored);
         const { record } = result;
         if (record !== stored.record)
-          map.set(recordKeyOf(name), keepsHistory ? record : { ...record, history: undefined });
+          map.set(recordKeyOf(name), keepsHistory ? record : { ...record, history: undefined }, lifetimeOf(record));
         if (result.usesTrigger) map.delete(triggerKeyOf(name));
         return { ...result, before: stored.record };
       }, signal && { signal });
@@ -87,7 +90,7 @@ export class ScheduleStore {
       const stored = storedIn({ get: (each) => (each === key ? item?.value : undefined) }, name);
       const { record } = change(stored);
       try {
-        if (record !== stored.record) await map.set(key, record, { if: item?.version, signal });
+        if (record !== stored.record) await map.set(key, record, { if: item?.version, signal, ...lifetimeOf(record) });
         return { record, before: stored.record };
       } catch (error) {
         if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) break;
@@ -109,8 +112,10 @@ export class ScheduleStore {
     return storedIn({ get: (key) => (key === item?.key ? item.value : undefined) }, name).record;
   }
 
-  async has(name: string, signal: AbortSignal | undefined): Promise<boolean> {
-    return (await this.#data.map.get(recordKeyOf(name), signal && { signal })) !== undefined;
+  /** Tells whether a schedule exists. For an older client, `'ended'` counts as true. */
+  async has(name: string, signal: AbortSignal | undefined): Promise<boolean | 'ended'> {
+    const item = await this.#data.map.get(recordKeyOf(name), signal && { signal });
+    return isRecord(item?.value) && hasEnded(item.value) ? 'ended' : item !== undefined;
   }
 
   /** Resolves to the name and the record of each schedule that this release can read. */

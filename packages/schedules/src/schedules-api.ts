@@ -111,7 +111,7 @@ export interface RunResult extends RunStatus {
 /** A schedule in the result of `list`. It is plain JSON. */
 export interface ScheduleStatus {
   readonly name: string;
-  /** The cron expression, or the interval in milliseconds. */
+  /** The cron expression, the interval in milliseconds, or the date as an ISO 8601 string. */
   readonly expression: string | number;
   readonly timeZone: string;
   /** The next tick; `null` if none follows, or during a pause. It lies in the past while a run delays it, or if no process runs the schedule. */
@@ -150,6 +150,7 @@ export interface Schedules {
   trigger(name: string, options?: SignalOptions): Promise<void>;
   /**
    * Forgets a schedule that no process runs any more. Resolves to false if it does not exist. Waits up to 2 s for a sign of other processes.
+   * A schedule with a date is cancelled at once, also if processes run it.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if a process still runs the schedule, and the errors of `node.append`.
    */
@@ -161,6 +162,14 @@ export interface Schedules {
  * them. Any process can make them. They reject with `InvalidError` (`PAXAKOS_INVALID`) if the schedule does not exist.
  */
 export interface ManagedSchedules extends Schedules {
+  /**
+   * Works like `Schedules.run`, and also accepts a `Date`, which is the only tick. A call with another date moves the schedule for all
+   * processes. A date that is more than 7 days ago, or not later than one that has run, is ignored with a warning.
+   *
+   * With a date, it also resolves once the tick has succeeded, had its last attempt or was missed, in any process, and after `remove`. The
+   * cluster remembers that for 8 days, so that a call after a restart resolves without a run.
+   */
+  run(name: string, expression: string | number | Date, job: ScheduledJob, options?: ScheduleOptions): Promise<void>;
   /**
    * Stops the ticks and their retries in all processes, until `resume`. A run in progress goes on, and `trigger` still works.
    * Rejects with the errors of `node.append`.

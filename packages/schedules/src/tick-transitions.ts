@@ -3,6 +3,7 @@ import type { ClusterTime } from './cluster-clock.ts';
 import { backoffMsOf, type Schedule, waitingMax } from './run-arguments.ts';
 import {
   type ClaimedRun,
+  dateOf,
   isPaused,
   isPauseSpan,
   pauseSpan,
@@ -37,7 +38,8 @@ export function adapted(record: ScheduleRecord, schedule: Schedule, time: Cluste
     const doubtful = schedule.interrupted === 'skip' && { ...coveredUntil(record, ceiling), waiting: [] };
     return following({ ...record, ...doubtful, cluster }, schedule.timetable, time);
   }
-  return record.cursor > ceiling + stepMs
+  // A date that was taken or missed stays so.
+  return record.cursor > ceiling + stepMs && dateOf(record) === undefined
     ? following({ ...record, cursor: ceiling }, schedule.timetable, time)
     : record;
 }
@@ -104,7 +106,8 @@ export function resumed(record: ScheduleRecord, time: ClusterTime): ScheduleReco
 
 export function storedTimetable({ expression, timeZone }: ScheduleRecord): Timetable | undefined {
   try {
-    return timetableOf(expression, timeZone);
+    const date = dateOf({ expression });
+    return timetableOf(date === undefined ? expression : new Date(date), timeZone);
   } catch {
     // Another runtime may know more time zones.
     return undefined;

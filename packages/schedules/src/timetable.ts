@@ -6,12 +6,18 @@ import type { Timetable } from './ticks.ts';
 
 const intervalMsMin = 10;
 const intervalMsMax = 366 * 24 * 3_600_000;
+/** The span of a pause ends in the year 9000. */
+const dateMax = Date.UTC(8999, 11, 31);
 const expressionLengthMax = 255;
-const usualRemedy = "pass a cron expression such as '0 3 * * *', or an interval as a number of milliseconds";
+const usualRemedy = "pass a cron expression such as '0 3 * * *', an interval as a number of milliseconds, or a Date";
 
 /** Throws an `InvalidError` if the expression or the time zone is invalid, or if the expression has no tick at all. */
 export function timetableOf(expression: unknown, timeZone?: unknown): Timetable {
   if (timeZone !== undefined) checkZone('run.timeZone', timeZone);
+  // `instanceof` fails for a date from another realm, such as a test of Jest.
+  if (Object.prototype.toString.call(expression) === '[object Date]') return dateTimetable(expression as Date);
+  if (typeof expression === 'number' && expression > 1e12 && expression <= dateMax)
+    throw new InvalidError('run: the interval in ms', expression, 'to run once at this time, pass it as a Date');
   if (typeof expression === 'number')
     return intervalTimetable(checkedInteger('run: the interval in ms', expression, intervalMsMin, intervalMsMax));
   const refusal = (remedy: string): InvalidError => new InvalidError('run: the expression', expression, remedy);
@@ -41,6 +47,20 @@ function checkZone(option: string, timeZone: unknown): asserts timeZone is strin
   } catch {
     throw new InvalidError(option, timeZone, "pass a name of the IANA database, such as 'Europe/Berlin'");
   }
+}
+
+function dateTimetable(date: Date): Timetable {
+  const tick = date.getTime();
+  if (!(tick >= 0 && tick <= dateMax))
+    throw new InvalidError('run: the date', String(date), 'pass a valid Date of the years 1970 to 8999');
+  const count = (from: number, to: number): number => Number(from < tick && tick <= to);
+  return {
+    expression: date.toISOString(),
+    timeZone: 'UTC',
+    after: (time) => (time < tick ? tick : Number.POSITIVE_INFINITY),
+    latest: (from, to) => (count(from, to) === 0 ? [] : [tick]),
+    count,
+  };
 }
 
 /** The ticks are the multiples of the interval, so that they do not depend on the start of any process. */

@@ -11,6 +11,8 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['expression', ['2027-01-01T00:00:00', `${'1,'.repeat(200)}1 * * * *`], /pass a cron expression/],
   ['expression', ['0 0 30 2 *'], /no date matches it/],
   ['expression', [0, 9, -1, 1_000.5, Number.NaN, Number.POSITIVE_INFINITY, 4e10], /the interval in ms/],
+  ['expression', [new Date(Number.NaN), new Date(-1), new Date('9000-01-01')], /the date.*valid Date/],
+  ['expression', [Date.parse('2030-01-01'), '2030-01-01T00:00:00Z'], /a Date/],
   ['job', [undefined, {}], /the job.*pass a function/],
   ['options', [null, 5], /pass an object/],
   ['options', [{ timezone: 'UTC' }], /does not exist.*timeZone/],
@@ -34,6 +36,11 @@ test('run: refuses each invalid argument', (t) => {
       const expected = { code: 'PAXAKOS_INVALID', message };
       t.throws(() => checkedSchedule(name, expression, job, options), expected, JSON.stringify(value));
     }
+});
+
+test('run: accepts years for lateMs and timeoutMs', (t) => {
+  const options = { missed: 'skip', lateMs: 3e11, timeoutMs: 3e11 } as const;
+  t.like(checkedSchedule(valid.name, valid.expression, valid.job, options), options);
 });
 
 test('schedules: refuses an invalid option', (t) => {

@@ -28,6 +28,9 @@ const durationMs = 3_000;
 /** The time of the world at the start of a cluster. Tests count seconds from here. */
 const epochMs = Date.parse('2027-01-01T00:00:00Z');
 
+/** Returns the date that lies this many seconds after the start of a cluster. */
+export const dateAt = (seconds: number): Date => new Date(epochMs + seconds * 1_000);
+
 /** A call of a job. `tick`, `startedAt` and `endedAt` are seconds since `epochMs`. */
 export interface Call extends ScheduledRun {
   readonly id: string;
@@ -38,7 +41,7 @@ export interface Call extends ScheduledRun {
 
 export interface Plan extends ScheduleOptions {
   readonly name?: string;
-  readonly expression?: string | number;
+  readonly expression?: string | number | Date;
   /** The duration of the job. It ignores its signal, unless `obeys` is true. */
   readonly jobMs?: number;
   readonly obeys?: boolean;

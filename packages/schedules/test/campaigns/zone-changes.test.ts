@@ -4,7 +4,8 @@ import test from 'ava';
 import { timetableOf } from '../../src/timetable.ts';
 
 const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
-const [firstYear, lastYear] = (process.env['YEARS'] ?? '2027-2027').split('-').map(Number) as [number, number];
+const { YEARS = '2027-2027' } = process.env;
+const [firstYear, lastYear] = YEARS.split('-').map(Number) as [number, number];
 
 /** Returns a function that reads the local clock, as milliseconds since 1970. */
 function clockOf(timeZone: string): (time: number) => number {

@@ -1,6 +1,7 @@
 // Goal: the stored record of a schedule never changes without a new `format`.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
+import { dated } from '../../src/date-transitions.ts';
 import { joined } from '../../src/process-line.ts';
 import { checkedSchedule } from '../../src/run-arguments.ts';
 import { claimed, ended } from '../../src/run-transitions.ts';
@@ -23,6 +24,11 @@ test('a record with a running, a waiting and an ended run has the recorded text'
   record = ended(joined(record, 'a', 0), { ...schedule, failed: 'retry' }, 2, failure, 1_000);
   record = claimed(record, { startedAt: 4_009, node: 'a', token: 3, lane: 0, overdueAt: 9_009 }) as ScheduleRecord;
   t.is(JSON.stringify({ ...paused(record, timeAt(4_500)), rollCall: 0.5 }), golden.recordWithOptionalFields);
+});
+
+test('the record of a date has the recorded text', (t) => {
+  const schedule = checkedSchedule('report', new Date(5_000), () => {}, {});
+  t.is(JSON.stringify(dated(undefined, schedule, { reached: 500, ceiling: 500, cluster: 'c' })), golden.recordWithDate);
 });
 
 test('isRecord: accepts the recorded value, but no later format and no damaged value', (t) => {
