@@ -24,6 +24,12 @@ importers:
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
+      commander:
+        specifier: 14.0.3
+        version: 14.0.3
+      jsonc-parser:
+        specifier: 3.3.1
+        version: 3.3.1
       oxc-parser:
         specifier: 0.159.0
         version: 0.159.0
@@ -33,6 +39,9 @@ importers:
       oxlint-tsgolint:
         specifier: 7.0.2007
         version: 7.0.2007
+      prom-client:
+        specifier: 15.1.3
+        version: 15.1.3
       rolldown:
         specifier: 1.6.0
         version: 1.6.0

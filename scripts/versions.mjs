@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicPackagesOf, root } from './bootstrap.mjs';
 import { contentsOf } from './pack/contents.mjs';
+import { inlinedIn } from './pack/inlined.mjs';
 
 /** Returns the version of each public package by name. */
 export const versionsOfPackages = (workspace = root) =>
@@ -30,8 +31,9 @@ export function raisePeerRanges(before, workspace = root) {
 function staleCarriers(released, workspace) {
   const packages = publicPackagesOf(workspace);
   const isReleased = ({ manifest }) => released.includes(manifest.name);
+  const inside = ({ manifest: { name } }) => [...contentsOf(name, packages).carried, ...inlinedIn(name, packages)];
   return packages
-    .filter((each) => !isReleased(each) && contentsOf(each.manifest.name, packages).carried.some(isReleased))
+    .filter((each) => !isReleased(each) && inside(each).some(isReleased))
     .map(({ manifest }) => manifest.name);
 }
 

@@ -4,6 +4,7 @@ import { dirname, join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../bootstrap.mjs';
 import { bundleManifest, contentsOf, holdersBefore, needsPreset } from './contents.mjs';
+import { inlinedFiles, inlinedIn, inlinedPathOf } from './inlined.mjs';
 import { commonJsLinkOf, linkFiles, linkNameOf } from './links.mjs';
 import { commonJsCopies, mergedModules } from './scripts-of.mjs';
 import { replaceSpecifiers, specifiersOf, usesImportMeta } from './specifiers.mjs';
@@ -85,14 +86,20 @@ const rootModulesOf = (each) => [
 
 const mergedOf = oncePerPackage((each) => mergedModules(each.folder, rootModulesOf(each)));
 
-/** Copies the files of a package to `home`. `locate(specifier, path)` returns the specifier that the file at `path` must use. */
+/** Writes a file. `locate(specifier, path)` returns the specifier that the file at `path` must use. */
+function writeLocated(path, content, locate, mode) {
+  const mayImport = /\.([cm]?js|d\.[cm]?ts)$/.test(path) && content.includes('paxakos');
+  write(
+    path,
+    mayImport ? replaceSpecifiers(path, String(content), (specifier) => locate(specifier, path)) : content,
+    mode,
+  );
+}
+
+/** Copies the files of a package to `home`. */
 async function copyPackage(each, home, locate) {
   const merged = isMovable(each) ? await mergedOf(each) : undefined;
-  const copy = (file, content, mode) => {
-    const to = join(home, file);
-    const mayImport = /\.([cm]?js|d\.[cm]?ts)$/.test(file) && content.includes('paxakos');
-    write(to, mayImport ? replaceSpecifiers(to, String(content), (specifier) => locate(specifier, to)) : content, mode);
-  };
+  const copy = (file, content, mode) => writeLocated(join(home, file), content, locate, mode);
   for (const [file, text] of merged ?? []) copy(file, text);
   for (const file of filesOf(each).filter((path) => merged === undefined || !isModule(path)))
     copy(file, readFileSync(join(each.folder, file)), statSync(join(each.folder, file)).mode);
@@ -137,7 +144,10 @@ export async function writeCode(own, packages, target) {
     entryPointsOf(each).map((entryPoint) => ({ each, ...entryPoint })),
   );
   const linked = new Set();
+  const inlined = inlinedIn(name, packages);
   function locate(specifier, importer) {
+    const script = inlined.length > 0 ? inlinedPathOf(specifier) : undefined;
+    if (script !== undefined && !importer.endsWith('.d.ts')) return relativeSpecifier(importer, join(target, script));
     const found = entryPoints.find((entryPoint) => entryPoint.specifier === specifier);
     if (found === undefined) return specifier;
     if (!shared.includes(found.each)) return relativeSpecifier(importer, join(homeOf(found.each), found.file));
@@ -156,7 +166,10 @@ export async function writeCode(own, packages, target) {
   const fixed = carried.find((each) => !isMovable(each));
   if (fixed !== undefined && name === 'paxakos')
     throw new Error(`${fixed.manifest.name} uses import.meta, so paxakos would work neither in Jest nor in a bundle`);
+  const { libraries, programs } = await inlinedFiles(inlined);
+  for (const [file, text] of libraries) writeLocated(join(target, file), text, locate);
   if (fixed === undefined) await writeCommonJs(target);
+  for (const [file, text] of programs) writeLocated(join(target, file), text, locate);
   for (const entryPoint of linked) await writeLink(name, entryPoint, packages, target);
 }
 

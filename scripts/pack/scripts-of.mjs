@@ -2,12 +2,10 @@
 import { join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 
-/** Resolves to a map from the path of each generated script to its text. `files` are the entry points, as paths within `folder`. */
-async function generate(folder, files, output) {
+/** Resolves to a map from the path of each generated script to its text. */
+export async function generate(options, output) {
   const build = await rolldown({
-    cwd: folder,
-    input: Object.fromEntries(files.map((file) => [file.replace(/\.js$/, ''), join(folder, file)])),
-    external: (specifier, _importer, isResolved) => !isResolved && /^[\w@]/.test(specifier) && !/^\w:/.test(specifier),
+    ...options,
     platform: 'node',
     tsconfig: false,
     experimental: { attachDebugInfo: 'none' },
@@ -22,9 +20,16 @@ async function generate(folder, files, output) {
   }
 }
 
-/** Merges the modules of a package, because each file takes up a whole block of the disk. Imports of other packages stay. */
+/** Returns the options for the entry points `files`, which are paths within `folder`. Imports of other packages stay. */
+const ownModules = (folder, files) => ({
+  cwd: folder,
+  input: Object.fromEntries(files.map((file) => [file.replace(/\.js$/, ''), join(folder, file)])),
+  external: (specifier, _importer, isResolved) => !isResolved && /^[\w@]/.test(specifier) && !/^\w:/.test(specifier),
+});
+
+/** Merges the modules of a package, because each file takes up a whole block of the disk. */
 export const mergedModules = (folder, files) =>
-  generate(folder, files, {
+  generate(ownModules(folder, files), {
     format: 'esm',
     chunkFileNames: posix.join('dist', 'shared-[name].js'),
     minifyInternalExports: false,
@@ -32,7 +37,7 @@ export const mergedModules = (folder, files) =>
 
 /** Converts each module into a `.cjs` file beside it. Jest has no `import()` by default, so that becomes `require` too. */
 export const commonJsCopies = (folder, files) =>
-  generate(folder, files, {
+  generate(ownModules(folder, files), {
     format: 'cjs',
     preserveModules: true,
     preserveModulesRoot: folder,

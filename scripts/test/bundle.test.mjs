@@ -7,6 +7,7 @@ import test from 'ava';
 import { publicPackagesOf } from '../bootstrap.mjs';
 import { writeBundle } from '../pack/bundle.mjs';
 import { bundleManifest } from '../pack/contents.mjs';
+import { inlinedIn } from '../pack/inlined.mjs';
 import { rootManifestText, wantedRootManifestText } from '../pack/root-manifest.mjs';
 import { addCarriersChangeset, raisePeerRanges, versionsOfPackages } from '../versions.mjs';
 import { publicPackages } from './workspace.mjs';
@@ -96,6 +97,13 @@ test('bundleManifest: no tarball makes a package manager ask for a name of this 
 
 test('the root package.json describes paxakos, because an installation from git reads it', (t) => {
   t.is(rootManifestText(), wantedRootManifestText(), 'Run `npm run accept`');
+});
+
+test('an installation from git inlines the same versions of other projects as the tarball', (t) => {
+  const { devDependencies } = JSON.parse(rootManifestText());
+  const needed = inlinedIn('paxakos', publicPackages).flatMap(({ manifest }) => Object.entries(manifest.dependencies));
+  const foreign = Object.fromEntries(needed.filter(([, range]) => !range.startsWith('workspace:')));
+  t.like(devDependencies, foreign);
 });
 
 test('raisePeerRanges: only a package with a new version needs the current version of its peer', (t) => {

@@ -1,9 +1,11 @@
 // Goal: the commands of the README install paxakos from git and from tarballs, with npm and with pnpm, and never ask a registry for a name
 // of this project. The result runs directly, in a worker thread, as a bundle, and in Jest and Vitest. Method: run the commands
 // in empty folders, against a copy of the repository and a registry that records the requests.
+import { spawn } from 'node:child_process';
 import { copyFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
+import { createInterface } from 'node:readline';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
 import { build } from 'esbuild';
@@ -83,7 +85,7 @@ for (const [manager, source, install] of installs) {
     cpSync(vendor, join(project.folder, 'vendor'), { recursive: true });
     await project.run(t, init, setType, install);
     assertIsLean(t, project);
-    t.true(project.installed().diskBytes < 5_000_000, 'the bundle also fits if each file takes whole blocks');
+    t.true(project.installed().diskBytes < 6_500_000, 'the size if each file takes whole blocks');
     t.deepEqual(codeIn(project.folder), codeIn(application));
     t.is(await project.run(t, `node -p "typeof require('paxakos').startNode"`), 'function\n');
     project.write('report.ts', firstProgram());
@@ -102,10 +104,35 @@ test.serial('the form of the first program for three machines hands its job over
   t.deepEqual(await runJob(project.folder, [process.execPath, 'machines.js'], { hasIds: true }), cleanRun);
 });
 
-test.serial('admin: without its package, the error says what to install', async (t) => {
-  const program = `require('paxakos').startNode({ admin: { port: 0 } }).catch(({ message }) => console.log(message))`;
-  const { output } = await run(process.execPath, ['-e', program], { cwd: application, env: { NODE_PATH: '' } });
-  t.regex(output, /option admin is not installed: .* the tarball of @paxakos\/admin/);
+test.serial('one install: admin, metrics and a recipe work, and load only when they are used', async (t) => {
+  const project = projectOf('npm', 'git');
+  copyProgram(project, 'scripts/test/faults/programs/one-install.cjs');
+  // Without this feature, Node.js loads the CommonJS copies, and lists them.
+  for (const flag of ['', '--no-experimental-require-module'])
+    t.deepEqual(JSON.parse(await project.run(t, `node ${flag} one-install.cjs`)), {
+      loadedEarly: [],
+      visits: 2,
+      hasMetrics: true,
+    });
+});
+
+test.serial('one install: the commands of an operator reach the first program through its directory', async (t) => {
+  const project = projectOf('npm', 'git');
+  const program = spawn(process.execPath, ['report.js'], { cwd: project.folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  t.teardown(() => program.kill('SIGKILL'));
+  for await (const line of createInterface(program.stdout)) if (line.includes('writes the report')) break;
+  program.stdout.resume();
+  const cli = (line) => project.run(t, `npx paxakos ${line} --data report-data --timeout 60s`);
+  t.regex(await cli('status'), /^a +leader/m);
+  await cli('schedules pause report');
+  t.regex(await cli('schedules list'), /^report .*paused/m);
+  await cli('backup report.backup');
+  t.regex(await project.run(t, 'npx paxakos inspect report.backup'), /backup/);
+  t.regex(
+    await project.run(t, '! npx paxakos simulate'),
+    /simulator is not installed: .* the tarball of @paxakos\/cli/,
+  );
+  t.deepEqual(proxy.asked, []);
 });
 
 /** Each way and each package manager occurs once in these two projects. */

@@ -1,7 +1,14 @@
 import { type Command, Option } from 'commander';
-import { UsageError } from '../command-error.ts';
+import { CommandError, UsageError } from '../command-error.ts';
 import type { SimulateArguments } from '../simulate/simulate-task.ts';
 import { addPath, addSwitch, addText } from './options.ts';
+
+/** The tarball of `paxakos` has this program, but not the simulator. */
+function withoutSimulator(cause: NodeJS.ErrnoException): never {
+  if (cause.code !== 'ERR_MODULE_NOT_FOUND') throw cause;
+  const remedy = 'run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/cli';
+  throw new CommandError(`the simulator is not installed: ${remedy}`, { cause });
+}
 
 /** Adds `paxakos simulate`. */
 export function addSimulateCommand(program: Command): void {
@@ -31,7 +38,7 @@ export function addSimulateCommand(program: Command): void {
   });
   command.action(async ({ horizonMs, ...given }: Partial<SimulateArguments> & { readonly horizonMs?: string }) => {
     // The simulator is loaded only here, because no other command needs it.
-    const { runSimulate } = await import('../simulate/run-simulate.ts');
+    const { runSimulate } = await import('../simulate/run-simulate.ts').catch(withoutSimulator);
     process.exitCode = await runSimulate({ endless: false, shrink: false, ...given, 'horizon-ms': horizonMs });
   });
 }
