@@ -34,6 +34,8 @@ export {
   MapConflictError,
   MapFullError,
   NoAnswerError,
+  QueryError,
+  type QueryFailure,
   TransferError,
 } from '@paxakos/errors';
 export type { Heartbeats, HeartbeatsOptions } from '@paxakos/heartbeats';
@@ -82,7 +84,17 @@ export {
   type ZmqTransportOptions,
   zmqTransport,
 } from './bus/early-zmq.ts';
-export { type ClientOptions, connect } from './client/connect.ts';
+export { type ClientOptions, connect, type MemberClient } from './client/connect.ts';
+export { defineMember } from './member/define-member.ts';
+export { type LoadedMember, loadMember } from './member/load-member.ts';
+export type {
+  DefinedMember,
+  MemberDefinition,
+  MemberOption,
+  MemberParts,
+  Queried,
+  TypesOf,
+} from './member/member-definition.ts';
 export type { AddedApis } from './preset/added-decoration.ts';
 export type { FeatureApis, Features } from './preset/features.ts';
 export type { Admin, AdminOptions } from './preset/load-admin.ts';

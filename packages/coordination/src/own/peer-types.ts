@@ -1,4 +1,4 @@
-import type { Channel, DecorationHost, Format, NodeId } from '@paxakos/core/contracts';
+import type { Channel, DecorationHost, NodeId } from '@paxakos/core/contracts';
 import {
   ByteReader,
   ByteWriter,
@@ -49,7 +49,6 @@ export class PeerTypes {
   readonly #host: DecorationHost;
   readonly #own: HandledTypes;
   readonly #channel: Channel;
-  readonly #format: Format;
   readonly #pauses: WorkPauses;
   /** The last answer of each member. It outlasts that member, which may return with the same code. */
   readonly #heard = new Map<NodeId, HandledTypes>();
@@ -57,12 +56,12 @@ export class PeerTypes {
   constructor(host: DecorationHost, own: HandledTypes) {
     this.#host = host;
     this.#own = own;
-    this.#format = host.format('entryTypes', version);
+    const format = host.format('entryTypes', version);
     this.#channel = host.channel('types');
     this.#pauses = new WorkPauses(host.clock);
     whenAborted(host.signal, () => this.#pauses.end());
     this.#channel.onMessage((sender, bytes) => {
-      const message = this.#format.accepts(sender.id, bytes[0]) ? decodeTypesMessage(bytes) : undefined;
+      const message = format.accepts(sender.id, bytes[0]) ? decodeTypesMessage(bytes) : undefined;
       if (message === undefined || !host.node.members.all.some(({ id }) => id === sender.id)) return;
       this.#heard.set(sender.id, message.types);
       if (message.isQuestion) this.#channel.send([sender], encodeTypesMessage({ isQuestion: false, types: own }));
@@ -83,9 +82,12 @@ export class PeerTypes {
   async lacking(type: string, needsDefinition: boolean): Promise<readonly NodeId[]> {
     const isUnconfirmed = (id: NodeId): boolean =>
       !this.#heard.has(id) || this.#heard.get(id)?.includes(type) === false;
-    const runs = (id: NodeId): boolean => this.#host.node.versions.members.get(id) !== undefined;
-    const unconfirmed = await this.#ask(isUnconfirmed);
-    return unconfirmed.filter((id) => this.#heard.has(id) || (needsDefinition && runs(id)));
+    const { node } = this.#host;
+    const hasUnheard = node.members.all.some(({ id }) => id !== node.id && !this.#heard.has(id));
+    const checking = needsDefinition && hasUnheard ? node.health() : undefined;
+    const [unconfirmed, health] = await Promise.all([this.#ask(isUnconfirmed), checking]);
+    const runs = (id: NodeId): boolean => health?.members.some((each) => each.id === id && each.hasAnswered) === true;
+    return unconfirmed.filter((id) => this.#heard.has(id) || runs(id));
   }
 
   /** Asks the members for which `isOpen` is true, and resolves to those for which it stays true. */
@@ -95,8 +97,6 @@ export class PeerTypes {
       const open = node.members.all.filter(({ id }) => id !== node.id && isOpen(id));
       if (open.length === 0 || questions === questionsMax) return open.map(({ id }) => id);
       this.#channel.send(open, encodeTypesMessage({ isQuestion: true, types: this.#own }));
-      // Followers rarely hear from each other. The search for a version that nobody reads makes every running member send a frame.
-      if (questions > 0) this.#format.refusalOf(version + 1, 'a probe');
       await this.#pauses.pause(pauseMs);
     }
   }

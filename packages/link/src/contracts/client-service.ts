@@ -12,7 +12,7 @@ export interface ClientAccess {
    * - `'listLocks'`: `name` is the prefix of the locks that the client wants to list.
    * - `'revoke'`: `name` is a lock that the client wants to revoke. The client must also be allowed to take and to read it.
    * - `'append'`: `name` is the type of an entry of the application.
-   * - `'query'`: `name` is the service of another decoration.
+   * - `'query'`: `name` is a query of the application, or the service of another decoration.
    * - An operation with a dot, such as `'name.verb'`, belongs to a recipe, which defines `name`.
    */
   readonly operation:
@@ -42,6 +42,8 @@ export interface ClientAccess {
   readonly within?: string;
   /** The entry of an `'append'`. */
   readonly entry?: AnyLogEntry;
+  /** The argument of a `'query'` of the application. */
+  readonly argument?: unknown;
 }
 
 /** The client that has sent a request. */

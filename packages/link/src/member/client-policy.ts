@@ -24,6 +24,8 @@ export interface ClientRequest extends ClientAccess {
   readonly client: NodeId;
   /** True if the bus has checked that the client owns the key or certificate of this id. Otherwise, anyone on the bus can use any id. */
   readonly isProven: boolean;
+  /** True for a replica that shares the directory of this member. It is also proven, because only the member's user can reach that socket. */
+  readonly isLocal?: boolean;
 }
 
 /** Allows a request by returning `true`. Before it refuses, it can pass a reason to `explain`, which the error of the client shows. */
@@ -173,7 +175,7 @@ const baseVerbs: Readonly<Partial<Record<ClientAccess['operation'], string>>> = 
   listLocks: 'list the locks that begin with',
   revoke: 'revoke the lock',
   append: 'append an entry of type',
-  query: 'use the service',
+  query: 'use the query or the service',
 };
 
 function textOf({ operation, name, key, isPrefix }: ClientAccess, verbs: typeof baseVerbs): string {

@@ -5,6 +5,10 @@ import { cleanNames } from '@paxakos/core/plugin-kit';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { checkAnyMember } from '../bus/check-reach.ts';
 import { addressPartsOf, connectTransport, isAddress } from '../bus/connect-transport.ts';
+import { loadMember } from '../member/load-member.ts';
+import { memberCalls } from '../member/member-calls.ts';
+import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
+import { withMemberOnClient } from '../member/with-member.ts';
 import { loadTracing, type TracingOption } from '../preset/load-monitoring.ts';
 import { type DrainOptions, stopOnSignals } from '../preset/stop-on-signals.ts';
 import { logClientEvent } from './client-log.ts';
@@ -14,6 +18,11 @@ export interface ClientOptions<Values = object, Inputs = object>
   extends Omit<ConnectOptions<Values, Inputs>, 'transport'> {
   /** The bus: an address that `connectTransport` accepts, or a transport. */
   readonly transport: string | URL | Transport;
+  /**
+   * The definition that the members run, or its module. The client gets its types, its codec, its maps and its recipes.
+   * @defaultValue none
+   */
+  readonly member?: MemberOption | undefined;
   /**
    * Stops the client on SIGTERM and SIGINT, and then ends the process, like the option of `startNode`.
    * @defaultValue off
@@ -36,6 +45,24 @@ export interface ClientOptions<Values = object, Inputs = object>
   readonly tracing?: TracingOption;
 }
 
+/** A client with the entries, queries, maps and recipes of the member definition `M`, and with further maps. */
+export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object> = ManagedClient<
+  TypesOf<M>['maps'] & Values,
+  TypesOf<M>['entry'],
+  TypesOf<M>['mapInputs'] & Inputs,
+  TypesOf<M>['queries']
+> &
+  RecipeApis<TypesOf<M>['recipes']>;
+
+/** Connects a client that is typed by a member definition. With the URL of its module, write `connect<typeof member>`. */
+export async function connect<
+  M extends MemberDefinition = MemberDefinition,
+  Values extends object = object,
+  Inputs = object,
+  const D extends readonly ClientRecipe[] = readonly [],
+>(
+  options: ClientOptions<Values, Inputs> & { readonly member: MemberOption<M>; readonly decorations?: D },
+): Promise<MemberClient<M, Values, Inputs> & RecipeApis<D>>;
 /**
  * Connects to a cluster as a client. A client has the locks, elections, maps and `append` of a node, but has no storage and does not vote.
  *
@@ -60,12 +87,10 @@ export async function connect<
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ClientOptions<Values, Inputs>,
 ): Promise<ManagedClient<Values, E, Inputs>>;
-export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
-  options: ClientOptions<Values, Inputs>,
-): Promise<ManagedClient<Values, E, Inputs>> {
+export async function connect(options: ClientOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with transport and members to connect()');
-  const { transport, stopOnSignals: onSignals, logger, checkMs = 3_000, tracing, ...rest } = options;
+  const { transport, stopOnSignals: onSignals, logger, checkMs = 3_000, tracing, member, ...rest } = options;
   if (isAddress(transport) && addressPartsOf(transport).scheme === 'zmq+tcp' && rest.id === undefined) {
     const remedy =
       'members reach a client only if their address lists it; list the client there and pass its id, or use tcp://';
@@ -77,16 +102,20 @@ export async function connect<Values extends object = object, E extends AnyLogEn
   if (onEvent !== undefined && typeof onEvent !== 'function')
     throw new InvalidError('onEvent', onEvent, 'pass a function');
   let log: ProblemLog | undefined;
-  const start = async (): Promise<ManagedClient<Values, E, Inputs>> => {
+  const start = async (): Promise<ManagedClient> => {
     const client = await import('@paxakos/client');
     const traced = await loadTracing(tracing);
+    const definition = member === undefined ? undefined : (await loadMember(member)).definition;
+    const joined = definition === undefined ? rest : withMemberOnClient(rest, definition);
+    const calls = definition && (await memberCalls(definition));
     const { members } = cleanNames(rest);
     const bus = isAddress(transport) ? await connectTransport(transport) : transport;
     if (isAddress(transport)) checkAnyMember(bus, members);
-    const connected = await client.connect<Values, E, Inputs>({
-      ...rest,
+    const connected = await client.connect({
+      ...joined,
+      ...(calls && { decorations: [...(joined.decorations ?? []), calls.recipe] }),
       checkMs,
-      ...(rest.decorations && { flags: rest.flags ?? flagsFromEnvironment(process.env) }),
+      ...(joined.decorations && { flags: rest.flags ?? flagsFromEnvironment(process.env) }),
       onEvent: (event, id) => {
         log ??= new ProblemLog(logger, clock, id);
         logClientEvent(log, event);
@@ -94,6 +123,7 @@ export async function connect<Values extends object = object, E extends AnyLogEn
       },
       transport: bus,
     });
+    calls?.equip(connected);
     traced?.trace(connected);
     return connected;
   };

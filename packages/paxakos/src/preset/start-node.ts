@@ -17,6 +17,10 @@ import { type EntrySchemas, schemas } from '@paxakos/schemas';
 import type { DirectoryWait } from '@paxakos/storage-fs';
 import { checkFounders } from '../bus/check-reach.ts';
 import { connectTransport, isAddress } from '../bus/connect-transport.ts';
+import { loadMember } from '../member/load-member.ts';
+import { loadOwn } from '../member/load-own.ts';
+import type { DefinedMember, MemberDefinition, MemberOption } from '../member/member-definition.ts';
+import { withMember } from '../member/with-member.ts';
 import type { AddedDecoration, NeedsMet } from './added-decoration.ts';
 import { checkedFlags, type FlagsOf } from './checked-flags.ts';
 import type {
@@ -58,6 +62,8 @@ export interface StartNodeOptions<
    * receive the node's state find the application's state in its `own` property.
    */
   readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
+  /** The result of `defineMember`, or its module. Its parts count as options, and it adds `node.query` and `node.watch`. */
+  readonly member?: MemberOption<MemberDefinition<S, V, I, D>> | undefined;
   /** The bus: an address that `connectTransport` accepts, or a transport. Set either this option or `communicator`. */
   readonly transport?: string | URL | Transport;
   /**
@@ -177,7 +183,9 @@ export async function startNode<
 >(
   options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P, M, A>, 'members' | 'starting'> &
     NoInfer<LenientOptions<S>> &
-    ([StateOf<S, ImpliedLocks<L, C, P>, E, V>] extends [S] ? { readonly state: unknown } : unknown) &
+    ([StateOf<S, ImpliedLocks<L, C, P>, E, V>] extends [S]
+      ? { readonly state: unknown } | { readonly member: unknown }
+      : unknown) &
     NoInfer<
       NeedsMet<D, FeatureApis<F> & CoordinationApis<ImpliedLocks<L, C, P>, E, V> & SchedulesApi<C> & PresenceApi<P>>
     >,
@@ -204,7 +212,9 @@ export async function startNode<
   return (await stopOnSignals('startNode', onSignals, start)) as never;
 }
 
-export type AnyOptions = StartNodeOptions<
+export type AnyOptions = Omit<EveryOption, 'member'> & { readonly member?: MemberOption<object> | undefined };
+
+type EveryOption = StartNodeOptions<
   AnyState,
   Features,
   boolean,
@@ -228,10 +238,12 @@ interface Sharing {
 
 /** Starts a node for `startNode` or `startReplica`. */
 export async function startMember(given: AnyOptions, sharing: Sharing): Promise<PaxakosNode> {
-  const { admin: setting, flags = flagsFromEnvironment(process.env), ...options } = given;
+  const joined = given.member === undefined ? given : withMember(given, (await loadMember(given.member)).definition);
+  const { admin: setting, flags = flagsFromEnvironment(process.env), member, ...options } = joined;
   const admin = await loadAdmin(setting);
   try {
-    return await startWith(options, flags, admin, sharing);
+    const node = await startWith({ ...options, member: member as DefinedMember | undefined }, flags, admin, sharing);
+    return member === undefined ? node : Object.assign(node, Reflect.get(node, 'ownQueries'));
   } catch (error) {
     await admin?.close();
     throw error;
@@ -239,24 +251,20 @@ export async function startMember(given: AnyOptions, sharing: Sharing): Promise<
 }
 
 async function startWith(
-  options: Omit<AnyOptions, 'admin' | 'flags'>,
+  options: Omit<AnyOptions, 'admin' | 'flags'> & { readonly member: DefinedMember | undefined },
   flags: Readonly<Record<string, boolean>>,
   admin: AdminDecoration | undefined,
   { wait, wrapBus = (bus) => bus as Transport, operatorAdmin }: Sharing,
 ): Promise<PaxakosNode> {
   const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
   const { logger, schemas: byType, schedules, presence, ...more } = others;
-  const { metrics: setting, tracing, ...rest } = more;
+  const { metrics: setting, tracing, member, ...rest } = more;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
-  const coordination = await loadCoordination({
-    state,
-    locks,
-    elections,
-    schedules,
-    presence,
-    maps,
-    added: decorations,
-  });
+  // A member with a definition records its types of entries in a map, if its state has maps.
+  const usedMaps = maps ?? (member && (locks || elections || presence) ? {} : undefined);
+  const offers = { locks, elections, schedules, presence, maps: usedMaps };
+  const coordination = await loadCoordination({ ...offers, state, added: decorations });
+  const own = await loadOwn(member, state);
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
   const store = storageOf(storage, wait && { ...wait, onLock: async () => [await wait.onLock?.(), await listen()] });
@@ -272,13 +280,14 @@ async function startWith(
   const all = [
     ...(await loadFeatures(features as Features)),
     ...coordination.decorations,
+    ...own.above,
     ...monitoring,
     ...decorations,
   ];
   // Every layer through which clients and other decorations append must be above the schemas.
   const above = all.findIndex((each) => each?.name === 'clients' || !featureNames.includes(each?.name));
   const checks = byType === undefined ? [] : [schemas(byType as EntrySchemas) as never];
-  all.splice(above < 0 ? all.length : above, 0, ...measured.below, ...checks);
+  all.splice(above < 0 ? all.length : above, 0, ...measured.below, ...own.below, ...checks);
   // A program may bring its own decoration of this name.
   if (!all.some((decoration) => decoration?.name === 'logging')) all.push(logging({ logger }) as never);
   const operated = admin ?? (all.some((each) => each?.name === 'admin') ? undefined : operatorAdmin);
@@ -291,7 +300,7 @@ async function startWith(
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
     flags: switches,
-    state: coordination.state as StateFactory<AnyState>,
+    state: own.guarded(coordination.state as StateFactory<AnyState>),
     ...(wrapped !== undefined && { transport: wrapped }),
     ...(measured.storage !== undefined && { storage: measured.storage }),
   });

@@ -1,4 +1,6 @@
+import type { QueryCalls } from '@paxakos/coordination';
 import type { AnyState, EntryOf, PaxakosNode } from '@paxakos/core';
+import type { Queried } from '../member/member-definition.ts';
 import type { AddedApis } from './added-decoration.ts';
 import type { CoordinationApis, ImpliedLocks, PresenceApi, SchedulesApi, StateOf } from './coordination-apis.ts';
 import type { FeatureApis } from './features.ts';
@@ -35,6 +37,8 @@ type NodeWith<S, L, E, V> = [S] extends [AnyState]
   ? PaxakosNode<EntryOf<StateOf<S, L, E, V>>, StateOf<S, L, E, V>>
   : PaxakosNode;
 
+type QueriesApi<S> = [S] extends [never] ? unknown : [S] extends [Queried<infer Q>] ? QueryCalls<Q> : unknown;
+
 /**
  * A node from `startNode`. The shape lists what the code needs, and every node that has at least that fits.
  *
@@ -56,6 +60,7 @@ export type StartedNode<Shape extends NodeShape = Record<never, never>> = NodeWi
     Part<Shape, 'maps', never>,
     Part<Shape, 'mapInputs', object>
   > &
+  QueriesApi<Part<Shape, 'state', unknown>> &
   SchedulesApi<Part<Shape, 'schedules', false>> &
   PresenceApi<Part<Shape, 'presence', false>> &
   MetricsApi<Part<Shape, 'metrics', false>> &

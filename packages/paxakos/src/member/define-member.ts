@@ -1,0 +1,85 @@
+import type { QueryFunctions } from '@paxakos/coordination';
+import { type AnyState, InvalidError, type StateFactory } from '@paxakos/core';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { schemas as schemasDecoration } from '@paxakos/schemas';
+import { definedKey, listedBy, type MemberDefinition, type MemberParts, type Queried } from './member-definition.ts';
+
+const partNames: readonly (keyof MemberParts)[] = [
+  'state',
+  'schemas',
+  'queries',
+  'maps',
+  'codec',
+  'authorize',
+  'decorations',
+  'features',
+  'transport',
+  'version',
+  'entryVersions',
+];
+
+/**
+ * Defines what a member runs. Export the result as `member` from a module of its own. `startReplica` and `paxakos serve --member` load
+ * that module, and `startNode` and `connect` take the definition itself.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if a part is unknown or invalid.
+ * @example
+ * ```ts
+ * export const member = defineMember({ state, schemas, queries: { balance: (bank, id: string) => bank.balanceOf(id) } });
+ * ```
+ */
+export function defineMember<
+  S extends AnyState = never,
+  Q extends QueryFunctions<S> = Record<never, never>,
+  V extends object = never,
+  I = object,
+  const D extends readonly object[] = readonly [],
+>(parts: MemberParts<S, Q, V, I, D>): MemberDefinition<S & Queried<Q>, V, I, D>;
+export function defineMember(parts: MemberParts): object {
+  if (typeof parts !== 'object' || parts === null)
+    throw new InvalidError('options', parts, 'pass an object such as { state, queries } to defineMember()');
+  checkNames('defineMember', parts, partNames);
+  const { state, schemas, queries, authorize, decorations = [] } = parts;
+  if (state !== undefined && (typeof state?.create !== 'function' || typeof state.thaw !== 'function'))
+    throw new InvalidError('state', state, 'pass an object with create and thaw');
+  if (state === undefined && (queries ?? schemas) !== undefined)
+    throw new InvalidError('state', state, 'queries and schemas need a state', 'is missing');
+  if (authorize !== undefined && typeof authorize !== 'function')
+    throw new InvalidError('authorize', authorize, 'pass a function that returns true to allow a request');
+  if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
+  if (queries !== undefined) checkQueries(queries);
+  if (schemas !== undefined) schemasDecoration(schemas);
+  const types = Object.keys(schemas ?? {});
+  return Object.freeze({
+    ...parts,
+    ...(state !== undefined && types.length > 0 && { state: listing(state, types) }),
+    [definedKey]: () => import('../replica-thread.ts'),
+  });
+}
+
+function checkQueries(queries: QueryFunctions): void {
+  if (typeof queries !== 'object' || queries === null)
+    throw new InvalidError('queries', queries, 'pass an object with a function for each query');
+  for (const [name, query] of Object.entries(queries)) {
+    const refuse = (problem: string | undefined, remedy: string): never => {
+      throw new InvalidError(`queries.${name}`, query, remedy, problem);
+    };
+    if (typeof query !== 'function') refuse(undefined, 'pass a function that gets the state and one argument');
+    if (query.length > 2) refuse('takes several arguments', 'let it take the state and one object');
+    if (Symbol.toStringTag in query)
+      refuse('is async or a generator', 'make it a plain function, because entries change the state meanwhile');
+  }
+}
+
+/** Lets a state with a hand-written `apply` list its types. Otherwise, older code would apply a newer type as if it were something else. */
+function listing<S extends AnyState, Frozen>(
+  factory: StateFactory<S, Frozen>,
+  types: readonly string[],
+): StateFactory<S, Frozen> {
+  const listed = (state: S): S => {
+    if (Object.isExtensible(state) && listedBy(state) === undefined)
+      Object.defineProperty(state, 'entryTypes', { value: types });
+    return state;
+  };
+  return { ...factory, create: () => listed(factory.create()), thaw: (frozen) => listed(factory.thaw(frozen)) };
+}

@@ -1,0 +1,63 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { InvalidError } from '@paxakos/core';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
+
+/** A module that has not loaded after this many milliseconds probably waits for the program that waits for it. */
+const loadMsMax = 60_000;
+const ownModule = 'define the member in a module of its own, which starts nothing and does not import the program';
+
+/** A definition, and the URL of its module if it has one. */
+export interface LoadedMember {
+  readonly definition: DefinedMember;
+  readonly url: string | undefined;
+}
+
+/** Resolves the option `member`. Rejects with an `InvalidError` if the module is missing, throws, or exports no definition. */
+export async function loadMember(option: MemberOption<object>): Promise<LoadedMember> {
+  if (isDefined(option)) return { definition: option, url: undefined };
+  const file = fileOf(option);
+  const refusal = (problem: string, remedy: string): InvalidError =>
+    new InvalidError('member', file, remedy, `is ${file}, which ${problem}`);
+  if (process.argv[1] !== undefined && existing(process.argv[1]) === file) throw refusal('is the program', ownModule);
+  const url = pathToFileURL(file).href;
+  let timer: NodeJS.Timeout | undefined;
+  const exported = await new Promise<Readonly<Record<string, unknown>>>((done, fail) => {
+    timer = realTime.setTimeout(() => fail(refusal('has not loaded within 60 s', ownModule)), loadMsMax);
+    import(/* webpackIgnore: true */ /* @vite-ignore */ url).then(done, (cause: unknown) =>
+      fail(Object.assign(refusal(`cannot be loaded (${reasonOf(cause)})`, remedyFor(cause)), { cause })),
+    );
+  }).finally(() => realTime.clearTimeout(timer));
+  // A CommonJS module has its exports in `default`.
+  const definition = [exported['member'], Object(exported['default']).member, exported['default']].find(isDefined);
+  if (definition !== undefined) return { definition, url };
+  throw refusal('exports no member definition', 'write export const member = defineMember({ … }) there');
+}
+
+/** Returns the real path, so that a later change of a link such as `current` does not change the module. */
+function fileOf(option: unknown): string {
+  const text: unknown = Object.prototype.toString.call(option) === '[object URL]' ? String(option) : option;
+  if (typeof text !== 'string' || text === '' || /^(?!file:)[a-z][\w+.-]+:/i.test(text)) {
+    const remedy = "pass the result of defineMember(), or its file, as in new URL('./bank.js', import.meta.url)";
+    throw new InvalidError('member', text, remedy);
+  }
+  const path = /^file:/i.test(text) ? fileURLToPath(text) : resolve(text);
+  // TypeScript programs name a module by the file that the compiler would write.
+  const file = existing(path) ?? existing(path.replace(/\.([cm]?)js$/, '.$1ts'));
+  if (file !== undefined) return file;
+  const remedy = 'correct the path. In a bundle, make the module a further entry point';
+  throw new InvalidError('member', path, remedy, `is ${path}, which does not exist`);
+}
+
+const existing = (path: string): string | undefined => (existsSync(path) ? realpathSync(path) : undefined);
+
+const reasonOf = (error: unknown): string => String(Object(error).message ?? error).split('\n')[0] ?? '';
+
+function remedyFor(error: unknown): string {
+  const { code } = Object(error) as NodeJS.ErrnoException;
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return 'compile it to JavaScript, or run the program with tsx';
+  if (code?.startsWith?.('ERR_VM_DYNAMIC_IMPORT')) return 'under Jest, import the definition, and pass it instead';
+  return 'correct the module';
+}

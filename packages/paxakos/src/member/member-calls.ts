@@ -1,0 +1,49 @@
+import type { ManagedClient } from '@paxakos/client';
+import type { ClientRecipe, QueryCalls } from '@paxakos/coordination';
+import { isPaxakosError } from '@paxakos/core';
+import { type DefinedMember, entryTypesOf } from './member-definition.ts';
+
+const name = 'paxakos/member';
+
+type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
+
+/**
+ * Lets the calls of a client wait for the end of a reload, if the client's own definition has their query or their type of entry. Add
+ * `recipe` to the client, and pass the connected client to `equip`.
+ */
+export async function memberCalls(
+  definition: DefinedMember,
+): Promise<{ readonly recipe: ClientRecipe; equip(this: void, client: Pick<ManagedClient, 'append'>): void }> {
+  const { queryCalls, untilReloaded } = await import('@paxakos/coordination');
+  const types = entryTypesOf(definition.state) ?? [];
+  let calls: MemberCalls;
+  let append: MemberCalls['append'];
+  const onClient: ClientRecipe['onClient'] = ({ link }) => {
+    const isTooOld = (error: unknown): boolean =>
+      (isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY') || isPaxakosError(error, 'PAXAKOS_UPGRADE')) &&
+      error.effect === 'none' &&
+      types.includes(error.entryType);
+    calls = {
+      ...queryCalls(link, Object.keys(definition.queries ?? {})),
+      append: (entry, options) =>
+        untilReloaded(link, () => append(entry, options), { isTooOld, signal: options?.signal }).catch(
+          (error: unknown) => {
+            if (isTooOld(error) && isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) error.message += olderHost;
+            throw error;
+          },
+        ),
+    };
+    return {};
+  };
+  return {
+    recipe: { name, stability: 'stable', inert: {}, onClient },
+    equip(client) {
+      append = client.append.bind(client);
+      Reflect.deleteProperty(client, name);
+      Object.assign(client, calls);
+    },
+  };
+}
+
+const olderHost =
+  '. This process has that type, so the member runs an older definition or none: reload its process, and pass the option member to each replica that can host';

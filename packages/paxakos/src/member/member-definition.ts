@@ -1,0 +1,86 @@
+import type { Authorize } from '@paxakos/client';
+import type { ClientRecipe, MapInputs, MapsOptions, QueryFunctions, UnknownQueries } from '@paxakos/coordination';
+import type { AnyLogEntry, AnyState, Codec, EntryOf, NodeOptions, StateFactory, Transport } from '@paxakos/core';
+import type { EntrySchemas } from '@paxakos/schemas';
+import type { Features } from '../preset/features.ts';
+
+/** The argument of `defineMember`: all that a member needs, and that cannot be copied to another thread. */
+export interface MemberParts<
+  S extends AnyState = AnyState,
+  Q = QueryFunctions,
+  V = object,
+  I = object,
+  D = readonly object[],
+> extends Pick<NodeOptions<NoInfer<S>>, 'version' | 'entryVersions'> {
+  /** Creates the application's state. If the state does not list its types of entries, the keys of `schemas` are that list. */
+  readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
+  /** A Standard Schema for the fields of each type of entry. The member refuses entries that do not match. */
+  readonly schemas?: EntrySchemas<EntryOf<NoInfer<S>>>;
+  /** The functions that `query` and `watch` run on the state. */
+  readonly queries?: Q & QueryFunctions<NoInfer<S>>;
+  /** The maps, each with `true` or a schema. */
+  readonly maps?: MapsOptions<V> & MapInputs<I>;
+  /** Encodes entries, outcomes, snapshots, the values of maps, and the arguments and results of queries. */
+  readonly codec?: Codec;
+  /** Allows or refuses each request of a client or a replica. */
+  readonly authorize?: Authorize;
+  /** Decorations, which run only on the member, and recipes, which replicas and clients get too. */
+  readonly decorations?: D;
+  /** The built-in decorations, as in `startNode`. */
+  readonly features?: Features<never>;
+  /** The bus between the members. `connect` does not use it. */
+  readonly transport?: string | URL | Transport;
+}
+
+declare const typesKey: unique symbol;
+declare const queriesKey: unique symbol;
+
+/** Marks the type of a state with its queries, for the compiler only. So `startNode` needs no type parameter for them. */
+export interface Queried<Q> {
+  readonly [queriesKey]: Q;
+}
+
+/** The result of `defineMember`. `S` is the state, `V` and `I` are the values and the inputs of the maps, and `D` the decorations. */
+export interface MemberDefinition<S = unknown, V = unknown, I = unknown, D = readonly object[]> {
+  /** Exists for the compiler only. */
+  readonly [typesKey]: { readonly state: S; readonly maps: V; readonly mapInputs: I; readonly decorations: D };
+}
+
+/** A member definition, or the module that exports it as `member`: a `file:` URL, or a path. */
+export type MemberOption<M = MemberDefinition> = M | URL | string;
+
+type Or<Type, Fallback> = [Type] extends [never] ? Fallback : unknown extends Type ? Fallback : Type;
+
+/** The types of a definition, as a replica or a client uses them. */
+export interface TypesOf<M extends MemberDefinition> {
+  readonly entry: Or<M[typeof typesKey]['state'], unknown> extends infer S extends AnyState ? EntryOf<S> : AnyLogEntry;
+  readonly queries: Or<M[typeof typesKey]['state'], unknown> extends Queried<infer Q> ? Q : UnknownQueries;
+  readonly maps: Or<M[typeof typesKey]['maps'], object>;
+  readonly mapInputs: Or<M[typeof typesKey]['mapInputs'], object>;
+  readonly recipes: M[typeof typesKey]['decorations'] extends readonly (infer Each)[]
+    ? readonly Extract<Each, ClientRecipe>[]
+    : readonly [];
+}
+
+/** A definition at run time. A bundle or a loader may have made it with another copy of this package. */
+export interface DefinedMember extends MemberParts {
+  /** Loads the thread's program from the copy of this package that the module uses, whose codec knows the module's `StateMap`s. */
+  readonly [definedKey]: () => Promise<object>;
+}
+
+export const definedKey: unique symbol = Symbol.for('paxakos.member');
+
+export const isDefined = (value: unknown): value is DefinedMember =>
+  typeof value === 'object' && value !== null && definedKey in value;
+
+export const isRecipe = (decoration: object): decoration is ClientRecipe =>
+  typeof (decoration as Partial<ClientRecipe> | undefined)?.onClient === 'function';
+
+/** Returns the types of entries that the state of a definition handles; `undefined` if it does not list them. */
+export function entryTypesOf(factory: MemberParts['state']): readonly string[] | undefined {
+  return factory === undefined ? [] : listedBy(factory.create());
+}
+
+export function listedBy(state: AnyState): readonly string[] | undefined {
+  return state.entryTypes ?? (state.apply as { readonly entryTypes?: readonly string[] } | undefined)?.entryTypes;
+}

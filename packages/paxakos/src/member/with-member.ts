@@ -1,0 +1,64 @@
+// Joins a member definition with the options of a node, a replica or a client.
+import { InvalidError } from '@paxakos/core';
+import type { Features } from '../preset/features.ts';
+import { type DefinedMember, definedKey, isRecipe, type MemberParts } from './member-definition.ts';
+
+/** The options that a definition can also set. */
+interface Joinable {
+  readonly maps?: object | undefined;
+  readonly decorations?: readonly object[];
+  readonly features?: object;
+}
+
+/** Returns the fields of both. A field that both set differently is refused, because either could be meant. */
+function joined<Fields extends object>(prefix: string, given: Fields | undefined, defined: object | undefined): Fields {
+  const all: Record<string, unknown> = { ...given };
+  for (const [name, value] of Object.entries(defined ?? {})) {
+    if (value === undefined) continue;
+    if (all[name] !== undefined && all[name] !== value)
+      throw new InvalidError(prefix + name, undefined, 'remove one of the two', 'is also set in defineMember()');
+    all[name] = value;
+  }
+  return all as Fields;
+}
+
+function joinedShared<Options extends Joinable>(
+  options: Options,
+  { maps, codec }: MemberParts,
+  added: readonly object[],
+): Options {
+  const { decorations = [] } = options;
+  if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
+  return {
+    ...joined('', options, { codec }),
+    ...(maps !== undefined && { maps: joined('maps.', options.maps, maps) }),
+    ...(added.length > 0 && { decorations: [...new Set([...added, ...decorations])] }),
+  };
+}
+
+/** Returns the options of a member with the parts of its definition. `member` then has only the queries, so a second call changes nothing. */
+export function withMember<Options extends Joinable>(
+  options: Options,
+  definition: DefinedMember,
+): Options & { readonly member: DefinedMember } {
+  const { queries, authorize, state, schemas, transport, version, entryVersions, decorations = [] } = definition;
+  const features = joined<Features<never>>('features.', options.features, definition.features);
+  const { clients = true } = features;
+  const guarded = authorize && clients && { clients: joined('', clients === true ? {} : clients, { authorize }) };
+  return {
+    ...joined('', joinedShared(options, definition, decorations), {
+      state,
+      schemas,
+      transport,
+      version,
+      entryVersions,
+    }),
+    ...((definition.features ?? authorize) !== undefined && { features: { ...features, ...guarded } }),
+    member: { [definedKey]: definition[definedKey], ...(queries && { queries }) },
+  };
+}
+
+/** Returns the options of a client with the codec, the maps and the recipes of a definition. */
+export function withMemberOnClient<Options extends Joinable>(options: Options, definition: DefinedMember): Options {
+  return joinedShared(options, definition, (definition.decorations ?? []).filter(isRecipe));
+}
