@@ -12,4 +12,4 @@ export {
 } from './bus-address.ts';
 export { type Host, hostText, isLoopback, readHost, serverNameOf } from './host.ts';
 export { secretSpellings } from './secret-spellings.ts';
-export { showPath } from './show-path.ts';
+export { plusRemedy, showPath } from './show-path.ts';

@@ -6,7 +6,7 @@ import {
   type NodeConnectionOptions,
 } from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
-import { escapeText, readHost, secretSpellings } from '@paxakos/settings';
+import { escapeText, plusRemedy, readHost, secretSpellings } from '@paxakos/settings';
 import { attempt } from './attempt.ts';
 import type { BusConnection } from './bus-connection.ts';
 import { guardReconnections } from './guard-reconnections.ts';
@@ -136,7 +136,7 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
     return `the NATS server at ${at} refused the credentials: check user and pass, token, or authenticator`;
   }
   if (client.tls && /(ENOENT|EACCES|EISDIR): /.test(text)) {
-    return `a file listed in tls cannot be read (${firstLine(text)}): check tls.caFile, tls.certFile and tls.keyFile`;
+    return `a file listed in tls cannot be read (${firstLine(text)}): check tls.caFile, tls.certFile and tls.keyFile${plusRemedy(client.tls.caFile)}`;
   }
   if (text.includes('ERR_TLS_CERT_ALTNAME_INVALID')) {
     const remedy = 'use a name that the certificate contains, or issue one for this name or IP address';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { serverNameOf, showPath } from '@paxakos/settings';
+import { plusRemedy, serverNameOf, showPath } from '@paxakos/settings';
 import { readAddress } from './address.ts';
 import { OverRedis, type RedisTransport } from './redis-transport.ts';
 import { type RedisTransportOptions, resolveOptions } from './redis-transport-options.ts';
@@ -61,7 +61,7 @@ function checkedFile(name: string, file: string): string {
     throw new InvalidError(
       `address: ?${name}`,
       file,
-      'write the path of a readable file',
+      `write the path of a readable file${plusRemedy(file)}`,
       `is ${showPath(file)}, which cannot be read (${code})`,
     );
   }

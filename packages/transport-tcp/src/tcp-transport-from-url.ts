@@ -1,7 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { InvalidError } from '@paxakos/core/contracts';
-import { type PeerAddress, type PeerAddressRules, readPeerAddress, showPath, showText } from '@paxakos/settings';
+import {
+  type PeerAddress,
+  type PeerAddressRules,
+  plusRemedy,
+  readPeerAddress,
+  showPath,
+  showText,
+} from '@paxakos/settings';
 import { parseEndpoint, socketPathBytesMax } from './parse-endpoint.ts';
 import { listedTcpTransport, type TcpTransport, tcpTransport } from './tcp-transport.ts';
 import type { TcpTransportOptions } from './tcp-transport-options.ts';
@@ -66,7 +73,11 @@ function secretsOf(parameters: PeerAddress['parameters']): TcpTransportOptions {
   if (!tlsParameters.some((name) => name in parameters)) return key;
   const fileOf = (name: (typeof tlsParameters)[number]): (() => Promise<string>) => {
     const path = parameters[name];
-    if (path !== undefined) return () => readFile(path, 'utf8');
+    if (path !== undefined)
+      return () =>
+        readFile(path, 'utf8').catch((error: Error) => {
+          throw Object.assign(error, { message: error.message + plusRemedy(path) });
+        });
     throw new InvalidError(`address: ${name}`, undefined, `TLS needs ${tlsParameters.join(', ')}`, 'is missing');
   };
   return { ...key, tls: { ca: fileOf('tlsCa'), cert: fileOf('tlsCert'), key: fileOf('tlsKey') } };
@@ -77,6 +88,11 @@ function readKey(path: string): string {
     return readFileSync(path, 'utf8').trim();
   } catch (error) {
     const problem = `is ${showPath(path)}, which cannot be read (${(error as NodeJS.ErrnoException).code})${path.startsWith('/') ? '' : ` in ${showText(process.cwd())}`}`;
-    throw new InvalidError('address: keyFile', undefined, 'pass the path of a file that contains the key', problem);
+    throw new InvalidError(
+      'address: keyFile',
+      undefined,
+      `pass the path of a file that contains the key${plusRemedy(path)}`,
+      problem,
+    );
   }
 }

@@ -35,6 +35,14 @@ test('transportFromUrl: refuses malformed addresses, and does not repeat a secre
     t.notRegex(t.throws(() => transportFromUrl(address), { code: 'PAXAKOS_INVALID' }, address).message, /secret/);
 });
 
+test('transportFromUrl: says that a + in the path of a missing file has become a space', async (t) => {
+  const message = /\+ stands for a space, so write a plus sign as %2B/;
+  t.throws(() => transportFromUrl('tcp://h:1?keyFile=/absent/c++/bus.key'), { code: 'PAXAKOS_INVALID', message });
+  const files = ['tlsCa', 'tlsCert', 'tlsKey'].map((name) => `${name}=/absent/c++/x.pem`).join('&');
+  await using transport = transportFromUrl(`tcp://127.0.0.1:0?${files}`);
+  await t.throwsAsync(async () => transport.open({ id: 'a' }, () => {}, 'main'), { message });
+});
+
 test('transportFromUrl: nodes meet through a list of nodes with a key and certificates from files, and through a directory', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'pt-'));
   t.teardown(() => rm(folder, { recursive: true }));
