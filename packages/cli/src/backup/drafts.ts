@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { constants } from 'node:os';
 import { join } from 'node:path';
+import { dieOf } from '../terminal/die-of-signal.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
@@ -18,7 +18,7 @@ export async function withDrafts<Result>(
   };
   const onSignal = (signal: NodeJS.Signals): void => {
     remove();
-    process.exit(128 + constants.signals[signal]);
+    process.exit(dieOf(signal));
   };
   for (const signal of signals) process.on(signal, onSignal);
   try {

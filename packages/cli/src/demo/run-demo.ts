@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { constants } from 'node:os';
 import { CommandError, UsageError } from '../command-error.ts';
+import { dieOf } from '../terminal/die-of-signal.ts';
 import { AcknowledgedOperations } from './acknowledged-operations.ts';
 import type { BusSetting } from './bus-setting.ts';
 import { DataDirectory } from './data-directory.ts';
@@ -70,7 +70,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     signals += 1;
     if (signals > 1) {
       demo.kill();
-      process.exit(128 + constants.signals[signal]);
+      process.exit(dieOf(signal));
     }
     view.event(`${signal}: stopping; a second signal stops immediately`);
     interrupted.resolve(signal);
@@ -84,7 +84,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     await demo.stop();
     view.close();
     if (demo.verdict !== undefined) return demo.verdict ? 0 : 1;
-    return signal === undefined ? 1 : 128 + constants.signals[signal];
+    return signal === undefined ? 1 : dieOf(signal);
   } finally {
     demo.kill();
     await acknowledgedOperations.close();

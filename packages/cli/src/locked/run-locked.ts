@@ -49,9 +49,10 @@ export async function runLocked(name: string, typed: readonly string[], given: R
       void hold.keep();
       outcome = await guarded.outcome;
     }
+    relay.holdBack();
     hold.end();
     const isReleased = outcome.type === 'ended' && outcome.survivors.length > 0 ? false : await hold.release();
-    process.exitCode = exitCodeOf(outcome, name, program, hold.lossReason);
+    relay.finish(exitCodeOf(outcome, name, program, hold.lossReason));
     if (!isReleased) say(`warning: the lock ${name} was not released, and stays taken until it expires`);
   } finally {
     ended.abort();

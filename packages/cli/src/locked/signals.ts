@@ -4,6 +4,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { constants } from 'node:os';
 import { showText } from '@paxakos/settings';
 import { UsageError } from '../command-error.ts';
+import { dieOf, exitCodeFor } from '../terminal/die-of-signal.ts';
 
 /** These ask a job to end. They reach all its processes, as they do from a terminal. */
 export const endingSignals: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'];
@@ -68,16 +69,29 @@ export function ignoring(signals: readonly NodeJS.Signals[], command: readonly s
 /** Receives the signals of this process. Until there is a `target`, only a signal that asks for the end has an effect. */
 export class SignalRelay {
   target: ((signal: NodeJS.Signals) => void) | undefined;
+  readonly #passed = new Set<NodeJS.Signals>();
+  #late: NodeJS.Signals | undefined;
 
   constructor(ignored: readonly NodeJS.Signals[]) {
     for (const signal of forwardedSignals) process.on(signal, () => ignored.includes(signal) || this.#pass(signal));
   }
 
+  /** Call it once the command has ended. A signal that asks for the end then waits for `finish`, so that the lock is released first. */
+  holdBack(): void {
+    this.target = (signal) => {
+      if (endingSignals.includes(signal)) this.#late ??= signal;
+    };
+  }
+
+  /** Sets the exit code. This process dies of a signal that has ended the command, or that came too late for it. */
+  finish(exitCode: number): void {
+    const signal = this.#late ?? [...this.#passed].find((each) => exitCodeFor(each) === exitCode);
+    process.exitCode = signal === undefined ? exitCode : dieOf(signal);
+  }
+
   #pass(signal: NodeJS.Signals): void {
+    this.#passed.add(signal);
     if (this.target !== undefined) return this.target(signal);
-    if (![...endingSignals, 'SIGALRM', 'SIGABRT'].includes(signal)) return;
-    process.removeAllListeners(signal).kill(process.pid, signal);
-    // The first process of a container survives that.
-    process.exit(128 + constants.signals[signal]);
+    if ([...endingSignals, 'SIGALRM', 'SIGABRT'].includes(signal)) process.exit(dieOf(signal));
   }
 }

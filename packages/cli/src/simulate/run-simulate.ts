@@ -1,4 +1,4 @@
-import { constants } from 'node:os';
+import { dieOf } from '../terminal/die-of-signal.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { failureText } from './failure-text.ts';
 import { type FinishedCampaign, runCampaign } from './run-campaign.ts';
@@ -20,7 +20,7 @@ export async function runSimulate(given: SimulateArguments): Promise<number> {
   let signal: (typeof signals)[number] | undefined;
   const progress = new CampaignProgress(process.stderr);
   const interrupt = (name: (typeof signals)[number]) => {
-    if (signal !== undefined) process.exit(128 + constants.signals[name]);
+    if (signal !== undefined) process.exit(dieOf(name));
     signal = name;
     progress.event('interrupted: waiting for the runs in progress; a second signal ends them immediately');
     interruption.abort();
@@ -32,7 +32,7 @@ export async function runSimulate(given: SimulateArguments): Promise<number> {
   for (const text of failureTexts(task, end)) console.log(`${text}\n`);
   console.log(summaryText(task, end));
   if (hasPassed(task, end)) return 0;
-  return signal !== undefined && wasOnlyInterrupted(task, end) ? 128 + constants.signals[signal] : 1;
+  return signal !== undefined && wasOnlyInterrupted(task, end) ? dieOf(signal) : 1;
 }
 
 function beginning({ from, isEndless, jobs, seeds, settings, timeMs }: CampaignTask): string {

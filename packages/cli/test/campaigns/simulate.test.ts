@@ -192,11 +192,11 @@ test.serial('simulate --endless: runs until it is interrupted, and then prints t
   t.regex(run.out, /only required in campaigns of 250 seeds or more with the default settings and without --state/);
 });
 
-test.serial('simulate: an interrupted campaign exits with 143, or with 1 if a run had failed', async (t) => {
+test.serial('simulate: an interrupted campaign dies of the signal, or exits with 1 if a run had failed', async (t) => {
   const bounded = new DemoRun(t, ['simulate', '--seeds', '100000', '--state', talkative(t), ...short]);
   await bounded.says(/one run has ended/);
   bounded.process.kill('SIGTERM');
-  t.is(await bounded.ended(), 143, bounded.err);
+  t.is(await bounded.ended(), 'SIGTERM', bounded.err);
   t.regex(bounded.out, /^interrupted\n {2}seeds {7}[1-9]/);
 
   const state = sumModule(t, { more: "invariant: () => { throw new Error('never right'); }" });
@@ -222,7 +222,7 @@ test.serial(
     const run = new DemoRun(t, ['simulate', '--state', state, '--jobs', '1', '--from', '5']);
     await run.says(/simulating/);
     run.process.kill('SIGINT');
-    t.is(await run.ended(), 130, run.err);
+    t.is(await run.ended(), 'SIGINT', run.err);
     t.regex(run.out, /^interrupted\n {2}seeds {7}0 from 5/);
     t.regex(run.out, /unfinished {2}5: started, but not finished/);
   },
@@ -234,7 +234,7 @@ test.serial('simulate: exits immediately on a second interruption', async (t) =>
   run.process.kill('SIGINT');
   await run.says(/interrupted/);
   run.process.kill('SIGINT');
-  t.is(await run.ended(), 130, run.err);
+  t.is(await run.ended(), 'SIGINT', run.err);
   t.is(run.out, '');
 });
 

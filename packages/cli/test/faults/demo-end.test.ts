@@ -33,21 +33,15 @@ test.serial('demo: runs until Ctrl-C, restarts a killed node, and leaves no proc
   t.deepEqual(await survivors(run.pids), []);
 });
 
-test.serial(
-  'demo: exits with 130 on Ctrl-C and 143 on SIGTERM during appends, and leaves no process behind',
-  async (t) => {
-    for (const [signal, code] of [
-      ['SIGINT', 130],
-      ['SIGTERM', 143],
-    ] as const) {
-      const run = new DemoRun(t, ['demo', '--data', dataFolder(t), '--input', '-'], { input: endlessLines });
-      await run.says(/SIGKILL to/);
-      run.process.kill(signal);
-      t.is(await run.ended(), code);
-      t.deepEqual(await survivors(run.pids), []);
-    }
-  },
-);
+test.serial('demo: dies of Ctrl-C and of SIGTERM during appends, and leaves no process behind', async (t) => {
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    const run = new DemoRun(t, ['demo', '--data', dataFolder(t), '--input', '-'], { input: endlessLines });
+    await run.says(/SIGKILL to/);
+    run.process.kill(signal);
+    t.is(await run.ended(), signal);
+    t.deepEqual(await survivors(run.pids), []);
+  }
+});
 
 test.serial('demo: leaves no process behind if its main process is killed during appends', async (t) => {
   const run = new DemoRun(t, ['demo', '--data', dataFolder(t), '--input', '-'], { input: endlessLines });

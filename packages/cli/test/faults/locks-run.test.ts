@@ -47,9 +47,9 @@ test.serial('locks run: refuses a flag behind the command that weakens the lock,
 test.serial('locks run: a child gets the grace time after its shell has ended', async (t) => {
   const { node, job } = await startMember(t);
   const script = `trap 'exit 7' USR2; (trap 'sleep 0.3 && echo clean; exit' TERM; ${idle}) & wait`;
-  const ends: [number, (run: DemoRun, shell: number) => unknown][] = [
+  const ends: [number | string, (run: DemoRun, shell: number) => unknown][] = [
     [123, () => node.locks.revoke('job')],
-    [143, (run) => run.process.kill('SIGTERM')],
+    ['SIGTERM', (run) => run.process.kill('SIGTERM')],
     [7, (_run, shell) => process.kill(shell, 'SIGUSR2')],
   ];
   for (const [code, end] of ends) {
@@ -76,8 +76,33 @@ test.serial('locks run: signals reach the command, and open no debugger while it
     await run.says(new RegExp(`got ${name}`));
   }
   run.process.kill('SIGTERM');
-  t.is(await run.ended(), 143);
+  t.is(await run.ended(), 'SIGTERM');
   t.notRegex(run.err, /Debugger|User defined/);
+});
+
+test.serial('locks run: Ctrl-C stops the script that has called it, after the release', async (t) => {
+  const { node, job } = await startMember(t);
+  const run = job(idle, { through: ['bash', '-c', '"$@"; echo step2', 'bash'] });
+  const command = Number((await run.says(/up (\d+)\n/))[1]);
+  // A terminal signals its whole foreground group.
+  for (const pid of [Number(run.process.pid), parentOf(parentOf(command))]) process.kill(pid, 'SIGINT');
+  t.deepEqual([await run.ended(), run.out], ['SIGINT', '']);
+  t.deepEqual(await node.locks.holdersOf('job'), []);
+});
+
+test.serial('locks run: dies of each signal that it has passed on and that has ended the command', async (t) => {
+  const { job } = await startMember(t);
+  const through = ['sh', '-c', 'ulimit -c 0; exec "$@"', 'sh'];
+  const endOf = async (signal: NodeJS.Signals, before = '') => {
+    const run = job(`${before}${idle}`, { through, env: { _: '' } }, ['--shared']);
+    await run.says(/^up/m);
+    run.process.kill(signal);
+    return run.ended();
+  };
+  const signals = ['SIGHUP', 'SIGQUIT', 'SIGUSR1'] as const;
+  t.deepEqual(await Promise.all(signals.map((signal) => endOf(signal))), signals);
+  t.is(await endOf('SIGINT', "trap 'exit 130' INT; "), 'SIGINT');
+  t.is(await job('kill -TERM $$').ended(), 143);
 });
 
 test.serial('locks run: an ignored signal stays ignored, also in the command', async (t) => {
