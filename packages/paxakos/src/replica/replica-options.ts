@@ -133,6 +133,8 @@ function placeOf({ id, members, transport, literalNames }: ReplicaOptions): obje
 
 function checkRecipes(decorations: readonly ClientRecipe[]): void {
   if (Array.isArray(decorations) && decorations.every((each) => typeof each?.onClient === 'function')) return;
+  if (Array.isArray(decorations) && decorations.some((each) => typeof each === 'function'))
+    throw new InvalidError('decorations', undefined, 'call it, and pass its result', 'contains a function');
   throw new InvalidError('decorations', decorations, 'pass results of defineRecipe(); others need startNode');
 }
 
