@@ -14,6 +14,10 @@ export interface Problem {
 export interface ErrorAnswer extends Problem {
   /** For a change: `'none'` if it will never take effect, and `'unknown'` if it still may. */
   readonly effect?: 'none' | 'unknown';
+  /** The `reason` of the library's error. For `PAXAKOS_LEASE_TIMEOUT`, `'held'` tells a lock that is taken from an outage. */
+  readonly reason?: string;
+  /** For `PAXAKOS_INVALID`: the field or option that is invalid. */
+  readonly option?: string;
 }
 
 /** The answer of `/livez` and `/readyz`, if the request accepts JSON. */
@@ -127,6 +131,11 @@ export interface PresenceAnswer extends Page {
 
 export interface SchedulesAnswer {
   readonly schedules: readonly ScheduleStatus[];
+}
+
+export interface RemoveScheduleAnswer {
+  /** False if the schedule did not exist. */
+  readonly isRemoved: boolean;
 }
 
 export interface HistoryAnswer {

@@ -66,6 +66,9 @@ test('handler: names the basePath that is missing, and refuses arguments that it
   const { json, text } = await ask(url, `/my/ops/api/status?token=${token}`);
   t.regex(json.remedy, /admin\.basePath to "\/my\/ops"/);
   t.false(text.includes(token));
+  t.is((await ask(url, '/my/ops/readyz/')).json.remedy, 'ask for /readyz, or set admin.basePath to "/my/ops"');
+  t.is((await ask(url, '/my/ops/')).json.remedy, 'ask for /, or set admin.basePath to "/my/ops"');
+  t.regex((await ask(url, '/my/ops/api/none/')).json.remedy, /lists all routes/);
   t.throws(() => admin.handler({ url: '/livez' }, () => {}), { code: 'PAXAKOS_INVALID', message: /node:http/ });
 });
 

@@ -38,7 +38,7 @@ export class Endpoint {
     const isOwn = whole === this.#basePath || whole.startsWith(`${this.#basePath}/`);
     if (!isOwn && typeof next === 'function') next();
     else {
-      const path = isOwn ? whole.slice(this.#basePath.length).replace(/\/$/, '') || '/' : undefined;
+      const path = isOwn ? whole.slice(this.#basePath.length).replace(/(?<!\/)\/+$/, '') || '/' : undefined;
       exchange.takeOver();
       this.#serve(exchange, path, query).catch(() => exchange.response.destroy());
     }
@@ -81,10 +81,16 @@ export class Endpoint {
     if (route === undefined) {
       // The query may contain a secret.
       const [whole = ''] = url.split('?');
-      const meant = [...this.#routes.keys()].find((each) => whole.endsWith(each));
+      // A proxy or a browser may have added a slash.
+      const bare = whole.replace(/(?<!\/)\/+$/, '');
+      const isMounted = path !== undefined && this.#basePath !== '';
+      const meant =
+        [...this.#routes.keys()].find((each) => bare.endsWith(each)) ??
+        (whole.endsWith('/') && !isMounted && !bare.includes('/api/') ? '/' : undefined);
+      const prefix = meant === '/' ? bare : bare.slice(0, -(meant?.length ?? 0));
       const remedy =
         meant !== undefined
-          ? `ask for ${this.#basePath}${meant}, or set admin.basePath to ${showText(whole.slice(0, -meant.length) || '/')}`
+          ? `ask for ${this.#basePath}${meant}, or set admin.basePath to ${showText(prefix || '/')}`
           : `open ${this.#basePath}/ for the status page; the README of @paxakos/admin lists all routes`;
       throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `no route has the path ${showText(whole)}`, remedy);
     }

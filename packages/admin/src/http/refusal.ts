@@ -57,7 +57,12 @@ export function answerOf(error: unknown, hasToken: boolean): ErrorAnswer {
   if (error instanceof Refusal) return error.answer;
   const code = isPaxakosError(error) ? error.code : 'PAXAKOS_ADMIN_INTERNAL';
   const isShown = (hasToken || code === 'PAXAKOS_INVALID') && error instanceof Error;
-  const { effect } = (isPaxakosError(error) ? error : {}) as Pick<ErrorAnswer, 'effect'>;
+  const { effect, option, reason } = (isPaxakosError(error) ? error : {}) as Partial<ErrorAnswer>;
   const remedy = remedies[code] ?? 'look at the status and the log of this node, or ask another member';
-  return new Refusal(code, isShown ? error.message : `the node cannot answer (${code})`, remedy, effect).answer;
+  return {
+    ...new Refusal(code, isShown ? error.message : `the node cannot answer (${code})`, remedy, effect).answer,
+    // The reason of some errors is a sentence or a value of the application.
+    ...(typeof reason === 'string' && isShown && /^\w{1,64}$/.test(reason) && { reason }),
+    ...(typeof option === 'string' && { option: escapeText(option, 200) }),
+  };
 }

@@ -132,11 +132,23 @@ function strip(runs) {
   element.setAttribute('aria-label', runs.filter(({ outcome }) => outcome === 'succeeded').length + ' of the last ' + runs.length + ' runs succeeded');
   return element;
 }
+// A job that fails now and then must not look healthy just because its last run has succeeded.
+function lastRun(last, runs = []) {
+  const failures = runs.filter(({ outcome }) => outcome !== 'succeeded');
+  const isFlaky = last.outcome === 'succeeded' && failures.length > 0;
+  const failure = [last, ...failures].find(({ error }) => error);
+  return [
+    chip(last.outcome, last.outcome !== 'succeeded' ? 'bad' : isFlaky ? '' : 'good'),
+    soft(' ' + timeOf(last.startedAt)),
+    isFlaky && h('div', chip(failures.length + ' of ' + runs.length + (failures.some(({ outcome }) => outcome === 'failed') ? ' failed' : ' interrupted'), 'warn')),
+    failure && h('div.soft', failure !== last && timeOf(failure.startedAt) + ': ', failure.error),
+  ];
+}
 const scheduleRow = ({ blockedTicks, counts, expression, isOverdue, isPaused, last, name, nextAt, running, timeZone }, at, { histories }) => [
   [name, isOverdue && [' ', chip('overdue', 'bad')], running.map(({ node, startedAt }) => h('div', chip('running', 'lead'), soft(' on ' + node + ' for ' + span(Date.now() - Date.parse(startedAt)))))],
   typeof expression === 'number' ? interval(expression) : [h('code', expression), soft(' ' + timeZone)],
   isPaused ? chip('paused', 'warn') : nextAt === null ? soft('never') : Math.abs(Date.parse(nextAt) - Date.now() + 500) <= 500 ? 'now' : [Date.parse(nextAt) < Date.now() && 'due ', timeOf(nextAt), blockedTicks > 0 && h('div.soft', number(blockedTicks) + ' blocked')],
-  last === null ? soft('none') : [chip(last.outcome, last.outcome === 'succeeded' ? 'good' : 'bad'), soft(' ' + timeOf(last.startedAt)), last.error && h('div.soft', last.error)],
+  last === null ? soft('none') : lastRun(last, histories?.[at]),
   [histories?.[at].length > 0 && strip(histories[at]), soft(Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || 'none')],
 ];
 const groupRow = ({ entries, name }) => [name, entries.length, some(entries, entries.length, ({ node, value }) => [node, valueOf(value)])];

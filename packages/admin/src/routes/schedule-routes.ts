@@ -1,6 +1,7 @@
-import { InvalidError } from '@paxakos/core/contracts';
+import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
 import type { ManagedSchedules } from '@paxakos/schedules';
-import type { HistoryAnswer, Overview, SchedulesAnswer } from '../answers.ts';
+import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
+import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
 
@@ -48,6 +49,21 @@ const controlRoute = (control: 'trigger' | 'pause' | 'resume'): Route => ({
   },
 });
 
+async function remove(call: Call): Promise<RemoveScheduleAnswer> {
+  const { fields, node, signal } = call;
+  const name = fields.text('name');
+  await demandSchedules(call);
+  try {
+    return { isRemoved: await node.use('schedules').remove(name, { signal }) };
+  } catch (error) {
+    if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+    // An invalid name has the same code, and fails here too.
+    await runsOf(call, name, signal);
+    const problem = `a process still runs the schedule ${showText(name)}, and would create it again`;
+    throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'pause it, or first end its run() in all processes', 'none');
+  }
+}
+
 export const scheduleRoutes: readonly Route[] = [
   {
     method: 'GET',
@@ -70,4 +86,5 @@ export const scheduleRoutes: readonly Route[] = [
     },
   },
   ...(['trigger', 'pause', 'resume'] as const).map(controlRoute),
+  { method: 'POST', path: '/api/schedules/remove', access: 'token', fields: ['name'], answer: remove },
 ];

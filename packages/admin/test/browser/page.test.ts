@@ -55,11 +55,12 @@ test('page: follows a failover, a lost majority and the death of its own node', 
     await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
     'a narrow page does not scroll sideways',
   );
-  t.notRegex((await page.textContent('main')) ?? '', /a value|8080|banner/);
+  t.notRegex((await page.textContent('main')) ?? '', /a value|8080|banner|no paper/);
   await saveScreenshots(page, 'anonymous');
   await page.fill('#token', token);
   await page.click('button');
   await see(page, '#presence', '"<i>a value</i>"');
+  await see(page, '#schedules td', /^succeeded \d+\ss ago\d+ of \d+ failed\d+\ss ago: .*<b>no paper<\/b>/);
   await see(page, '#maps tr', /<i>key<\/i> "<b>a value<\/b>"banner 5,0\d\d\sbytes.*on trueand 1 more$/);
   t.is(await page.locator(':is(header, main) :is(script, img, b, i)').count(), 0);
   await saveScreenshots(page, 'healthy');

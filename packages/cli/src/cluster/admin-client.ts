@@ -42,10 +42,11 @@ const remedies: Readonly<Record<string, string>> = {
 export const clientCodes = { unreachable: 'UNREACHABLE', noEndpoint: 'NO_ENDPOINT' } as const;
 
 /** Converts an error that a member has sent. */
-export function errorOf({ code, effect, message, remedy }: ErrorAnswer, status = 503): CommandError {
+export function errorOf(answer: ErrorAnswer, status = 503): CommandError {
+  const { code, effect, message, remedy } = answer;
   const exitCode =
     effect === 'unknown' ? exitCodes.unknownOutcome : (exitCodesByStatus[status] ?? exitCodes.unavailable);
-  return new CommandError(`${message}: ${remedies[code] ?? remedy}`, { cause: { message }, code, exitCode });
+  return new CommandError(`${message}: ${remedies[code] ?? remedy}`, { cause: answer, code, exitCode });
 }
 
 /** An HTTP client for the admin endpoint of one member. Each call rejects with a `CommandError`. */

@@ -12,6 +12,7 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/recipes/list': 'items',
   '/api/schedules': 'schedules',
   '/api/schedules/history': 'runs',
+  '/api/schedules/remove': 'isRemoved',
   '/api/status': 'isVoting',
 };
 

@@ -1,4 +1,4 @@
-import type { HistoryAnswer, SchedulesAnswer } from '@paxakos/admin';
+import type { HistoryAnswer, RemoveScheduleAnswer, SchedulesAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { CommandError, exitCodes } from '../command-error.ts';
@@ -19,23 +19,32 @@ const controls = {
 
 /** Adds `paxakos schedules`. */
 export function addScheduleCommands(program: Command): void {
-  const schedules = program.command('schedules').description('Lists, triggers and pauses schedules');
+  const schedules = program.command('schedules').description('Lists, triggers, pauses and removes schedules');
   addClusterCommand(schedules, 'list', 'Lists the schedules with their last runs').action(printSchedules);
   addClusterCommand(schedules, 'history <NAME>', 'Lists the latest runs of a schedule').action(printHistory);
   for (const [control, { description }] of Object.entries(controls))
     addClusterCommand(schedules, `${control} <NAME>`, description).action((name: string, given: ConnectionArguments) =>
       request(control as keyof typeof controls, name, given),
     );
+  addClusterCommand(schedules, 'remove <NAME>', 'Forgets a schedule that no process runs any more').action(remove);
+}
+
+function unknown(name: string): CommandError {
+  const message = `no schedule has the name ${showText(name)}: see paxakos schedules list`;
+  return new CommandError(message, { code: 'PAXAKOS_INVALID', exitCode: exitCodes.usage });
+}
+
+async function remove(name: string, given: ConnectionArguments): Promise<void> {
+  const answer = await (await connect(given)).post<RemoveScheduleAnswer>('/api/schedules/remove', { name });
+  if (!answer.isRemoved) throw unknown(name);
+  print(given, answer, [`${name} is removed, with its history`]);
 }
 
 async function request(control: keyof typeof controls, name: string, given: ConnectionArguments): Promise<void> {
   const client = await connect(given);
   // The answer is empty, so only the list reveals a mistyped URL.
   const { schedules } = await client.get<SchedulesAnswer>('/api/schedules');
-  if (!schedules.some((schedule) => schedule.name === name)) {
-    const message = `no schedule has the name ${showText(name)}: see paxakos schedules list`;
-    throw new CommandError(message, { code: 'PAXAKOS_INVALID', exitCode: exitCodes.usage });
-  }
+  if (!schedules.some((schedule) => schedule.name === name)) throw unknown(name);
   print(given, await client.post(`/api/schedules/${control}`, { name }), [controls[control].done(name)]);
 }
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HoldLine, HoldRequest, LocksAnswer } from '@paxakos/admin';
+import type { ErrorAnswer, HoldLine, HoldRequest, LocksAnswer } from '@paxakos/admin';
 import { type AdminClient, clientCodes, errorOf } from '../cluster/admin-client.ts';
 import { readyClient } from '../cluster/connection.ts';
 import { CommandError, exitCodes } from '../command-error.ts';
@@ -20,6 +20,19 @@ const memberFaults: readonly unknown[] = [
   'PAXAKOS_EXILED',
   'PAXAKOS_ADMIN_STARTING',
 ];
+
+const answerOf = ({ cause }: CommandError): Partial<ErrorAnswer> => Object(cause);
+
+// An older release has these facts only in its message.
+function lacksPortable(error: CommandError): boolean {
+  const { option, message = '' } = answerOf(error);
+  return (option ?? message.split(' ')[0]) === 'request.portable';
+}
+
+function wasHeld(error: CommandError): boolean {
+  const { reason, message = '' } = answerOf(error);
+  return reason === undefined ? message.includes('held by another caller') : reason === 'held';
+}
 
 /** The wait for a lock. With several members, it asks for a lock that each of them can renew, and outlasts their restarts. */
 export class LockWait {
@@ -62,7 +75,7 @@ export class LockWait {
     const response = await client
       .open('POST', '/api/locks/hold', fields, this.#options)
       .catch((error: CommandError) => {
-        if (!portable || !error.message.startsWith('request.portable')) throw error;
+        if (!portable || !lacksPortable(error)) throw error;
         say(`warning: ${client.url} runs an older release, so the command ends if that member stops: upgrade it`);
       });
     if (response === undefined) return this.#ask(client, false);
@@ -97,7 +110,7 @@ export class LockWait {
     const options = { cause, code: cause.code };
     const page = await client.get<LocksAnswer>('/api/locks', { prefix: name, limit: 1 }).catch(() => undefined);
     const holders = page?.locks.find((lock) => lock.name === name)?.holders ?? [];
-    if (page?.isStale || (holders.length === 0 && !cause.message.includes('held by another caller'))) {
+    if (page?.isStale || (holders.length === 0 && !wasHeld(cause))) {
       const message = `the lock ${name} could not be taken, because no majority answered in time: see paxakos status`;
       return new CommandError(message, { ...options, exitCode: runExitCodes.failed });
     }

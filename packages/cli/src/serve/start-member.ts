@@ -11,7 +11,7 @@ export interface ServedMember {
   readonly url: string;
 }
 
-/** The flags for the options with which the messages of the library begin. */
+/** The flags for the options of the library. */
 const flags: ReadonlyMap<string, string> = new Map([
   ['admin.port', '--admin-port'],
   ['admin.host', '--admin-host'],
@@ -28,10 +28,8 @@ const flags: ReadonlyMap<string, string> = new Map([
 export function startMember(settings: MemberSettings): Promise<ServedMember> {
   return start(settings).catch((cause: unknown) => {
     if (!isPaxakosError(cause, 'PAXAKOS_INVALID')) throw cause;
-    const message = cause.message.replace(
-      /^([\w.]+)(?:\[\d+\])?(?= )/,
-      (whole, option: string) => flags.get(option) ?? whole,
-    );
+    const flag = flags.get(cause.option.replace(/\[\d+\]$/, ''));
+    const message = flag === undefined ? cause.message : cause.message.replace(cause.option, flag);
     throw new CommandError(message, { cause, code: cause.code, exitCode: exitCodes.usage });
   });
 }

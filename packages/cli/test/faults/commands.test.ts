@@ -74,7 +74,15 @@ test('locks and schedules: are listed as text, revoked only if confirmed, and tr
   t.regex((await cli('schedules', 'list')).out, /\(UTC\) +paused /);
   t.like(await cli('schedules', 'resume', 'report'), { code: 0 });
   t.like(await client.schedules.list(), [{ isPaused: false }]);
-  for (const command of ['history', 'pause']) t.like(await cli('schedules', command, 'none'), { code: 2 });
+  t.like(await cli('schedules', 'remove', 'report'), { code: 6 });
+  const ending = new AbortController();
+  const old = client.schedules.run('old', '@yearly', () => {}, { signal: ending.signal });
+  await client.schedules.list();
+  ending.abort();
+  await old;
+  t.like(await cli('schedules', 'remove', 'old'), { code: 0, out: 'old is removed, with its history\n' });
+  t.like(await client.schedules.list(), { length: 1, 0: { name: 'report' } });
+  for (const command of ['history', 'pause', 'remove']) t.like(await cli('schedules', command, 'none'), { code: 2 });
   const hang = ({ signal }: { signal: AbortSignal }) => new Promise((end) => signal.addEventListener('abort', end));
   void client.schedules.run('stuck', 100, hang);
   while (!/stuck .*\(overdue since .*\(\+\d+ blocked\)/.test((await cli('schedules', 'list')).out));
