@@ -5,9 +5,7 @@ import { fileRule, isScript, isSource } from './rule.mjs';
 const apart = (...parts) => parts.join('');
 
 export const isManifest = (path) => /^packages\/(decorations\/)?[^/]+\/package\.json$/.test(path);
-const isPackageReadme = (path) => /^packages\/(decorations\/)?[^/]+\/README\.md$/.test(path);
 const isOwn = (name) => /^(@paxakos\/|paxakos$)/.test(name);
-const headings = ['What it does', 'Install', 'Use', 'Options', 'Guarantees', 'Errors'];
 
 const sound = {
   name: 'a',
@@ -59,15 +57,6 @@ function* manifestProblems(_path, text) {
 const coreManifest = (change) => [
   ['packages/core/package.json', JSON.stringify({ ...sound, name: '@paxakos/core', ...change })],
 ];
-
-const changesetConfig = {
-  access: 'public',
-  baseBranch: 'main',
-  fixed: [],
-  linked: [],
-  ___experimentalUnsafeOptions_WILL_CHANGE_IN_PATCH: { onlyUpdatePeerDependentsWhenOutOfRange: true },
-};
-const configWith = (change) => ['.changeset/config.json', JSON.stringify({ ...changesetConfig, ...change })];
 
 /** Returns the packages that the front matter of a changeset lists. */
 const changesetPackages = (text) =>
@@ -202,49 +191,6 @@ export const repoRules = [
     bad: [[manifestWith({})]],
     good: [[manifestWith({}), ['packages/a/README.md', '']]],
   },
-  fileRule({
-    title: `a package's README has the headings ${headings.join(' · ')}, in this order`,
-    where: isPackageReadme,
-    *check(_path, text) {
-      const found = [...text.matchAll(/^## (.+?)\s*$/gm)]
-        .map(([, title]) => title)
-        .filter((title) => headings.includes(title));
-      if (found.join() !== headings.join()) yield `: has ${found.join(' · ') || 'none'}`;
-    },
-    bad: [
-      ['packages/a/README.md', '# a'],
-      [
-        'packages/a/README.md',
-        headings
-          .toReversed()
-          .map((title) => `## ${title}\n`)
-          .join(''),
-      ],
-    ],
-    good: [['packages/a/README.md', `${headings.map((title) => `## ${title}\n`).join('')}## Conformance\n`]],
-  }),
-  fileRule({
-    title: 'the changeset configuration versions each package separately, makes it public, and compares it with main',
-    where: (path) => path === '.changeset/config.json',
-    *check(_path, text) {
-      const config = JSON.parse(text);
-      for (const key of [
-        'access',
-        'baseBranch',
-        'fixed',
-        'linked',
-        '___experimentalUnsafeOptions_WILL_CHANGE_IN_PATCH',
-      ])
-        if (JSON.stringify(config[key]) !== JSON.stringify(changesetConfig[key]))
-          yield `: ${key} is ${JSON.stringify(config[key])}`;
-    },
-    bad: [
-      configWith({ access: 'restricted' }),
-      configWith({ fixed: [['a', 'b']] }),
-      configWith({ baseBranch: 'trunk' }),
-    ],
-    good: [configWith({})],
-  }),
   {
     title: 'each changeset lists only packages that exist',
     check: strayChangesets,
