@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { extract } from 'tar';
 import { binPath, root } from '../bootstrap.mjs';
 import { tarballNameOf } from '../pack/contents.mjs';
+import { packedOnce } from './packed-once.mjs';
 import { publicPackages, succeeds } from './workspace.mjs';
 
 export function link(target, path) {
@@ -23,15 +24,17 @@ function unpack({ folder, manifest }, tarball, consumer, own) {
 }
 
 /**
- * Packs packages into `scratch`, unpacks them in the folder `consumer`, and adds the paths of their tarballs to the map
- * `tarballs`. By default, packs every public package.
+ * Packs every public package as changesets publishes it, unpacks them in the folder `consumer`, and adds the paths of their tarballs to
+ * the map `tarballs`.
  */
-export async function packPackages(t, { scratch, consumer, tarballs = new Map(), packages = publicPackages }) {
-  const own = new Set(packages.map(({ manifest }) => manifest.name));
-  const filters = packages.map(({ folder }) => `--filter=./${relative(root, folder)}`);
-  await succeeds(t, binPath('pnpm'), [...filters, 'pack', '--pack-destination', scratch]);
-  for (const each of packages) {
-    const tarball = join(scratch, tarballNameOf(each.manifest));
+export async function packPackages(t, { consumer, tarballs = new Map() }) {
+  const own = new Set(publicPackages.map(({ manifest }) => manifest.name));
+  const filters = publicPackages.map(({ folder }) => `--filter=./${relative(root, folder)}`);
+  const packed = await packedOnce('published', (folder) =>
+    succeeds(t, binPath('pnpm'), [...filters, 'pack', '--pack-destination', folder]),
+  );
+  for (const each of publicPackages) {
+    const tarball = join(packed, tarballNameOf(each.manifest));
     tarballs.set(each.manifest.name, tarball);
     unpack(each, tarball, consumer, own);
   }

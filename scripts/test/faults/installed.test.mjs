@@ -266,7 +266,7 @@ test.serial('esbuild: if a bundle lacks the banner or the package for NATS, the 
 
 test.serial('npm and pnpm: install the separate packages that changesets publishes, without a warning', async (t) => {
   const [tarballs, consumer] = [new Map(), join(scratch, 'consumer')];
-  await packPackages(t, { scratch: join(scratch, 'published'), consumer, tarballs });
+  await packPackages(t, { consumer, tarballs });
   proxy.publish(tarballs, consumer);
   for (const manager of ['npm', 'pnpm']) {
     const project = projectOf(manager, 'registry');

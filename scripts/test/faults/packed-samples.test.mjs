@@ -13,7 +13,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'paxakos-samples-'));
 const consumer = join(scratch, 'consumer');
 
 test.before('every public package can be packed', async (t) => {
-  await packPackages(t, { scratch, consumer });
+  await packPackages(t, { consumer });
 });
 
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));

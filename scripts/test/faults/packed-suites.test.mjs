@@ -13,7 +13,7 @@ const consumer = join(scratch, 'consumer');
 const script = join(consumer, 'packed-suites.mjs');
 
 test.before('every public package can be packed', async (t) => {
-  await packPackages(t, { scratch, consumer });
+  await packPackages(t, { consumer });
   copyFileSync(join(root, 'scripts/test/faults/packed-suites.mjs'), script);
 });
 

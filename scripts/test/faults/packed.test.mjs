@@ -30,7 +30,7 @@ const entryPoints = publicPackages.flatMap(({ manifest }) => entryPointsOf(manif
 const tarballs = new Map();
 
 test.before('every public package can be packed', async (t) => {
-  await packPackages(t, { scratch, consumer, tarballs });
+  await packPackages(t, { consumer, tarballs });
 });
 
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));

@@ -1,14 +1,14 @@
 // Goal: the tarballs work without `paxakos`, and a process has one copy of each package, whichever tarballs are installed. Method: run the
 // documented install lines in empty folders, against a registry that records and refuses each request for a name of this project.
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
 import { build } from 'esbuild';
 import { binPath, root } from '../../bootstrap.mjs';
-import { writeTarballs } from '../../pack/tarballs.mjs';
 import { repositoryPaths } from '../../tidy/files.mjs';
+import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages } from '../workspace.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { readmeCommands, UserProject, userEnvironment } from './user-project.mjs';
@@ -20,7 +20,9 @@ const textOf = (path) => readFileSync(join(root, path), 'utf8');
 const install = (...names) => `npm install ${names.map((name) => `./vendor/paxakos-${name}-0.*.tgz`).join(' ')}`;
 const compile = `"${binPath('tsc')}" --strict --declaration --module nodenext --target esnext --types node --typeRoots "${root}/node_modules/@types"`;
 
-test.before('the working tree can be packed', () => writeTarballs(join(scratch, 'vendor')));
+test.before('the working tree can be packed', async () =>
+  cpSync(await vendorFolder(), join(scratch, 'vendor'), { recursive: true }),
+);
 test.after.always('clean up', () => {
   registry.close();
   rmSync(scratch, { recursive: true, force: true });
