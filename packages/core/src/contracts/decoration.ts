@@ -322,9 +322,12 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * parts are read, so pause between the parts with `WorkSlices` from `@paxakos/core/plugin-kit`. Returns `undefined` if the node
    * has no state.
    *
+   * The node first copies what can still change in a large state. `prepare` does a short step of that, and returns true once the copy is
+   * complete. Otherwise, reading the first part does the rest in one step. If you will not read the parts, call `discard` once.
+   *
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the state cannot be frozen.
    */
-  freezeState(this: void): Iterable<Uint8Array> | undefined;
+  freezeState(this: void): (Iterable<Uint8Array> & { prepare?(): boolean; discard?(): void }) | undefined;
   /**
    * Opens a snapshot of this node that includes round `atLeast`, for example to send it to a peer. If the storage already has
    * such a snapshot, no new one is taken. The caller must close the snapshot.

@@ -106,6 +106,9 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * Calls `fn` with the state, and resolves to its result. `fn` must not change the state. A stale read calls `fn` before `read`
    * returns, unless the state is older than `minRound` or `maxAgeMs` allows.
    *
+   * The result is a copy, so it stays as it is, and you may change it. Instances of classes, objects with methods, and results with more
+   * than 100,000 values are not copied.
+   *
    * @throws `DisorientedError` (`PAXAKOS_DISORIENTED`) if the node has no state, `OutdatedError` (`PAXAKOS_OUTDATED`) if its code does not
    * handle a log entry, `StoppedError` (`PAXAKOS_STOPPED`) after the node has stopped, and any error that `fn` throws.
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if a linearizable read gets no answer from a majority within 30 s,

@@ -43,11 +43,11 @@ export interface State<E extends AnyLogEntry, Frozen = unknown, Change = unknown
    */
   readonly entryTypes?: readonly E['type'][];
   /**
-   * Returns the whole state as a value for the node's codec to encode. The value must not change afterwards, because the node encodes a
-   * large value in parts while it continues to apply entries.
+   * Returns the whole state as a value for the node's codec to encode. The value may share objects with the state: before it applies the
+   * next entry, the node copies everything in the value that can still change.
    *
-   * The node does nothing else while `freeze` runs. If the state is large, keep its collections in `StateMap`s, which freeze in
-   * a few microseconds.
+   * The node does nothing else while `freeze` runs, and entries wait for the copy. If the state is large, keep its collections in
+   * `StateMap`s, which freeze in a few microseconds and need no copy.
    */
   freeze(): Frozen;
   /**

@@ -2,7 +2,7 @@ import { decodeUtf8, isText } from '../bytes/utf8.ts';
 import type { AnyLogEntry, Codec, Entry, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { jsonTextOf } from '../values/encode-json.ts';
-import { jsonCodec } from '../values/json-codec.ts';
+import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { applicationEntry, entryIdBytesMax, entryTypeBytesMax, payloadOf, ticketBytesOf, typeOf } from './entry.ts';
 
 /**
@@ -54,7 +54,7 @@ export class EntryCodec {
   decode(entry: Entry, type: string = typeOf(entry)): AnyLogEntry {
     if (entry.kind !== 'application')
       throw new InvalidError('entry.kind', entry.kind, 'only application entries can be decoded');
-    const rest: unknown = this.application.decode(payloadOf(entry));
+    const rest: unknown = this.application.decode(unshared(this.application, payloadOf(entry)));
     if (typeof rest !== 'object' || rest === null) throw new InvalidError('codec.decode()', rest, 'return an object');
     // If new keys followed the spread, V8 would create a hidden class for each entry, and `apply` would never be optimised.
     const decoded = { id: '', type: '', ...rest };

@@ -1,4 +1,6 @@
 import { type ApplyContext, type Codec, SnapshotError, type StateFactory } from '../contracts/index.ts';
+import { jsonCodec, unshared } from '../values/json-codec.ts';
+import { ValueCopy } from '../values/value-copy.ts';
 
 /** The part of a state that a node uses. Every `State` matches this type, whatever entries it handles. */
 export interface AnyState {
@@ -8,36 +10,101 @@ export interface AnyState {
   readonly entryTypes?: readonly string[];
 }
 
+/** The limits of one step of `detach`: the values that it copies, or the bytes that it encodes. Either takes about 2 ms. */
+const stepValues = 16_384;
+const stepBytes = 131_072;
+
 /**
  * A state as it was at one moment, encoded in parts. A small state is encoded immediately. The parts of a large one are encoded each time
- * they are read.
+ * they are read, from a copy, because the result of `freeze` may share objects with the state. The state must not change until `detach` has
+ * completed that copy (H82).
  */
 export class FrozenState {
   readonly #codec: Codec;
-  readonly #value: unknown;
-  /** The only part; `undefined` if there are several. */
-  readonly #whole: Uint8Array | undefined;
+  /** The remaining steps of `detach`. */
+  #steps: Iterator<void> | undefined;
+  /** The copy, unless `#encoded` has all parts. */
+  #value: unknown;
+  #encoded: readonly Uint8Array[] | undefined;
+  #failure: SnapshotError | undefined;
+  #readers = 1;
 
   /** Freezes a state. Throws a `SnapshotError` if that fails. */
   constructor(state: AnyState, codec: Codec) {
     this.#codec = codec;
     try {
-      this.#value = state.freeze();
-      this.#whole =
-        codec.encodeParts === undefined ? codec.encode(this.#value) : onlyPart(codec.encodeParts(this.#value));
+      const value = state.freeze();
+      const whole =
+        codec.encodeParts === undefined ? unshared(codec, codec.encode(value)) : onlyPart(this.#encode(value));
+      if (whole === undefined) this.#steps = this.#detach(value);
+      else this.#encoded = [whole];
     } catch (cause) {
       throw notFrozen(cause);
     }
   }
 
+  /** True once the state may change. */
+  get isDetached(): boolean {
+    return this.#steps === undefined;
+  }
+
+  /** Does a short step of the work that makes this object independent of the state. Returns true if no work remains. Never throws. */
+  detach(): boolean {
+    try {
+      if (this.#steps?.next().done === false) return false;
+    } catch (cause) {
+      this.#failure = notFrozen(cause);
+    }
+    this.#steps = undefined;
+    return true;
+  }
+
+  /** Adds a reader. */
+  share(): this {
+    this.#readers += 1;
+    return this;
+  }
+
+  /** Removes a reader that will not read. Entries must not wait for a copy that nobody needs. */
+  release(): void {
+    this.#readers -= 1;
+    if (this.#readers === 0) this.#steps = undefined;
+  }
+
   /** Yields the encoded state. Equal states are encoded to equal parts. Throws a `SnapshotError` if the codec fails. */
   *parts(): Generator<Uint8Array> {
-    if (this.#whole !== undefined) return yield this.#whole;
+    while (!this.detach());
+    if (this.#failure !== undefined) throw this.#failure;
     try {
-      yield* this.#codec.encodeParts?.(this.#value) ?? [];
+      yield* this.#encoded ?? this.#encode(this.#value);
     } catch (cause) {
       throw notFrozen(cause);
     }
+  }
+
+  *#encode(value: unknown): Generator<Uint8Array> {
+    for (const part of this.#codec.encodeParts?.(value) ?? []) yield unshared(this.#codec, part);
+  }
+
+  *#detach(value: unknown): Generator<void> {
+    const copy = new ValueCopy(value);
+    while (!copy.advance(stepValues)) yield;
+    // The default codec refuses every object that cannot be copied, and names its place.
+    if (!copy.isShared || this.#codec === jsonCodec) {
+      this.#value = copy.value;
+      return;
+    }
+    // Only the codec knows the content of such an object, so the encoded parts take the place of the copy.
+    const parts: Uint8Array[] = [];
+    let bytes = 0;
+    for (const part of this.#encode(value)) {
+      parts.push(part);
+      bytes += part.length;
+      if (bytes < stepBytes) continue;
+      bytes = 0;
+      yield;
+    }
+    this.#encoded = parts;
   }
 }
 
@@ -67,7 +134,7 @@ export async function thawState(
   const sourceErrors: unknown[] = [];
   const all = async function* (): AsyncGenerator<Uint8Array> {
     try {
-      for await (const part of parts) yield part;
+      for await (const part of parts) yield unshared(codec, part);
       isComplete = true;
     } catch (error) {
       sourceErrors.push(error);

@@ -2,6 +2,7 @@ import type { AnyLogEntry, Decoration, Later, Need, Needs, PaxakosNode, ReadsSta
 import { InvalidError } from '../contracts/index.ts';
 import type { AnyState } from '../formats/frozen-state.ts';
 import { spelledFlags } from '../plugin-kit/index.ts';
+import { ApplicationNode } from './application-node.ts';
 import { withNames } from './base/node-names.ts';
 import {
   type CheckedOptions,
@@ -12,7 +13,6 @@ import {
 } from './base/node-options.ts';
 import { earlyMembersOf } from './early/early-members.ts';
 import { type AnyDecoration, checkDecorations, installDecorations } from './install-decorations.ts';
-import { RunningNode } from './running-node.ts';
 import { startCore } from './start-core.ts';
 
 /** The names of the needed decorations that have not been added yet. */
@@ -114,14 +114,14 @@ class CoreNodeBuilder<S extends AnyState, Apis extends object> implements NodeBu
       throw new InvalidError('start()', undefined, 'create another node with createNode()', 'was called twice');
     this.#started = true;
     checkDecorations(this.#decorations);
-    let node: RunningNode | undefined;
+    let node: ApplicationNode | undefined;
     const flags = spelledFlags(
       this.#options.flags,
       this.#decorations.map(({ name }) => name),
     );
     await startCore({ ...this.#options, flags }, async (core) => {
       const { append, read, apis } = await installDecorations(core, this.#decorations);
-      node = new RunningNode(core, earlyMembersOf(core)?.around(append) ?? append, read);
+      node = new ApplicationNode(core, earlyMembersOf(core)?.around(append) ?? append, read);
       // A decoration may have the name of a deprecated getter.
       Object.defineProperties(node, Object.getOwnPropertyDescriptors(apis));
     });

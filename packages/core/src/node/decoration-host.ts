@@ -29,7 +29,6 @@ import type {
   VoteSeen,
 } from '../contracts/index.ts';
 import { AbortedError, InvalidError, StoppedError } from '../contracts/index.ts';
-import { FrozenState } from '../formats/frozen-state.ts';
 import { checkedMs, whenAborted } from '../plugin-kit/index.ts';
 import { sameBytes, supportedAt } from '../protocol/index.ts';
 import { sparingPolicies } from './append/append-call.ts';
@@ -291,9 +290,10 @@ export class CoreDecorationHost implements DecorationHost {
     return this.node.eject(reason);
   }
 
-  freezeState(): Iterable<Uint8Array> | undefined {
-    const { applier, options } = this.#core;
-    return applier.state && new FrozenState(applier.state, options.codec).parts();
+  freezeState(): ReturnType<DecorationHost['freezeState']> {
+    const { applier } = this.#core;
+    const frozen = applier.state && applier.freeze(applier.state);
+    return frozen && Object.assign(frozen.parts(), { prepare: () => frozen.detach(), discard: () => frozen.release() });
   }
 
   openSnapshot(atLeast: RoundNum): Promise<StoredSnapshot> {

@@ -9,6 +9,7 @@ import type {
 } from '../contracts/index.ts';
 import { DecorationAppendError, DecorationError, InvalidError, isPaxakosError } from '../contracts/index.ts';
 import { isAppendError } from '../plugin-kit/index.ts';
+import { copyForCaller } from '../values/value-copy.ts';
 import { noOptions } from './append/append-options.ts';
 import { wrapperRoute } from './append/wrapper-route.ts';
 import { CoreDecorationHost } from './decoration-host.ts';
@@ -117,7 +118,9 @@ export async function installDecorations(
       throw new DecorationError('PAXAKOS_DECORATION_FAILED', `decoration "${name}" could not be installed`, { cause });
     }
   }
-  return { append, read, apis };
+  // A wrapper may wait before it encodes the entry, and the caller may meanwhile fill its object for the next append.
+  const withCopy: AppendFunction = (entry, options) => append(copyForCaller(entry), options);
+  return { append: wrappers === undefined ? append : withCopy, read, apis };
 }
 
 /**

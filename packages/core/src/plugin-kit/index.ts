@@ -3,6 +3,7 @@
 export { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 export { ByteWriter } from '../bytes/byte-writer.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
+export { markImmutable } from '../contracts/immutable-mark.ts';
 export { majorityOf } from '../contracts/majority.ts';
 export { type RealTime, realTime } from '../platform/real-time.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';

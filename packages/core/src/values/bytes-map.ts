@@ -3,6 +3,9 @@ import { InvalidError } from '../contracts/index.ts';
 import { RecordBlocks } from './record-blocks.ts';
 import { RecordIndex } from './record-index.ts';
 
+/** Gives `viewsOf` the private entries of a map. */
+let entriesOf: (map: BytesMap) => IterableIterator<readonly [string, Uint8Array]>;
+
 /**
  * A map from strings to bytes, for states of hundreds of megabytes. It works like a `StateMap`, but stores its keys and values outside
  * the JavaScript heap. They therefore do not prolong garbage collections, and a node copies the values into snapshots without encoding
@@ -24,6 +27,10 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   readonly #records: RecordBlocks;
   #isFrozen = false;
 
+  static {
+    entriesOf = (map) => map.#entries();
+  }
+
   /** Copies the entries. A copy of another `BytesMap` shares the bytes of its values. */
   constructor(entries: Iterable<readonly [string, Uint8Array]> = []) {
     const isMap = entries instanceof BytesMap;
@@ -42,10 +49,10 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
     return this.#isFrozen;
   }
 
-  /** Returns a view of the stored bytes, which you must not modify. Later changes to the map do not affect the view. */
+  /** Returns a copy of the stored bytes, because frozen copies of the map share them. To change a value, call `set`. */
   get(key: string): Uint8Array | undefined {
     const position = this.#positions.get(key);
-    return position === undefined ? undefined : this.#records.valueAt(position);
+    return position === undefined ? undefined : this.#records.valueAt(position).slice();
   }
 
   has(key: string): boolean {
@@ -90,9 +97,9 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
     return copy;
   }
 
-  /** Iterates over the map as it is now, in the same order on every node. */
+  /** Iterates over the map as it is now, in the same order on every node. The values are copies. */
   [Symbol.iterator](): IterableIterator<readonly [string, Uint8Array]> {
-    return this.freeze().#entries();
+    return withCopies(viewsOf(this));
   }
 
   *#entries(): IterableIterator<readonly [string, Uint8Array]> {
@@ -103,4 +110,13 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   #checkWritable(): void {
     if (this.isFrozen) throw new InvalidError('map', this, 'copy it with new BytesMap(map)', 'is frozen');
   }
+}
+
+/** Iterates over a map without copying its values, for code that only reads them. */
+export function viewsOf(map: BytesMap): IterableIterator<readonly [string, Uint8Array]> {
+  return entriesOf(map.freeze());
+}
+
+function* withCopies(views: Iterable<readonly [string, Uint8Array]>): IterableIterator<readonly [string, Uint8Array]> {
+  for (const [key, view] of views) yield [key, view.slice()];
 }

@@ -3,6 +3,7 @@ import { isBytes } from '../bytes/is-bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { BytesMap } from './bytes-map.ts';
+import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
 
 /**
@@ -201,11 +202,6 @@ function restored(value: unknown, depth: number): unknown {
     properties.push([likeEscapedKey.test(key) ? key.slice(1) : key, restored(item, depth + 1)]);
   }
   return Object.fromEntries(properties);
-}
-
-export function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null;
 }
 
 /** Returns the map. Throws an `InvalidError` if the map is not frozen, because the state could then change it during the encoding. */

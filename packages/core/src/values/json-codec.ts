@@ -1,3 +1,4 @@
+import { copyOfBytes } from '../bytes/is-bytes.ts';
 import type { Codec } from '../contracts/index.ts';
 import { decodeJson, encodeJson } from './encode-json.ts';
 import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
@@ -19,3 +20,11 @@ export const jsonCodec: Required<Codec<unknown>> = {
   encodeParts: encodeJsonParts,
   decodeParts: decodeJsonParts,
 };
+
+/**
+ * Returns bytes that pass to or from a codec as a copy, unless it is the default codec. Another codec may decode to views of its input,
+ * which `apply` then changes. It may also return bytes of the state itself, or a buffer that it uses again.
+ */
+export function unshared(codec: Codec, bytes: Uint8Array): Uint8Array {
+  return codec === jsonCodec ? bytes : copyOfBytes(bytes);
+}

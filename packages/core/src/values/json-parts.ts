@@ -1,18 +1,9 @@
 import { isBytes } from '../bytes/is-bytes.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
-import { BytesMap } from './bytes-map.ts';
-import {
-  checkKeys,
-  decodeJson,
-  depthMax,
-  escaped,
-  frozenMap,
-  isPlain,
-  type Path,
-  refused,
-  stringified,
-} from './encode-json.ts';
+import { BytesMap, viewsOf } from './bytes-map.ts';
+import { checkKeys, decodeJson, depthMax, escaped, frozenMap, type Path, refused, stringified } from './encode-json.ts';
+import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
 
 /** The size above which a value is divided into several parts, in characters of JSON. The size is only estimated. */
@@ -56,7 +47,7 @@ function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
 function* binaryPartsOf(map: BytesMap): Generator<Uint8Array> {
   let items: BytesItem[] = [];
   let weight = 0;
-  for (const item of map) {
+  for (const item of viewsOf(map)) {
     const itemWeight = weigh(item[1], item[0].length);
     if (items.length > 0 && weight + itemWeight > partWeight) {
       yield encodeBinaryPart(items);

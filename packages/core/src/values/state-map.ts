@@ -1,18 +1,25 @@
 import { InvalidError } from '../contracts/index.ts';
+import { isImmutable, isPlain } from './immutable.ts';
 import { hashOf, pageOf, pagesFor } from './page-of.ts';
 
 interface Page<V> {
   /** Identifies the map that may change this page. Any other map must first copy the page. */
   readonly owner: object;
   readonly entries: Map<string, V>;
+  /** True if the page has had a value that cannot be made read-only, such as bytes. */
+  isLoose: boolean;
 }
+
+/** Gives `withEmptyLoosePages` the private list of a map's pages. */
+let pagesOf: <V>(map: StateMap<V>) => Page<V>[];
 
 /**
  * A map for large states. `freeze` returns a copy that never changes, and takes a few microseconds at any size. A node can therefore
  * store and send the state while `apply` changes the map.
  *
  * The order of the entries is the same on every node, but has no other meaning. An iteration sees the map as it was when the
- * iteration began. The map makes its values read-only: to change one, set a new value.
+ * iteration began. The map makes its values read-only: to change one, set a new value. Bytes cannot be made read-only, so a
+ * node copies such values for each snapshot. A `BytesMap` avoids that.
  *
  * @example
  * ```ts
@@ -34,6 +41,10 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   #owner: object = {};
   #isFrozen = false;
 
+  static {
+    pagesOf = (map) => map.#pages;
+  }
+
   /** Copies the entries. Copying another `StateMap` takes a few microseconds. */
   constructor(entries: Iterable<readonly [string, V]> = []) {
     if (entries instanceof StateMap) {
@@ -43,7 +54,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
       entries.#owner = {};
       return;
     }
-    this.#pages = [{ owner: this.#owner, entries: new Map() }];
+    this.#pages = [{ owner: this.#owner, entries: new Map(), isLoose: false }];
     for (const [key, value] of entries) this.set(key, value);
   }
 
@@ -72,9 +83,11 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
    */
   set(key: string, value: V): this {
     if (typeof key !== 'string') throw new InvalidError('key', key, 'pass a string');
-    const entries = this.#writable(this.#pageOf(key));
+    const page = this.#writable(this.#pageOf(key));
+    const { entries } = page;
     const before = entries.size;
-    entries.set(key, readOnly(value));
+    if (!makeReadOnly(value)) page.isLoose = true;
+    entries.set(key, value);
     this.#size += entries.size - before;
     if (pagesFor(this.#size) > this.#pages.length) this.#split();
     return this;
@@ -87,7 +100,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
    */
   delete(key: string): boolean {
     if (!this.has(key)) return false;
-    this.#writable(this.#pageOf(key)).delete(key);
+    this.#writable(this.#pageOf(key)).entries.delete(key);
     this.#size -= 1;
     if (pagesFor(this.#size) < this.#pages.length) this.#merge();
     return true;
@@ -109,34 +122,36 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     return pageOf(hashOf(key), this.#pages.length);
   }
 
-  /** Returns the entries of a page. If another map shares the page, copies it first. */
-  #writable(index: number): Map<string, V> {
+  /** Returns a page. If another map shares the page, copies it first. */
+  #writable(index: number): Page<V> {
     if (this.#isFrozen) throw new InvalidError('map', this, 'copy it with new StateMap(map)', 'is frozen');
     const page = this.#pages[index] as Page<V>;
-    if (page.owner === this.#owner) return page.entries;
-    const entries = new Map(page.entries);
-    this.#pages[index] = { owner: this.#owner, entries };
-    return entries;
+    if (page.owner === this.#owner) return page;
+    const copy = { owner: this.#owner, entries: new Map(page.entries), isLoose: page.isLoose };
+    this.#pages[index] = copy;
+    return copy;
   }
 
   /** Adds a page, and moves over the entries that now belong on it. */
   #split(): void {
     const added = this.#pages.length;
-    const source = this.#writable(pageOf(added, added));
+    const { entries: source, isLoose } = this.#writable(pageOf(added, added));
     const entries = new Map<string, V>();
     for (const [key, value] of source) {
       if (pageOf(hashOf(key), added + 1) !== added) continue;
       entries.set(key, value);
       source.delete(key);
     }
-    this.#pages.push({ owner: this.#owner, entries });
+    this.#pages.push({ owner: this.#owner, entries, isLoose });
   }
 
   /** Removes the last page, and moves its entries back. */
   #merge(): void {
     const removed = this.#pages.length - 1;
     const target = this.#writable(pageOf(removed, removed));
-    for (const [key, value] of (this.#pages.pop() as Page<V>).entries) target.set(key, value);
+    const { entries, isLoose } = this.#pages.pop() as Page<V>;
+    for (const [key, value] of entries) target.entries.set(key, value);
+    target.isLoose ||= isLoose;
   }
 }
 
@@ -145,10 +160,32 @@ function* entriesOf<V>(pages: readonly Page<V>[]): IterableIterator<readonly [st
   for (const { entries } of pages) for (const key of [...entries.keys()].sort()) yield [key, entries.get(key) as V];
 }
 
-/** Makes a value deeply read-only. Otherwise, a change would also affect frozen copies of the map. */
-function readOnly<V>(value: V): V {
-  if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value;
+/**
+ * Returns a frozen copy of a frozen map, in which each page with values that can still change is empty. `fill` gets the entries of each
+ * such page, and must put copies of them into the empty one before the map is used.
+ */
+export function withEmptyLoosePages<V>(
+  map: StateMap<V>,
+  fill: (page: ReadonlyMap<string, V>, empty: Map<string, V>) => void,
+): StateMap<V> {
+  if (!pagesOf(map).some(({ isLoose }) => isLoose)) return map;
+  const copy = new StateMap(map).freeze();
+  const pages = pagesOf(copy);
+  for (const [index, page] of pages.entries()) {
+    if (!page.isLoose) continue;
+    const entries = new Map<string, V>();
+    pages[index] = { ...page, entries };
+    fill(page.entries, entries);
+  }
+  return copy;
+}
+
+/** Makes a value deeply read-only, because a change would also affect frozen copies of the map. Returns false if a part can still change. */
+function makeReadOnly(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  if (ArrayBuffer.isView(value) || Object.isFrozen(value)) return isImmutable(value);
   Object.freeze(value);
-  for (const item of Object.values(value)) readOnly(item);
-  return value;
+  let isReadOnly = Array.isArray(value) || isPlain(value);
+  for (const item of Object.values(value)) if (!makeReadOnly(item)) isReadOnly = false;
+  return isReadOnly || isImmutable(value);
 }

@@ -3,6 +3,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { BytesMap } from '../../src/index.ts';
+import { viewsOf } from '../../src/values/bytes-map.ts';
 import { hashOf } from '../../src/values/page-of.ts';
 
 const filled = (length: number, byte = 1): Uint8Array => new Uint8Array(length).fill(byte);
@@ -16,7 +17,7 @@ const change = fc.oneof(
 );
 
 function buffersOf(map: BytesMap): Set<ArrayBufferLike> {
-  return new Set([...map].map(([, value]) => value.buffer));
+  return new Set([...viewsOf(map)].map(([, value]) => value.buffer));
 }
 
 const heldBytes = (map: BytesMap): number => [...buffersOf(map)].reduce((sum, { byteLength }) => sum + byteLength, 0);

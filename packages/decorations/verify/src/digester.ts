@@ -11,6 +11,8 @@ interface Job {
   readonly builder: DigestBuilder;
   /** The parts of the frozen state that have not been read yet. */
   readonly parts: Iterator<Uint8Array>;
+  /** Does a step of the work that precedes the first part. Returns true if none remains. */
+  readonly prepare: () => boolean;
   readonly done: (digest: Digest | undefined) => void;
 }
 
@@ -62,17 +64,22 @@ export class Digester {
     if (node.round !== round || isKnown) return done(undefined);
     const builder = new DigestBuilder();
     try {
-      const parts = freezeState()?.[Symbol.iterator]();
-      if (parts === undefined) return done(undefined);
+      const frozen = freezeState();
+      if (frozen === undefined) return done(undefined);
+      const parts = frozen[Symbol.iterator]();
+      const prepare = (): boolean => frozen.prepare?.() ?? true;
       // A small state has a single part, so its digest is complete here.
-      for (let count = 0; count < 2; count += 1) {
+      for (let count = 0; count < 2 && prepare(); count += 1) {
         const { done: isDone = false, value } = parts.next();
         if (isDone) return done(builder.digest);
         builder.add(value as Uint8Array);
       }
-      if (skipsLarge) return done(undefined);
+      if (skipsLarge) {
+        frozen.discard?.();
+        return done(undefined);
+      }
       this.#next?.done(undefined);
-      this.#next = { round, builder, parts, done };
+      this.#next = { round, builder, parts, prepare, done };
     } catch (error) {
       reportError('digest', error);
       return done(undefined);
@@ -112,9 +119,12 @@ export class Digester {
 
   async #digestOf(job: Job): Promise<Digest | undefined> {
     const { clock, reportError } = this.#host;
+    const begunAt = clock.now();
+    while (this.#running === job && !job.prepare()) await this.#pauses.pause(0);
+    // Entries have waited for this long, so the time counts as work.
+    let workMs = clock.now() - begunAt;
     await this.#pauses.pause(this.#turnMs());
     const slices = new WorkSlices(this.#pauses);
-    let workMs = 0;
     try {
       while (this.#running === job) {
         const before = clock.now();

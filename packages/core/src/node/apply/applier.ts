@@ -2,11 +2,12 @@ import type { AnyLogEntry, AppendEffect, ApplyContext, Clock, Proposal, RoundNum
 import { DisorientedError, InvalidError, isPaxakosError, OutdatedError } from '../../contracts/index.ts';
 import { typeBytesOf, typeOf } from '../../formats/entry.ts';
 import type { EntryCodec } from '../../formats/entry-codec.ts';
-import type { AnyState } from '../../formats/frozen-state.ts';
+import { type AnyState, FrozenState } from '../../formats/frozen-state.ts';
 import { realTime } from '../../platform/real-time.ts';
 import { OutcomeSlot } from '../../plugin-kit/index.ts';
 import { Fifo } from '../../protocol/collections/fifo.ts';
 import { NumberMap, type StateReport } from '../../protocol/index.ts';
+import { copyForCaller } from '../../values/value-copy.ts';
 import type { Appends } from '../append/appends.ts';
 import { isThenable } from '../base/call-hook.ts';
 import { checkedConcurrency, checkedMembers } from '../base/checked-members.ts';
@@ -51,6 +52,8 @@ export class Applier {
   #unknownType: string | undefined;
   /** The entry types that the most recent state handles. */
   #types: EntryTypes | undefined;
+  /** A frozen form of the state that may still share objects with it. Entries wait until it no longer does. */
+  #frozen: FrozenState | undefined;
   state: AnyState | undefined;
   /** Applies one entry to the state. `EarlyMembers` replaces this function. */
   applyTo = (state: AnyState, entry: never, context: ApplyContext<never>): unknown => state.apply(entry, context);
@@ -82,9 +85,19 @@ export class Applier {
     this.sessions.table = new SessionTable(sessions);
     this.#types = new EntryTypes(state);
     this.state = state;
+    this.#frozen = undefined;
     this.#unknownType = undefined;
     this.#round = round;
     this.#queue.clear();
+  }
+
+  /** Returns the current state in frozen form, which later entries do not affect. Throws a `SnapshotError` if it cannot be frozen. */
+  freeze(state: AnyState): FrozenState {
+    // The state has not changed since then. With a copy for each caller, frequent calls could hold the entries back for ever.
+    if (this.#frozen?.isDetached === false) return this.#frozen.share();
+    const frozen = new FrozenState(state, this.#parts.entryCodec.application);
+    this.#frozen = frozen.isDetached ? undefined : frozen;
+    return frozen;
   }
 
   /** Throws an `UnknownEntryError` if the state does not handle entries of this type. */
@@ -100,6 +113,7 @@ export class Applier {
   /** Discards the state. Rejects all awaited outcomes with `error`. */
   drop(error: unknown): void {
     this.state = undefined;
+    this.#frozen = undefined;
     this.sessions.table = new SessionTable();
     this.#unknownType = undefined;
     this.#queue.clear();
@@ -165,6 +179,8 @@ export class Applier {
     const wasOutdated = this.#unknownType !== undefined;
     this.#running = true;
     for (let left = count; left > 0 && this.#queue.size > 0; left -= 1) {
+      if (this.#frozen?.detach() === false) break;
+      this.#frozen = undefined;
       const proposal = this.#queue.first as Proposal;
       this.#queue.shift();
       if (proposal.round <= this.#round) continue;
@@ -231,7 +247,7 @@ export class Applier {
     this.#round = round;
     const slot = this.#slots.take(round);
     // If an append waits for this round, the entry is its own, and not that of a later append with the same id.
-    if (slot !== undefined) slot.fill(ticket instanceof SkippedEntry ? ticket : outcome);
+    if (slot !== undefined) slot.fill(ticket instanceof SkippedEntry ? ticket : copyForCaller(outcome));
     else if (this.#parts.appends().watching.size > 0) this.#find(proposal, id, outcome);
     if (hub.wants('apply')) hub.emit({ type: 'apply', round, entry, outcome, change: this.#change });
     return this.state !== undefined;
@@ -243,7 +259,7 @@ export class Applier {
     const call = id === undefined ? undefined : this.#parts.appends().watcherOf(id, entry);
     if (call === undefined) return;
     const commit = new OutcomeSlot(round);
-    commit.fill(outcome);
+    commit.fill(copyForCaller(outcome));
     call.found(commit);
   }
 

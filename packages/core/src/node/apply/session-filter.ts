@@ -2,6 +2,7 @@ import type { Codec, Commit, Entry, RoundNum, SessionTicket } from '../../contra
 import { DisorientedError, InvalidError } from '../../contracts/index.ts';
 import { ticketBytesOf } from '../../formats/entry.ts';
 import { ByteReader, MalformedError, OutcomeSlot, readTicket } from '../../plugin-kit/index.ts';
+import { unshared } from '../../values/json-codec.ts';
 import { SessionTable } from './session-table.ts';
 
 /** Takes the place of the outcome if an entry has no effect, because its ticket was used before or has expired. */
@@ -47,7 +48,7 @@ export class SessionFilter {
 
   #encoded(outcome: unknown): Uint8Array | undefined {
     try {
-      return outcome === undefined ? noValue : this.#codec.encode(outcome);
+      return outcome === undefined ? noValue : unshared(this.#codec, this.#codec.encode(outcome));
     } catch {
       // The entry has taken effect nevertheless. Only a repeated append needs the outcome, and that append reports the problem.
       return undefined;
@@ -65,7 +66,7 @@ export class SessionFilter {
     try {
       if (!ticket.keepsOutcome) throw new DisorientedError('unknown', true);
       if (outcome === undefined) throw new InvalidError('outcome', undefined, remedy, `of round ${round} was not kept`);
-      commit.fill(outcome.length === 0 ? undefined : this.#codec.decode(outcome.slice()));
+      commit.fill(outcome.length === 0 ? undefined : this.#codec.decode(unshared(this.#codec, outcome)));
     } catch (error) {
       commit.fail(error);
     }

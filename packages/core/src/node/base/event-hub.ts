@@ -1,6 +1,7 @@
 import type { AnyLogEntry, EventsOptions, PaxakosEvent } from '../../contracts/index.ts';
 import { InvalidError, SlowConsumerError } from '../../contracts/index.ts';
 import { checkNames, whenAborted } from '../../plugin-kit/index.ts';
+import { copyForCaller } from '../../values/value-copy.ts';
 import { isThenable } from './call-hook.ts';
 
 type Type = PaxakosEvent['type'];
@@ -24,6 +25,11 @@ const types: Readonly<Record<Type, true>> = {
   trouble: true,
   failure: true,
 };
+
+/** Returns an event that shares nothing with the state. The state may keep the objects of an entry, an outcome or a change. */
+export function eventForCaller<Event extends PaxakosEvent>(event: Event): Event {
+  return event.type === 'apply' ? copyForCaller(event) : event;
+}
 
 /** Passes events to listeners and iterators. An event that nobody listens to costs almost nothing. */
 export class EventHub<E extends AnyLogEntry> {
@@ -71,7 +77,7 @@ export class EventHub<E extends AnyLogEntry> {
   }
 
   emit(event: PaxakosEvent<E>): void {
-    if (this.#streams.size > 0) for (const stream of this.#streams) stream.push(event);
+    if (this.#streams.size > 0) for (const stream of this.#streams) stream.push(eventForCaller(event));
     const listeners = this.#listeners.get(event.type);
     if (listeners === undefined) return;
     // Without `callHook`, which needs two closures, because some events occur for every entry.

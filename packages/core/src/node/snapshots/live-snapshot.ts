@@ -30,6 +30,7 @@ export class LiveSnapshot implements Snapshot {
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
+    while (!this.#state.detach()) await this.#pauses.pause(0);
     const slices = new WorkSlices(this.#pauses);
     for (const chunk of encodeSnapshot(this.#image, this.#state.parts())) {
       yield chunk;

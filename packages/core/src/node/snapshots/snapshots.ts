@@ -1,7 +1,7 @@
 import { itemsMax } from '../../bytes/byte-writer.ts';
 import type { PaxakosEvent, RoundNum, Snapshot, SnapshotSource, StoredSnapshot } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError, isPaxakosError, SnapshotError, StoppedError } from '../../contracts/index.ts';
-import { type AnyState, FrozenState, thawState } from '../../formats/frozen-state.ts';
+import { type AnyState, thawState } from '../../formats/frozen-state.ts';
 import { openSnapshot } from '../../formats/snapshot.ts';
 import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
 import { clusterIdOf, type Replica, type SnapshotImage } from '../../protocol/index.ts';
@@ -74,14 +74,15 @@ export class Snapshots {
   }
 
   #take(state: AnyState, final: boolean): Snapshot | undefined {
-    const { applier, driver, options, replica } = this.#parts;
-    const frozen = new FrozenState(state, options.codec);
+    const { applier, driver, replica } = this.#parts;
+    const frozen = applier.freeze(state);
     const taken = replica.image(applier.round, final);
-    if (taken === undefined) return undefined;
-    if (!driver.halted) driver.perform(taken.effects);
-    const { accepted, committed } = taken.image;
+    if (taken !== undefined && !driver.halted) driver.perform(taken.effects);
     // If there are too many accepted or committed entries for a snapshot, the state must apply some of them first.
-    if (Math.max(accepted.length, committed.length) > itemsMax) return undefined;
+    if (taken === undefined || Math.max(taken.image.accepted.length, taken.image.committed.length) > itemsMax) {
+      frozen.release();
+      return undefined;
+    }
     const sessions = applier.sessions.table.freeze();
     const image = { ...taken.image, ...this.stateOrigin, version: applier.versions.used, sessions };
     return new LiveSnapshot(image, frozen, this.#pauses);

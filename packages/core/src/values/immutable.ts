@@ -1,0 +1,32 @@
+import { isMarkedImmutable, markImmutable } from '../contracts/immutable-mark.ts';
+
+/** A check remembers an object that contains more values than this. Otherwise, each new value that shares it would check it again. */
+const rememberedFrom = 64;
+/** A check gives up at this depth, which a circular value reaches too. */
+const depthMax = 500;
+
+/** Returns true for an object without a class, from any realm. */
+export function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null;
+}
+
+/** Returns true if nothing in a value can change. `Object.freeze` does not protect bytes, a `Map`, private fields, or nested objects. */
+export function isImmutable(value: unknown): boolean {
+  return checkedCount(value, 0) !== undefined;
+}
+
+/** Returns the number of values that the check has visited, or `undefined` if one of them can change. */
+function checkedCount(value: unknown, depth: number): number | undefined {
+  if (typeof value !== 'object' || value === null || isMarkedImmutable(value)) return 1;
+  if (depth >= depthMax || !(Array.isArray(value) || isPlain(value)) || !Object.isFrozen(value)) return undefined;
+  let count = 1;
+  for (const item of Object.values(value)) {
+    const added = checkedCount(item, depth + 1);
+    if (added === undefined) return undefined;
+    count += added;
+  }
+  if (count < rememberedFrom) return count;
+  markImmutable(value);
+  return 1;
+}

@@ -1,0 +1,184 @@
+import { copyOfBytes, isBytes } from '../bytes/is-bytes.ts';
+import { isMarkedImmutable } from '../contracts/immutable-mark.ts';
+import { BytesMap } from './bytes-map.ts';
+import { isImmutable, isPlain } from './immutable.ts';
+import { StateMap, withEmptyLoosePages } from './state-map.ts';
+
+/** Copying this many bytes counts as copying one value. */
+const bytesPerValue = 256;
+/** A value that is nested deeper may be circular. */
+const plainDepthMax = 64;
+/** The greatest length of an array whose extra properties are copied. The search for them visits all items in one step. */
+const searchedItemsMax = 100_000;
+/** The most values that `copyForCaller` copies. It blocks the node for about 10 ms then. */
+const callerValuesMax = 100_000;
+
+type Items = Record<string | number, unknown>;
+
+/** A collection whose items are being copied. An array has no `keys`. */
+interface Filling {
+  readonly source: object;
+  readonly copy: object;
+  readonly keys: readonly unknown[] | undefined;
+  readonly length: number;
+  readonly depth: number;
+  at: number;
+}
+
+/**
+ * Copies the data in a value, in steps: plain objects, arrays, bytes, `Map`s and `Set`s. The copy shares everything that cannot change, and
+ * the objects that cannot be copied. The value must not change until the last step.
+ */
+export class ValueCopy {
+  /** The copy. It is complete once `advance` has returned true. */
+  value: unknown;
+  /** True if the copy shares an object that may still change, such as an instance of a class. */
+  isShared = false;
+  readonly #original: unknown;
+  readonly #isForCaller: boolean;
+  readonly #open: Filling[] = [];
+  /** The copy of each object. Only a value that may be circular gets this table, because it doubles the time. */
+  #copies: Map<object, unknown> | undefined;
+  #left = 0;
+
+  constructor(value: unknown, isForCaller = false) {
+    this.#original = value;
+    this.#isForCaller = isForCaller;
+    this.#restart();
+  }
+
+  /** Copies about `count` more values. Returns true if the copy is complete. */
+  advance(count: number): boolean {
+    this.#left = count;
+    for (let top = this.#open.at(-1); top !== undefined; top = this.#open.at(-1)) {
+      if (top.at === top.length) this.#open.pop();
+      else if (this.#left <= 0) return false;
+      else if (top.depth < plainDepthMax || this.#copies !== undefined) this.#copyItem(top);
+      else this.#restart(new Map());
+    }
+    return true;
+  }
+
+  #restart(copies?: Map<object, unknown>): void {
+    this.#copies = copies;
+    this.#open.length = 0;
+    this.value = this.#begin(this.#original, 0);
+  }
+
+  #copyItem(filling: Filling): void {
+    const { source, copy, keys, depth, at } = filling;
+    filling.at += 1;
+    this.#left -= 1;
+    if (keys === undefined) {
+      const item = (source as Items)[at];
+      if (isObject(item)) (copy as Items)[at] = this.#begin(item, depth + 1);
+      return;
+    }
+    const key = keys[at];
+    if (source instanceof Map) {
+      this.isShared ||= isObject(key);
+      (copy as Map<unknown, unknown>).set(key, this.#begin(source.get(key), depth + 1));
+      return;
+    }
+    const value = this.#begin((source as Items)[key as string], depth + 1);
+    if (key !== '__proto__') (copy as Items)[key as string] = value;
+    else Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true });
+  }
+
+  /** Returns the copy of a value. If that is a collection, later steps fill it. */
+  #begin(value: unknown, depth: number): unknown {
+    if (!isObject(value) || isMarkedImmutable(value)) return value;
+    if (typeof value === 'function') return this.#share(value);
+    const copy = this.#copies?.get(value) ?? this.#emptyCopyOf(value, depth);
+    this.#copies?.set(value, copy);
+    return copy;
+  }
+
+  #emptyCopyOf(source: object, depth: number): unknown {
+    if (this.#isForCaller && Object.isFrozen(source) && isImmutable(source)) return source;
+    if (Array.isArray(source)) return this.#fill(source, copyOfArray(source), undefined, depth);
+    const prototype = Object.getPrototypeOf(source) as object | null;
+    if (isPlain(source)) return this.#copyOfObject(source, prototype, depth);
+    if (isBytes(source) || (ArrayBuffer.isView(source) && 'slice' in source)) {
+      this.#left -= source.byteLength / bytesPerValue;
+      return copyOfBytes(source as Uint8Array);
+    }
+    if (prototype === Map.prototype) return this.#fillMap(source as Map<unknown, unknown>, new Map(), depth);
+    if (prototype === Set.prototype) return this.#copyOfSet(source as Set<unknown>);
+    if (source instanceof BytesMap && source.isFrozen) return source;
+    if (!(source instanceof StateMap && source.isFrozen) || this.#isForCaller) return this.#share(source);
+    return withEmptyLoosePages(source, (page, empty) => this.#fillMap(page, empty, depth));
+  }
+
+  #copyOfObject(source: object, prototype: object | null, depth: number): object {
+    const keys = Object.keys(source);
+    // An object with methods, such as a whole state, is no data. Its methods would still work on the original.
+    if (this.#isForCaller && keys.some((key) => typeof (source as Items)[key] === 'function')) return source;
+    const copy = prototype === Object.prototype ? {} : (Object.create(prototype) as object);
+    // The default codec must find a symbol key, to refuse it. Only a caller can see properties that are not enumerable.
+    const all = this.#isForCaller ? Reflect.ownKeys(source) : Object.getOwnPropertySymbols(source);
+    if (all.length > (this.#isForCaller ? keys.length : 0)) copyHidden(source, copy, all);
+    return this.#fill(source, copy, keys, depth);
+  }
+
+  #copyOfSet(source: ReadonlySet<unknown>): object {
+    this.#left -= source.size;
+    // A copy of a member would be another member.
+    for (const member of source) this.isShared ||= isObject(member);
+    return new Set(source);
+  }
+
+  #fillMap(source: ReadonlyMap<unknown, unknown>, copy: Map<unknown, unknown>, depth: number): object {
+    return this.#fill(source, copy, [...source.keys()], depth);
+  }
+
+  #fill(source: object, copy: object, keys: readonly unknown[] | undefined, depth: number): object {
+    this.#open.push({ source, copy, keys, length: (keys ?? (source as unknown[])).length, depth, at: 0 });
+    return copy;
+  }
+
+  #share(value: object): object {
+    this.isShared = true;
+    return value;
+  }
+}
+
+/** The results that have exceeded `callerValuesMax`. A program that often reads its whole state must not pay for an attempt each time. */
+const tooLarge = new WeakSet<object>();
+
+/**
+ * Returns a copy of a value that passes between the state and the application's other code, so that neither sees the later changes of the
+ * other. A value with more than 100,000 items is returned itself.
+ */
+export function copyForCaller<Value>(value: Value): Value {
+  if (typeof value !== 'object' || value === null || tooLarge.has(value)) return value;
+  try {
+    const copy = new ValueCopy(value, true);
+    if (copy.advance(callerValuesMax)) return copy.value as Value;
+    tooLarge.add(value);
+  } catch {
+    // A getter or a proxy has thrown. The caller gets that error if it reads the property.
+  }
+  return value;
+}
+
+function isObject(value: unknown): value is object {
+  return (typeof value === 'object' && value !== null) || typeof value === 'function';
+}
+
+/** Keeps extra properties, so that the default codec still refuses them. */
+function copyOfArray(source: readonly unknown[]): unknown[] {
+  const copy = source.slice();
+  const hasExtras =
+    Object.getOwnPropertySymbols(source).length > 0 ||
+    (source.length <= searchedItemsMax && Object.values(source).length > source.length);
+  return hasExtras ? Object.assign(copy, source) : copy;
+}
+
+/** Copies those of the properties that `Object.keys` does not list. */
+function copyHidden(source: object, copy: object, keys: readonly (string | symbol)[]): void {
+  for (const key of keys) {
+    const property = Object.getOwnPropertyDescriptor(source, key) as PropertyDescriptor;
+    if (typeof key === 'symbol' || property.enumerable !== true) Object.defineProperty(copy, key, property);
+  }
+}
