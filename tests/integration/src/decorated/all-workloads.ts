@@ -8,6 +8,7 @@ import { leases } from './workloads/leases.ts';
 import { mapChanges } from './workloads/map-changes.ts';
 import { mapWatches } from './workloads/map-watches.ts';
 import { presenceGroups } from './workloads/presence-groups.ts';
+import { queries } from './workloads/queries.ts';
 import { ranges } from './workloads/ranges.ts';
 import { revocations } from './workloads/revocations.ts';
 import { terms } from './workloads/terms.ts';
@@ -29,6 +30,7 @@ export const allWorkloads: readonly Workload[] = [
   presenceGroups,
   counters,
   ranges,
+  queries,
 ];
 
 /** Returns the workloads of one run. In a crowd, they disturb one another. A few alone leave the quiet in which timers and gaps show. */
