@@ -3,6 +3,8 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, tests, ...changes) =>
   mutantsOf(`packages/schedules/src/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
+const clocks = (tests, change) =>
+  mutantsOf('packages/coordination/src/recipe/member-clocks.ts', [change], ['schedules', `campaigns/${tests}`]);
 /** Only the simulation searches for these. */
 const simulated = (file, ...changes) => mutantsOf(`packages/schedules/src/${file}.ts`, changes);
 
@@ -83,7 +85,7 @@ export const scheduleMutants = [
     ],
     ['H95 a schedule stands still after the clocks were ahead', 'record.cursor > ceiling + stepMs', 'false'],
   ),
-  ...of('member-clocks', 'schedule-clocks', [
+  ...clocks('schedule-clocks', [
     'H24 the fastest clock decides when a tick is due',
     'reached: sorted.at(-majority)',
     'reached: sorted.at(-1)',
@@ -94,9 +96,9 @@ export const scheduleMutants = [
     ['H9 a restored schedule repeats the ticks of the lost cluster', '...record, ...doubtful,', '...record,'],
     ['P12 a new expression has ticks in the past', 'Math.max(settled.cursor, time.reached)', 'settled.cursor'],
   ),
-  ...of('member-clocks', 'schedule-operations', [
+  ...clocks('schedule-operations', [
     'H41 a schedule appends entries that a member may not know',
-    ' || this.#refusal() !== undefined',
+    ' || this.refusal() !== undefined',
     '',
   ]),
   ...simulated(

@@ -1,12 +1,8 @@
-import type { Clock, ClusterId } from '@paxakos/core/contracts';
+import type { ClusterTime as MembersTime } from '@paxakos/coordination';
+import type { Clock } from '@paxakos/core/contracts';
 
-/** A reading of the members' wall clocks, in whole milliseconds since 1970. If a majority of them agree, both times are about equal. */
-export interface ClusterTime {
-  /** The latest time that a majority of the clocks have reached. */
-  readonly reached: number;
-  /** The earliest time that a majority of the clocks have not passed. */
-  readonly ceiling: number;
-  readonly cluster: ClusterId;
+/** The time of the cluster, as a member tells it to schedules. */
+export interface ClusterTime extends MembersTime {
   /** The number of schedules in the cluster. It travels with the time, which each claim reads. An older member omits it. */
   readonly scheduleCount?: number;
 }

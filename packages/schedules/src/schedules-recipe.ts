@@ -2,16 +2,17 @@ import {
   type AsyncService,
   type ClientsNeeds,
   type ClusterLink,
+  coordinationRefusal,
   defineRecipe,
   type Locks,
   type MemberContext,
+  memberClocksOf,
   type Recipe,
   reservedNames,
 } from '@paxakos/coordination';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
-import { MemberClocks } from './member-clocks.ts';
+import type { ClusterTime } from './cluster-clock.ts';
 import { checkName } from './run-arguments.ts';
 import { ScheduleCalls } from './schedule-calls.ts';
 import { isPaused } from './schedule-record.ts';
@@ -22,7 +23,7 @@ import type { ManagedSchedules } from './schedules-api.ts';
 /** The options of `schedules`. */
 export interface SchedulesOptions {
   /**
-   * Returns this member's time, in milliseconds since 1970. A test can replace it.
+   * Returns this member's time, in milliseconds since 1970. A test can replace it. It also applies to `clusterTime` of recipes.
    * @defaultValue `wallNow` of the node's clock, or else `Date.now`
    */
   readonly wallClock?: () => number;
@@ -100,9 +101,8 @@ export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): 
 }
 
 function servicesOf({ host, data, stopping }: MemberContext, wallClock: () => number): Record<string, AsyncService> {
-  const clocks = new MemberClocks(host, wallClock);
-  // It discards a slow answer, which a client that has only just asked would take for a fresh one.
-  const clusterClock = new ClusterClock(host.clock, () => clocks.read());
+  // The time is known only once all members can apply the entries of schedules, and nothing is appended before that.
+  const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
   const store = ScheduleStore.of(data);
   let scheduleCount = 0;
   let isCounting = false;
@@ -116,7 +116,7 @@ function servicesOf({ host, data, stopping }: MemberContext, wallClock: () => nu
     isCounting = false;
   };
   const time = async (): Promise<ClusterTime> => {
-    const now = await clusterClock.read();
+    const now = await clocks.read();
     // On demand, so that unused schedules cost nothing.
     if (!isCounting) void count();
     return { ...now, scheduleCount };

@@ -12,7 +12,9 @@ import { serveLockReads } from '../locks/serve-locks.ts';
 import { pluginMap } from '../maps/plugin-map.ts';
 import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/reserved-names.ts';
 import { checkBeside } from './check-definition.ts';
-import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds } from './recipe.ts';
+import { askClusterTime, serveClusterTime } from './cluster-time.ts';
+import { memberClocksOf } from './member-clocks.ts';
+import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds, WithClusterTime } from './recipe.ts';
 import { recipeOf } from './recipe-of.ts';
 
 /**
@@ -61,6 +63,7 @@ function install<Api extends object>(
   // The member can still read the locks of others if its own are switched off.
   if (definition.locks !== undefined) serveLockReads(link, undefined);
   clients?.interpret?.(meaningsOf(definition));
+  serveClusterTime(link, memberClocksOf(host), clients);
   const stopping = new AbortController();
   const recorders: InstalledRecipe['recorders'] = [];
   const base = { link, locks, maps, stopping: stopping.signal, beforeStop: host.beforeStop };
@@ -88,7 +91,7 @@ function contextOf(
   { name, locks, map, metrics }: RecipeDefinition,
   base: RecipeBase,
   recorders: InstalledRecipe['recorders'],
-): RecipeContext {
+): RecipeContext & WithClusterTime {
   const { link, stopping, beforeStop } = base;
   const { id, clock, random } = link;
   const undeclared = (field: string): never => {
@@ -100,6 +103,7 @@ function contextOf(
     id,
     link,
     clock,
+    clusterTime: (options) => askClusterTime(link, options),
     random,
     stopping,
     beforeStop,

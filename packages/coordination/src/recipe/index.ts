@@ -23,4 +23,5 @@ export {
   reservedNames,
 } from '../state/reserved-names.ts';
 export { defineRecipe, recipesOf } from './define-recipe.ts';
+export { type ClusterTime, type MemberClocks, memberClocksOf } from './member-clocks.ts';
 export type * from './recipe.ts';

@@ -18,6 +18,7 @@ import type {
   ListingRange,
   RecipeMetric,
 } from '@paxakos/link';
+import type { SignalOptions } from '../locks/lock-options.ts';
 import type { Locks, ManagedLocks } from '../locks/locks-api.ts';
 import type { RecipeData } from '../maps/plugin-map.ts';
 import type { RecipeLocks, RecipeMapName, RecipeNames } from '../state/reserved-names.ts';
@@ -30,6 +31,7 @@ export interface RecipeContext {
   readonly locks: ManagedLocks;
   /** The map that the recipe declares, and transactions on it. Its values are JSON. */
   readonly data: RecipeData;
+  /** For timers and durations. Its `now` begins anew in each process, so never store it, and use `clusterTime` for a time of day. */
   readonly clock: Clock;
   readonly random: Random;
   /** Aborted when the process begins to stop. */
@@ -39,6 +41,17 @@ export interface RecipeContext {
   /** Adds to a counter or a histogram of the recipe. It has an effect only on a member with metrics. */
   record(this: void, metric: string, amount: number, label?: string): void;
   reportTrouble(this: void, trouble: CommunicatorTrouble): void;
+}
+
+/** The part of a recipe's context that tells the time. It is separate, so that a fake of `RecipeContext` does not need it. */
+export interface WithClusterTime {
+  /**
+   * Resolves to the time that the wall clocks of a majority of the voting members have reached, in milliseconds since 1970. Schedules use
+   * the same time. Each call asks the members. The time goes back if most of their clocks do.
+   *
+   * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no majority answers within 10 s, or on a client within 30 s.
+   */
+  clusterTime(this: void, options?: SignalOptions): Promise<number>;
 }
 
 /** What the parts of a recipe get that run only on members. */
@@ -56,13 +69,13 @@ export interface RecipeDefinition<Name extends string = string, Api extends obje
    */
   readonly stability?: Stability;
   /** Returns the API. It runs before the process has reached its cluster. */
-  create(context: RecipeContext): Api;
+  create(context: RecipeContext & WithClusterTime): Api;
   /** Returns the services, by name. */
-  services?(context: MemberContext): Readonly<Record<string, ClientService | AsyncService>>;
+  services?(context: MemberContext & WithClusterTime): Readonly<Record<string, ClientService | AsyncService>>;
   /** The metrics, by their names without `paxakos_`. */
-  readonly metrics?: Readonly<Record<string, RecipeMetric<MemberContext>>>;
+  readonly metrics?: Readonly<Record<string, RecipeMetric<MemberContext & WithClusterTime>>>;
   /** Resolves to a page of the listing for operators. */
-  list?(context: MemberContext, range: ListingRange): Promise<readonly ListedItem[]>;
+  list?(context: MemberContext & WithClusterTime, range: ListingRange): Promise<readonly ListedItem[]>;
 }
 
 /** The parts of a process from which the context of a recipe is made. */

@@ -276,9 +276,10 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   sendHeartbeat(this: void, receivers?: readonly NodeInfo[]): void;
   /**
    * Returns the channel with the given name. It connects to the same decoration on other nodes. Different decorations can use the same
-   * names, because each of them has its own channels.
+   * names, because each of them has its own channels. With `owner`, returns the channel of the decoration with that name instead, whether
+   * or not it is installed.
    */
-  channel(this: void, name: string): Channel;
+  channel(this: void, name: string, owner?: string): Channel;
   /** Returns the channel with the given name for processes that are not members. */
   clientChannel(this: void, name: string): ClientChannel;
   /**

@@ -176,8 +176,8 @@ export class CoreDecorationHost implements DecorationHost {
     this.#core.driver.feed({ type: 'lead', to: receivers });
   }
 
-  channel(name: string): Channel {
-    const full = `${this.#layer.name}/${name}`;
+  channel(name: string, owner: string = this.#layer.name): Channel {
+    const full = `${owner}/${name}`;
     const { channels, communicator, replica } = this.#core;
     return {
       send: (receivers: readonly NodeInfo[], bytes: Uint8Array) => {

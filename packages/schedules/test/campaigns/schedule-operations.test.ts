@@ -86,7 +86,7 @@ test('rolling upgrade: schedules append nothing while a member could not apply t
   for (const id of ['a', 'b']) void cluster.join(id);
   await cluster.clock.pass(11_000);
   t.deepEqual([cluster.ticks, types], [[], []]);
-  t.regex(cluster.warnings[0] as string, /^schedules wait, because .*"c"/);
+  t.regex(cluster.warnings[0] as string, /^schedules and recipes wait for the time, because .*"c"/);
   await cluster.clock.run(cluster.worker('c').stop());
   await cluster.start('c', { without: 'schedules' });
   await cluster.clock.until(() => cluster.calls.length === 2);

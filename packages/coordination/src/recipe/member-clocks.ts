@@ -1,6 +1,6 @@
-import { coordinationRefusal } from '@paxakos/coordination';
 import {
   type Channel,
+  type ClusterId,
   type DecorationHost,
   ExiledError,
   type NodeId,
@@ -10,11 +10,42 @@ import {
   type UpgradeError,
 } from '@paxakos/core/contracts';
 import { majorityOf, whenAborted } from '@paxakos/core/plugin-kit';
-import type { ClusterTime } from './cluster-clock.ts';
+import { MemberLink } from '@paxakos/link';
+
+/** A reading of the members' wall clocks, in whole milliseconds since 1970. If a majority of them agree, both times are about equal. */
+export interface ClusterTime {
+  /** The latest time that a majority of the clocks have reached. */
+  readonly reached: number;
+  /** The earliest time that a majority of the clocks have not passed. */
+  readonly ceiling: number;
+  readonly cluster: ClusterId;
+}
+
+/** The source of the cluster's time on one member, which all its recipes share. Applications use `clusterTime` of a recipe. */
+export interface MemberClocks {
+  /** Returns this member's own time. */
+  wallClock: () => number;
+  /** While this function returns an error, each reading waits. */
+  refusal: () => UpgradeError | undefined;
+  /** Rejects with a `NoQuorumError` after 10 s. */
+  read(): Promise<ClusterTime>;
+}
+
+const byMember = new WeakMap<MemberLink, MemberClocks>();
+
+/** Returns the clocks of a member. The first call must happen during an `install`. */
+export function memberClocksOf(host: DecorationHost): MemberClocks {
+  const link = MemberLink.of(host);
+  const clocks = byMember.get(link) ?? new ClockPoll(host);
+  byMember.set(link, clocks);
+  return clocks;
+}
 
 /** The interval at which a question is repeated, and the time after which it fails, in milliseconds. */
 const repeatMs = 200;
 const waitMsMax = 10_000;
+/** A reading that took longer than this many milliseconds is repeated, because it may contain answers from before a pause. */
+const readingMsMax = 5_000;
 /** If a majority of the clocks agree to within this many milliseconds, the other answers are not awaited. */
 const agreementMs = 250;
 /** A clock that differs from the majority by more than this many milliseconds causes a warning. */
@@ -32,11 +63,11 @@ interface Question {
 }
 
 /** Reads the wall clocks of the voting members. A minority of them can neither advance nor hold back the result. */
-export class MemberClocks {
+class ClockPoll implements MemberClocks {
+  wallClock: () => number;
+  refusal: MemberClocks['refusal'] = () => undefined;
   readonly #host: DecorationHost;
-  readonly #wallClock: () => number;
   readonly #channel: Channel;
-  readonly #refusal: () => UpgradeError | undefined;
   /** The last answer of each voter, minus this node's monotonic clock. It breaks a tie while that voter is down. */
   readonly #offsets = new Map<NodeId, number>();
   readonly #wrong = new Set<NodeId>();
@@ -45,24 +76,32 @@ export class MemberClocks {
   #hasBeenMember = false;
   #cancelRepeat: (() => void) | undefined;
 
-  constructor(host: DecorationHost, wallClock: () => number) {
+  constructor(host: DecorationHost) {
     this.#host = host;
-    this.#wallClock = wallClock;
-    this.#refusal = coordinationRefusal(host, 'a schedule');
-    this.#channel = host.channel('time');
+    this.wallClock = () => host.clock.wallNow?.() ?? Date.now();
+    // Older members answer only on this channel, and only if they have schedules.
+    this.#channel = host.channel('time', 'schedules');
     const format = host.format('scheduleTime');
     this.#channel.onMessage((sender, bytes) => {
       const [version, id, time] = decode(bytes);
       if (id !== undefined && format.accepts(sender.id, version)) this.#receive(sender, id, time);
     });
-    whenAborted(host.signal, () => this.#question?.end(new StoppedError('schedules')));
+    whenAborted(host.signal, () => this.#question?.end(new StoppedError('clusterTime')));
   }
 
-  /** Resolves only if all members can apply the entries of schedules. Rejects with a `NoQuorumError` after 10 s. */
-  read(): Promise<ClusterTime> {
+  async read(): Promise<ClusterTime> {
+    const { clock } = this.#host;
+    for (;;) {
+      const askedAt = this.#question?.askedAt ?? clock.now();
+      const time = await this.#poll();
+      if (clock.now() - askedAt <= readingMsMax) return time;
+    }
+  }
+
+  #poll(): Promise<ClusterTime> {
     if (this.#question !== undefined) return this.#question.time;
     const { clock, random, signal } = this.#host;
-    if (signal.aborted) return Promise.reject(new StoppedError('schedules'));
+    if (signal.aborted) return Promise.reject(new StoppedError('clusterTime'));
     let end: Question['end'] = () => {};
     const time = new Promise<ClusterTime>((resolve, reject) => {
       end = (result) => {
@@ -94,7 +133,7 @@ export class MemberClocks {
   }
 
   #receive(sender: NodeInfo, id: number, time: number | undefined): void {
-    if (time === undefined) return this.#channel.send([sender], encode(messageVersion, id, this.#wallClock()));
+    if (time === undefined) return this.#channel.send([sender], encode(messageVersion, id, this.wallClock()));
     if (!(Math.abs(time) <= 8e15)) return;
     const voters = this.#voters;
     this.#offsets.set(sender.id, time - this.#host.clock.now());
@@ -111,13 +150,13 @@ export class MemberClocks {
     const cluster = node.clusterId;
     const ids = this.#voters.map(({ id }) => id);
     const majority = majorityOf(ids.length);
-    answers.set(node.id, this.#wallClock());
+    answers.set(node.id, this.wallClock());
     const timeOf = (times: readonly number[]): ClusterTime => {
       const sorted = times.map(Math.floor).sort((one, other) => one - other);
       return { reached: sorted.at(-majority), ceiling: sorted[majority - 1], cluster } as ClusterTime;
     };
     const fresh = ids.flatMap((id) => answers.get(id) ?? []);
-    if (cluster === undefined || fresh.length < majority || this.#refusal() !== undefined) return;
+    if (cluster === undefined || fresh.length < majority || this.refusal() !== undefined) return;
     const time = timeOf(fresh);
     if (time.ceiling - time.reached <= agreementMs || fresh.length === ids.length) {
       this.#checkClocks(answers, time);
@@ -135,7 +174,10 @@ export class MemberClocks {
       if (offMs <= wrongMs || this.#wrong.has(id)) continue;
       this.#wrong.add(id);
       const problem = `the clock of ${JSON.stringify(id)} is ${Math.round(offMs / 1_000)} s ${time > ceiling ? 'ahead of' : 'behind'} the majority`;
-      this.#host.reportTrouble({ type: 'warning', reason: `${problem}. Schedules ignore it. Synchronise that clock` });
+      this.#host.reportTrouble({
+        type: 'warning',
+        reason: `${problem}. Schedules and recipes ignore it. Synchronise that clock`,
+      });
     }
   }
 
@@ -146,8 +188,8 @@ export class MemberClocks {
     const cause =
       this.#voters.length - silent.length < majorityOf(this.#voters.length)
         ? `${silent.join(', ')} do not tell their time`
-        : (this.#refusal()?.message ?? 'the cluster is not founded');
-    error.message = `schedules wait, because ${cause}. Check that all members are running, with schedules switched on`;
+        : (this.refusal()?.message ?? 'the cluster is not founded');
+    error.message = `schedules and recipes wait for the time, because ${cause}. Check that all members are running, with schedules switched on`;
     // The node itself reports a founding that takes long.
     if (this.#host.node.clusterId !== undefined) this.#host.reportTrouble({ type: 'warning', reason: error.message });
     return error;

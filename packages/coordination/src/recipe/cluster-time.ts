@@ -1,0 +1,22 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import type { ClientServices, ClusterLink, MemberLink } from '@paxakos/link';
+import { checkedSignal, type SignalOptions } from '../locks/lock-options.ts';
+import type { ClusterTime, MemberClocks } from './member-clocks.ts';
+
+/** The services of recipes have a slash in their names, so none can have this one. */
+const service = 'clusterTime';
+
+/** Lets a member and its clients ask for the time. Every client may. */
+export function serveClusterTime(link: MemberLink, clocks: MemberClocks, clients: ClientServices | undefined): void {
+  if (!link.serves(service)) link.serve(service, { answer: () => clocks.read(), authorize: async () => null }, clients);
+}
+
+export async function askClusterTime(link: ClusterLink, options: SignalOptions = {}): Promise<number> {
+  const how = { mode: 'stale', signal: checkedSignal('clusterTime', options) } as const;
+  const { value } = await link.query<ClusterTime>(service, null, how).catch((error: unknown) => {
+    if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+    // A member of an older release tells the same time, but only through its schedules.
+    return link.query<ClusterTime>('schedules/time', null, how);
+  });
+  return value.reached;
+}
