@@ -109,7 +109,7 @@ function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant
   if (liveness === 'alive' && isSelf)
     return `${directory} is in use by ${who}, which is this very process: stop the earlier node first, also if a module is reloaded`;
   if (liveness === 'alive')
-    return `${directory} is in use by ${who}, which is running or paused: stop the other node, or use a different directory`;
+    return `${directory} is in use by ${who}, which is running or paused: stop the other node, and delete nothing. Only a different node may use a different directory, which lacks this data`;
   const remedy = `make sure that it has ended, and only then delete ${claim?.path}`;
   return `${directory} may be in use by ${who} (${liveness.doubt}): ${remedy}`;
 }

@@ -5,9 +5,9 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { hasInvisible, showText } from '@paxakos/settings';
 import { isAbsence } from './claim-file.ts';
 import { readdir, stat } from './file-calls.ts';
+import { probeSocket } from './holder-socket.ts';
+import { isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
 import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
-import { segmentNumber } from './segment.ts';
-import { snapshotNumber } from './snapshot-file.ts';
 import type { Located } from './stable-storage.ts';
 import { codeOf } from './storage-errors.ts';
 
@@ -40,7 +40,7 @@ export class DirectorySetting {
     if (literal !== expected && (await holdsData(literal))) return this.#instead(literal, hasData);
     if (hasData) return { directory: expected };
     const [only, ...more] = await misspellingsOf(expected, this.#base);
-    if (only === undefined) return { directory: expected };
+    if (only === undefined) return await this.#locateEmpty(expected);
     if (more.length === 0) return this.#instead(only, false);
     const found = [only, ...more].map((each) => showText(each)).join(' and ');
     throw this.#refusal(
@@ -51,10 +51,32 @@ export class DirectorySetting {
 
   async #locateDoubtful(literal: string, doubt: string): Promise<Located> {
     const remedy = 'if the name is right, pass it as a file: URL';
-    if (!(await holdsData(literal)) && !(await isBelowOddParent(this.#text, this.#base)))
-      throw this.#refusal(doubt, `correct the path; ${remedy}`);
+    if (!(await holdsData(literal))) {
+      if (!(await isBelowOddParent(this.#text, this.#base))) throw this.#refusal(doubt, `correct the path; ${remedy}`);
+      await this.#locateEmpty(literal);
+    }
     const reason = `directory is ${showText(this.#text)}, and ${doubt}. The node uses ${showText(literal)}: ${remedy}; otherwise stop the node, rename the directory, and correct the option`;
     return { directory: literal, trouble: { type: 'misspelled', reason } };
+  }
+
+  /** Refuses an empty directory if the data that was probably meant lies below or above it. */
+  async #locateEmpty(directory: string): Promise<Located> {
+    const below = await nodesBelow(directory);
+    if (below.length > 0) {
+      const found = below.slice(0, 5).map((each) => showText(each));
+      throw this.#refusal(
+        `that directory holds no data, and a node's data lies below it, in ${found.join(', ')}. A node here would begin empty`,
+        'name the directory of this node, or move the files from there up. To restore a backup into exactly this directory, empty it and run ' +
+          'paxakos restore FILE --data DIRECTORY. To begin empty, move the data out, or into a folder .old',
+      );
+    }
+    const above = await nodeAbove(directory);
+    if (above === undefined) return { directory };
+    const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
+    const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
+    // A program may keep a second node inside the directory of its first one, which then runs.
+    if ((await probeSocket(above)) !== 'answers') throw this.#refusal(problem, remedy);
+    return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
   }
 
   #instead(directory: string, hasOtherData: boolean): Located {
@@ -69,10 +91,6 @@ export class DirectorySetting {
   #refusal(doubt: string, remedy: string): InvalidError {
     return new InvalidError('directory', this.#text, remedy, `is ${showText(this.#text)}, but ${doubt}`);
   }
-}
-
-function isData(name: string): boolean {
-  return (segmentNumber(name) ?? snapshotNumber(name)) !== undefined;
 }
 
 /** A directory that cannot be read may hold data. Opening it then reports the cause. */

@@ -2,6 +2,7 @@ import { StorageError } from '@paxakos/core/contracts';
 import { refuseEarlyFormat } from './early-format.ts';
 import { probeSocket } from './holder-socket.ts';
 import { nodeFileSystem } from './node-file-system.ts';
+import { readPlacedBackup } from './placed-backup.ts';
 import { readRecords } from './read-records.ts';
 import { recoverLog } from './recover-log.ts';
 import { SnapshotStore } from './snapshot-store.ts';
@@ -14,6 +15,8 @@ export interface InspectedDirectory {
   readonly tornBytes: number;
   /** The bytes of the newest snapshot. */
   readonly snapshot: AsyncIterable<Uint8Array> | undefined;
+  /** The bytes of a backup that `paxakos restore --data` has placed, until a snapshot replaces it. */
+  readonly backup?: AsyncIterable<Uint8Array>;
   /** The records that the snapshot does not cover. */
   readonly records: AsyncIterable<Uint8Array>;
 }
@@ -28,13 +31,14 @@ export async function inspectDirectory(directory: string): Promise<InspectedDire
   if ((await probeSocket(directory)) === 'answers')
     throw new StorageError('PAXAKOS_STORAGE_LOCKED', `${directory} is in use by a running node: stop the node first`);
   await refuseEarlyFormat(nodeFileSystem, directory);
-  const { isClean, segments, snapshot, tornEnd } = await recoverLog(nodeFileSystem, directory, 0);
+  const { hasBackup, isClean, segments, snapshot, tornEnd } = await recoverLog(nodeFileSystem, directory, 0);
   const captured = segments.map((segment) => ({ segment, blocks: segment.blocks() }));
   const nothing = async (): Promise<void> => {};
   return {
     isClean,
     tornBytes: Math.max(0, tornEnd - (segments.at(-1)?.endOffset ?? 0)),
     snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot).open()?.read(),
+    ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(nodeFileSystem, directory) }),
     records: readRecords(nodeFileSystem, captured, { position: snapshot?.position ?? 1 }, () => {}, nothing),
   };
 }

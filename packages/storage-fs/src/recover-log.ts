@@ -3,6 +3,7 @@ import type { FileSystem, OpenFile } from './file-system.ts';
 import { frameKinds, type SnapshotHeader } from './format.ts';
 import { syncPath } from './make-directories.ts';
 import { makeSegment, writeZeros } from './make-segment.ts';
+import { placedBackup } from './placed-backup.ts';
 import { readFully } from './read-fully.ts';
 import { beginning, type ScannedLog, scanLog } from './scan-log.ts';
 import type { LastFrame } from './scan-segment.ts';
@@ -16,6 +17,8 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   readonly logId: Uint8Array;
   /** The newest snapshot. Its data is checked when it is read. */
   readonly snapshot: SnapshotHeader | undefined;
+  /** True if the directory has a placed backup. A snapshot replaces it. */
+  readonly hasBackup: boolean;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
   readonly isClean: boolean;
   /** The number of records that the sync mark states. */
@@ -51,7 +54,8 @@ export async function recoverLog(files: FileSystem, directory: string, capacityB
   const { last, retainedFrom, segments, spare, tornEnd } = found;
   const { logId } = (segments[0] as Segment).header;
   const isClean = last === undefined || last.frame.kind !== frameKinds.records;
-  return { logId, snapshot, segments, spare, isClean, markedRecords, retainedFrom, tornEnd, repair };
+  const hasBackup = names.includes(placedBackup.name);
+  return { logId, snapshot, hasBackup, segments, spare, isClean, markedRecords, retainedFrom, tornEnd, repair };
 }
 
 function newLog(files: FileSystem, directory: string, names: readonly string[], capacityBytes: number): RecoveredLog {
@@ -67,6 +71,7 @@ function newLog(files: FileSystem, directory: string, names: readonly string[], 
   return {
     logId,
     snapshot: undefined,
+    hasBackup: names.includes(placedBackup.name),
     segments,
     repair,
     spare: undefined,

@@ -19,7 +19,7 @@ export class Setbacks {
   failed(work: SpareWork, cause: unknown): void {
     if (this.#failed.has(work)) return;
     this.#failed.add(work);
-    const remedy = isFull(cause) ? 'the disk is full: free some space' : 'check the disk';
+    const remedy = isFull(cause) ? 'the disk is full: free some space outside this directory' : 'check the disk';
     const reason = `${this.#directory}: could not ${work} (${reasonOf(cause)}), and will try again: ${remedy}`;
     this.#report({ type: isFull(cause) ? 'full' : 'failing', reason: escapeText(reason) });
   }

@@ -15,6 +15,7 @@ import {
   viewOf,
 } from './format.ts';
 import { numberIn, paddedNumber } from './number-in.ts';
+import { placedBackup } from './placed-backup.ts';
 import { readFully } from './read-fully.ts';
 import { storageErrors } from './storage-errors.ts';
 import { writeAll } from './write-all.ts';
@@ -32,7 +33,7 @@ export function snapshotPath(directory: string, number: number): string {
 
 /** Returns the number in the name of a snapshot, or undefined for any other name. */
 export function snapshotNumber(name: string): number | undefined {
-  return numberIn(snapshotName, name);
+  return name === placedBackup.name ? undefined : numberIn(snapshotName, name);
 }
 
 /** Identifies the file of a snapshot. */

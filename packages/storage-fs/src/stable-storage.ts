@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type {
   LogRecord,
   RoundNum,
@@ -15,6 +15,7 @@ import type { DirectoryLock, FileSystem } from './file-system.ts';
 import { guardedFiles, withChecks } from './guarded-files.ts';
 import { LogWriter } from './log-writer.ts';
 import { makeDirectories } from './make-directories.ts';
+import { placedBackup, readPlacedBackup } from './placed-backup.ts';
 import { type RecordSelection, readRecords, type SegmentBlocks } from './read-records.ts';
 import { type RecoveredLog, recoverLog } from './recover-log.ts';
 import { countDropped, type RetentionLimits } from './retention.ts';
@@ -68,6 +69,7 @@ export class StableStorage implements Storage {
   /** The trouble that `open` has found. */
   #found: StorageTrouble | undefined;
   #defersChanges = false;
+  #hasBackup = false;
   /** Resolves when the last snapshot is stored. Snapshots are stored one after another. */
   #saving: Promise<void> = Promise.resolve();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
@@ -211,13 +213,23 @@ export class StableStorage implements Storage {
     if (failure !== undefined) this.#onFailure?.(failure);
   }
 
-  #stored({ retainedFrom, snapshot, segments }: RecoveredLog): StoredLog {
+  #stored({ hasBackup, retainedFrom, snapshot, segments }: RecoveredLog): StoredLog {
     const position = snapshot?.position ?? 1;
     this.#retainedFrom = retainedFrom;
     const captured = segments
       .filter((segment) => segment.endSequence > position)
       .map((segment) => ({ segment, blocks: segment.blocks() }));
-    return { records: this.#read(captured, { position }) };
+    this.#hasBackup = hasBackup;
+    const backup = hasBackup && snapshot === undefined && { backup: this.#readBackup() };
+    return { records: this.#read(captured, { position }), ...backup };
+  }
+
+  async *#readBackup(): AsyncGenerator<Uint8Array> {
+    try {
+      yield* readPlacedBackup(this.#files, this.#directory);
+    } catch (error) {
+      throw storageErrors.failed(this.#directory, error);
+    }
   }
 
   async *#read(captured: readonly SegmentBlocks[], selection: RecordSelection): AsyncGenerator<Uint8Array> {
@@ -257,6 +269,8 @@ export class StableStorage implements Storage {
       writer.segments.splice(0, dropped.length);
       for (const segment of dropped) this.#dropped.add(segment);
       await snapshots.replace(header);
+      if (this.#hasBackup) await this.#removeIfThere(join(this.#directory, placedBackup.name));
+      this.#hasBackup = false;
       await Promise.all(dropped.map((segment) => this.#deleteIfUnread(segment)));
     } catch (error) {
       // If the incomplete file remains, the next snapshot overwrites it, or the next `open` deletes it.

@@ -1,11 +1,9 @@
-import { PaxakosError, StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
+import { PaxakosError, recoveryAdvice, StorageError, type StorageErrorCode } from '@paxakos/core/contracts';
 
-const repair =
-  'stop the node, move the directory away, and start the node with an empty one; the node votes again once it has rejoined the cluster';
-
-/** Returns the error for damage that a crash cannot have caused. */
+/** Returns the error for damage that a crash cannot have caused. The node adds the remedy, which depends on the number of its members. */
 function corrupt(path: string, offset: number, what: string): StorageError {
-  return new StorageError('PAXAKOS_STORAGE_CORRUPT', `${path}, byte ${offset}: ${what}. To recover, ${repair}.`);
+  const message = `${path}, byte ${offset}: ${what}. Delete nothing, because the directory may hold the only copy of the data`;
+  return new StorageError('PAXAKOS_STORAGE_CORRUPT', message);
 }
 
 /** Returns the error for a file of an unknown version. */
@@ -35,7 +33,7 @@ function poisoned(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
   const code: StorageErrorCode = isFull(cause) ? 'PAXAKOS_STORAGE_FULL' : 'PAXAKOS_STORAGE_POISONED';
   const what = isFull(cause)
-    ? 'the disk is full: free some space'
+    ? 'the disk is full: free some space outside this directory'
     : `a write or sync failed (${reasonOf(cause)}): check the disk`;
   return new StorageError(code, `${directory}: ${what}, then restart the node; until then nothing is acknowledged`, {
     cause,
@@ -45,7 +43,8 @@ function poisoned(directory: string, cause: unknown): StorageError {
 /** Returns the error for a directory that the storage no longer holds. From then on, nothing is acknowledged. */
 function lost(directory: string, what: string, cause?: unknown): StorageError {
   const remedy = 'make sure that nothing else uses or deletes it, then restart the node';
-  const message = `${directory}: ${what} while the node was running: ${remedy}; until then nothing is acknowledged`;
+  const ifGone = `If the log is gone, a restart may found an empty cluster, so recover first. ${recoveryAdvice()}`;
+  const message = `${directory}: ${what} while the node was running: ${remedy}; until then nothing is acknowledged. ${ifGone}`;
   return new StorageError('PAXAKOS_STORAGE_POISONED', message, cause === undefined ? undefined : { cause });
 }
 

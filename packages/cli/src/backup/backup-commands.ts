@@ -21,14 +21,24 @@ export function addBackupCommands(program: Command): void {
 
   const restore = program
     .command('restore <FILE>')
-    .description('Writes the directories of a new cluster from a backup; - is standard input');
-  addPath(restore, '--to <DIR>', 'Folder that gets a directory for each member, named after its id');
-  addText(restore, '--members <LIST>', 'Members, such as a=tcp://host:7000,b=… (Default: those of the backup)');
+    .description('Restores this machine, or all members of a new cluster, from a backup; - is standard input');
+  addPath(restore, '--data <DIR>', "Directory of this machine's member, as in its storage option");
+  addPath(restore, '--to <DIR>', 'Instead of --data: folder that gets a directory for each member, named after its id');
+  addText(
+    restore,
+    '--members <LIST>',
+    'With --to: members, such as a=tcp://host:7000,b=… (Default: those of the backup)',
+  );
   addConfirmation(restore);
   addSwitch(restore, '--json', 'Print JSON');
-  restore.action(async (file: string, { to, ...given }: Partial<RestoreArguments>) => {
-    if (to === undefined) throw new UsageError('--to is missing: name the folder for the new directories');
-    await (await import('./restore.ts')).restore(pathOf('FILE', file), { ...given, to });
+  restore.action(async (file: string, { data, to, ...given }: RestoreArguments) => {
+    if (data !== undefined && to !== undefined) throw new UsageError('--data and --to exclude each other: use one');
+    if (data !== undefined && given.members !== undefined)
+      throw new UsageError('--members needs --to: with --data, the members option of the program names the members');
+    const { restoreAll, restoreOne } = await import('./restore.ts');
+    if (data !== undefined) return await restoreOne(pathOf('FILE', file), data, given);
+    if (to !== undefined) return await restoreAll(pathOf('FILE', file), to, given);
+    throw new UsageError("--data or --to is missing: name the directory of this machine's member, or a folder for all");
   });
 
   const inspect = program

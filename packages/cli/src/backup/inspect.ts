@@ -1,6 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Founding } from '@paxakos/core/contracts';
+import { isPaxakosError } from '@paxakos/core';
+import { type Founding, recoveryAdvice } from '@paxakos/core/contracts';
 import { decodeRecord } from '@paxakos/core/formats';
 import { clusterIdOf, type IdentityRecord } from '@paxakos/core/protocol';
 import { inspectDirectory } from '@paxakos/storage-fs/inspect';
@@ -19,11 +20,18 @@ interface LogSummary {
 
 /** Checks the directory of a stopped node or a backup, and prints what it contains. Opens nothing for writing. */
 export async function inspect(path: string, given: OutputArguments): Promise<void> {
-  if (path !== '-' && (await stat(path)).isDirectory()) return await inspectNode(path, given);
+  if (path !== '-' && (await stat(path)).isDirectory()) return await inspectNode(path, given).catch(withAdvice);
   const checked = await checkBackup(sourceNameOf(path), streamOf(path));
   const summary = summaryOf(checked);
   const lines = [`${sourceNameOf(path)} is an intact backup`, ...tableOf(rowsOf(summary))];
   print(given, { type: 'backup', ...summary, bytes: checked.bytes }, lines);
+}
+
+/** The members are in the part that cannot be read. */
+function withAdvice(cause: unknown): never {
+  if (!isPaxakosError(cause, 'PAXAKOS_STORAGE_CORRUPT')) throw cause;
+  const { code, message } = cause;
+  throw new CommandError(`${message}. ${recoveryAdvice()}`, { cause, code, exitCode: exitCodes.damaged });
 }
 
 /** Resolves to true if a directory contains files of a storage. */
@@ -38,6 +46,8 @@ async function inspectNode(path: string, given: OutputArguments): Promise<void> 
   const checked =
     content.snapshot && (await withProgress(() => 'checking the snapshot', checkSnapshot(content.snapshot)));
   const snapshot = checked && summaryOf(checked);
+  const backup =
+    content.backup && summaryOf(await withProgress(() => 'checking the backup', checkSnapshot(content.backup)));
   const { owner, founding, records, ...log } = await withProgress(() => 'reading the log', readLog(content.records));
   const { cluster, node } = snapshot ?? owner ?? {};
   const clusterId = snapshot?.clusterId ?? (founding && cluster && clusterIdOf(cluster, founding));
@@ -51,11 +61,12 @@ async function inspectNode(path: string, given: OutputArguments): Promise<void> 
         ]
       : rowsOf(snapshot);
   if (snapshot === undefined && founders !== undefined) rows.push(['founders', founders]);
+  if (backup !== undefined) rows.push(['restored', `a backup of ${backup.cluster}, round ${backup.round}`]);
   rows.push(['log', `${records} records, committed up to round ${committed}`]);
   rows.push(['last stop', isClean && tornBytes === 0 ? 'clean' : 'a crash or a kill']);
   if (tornBytes > 0) rows.push(['torn write', `${sizeOf(tornBytes)}, never acknowledged; the next start clears it`]);
   const summary = { type: 'directory', cluster, clusterId, node, committed, records, isClean, tornBytes, snapshot };
-  print(given, summary, [`${path} is an intact directory`, ...tableOf(rows)]);
+  print(given, { ...summary, backup }, [`${path} is an intact directory`, ...tableOf(rows)]);
 }
 
 async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSummary> {

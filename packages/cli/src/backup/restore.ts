@@ -1,42 +1,74 @@
 import { existsSync, readdirSync, renameSync } from 'node:fs';
-import { mkdir, readdir } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Member } from '@paxakos/core';
 import type { SnapshotImage } from '@paxakos/core/protocol';
 import { membersOf } from '../cli/settings.ts';
-import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { UsageError } from '../command-error.ts';
 import { type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { type OutputArguments, print, say, sizeOf, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { BackupFile } from './backup-file.ts';
 import { withDrafts } from './drafts.ts';
 import { type Founder, foundCluster } from './found-cluster.ts';
-import { hasLog } from './inspect.ts';
+import { checkPlace, placeBackup } from './place-backup.ts';
+import { checkTargets } from './restore-targets.ts';
 
 /** The options of `paxakos restore`. */
 export interface RestoreArguments extends ConfirmArguments, OutputArguments {
-  readonly to: string;
+  readonly data?: string;
+  readonly to?: string;
   readonly members?: string;
 }
 
-/** File systems put these into an empty volume. */
-const volumeEntries: readonly string[] = ['lost+found', '.snapshot', '.zfs', '.DS_Store'];
+/** Restores the member of one machine into the directory that its program uses. Overwrites nothing. */
+export async function restoreOne(path: string, directory: string, given: RestoreArguments): Promise<void> {
+  const file = new BackupFile(path);
+  try {
+    const { image } = await file.check();
+    await checkPlace(directory);
+    await confirmLoss(given, image);
+    await placeBackup(file, directory);
+    const { cluster, facts, round } = image;
+    const ids = facts.members.map(({ id }) => id);
+    print(given, { cluster, round, directory, members: facts.members }, [
+      `${directory} holds the backup of round ${round}. Start the program as usual.`,
+      ...(ids.length === 1
+        ? []
+        : [
+            `The backup has the members ${ids.join(', ')}. The new cluster has those that the program lists in members.`,
+            'Restore the same backup on each of their machines. The cluster begins once all of them run.',
+          ]),
+    ]);
+  } finally {
+    file.close();
+  }
+}
+
+function confirmLoss(given: RestoreArguments, { cluster, round }: SnapshotImage): Promise<void> {
+  return confirm(given, [
+    `This founds a new cluster "${cluster}" from round ${round}. All changes after that round are lost.`,
+    'Every member of the old cluster must be stopped for good. Otherwise, two clusters give out the same locks.',
+  ]);
+}
+
+function checkFounders(folder: string, founders: readonly Founder[], drafts?: readonly string[]): Promise<void> {
+  const directories = founders.map(({ directory }) => directory);
+  return checkTargets('--to', folder, directories, drafts);
+}
 
 /** Writes a directory for each member of a new cluster that continues from a backup. Writes all of them or none, and overwrites nothing. */
-export async function restore(path: string, given: RestoreArguments): Promise<void> {
+export async function restoreAll(path: string, to: string, given: RestoreArguments): Promise<void> {
   const named = given.members === undefined ? undefined : membersOf({ name: '--members', text: given.members });
   const file = new BackupFile(path);
   try {
     const { image } = await file.check();
     const members = named ?? startedMembersOf(image);
     if (named !== undefined) checkNamed(named, image);
-    const founders = members.map((member) => ({ member, directory: join(given.to, folderNameOf(member.id)) }));
-    await checkTargets(given.to, founders);
-    await confirm(given, [
-      `This founds a new cluster "${image.cluster}" from round ${image.round}. All changes after that round are lost.`,
-      'Every member of the old cluster must be stopped for good. Otherwise, two clusters give out the same locks.',
-    ]);
-    await write(file, image, given.to, founders);
+    const founders = members.map((member) => ({ member, directory: join(to, folderNameOf(member.id)) }));
+    await checkFounders(to, founders);
+    await confirmLoss(given, image);
+    await write(file, image, to, founders);
     const written = founders.map(({ member, directory }) => ({ ...member, directory }));
     print(given, { cluster: image.cluster, round: image.round, members: written }, [
       ...tableOf([
@@ -44,6 +76,7 @@ export async function restore(path: string, given: RestoreArguments): Promise<vo
         ...written.map((each) => [each.id, each.address ?? '-', each.directory]),
       ]),
       'Move each directory to its member, and start the members as usual. Use each directory only once.',
+      `The storage of a member must be its own directory, and not ${to}. To restore into ${to} itself, use --data.`,
     ]);
   } finally {
     file.close();
@@ -77,21 +110,6 @@ function folderNameOf(id: string): string {
   return id.replace(/^\.\.?$|[/\0]/g, (text) => encodeURIComponent(text).replaceAll('.', '%2E'));
 }
 
-async function checkTargets(
-  folder: string,
-  founders: readonly Founder[],
-  drafts: readonly string[] = [],
-): Promise<void> {
-  const refusal = (problem: string): CommandError =>
-    new CommandError(`${problem}: move it aside, or choose another folder with --to`, { exitCode: exitCodes.refused });
-  if (existsSync(folder) && (await hasLog(folder))) throw refusal(`${folder} is the directory of a node`);
-  for (const { directory } of founders) {
-    const names = existsSync(directory) ? await readdir(directory) : [];
-    const found = names.find((name) => !volumeEntries.includes(name) && !drafts.includes(join(directory, name)));
-    if (found !== undefined) throw refusal(`${directory} is not empty, but contains ${found}`);
-  }
-}
-
 async function write(
   file: BackupFile,
   image: SnapshotImage,
@@ -110,7 +128,7 @@ async function write(
     const describe = (): string => `writing ${founders.length} directories: ${sizeOf(file.bytesRead)} processed`;
     await withProgress(describe, foundCluster(file, image, drafts));
     // A node may have started there meanwhile.
-    await checkTargets(folder, founders, paths);
+    await checkFounders(folder, founders, paths);
     moveAll(
       drafts.flatMap(({ directory, to }, at) => (homes[at] === to ? movesInto(directory, to) : [[directory, to]])),
     );

@@ -1,4 +1,5 @@
 import { createServer } from 'node:http';
+import { recoveryAdvice } from '@paxakos/core/contracts';
 import { IdentityError, isPaxakosError } from 'paxakos';
 import { type OutputArguments, print, say } from '../terminal/output.ts';
 import type { MemberSettings } from './serve-settings.ts';
@@ -20,7 +21,7 @@ export async function serve(settings: MemberSettings, given: OutputArguments): P
 
 /** Stays alive and never ready, because a restart might let the member vote with a cloned or restored directory. */
 function waitForOperator({ code }: IdentityError, url: string, { id, admin }: MemberSettings): void {
-  const remedy = 'stop it, and start it on an empty directory';
+  const remedy = `stop it, and delete nothing. ${recoveryAdvice()}`;
   say(`${id} waits for an operator: ${remedy}`);
   const server = createServer({ requireHostHeader: false }, (request, response) => {
     const isOk = /\/livez\/?(\?|$)/.test(request.url ?? '');

@@ -60,12 +60,12 @@ export type IdentityErrorCode = 'PAXAKOS_CLONED' | 'PAXAKOS_OCCUPIED' | 'PAXAKOS
 const identityErrors = {
   cloned: [
     'PAXAKOS_CLONED',
-    'another process is using a copy of this storage: give one of the two processes empty storage and its own id',
+    'another process is using a copy of this storage: keep both copies, and give one of the two processes empty storage and its own id',
   ],
   occupied: ['PAXAKOS_OCCUPIED', 'another process is running under this id: give each process its own id'],
   rolledBack: [
     'PAXAKOS_ROLLED_BACK',
-    'the storage was restored from an older copy and lacks votes that this node cast: start the node with empty storage',
+    'the storage was restored from an older copy and lacks votes that this node cast: move it aside, and if the other voters have their data, start the node with empty storage. If they are no majority, as one of two, then call forceActive()',
   ],
 } as const;
 

@@ -77,6 +77,7 @@ export type { ClusterId, CoordNum, IncarnationId, LifeId, NodeId, RoundNum, Roun
 export { OutdatedError, UnknownEntryError } from './outdated-error.ts';
 export type { Pace } from './pace.ts';
 export type { Consistency, EventsOptions, PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
+export { recoveryAdvice } from './recovery-advice.ts';
 export type { Attempt, AttemptListener, CancelError, Route, RoutedAppend, TravellingAppend } from './route.ts';
 export { type Session, SessionExpiredError, type SessionTicket } from './session.ts';
 export type { Snapshot, SnapshotSource } from './snapshot.ts';

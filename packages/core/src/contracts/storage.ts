@@ -60,6 +60,11 @@ export interface StoredLog {
    * once, and must be read to the end.
    */
   readonly records: AsyncIterable<Uint8Array>;
+  /**
+   * A backup that an operator has put into this storage. A founder starts from it as from `starting.snapshot`. It can be read once, and is
+   * absent as soon as the storage has a snapshot.
+   */
+  readonly backup?: AsyncIterable<Uint8Array>;
   /** Absent if the storage cannot identify its holders. */
   readonly holders?: StorageHolders;
 }

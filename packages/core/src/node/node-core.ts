@@ -49,7 +49,7 @@ import { MovedNodes } from './operate/moved-nodes.ts';
 import type { NodeParts } from './operate/node-parts.ts';
 import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
-import { isTrouble, troubleOf } from './trouble-of.ts';
+import { isTrouble, troubleOf, unusedBackup } from './trouble-of.ts';
 
 const earlyReportsMax = 256;
 
@@ -304,6 +304,7 @@ export class NodeCore {
       for (let round = from; round <= to && this.hub.wants('commit'); round += 1)
         this.emit({ type: 'commit', round, number });
     } else if (event.type === 'baseless') {
+      if (this.replica.view.settings.initial.snapshot !== undefined) this.reportTrouble(unusedBackup);
       if (event.round === 0) this.#beginAnew();
       else void this.eject(new DisorientedError('none'));
     } else if (event.type === 'memberChange') {

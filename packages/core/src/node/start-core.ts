@@ -1,7 +1,7 @@
 import { crc32 } from '../bytes/crc32.ts';
 import { overTransport } from '../communicator/over-transport.ts';
 import type { IncarnationId, Random, SnapshotSource, StoredLog, Transport } from '../contracts/index.ts';
-import { SnapshotError, StorageError } from '../contracts/index.ts';
+import { InvalidError, isPaxakosError, recoveryAdvice, SnapshotError, StorageError } from '../contracts/index.ts';
 import { type AnyState, thawState } from '../formats/frozen-state.ts';
 import { decodeRecord, encodeRecord } from '../formats/record.ts';
 import { type OpenedSnapshot, openSnapshot } from '../formats/snapshot.ts';
@@ -19,6 +19,8 @@ import { checkedSource } from './snapshots/snapshots.ts';
 const replayBatch = 256;
 /** A node that has not joined after this many milliseconds says which of its names it has cleaned. */
 const hintMs = 5_000;
+/** A mistyped name has the same symptom as a shared directory, and a sole member would begin empty in a new directory. */
+const foreignRemedy = 'keep the data, and correct that option or the path; give each node a directory of its own';
 
 /** Starts a node from its log or, if there is no log, as `starting` says. `prepare` runs before the node takes part. */
 export async function startCore(
@@ -29,10 +31,12 @@ export async function startCore(
   // A start that is refused must leave the storage as it is.
   storage.deferChanges?.();
   // If the storage cannot be opened, another process may be using it, so it is not closed here.
-  const log = await storage.open();
+  const log = await storage.open().catch((error: unknown) => {
+    throw withAdvice(error, options);
+  });
   let core: NodeCore | undefined;
   try {
-    core = await loadCore(options, log);
+    core = await loadCore(withBackup(options, log), log);
     core.storageHolders = log.holders;
     await core.open(core.replica.view.self);
     await prepare(core);
@@ -44,8 +48,16 @@ export async function startCore(
   } catch (error) {
     if (core !== undefined) await core.abandon();
     else await storage.close().catch(() => {});
-    throw error;
+    throw withAdvice(error, options);
   }
+}
+
+/** A storage knows nothing of the members, on which the remedy for its damage depends. */
+function withAdvice(error: unknown, { id, members }: CheckedOptions): unknown {
+  if (!isPaxakosError(error, 'PAXAKOS_STORAGE_CORRUPT')) return error;
+  const others = members.filter((member) => member.votes !== false && !isSameName(member.id, id));
+  const advice = recoveryAdvice(members.length === 0 ? undefined : others.length + 1);
+  return new StorageError(error.code, `${error.message}. ${advice}`, { cause: error });
 }
 
 /** A node without data cannot know that its cluster was founded under literal names. If it is not admitted, it names that possibility. */
@@ -56,6 +68,16 @@ function hintAtLiteralNames(core: NodeCore, typed: CheckedOptions): void {
     if (core.replica.view.isMember !== true) core.reportTrouble(hint);
   });
   core.stopHooks.listeners.add(cancel);
+}
+
+/** Returns the options with which a founder starts from the backup in its storage. Any other node gets its state from the members. */
+function withBackup(options: CheckedOptions, { backup }: StoredLog): CheckedOptions {
+  const { starting } = options;
+  if (backup === undefined || starting.as === 'join') return options;
+  if (starting.as === 'founder' && starting.snapshot === undefined)
+    return { ...options, starting: { as: 'founder', snapshot: backup } };
+  const remedy = 'leave the option out, or give the node another directory';
+  throw new InvalidError('starting', undefined, remedy, 'names a snapshot, but the storage holds a restored backup');
 }
 
 async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCore> {
@@ -214,7 +236,7 @@ function checkCluster({ clusterId }: CheckedOptions, core: NodeCore): void {
   if (clusterId === undefined || stored === undefined || stored === clusterId) return;
   throw new StorageError(
     'PAXAKOS_STORAGE_FOREIGN',
-    `the storage belongs to the cluster ${stored}, but the clusterId option is ${clusterId}: give the node a directory of its own`,
+    `the storage belongs to the cluster ${stored}, but the clusterId option is ${clusterId}: ${foreignRemedy}`,
   );
 }
 
@@ -261,10 +283,7 @@ function checkGiven({ cluster, clusterId, id, starting }: CheckedOptions, image:
 function identityOf(options: CheckedOptions, head: readonly DurableRecord[]): Beginning {
   const owner = head.findLast(isIdentity);
   if (head[0]?.type !== 'identity' || owner === undefined) {
-    throw new StorageError(
-      'PAXAKOS_STORAGE_CORRUPT',
-      'the log does not begin with the identity of its node: start the node with empty storage, and it will fetch its data from its peers',
-    );
+    throw new StorageError('PAXAKOS_STORAGE_CORRUPT', 'the log does not begin with the identity of its node');
   }
   const { cluster, node, incarnation, secret } = owner;
   checkOwner(options, cluster, node);
@@ -283,6 +302,6 @@ function checkOwner(options: CheckedOptions, cluster: string, node: string): voi
   throw new StorageError(
     'PAXAKOS_STORAGE_FOREIGN',
     `the storage belongs to node "${node}" of cluster "${cluster}", not to node "${options.id}" of ` +
-      `cluster "${options.cluster}": give each node a directory of its own`,
+      `cluster "${options.cluster}": ${foreignRemedy}`,
   );
 }

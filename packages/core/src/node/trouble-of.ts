@@ -17,6 +17,12 @@ type TroubleEvent = Extract<ReplicaEvent, { readonly type: 'distrust' | 'differe
 
 const types: ReadonlySet<string> = new Set<TroubleEvent['type']>(['distrust', 'difference', 'disk', 'rejects']);
 
+export const unusedBackup: CommunicatorTrouble = {
+  type: 'differs',
+  reason:
+    'this node ignores its backup, because it belongs to a cluster that was not founded from it: to restore the backup, stop all members, and restore it on each of them',
+};
+
 export function isTrouble(event: ReplicaEvent): event is TroubleEvent {
   return types.has(event.type);
 }

@@ -264,7 +264,7 @@ test('open: the error for a damaged log names the file, the offset and the remed
   disk.bytes(segment(2))[offset + 100] = 255;
   const error = await t.throwsAsync(storageOver(disk).open(), { code: 'PAXAKOS_STORAGE_CORRUPT' });
   t.true(error?.message.includes(segment(2)) && error.message.includes(`byte ${offset}`), error?.message);
-  t.regex(error?.message ?? '', /move the directory away, and start the node with an empty one/);
+  t.regex(error?.message ?? '', /Delete nothing, because the directory may hold the only copy of the data$/);
 });
 
 test('H50 read: rejects if a file is damaged while the log is open, and never yields an incorrect record', async (t) => {

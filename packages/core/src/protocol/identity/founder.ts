@@ -141,12 +141,12 @@ export class Founder {
     else this.#conclude();
   }
 
-  #reportDifference(peer: NodeId, { members, concurrency }: Founding): void {
-    const stated = `the members ${JSON.stringify(members)} and concurrency ${concurrency}`;
-    const own = `this node with ${JSON.stringify(this.#stated.members)} and concurrency ${this.#stated.concurrency}`;
+  #reportDifference(peer: NodeId, founding: Founding): void {
+    const textOf = ({ members, concurrency, snapshot }: Founding): string =>
+      `the members ${JSON.stringify(members)}, concurrency ${concurrency} and ${snapshot ? `a backup of round ${snapshot.round}` : 'no backup'}`;
     this.#shared.distrust(
       peer,
-      `the peer founds the cluster with ${stated}, and ${own}: give all founders the same members, concurrency and snapshot`,
+      `the peer founds the cluster with ${textOf(founding)}, and this node with ${textOf(this.#stated)}: give all founders the same members, concurrency and snapshot`,
     );
   }
 
@@ -168,7 +168,7 @@ export class Founder {
    */
   #reportConflict(peer: NodeId): void {
     const reason =
-      'the peer has bound itself to a founding with other incarnations: stop all founders, delete their directories, and start them again';
+      'the peer has bound itself to a founding with other incarnations: stop all founders, move their directories aside, and start them again. If they were restored, restore the backup again';
     this.#shared.distrust(peer, reason);
   }
 

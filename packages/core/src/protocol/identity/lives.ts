@@ -216,7 +216,9 @@ export class Lives {
     const isFinished = [...answers.values()].filter(Boolean).length > 1;
     const reason =
       `two processes are running with copies of one storage (incarnation ${incarnation})` +
-      (isFinished ? '. Both have voted, so their votes no longer count: start the node with an empty directory' : '');
+      (isFinished
+        ? '. Both have voted, so their votes no longer count: keep both copies, and recover the node as after a lost disk'
+        : '');
     this.#shared.distrust(node, reason);
     if (!isFinished || finished.has(incarnation)) return;
     finished.add(incarnation);
