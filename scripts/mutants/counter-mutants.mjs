@@ -34,7 +34,7 @@ const ofCounters = [
   [
     `${maps}/change-writer.ts`,
     'H41 an increment or a turn is written although a member is too old',
-    'if (transaction.step !== undefined) this.#wanted = mapsVersion;',
+    'this.#wanted = Math.max(this.#wanted, versionOf(transaction));',
     '',
   ],
   [
@@ -65,10 +65,10 @@ const ofCounters = [
 
 const ofRanges = [
   [
-    'packages/coordination/src/state/map-table.ts',
+    'packages/coordination/src/state/map-items.ts',
     'P12 a range repeats the last key of the previous page',
-    'if (key === after) continue;',
-    '',
+    'const first = after < prefix ? prefix : ',
+    'const first = after < prefix ? prefix : after || ',
   ],
   [
     'packages/coordination/src/state/map-table.ts',
@@ -80,7 +80,7 @@ const ofRanges = [
     'packages/coordination/src/state/map-table.ts',
     'H37 a range deletion is hidden from watches',
     'for (const key of keys) this.#change({ map, key });',
-    'for (const key of keys) this.#index(this.#remove(map, key), false);',
+    'for (const key of keys) this.#maps.get(map)?.delete(key);',
   ],
   [
     `${maps}/delete-prefix.ts`,

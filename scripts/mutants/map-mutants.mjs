@@ -32,18 +32,18 @@ const ofChanges = [
       ],
       [
         'P12 a deletion gets no version of its own',
-        'this.#version += 1;',
-        'this.#version += Number(value !== undefined);',
+        'const version = this.#version + 1;',
+        'const version = this.#version + Number(value !== undefined);',
       ],
       ['P16 maps hold any number of keys', "if (!this.#hasRoomFor(operations)) return { type: 'full' };", ''],
       [
         'P12 an expiry deletes a key that was set again',
-        'if (this.get(map, key)?.version === version) this.#change({ map, key });',
+        'if ((record?.lifetime?.since ?? record?.version) === version) this.#change({ map, key });',
         'this.#change({ map, key });',
       ],
       [
         'H89 a table freezes in the new format before it has applied a new entry',
-        'if (this.#forgotten === undefined) return frozen;',
+        'if (this.#forgotten === undefined) return markImmutable(frozen);',
         'this.#upgrade();',
       ],
       [
@@ -112,7 +112,7 @@ const ofChanges = [
   ...mutantsOf(
     `${maps}/map-transaction.ts`,
     [
-      ['P12 a transaction ignores ttlMs', 'format.set(key, value, options.ttlMs)', 'format.set(key, value, undefined)'],
+      ['P12 a transaction ignores ttlMs', "checkedExpiry('set', options)", "checkedExpiry('set', {})"],
       [
         'P12 a transaction checks its if option only before the commit',
         'this.#conditions.set(idOf(operation), { map, key, version: current ?? 0 });',
@@ -211,12 +211,12 @@ const ofWatches = [
     growth,
   ),
   ...mutantsOf(
-    `${state}/map-table.ts`,
+    `${state}/map-items.ts`,
     [
       [
         'H60 a new watch reads the whole map',
-        'if (left === 0 || !key.startsWith(prefix)) return;',
-        'if (left === 0) return; if (!key.startsWith(prefix)) continue;',
+        'if (!page.next?.firstKey.startsWith(prefix)) return;',
+        'for (let place = 0; place < page.count; place += 1) page.keyAt(place);',
       ],
     ],
     growth,
@@ -226,7 +226,7 @@ const ofWatches = [
 const ofExpiry = [
   ...mutantsOf(
     `${maps}/key-expirer.ts`,
-    [['H24 a key expires early', 'this.#dueHere.add(now + ttlMs,', 'this.#dueHere.add(now + ttlMs - 500,']],
+    [['H24 a key expires early', 'this.#due.take(time, ', 'this.#due.take(time + 500, ']],
     ['coordination', 'expiry'],
   ),
   ...mutantsOf(
@@ -243,7 +243,7 @@ const ofExpiry = [
   ...mutantsOf(
     `${maps}/key-expirer.ts`,
     [
-      ['H25 a restart resets the time to live', ' ?? this.#dueInLog.take(timeInLog)', ''],
+      ['H25 a restart resets the time to live', 'take(time, timeInLog,', 'take(time, 0,'],
       ['P14 idle maps append ticks', '(this.#observe()?.lifetimes.size ?? 0) === 0 || ', '!this.#observe() || '],
       ['H41 a member appends ticks although another one is too old', ' || !this.#store.isBatchAllowed', ''],
     ],
@@ -252,7 +252,7 @@ const ofExpiry = [
   ...mutantsOf(
     `${state}/key-lifetimes.ts`,
     [
-      ['H24 a key gets the time before its change', 'to + ttlMs', 'from + ttlMs'],
+      ['H24 a key gets the time before its change', 'page.setDeadlines(to)', 'page.setDeadlines(from)'],
       ['H12 two ticks for one period both count', 'from !== this.elapsedMs || ', ''],
     ],
     table,

@@ -36,6 +36,7 @@ export type {
   RevokeOptions,
 } from './locks/locks-api.ts';
 export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
+export type { MapLimitCalls, MapLimitsOptions } from './maps/map-limits.ts';
 export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/map-listing.ts';
 export type { TransactionMap } from './maps/map-transaction.ts';
 export {
@@ -78,3 +79,4 @@ export type {
   MapOutcome,
   TransactEntry,
 } from './state/map-entry.ts';
+export type { MapLimits, MapUsage } from './state/map-room.ts';

@@ -63,8 +63,9 @@ test('maps: thousands of keys that expire at once are deleted with just a few sm
   t.deepEqual(await clock.run(cluster.node('a').maps.config.entries()), []);
   t.deepEqual(deletions(cluster), Array(5).fill(1_024));
   t.is(reader.changes.length, 2 * 5_120, 'the watch is not too slow');
-  const entry = cluster.events('a', 'apply').find((event) => event.entry?.type === 'map/expire')?.entry as ExpireEntry;
-  t.deepEqual(entry.keys[0], { map: 'config', key: '1/0', version: 1 }, 'the entry has no values');
+  const entries = cluster.events('a', 'apply').flatMap(({ entry }) => (entry?.type === 'map/expire' ? [entry] : []));
+  const first = entries.flatMap(({ keys }: ExpireEntry) => keys).find(({ version }) => version === 1);
+  t.deepEqual(first, { map: 'config', key: '1/0', version: 1 }, 'the entry has no values');
   await cluster.stopAll();
 });
 

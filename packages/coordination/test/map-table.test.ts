@@ -161,7 +161,7 @@ test('MapTable: remembers 4,096 changes', (t) => {
 });
 
 test('MapTable: refuses to restore an unknown format', (t) => {
-  t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 4 as never }), { code: 'PAXAKOS_INVALID' });
+  t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 5 as never }), { code: 'PAXAKOS_INVALID' });
 });
 
 test('MapTable: a batch has the effect and the outcomes of its transactions, and no bytes make it throw', (t) => {
@@ -178,7 +178,7 @@ test('MapTable: a batch has the effect and the outcomes of its transactions, and
       },
     ),
   );
-  t.throws(() => apply(new MapTable(), { type: 'map/batch', bytes: Uint8Array.of(4) }), {
+  t.throws(() => apply(new MapTable(), { type: 'map/batch', bytes: Uint8Array.of(5) }), {
     code: 'PAXAKOS_UNKNOWN_ENTRY',
   });
 });
@@ -250,5 +250,5 @@ test('MapTable: a key gets its deadline with the next tick, and only one tick co
   setterOf(table)([{ map: 'm', key: 'k', value: bytes(1), ttlMs: 5_000 }]);
   tick(100, 1_100);
   tick(100, 1_200);
-  t.deepEqual([table.lifetimes.elapsedMs, table.lifetimes.deadlineOf(1)], [1_100, 6_100]);
+  t.deepEqual([table.lifetimes.elapsedMs, table.freeze().deadlines], [1_100, [[1, 6_100]]]);
 });

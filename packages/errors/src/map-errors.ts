@@ -19,7 +19,11 @@ export class MapConflictError extends PaxakosError {
 /** The maps of the cluster have no room for this change, and nothing has changed. Code: `PAXAKOS_MAP_FULL`. */
 export class MapFullError extends PaxakosError {
   constructor() {
-    super('PAXAKOS_MAP_FULL', 'all maps together can hold 65,536 keys and 64 MiB: delete some keys first');
+    const remedy = 'delete some keys, or raise the limits with maps.setLimits() or "paxakos map limits"';
+    super(
+      'PAXAKOS_MAP_FULL',
+      `all maps together have reached their limit, by default 65,536 keys and 64 MiB: ${remedy}`,
+    );
   }
 }
 

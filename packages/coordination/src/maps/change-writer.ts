@@ -1,8 +1,8 @@
 import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxakos/core/contracts';
-import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { bytesOf, entryChangesMax, excessOf } from '../state/change-history.ts';
-import { changesOf, decodeOutcomes, encodeBatch } from '../state/map-batch.ts';
-import { batchVersion, type CallOutcome, type MapCall, mapsVersion } from '../state/map-entry.ts';
+import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../state/map-batch.ts';
+import { batchVersion, type CallOutcome, type MapCall, mapsVersion, stepVersion } from '../state/map-entry.ts';
 import type { ChangeContent, MapStore } from './map-store.ts';
 import { errorOf } from './outcome-errors.ts';
 import { requestFor, SharedCall } from './shared-call.ts';
@@ -12,6 +12,12 @@ const batchBytesMax = 256 * 1024;
 /** The limits on waiting calls: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
+/**
+ * Members that have just started do not know each other's formats yet. So the first call that needs the highest one asks again, at this
+ * interval and for this long, in milliseconds.
+ */
+const formatAskMs = 100;
+const formatWaitMsMax = 2_000;
 
 /** The codes with which the members refuse the type of a batch, and those that one call can cause for its whole batch. */
 const tooNewCodes: readonly string[] = ['PAXAKOS_UPGRADE', 'PAXAKOS_UNKNOWN_ENTRY'];
@@ -43,17 +49,23 @@ export class ChangeWriter {
   #isDraining = false;
   /** The highest version of the format that a call has needed. */
   #wanted = batchVersion;
+  #asksUntil: number | undefined;
+  readonly #pauses: WorkPauses;
   /** The error of the last entry if it found no majority. */
   #outage: NoQuorumError | undefined;
   #cancelTimer: (() => void) | undefined;
 
   constructor(store: MapStore) {
     this.#store = store;
-    whenAborted(store.signal, () => this.#cancelTimer?.());
+    this.#pauses = new WorkPauses(store.clock);
+    whenAborted(store.signal, () => {
+      this.#cancelTimer?.();
+      this.#pauses.end();
+    });
   }
 
   /**
-   * Carries out a call, and rejects if nothing has changed. If a member is too old for its step, a turn is left out, and any other call rejects
+   * Carries out a call, and rejects if nothing has changed. If a member is too old for the call, a turn is left out, and any other call rejects
    * with `PAXAKOS_UPGRADE`. Later calls wait for a transaction that is still a promise.
    */
   commit(transaction: MapCall | Promise<MapCall>, signal: AbortSignal | undefined): Promise<CallResult> {
@@ -80,7 +92,7 @@ export class ChangeWriter {
         new InvalidError('transaction', undefined, 'it can change up to 1,024 keys and 2 MiB', excess),
       );
     call.transaction = transaction;
-    if (transaction.step !== undefined) this.#wanted = mapsVersion;
+    this.#wanted = Math.max(this.#wanted, versionOf(transaction));
     this.#schedule();
   }
 
@@ -105,7 +117,8 @@ export class ChangeWriter {
     while (this.#first?.transaction !== undefined) {
       try {
         const wanted = this.#wanted;
-        const format = await this.#store.formatUpTo(wanted);
+        let format = await this.#store.formatUpTo(wanted);
+        if (format < wanted && wanted === mapsVersion) format = await this.#askAgain(format);
         // A call with a step may have arrived meanwhile.
         if (wanted === this.#wanted) await this.#send(this.#take(format >= batchVersion), format);
       } catch (error) {
@@ -114,6 +127,17 @@ export class ChangeWriter {
     }
     this.#isDraining = false;
     this.#watchTime();
+  }
+
+  async #askAgain(known: number): Promise<number> {
+    const { clock, signal } = this.#store;
+    this.#asksUntil ??= clock.now() + formatWaitMsMax;
+    let format = known;
+    while (format < mapsVersion && clock.now() < this.#asksUntil && !signal.aborted) {
+      format = await this.#store.formatUpTo(mapsVersion, true);
+      if (format < mapsVersion) await this.#pauses.pause(formatAskMs);
+    }
+    return format;
   }
 
   /** Returns the next calls, up to the limits of a batch. */
@@ -141,7 +165,7 @@ export class ChangeWriter {
   async #send(all: readonly ChangeCall[], format: number): Promise<void> {
     const isBatch = format >= batchVersion;
     if (format < this.#wanted)
-      for (const call of all) if ((call.transaction?.step?.kind ?? 'turn') !== 'turn') call.reject(tooNew());
+      for (const call of all) if (!isReadable(call.transaction as MapCall, format)) call.reject(tooNew());
     const calls = all.filter(({ isOver }) => !isOver);
     if (calls.length === 0) return;
     if (!isBatch && calls.length > 1) return void (await Promise.all(calls.map((call) => this.#send([call], format))));
@@ -159,8 +183,7 @@ export class ChangeWriter {
 
   #contentOf(calls: readonly ChangeCall[], format: number): ChangeContent {
     const all = calls.map(({ transaction }) => transaction as MapCall);
-    const readable =
-      format < this.#wanted ? all.map(({ conditions, operations }) => ({ conditions, operations })) : all;
+    const readable = format < stepVersion ? all.map(({ conditions, operations }) => ({ conditions, operations })) : all;
     if (format >= batchVersion) return { type: 'map/batch', bytes: encodeBatch(readable) };
     return { type: 'map/transact', ...(readable[0] as MapCall) };
   }
@@ -214,12 +237,16 @@ function settle(call: ChangeCall, outcome: CallOutcome): void {
   else call.reject(errorOf(transaction, outcome));
 }
 
+/** Every format can express a plain transaction, and a turn can be left out. */
+function isReadable({ conditions, operations, step }: MapCall, format: number): boolean {
+  const needed = versionOf({ conditions, operations, ...(step !== undefined && step.kind !== 'turn' && { step }) });
+  return needed <= Math.max(format, batchVersion);
+}
+
 function tooNew(): AppendError {
-  return new AppendError(
-    'PAXAKOS_UPGRADE',
-    'none',
-    'a member is too old for this change: upgrade paxakos on all members',
-  );
+  const remedy =
+    'upgrade paxakos on all members, leave formatVersionMax unset, and start or remove those that are down';
+  return new AppendError('PAXAKOS_UPGRADE', 'none', `a member is too old for this change, or may be: ${remedy}`);
 }
 
 function overloaded(): AppendError {

@@ -36,7 +36,7 @@ function draftOf(format: MapFormat<unknown>, step: Increment, table: ItemSource)
       `changes the sum ${sum} of an increment`,
     );
   };
-  const operation = format.set(key, sum, ttlMs ?? item?.ttlMs);
+  const operation = format.set(key, sum, { ...step, ttlMs: ttlMs ?? item?.ttlMs });
   if (!(operation instanceof Promise)) return { transaction: transactionOf(operation), result: sum };
   const transaction = operation.then(transactionOf);
   // A client discards its first draft.

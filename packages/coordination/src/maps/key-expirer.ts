@@ -1,9 +1,10 @@
 import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
-import { DueQueue, never, randomId } from '@paxakos/core/plugin-kit';
+import { never, randomId } from '@paxakos/core/plugin-kit';
 import { entryChangesMax } from '../state/change-history.ts';
 import { currentState } from '../state/coordinated.ts';
-import type { ExpireEntry, MapCondition, TickEntry } from '../state/map-entry.ts';
+import type { ExpireEntry, TickEntry } from '../state/map-entry.ts';
 import type { MapTable } from '../state/map-table.ts';
+import { DueKeys } from './due-keys.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { MajorityClock } from './majority-clock.ts';
 
@@ -22,7 +23,7 @@ const tickMsMin = 1_000;
 const tickMsMax = 60_000;
 
 /**
- * Deletes keys whose time to live has elapsed. A key that changes before its deletion is committed is kept.
+ * Deletes keys whose time to live has elapsed. A key whose time begins anew before its deletion is committed is kept.
  *
  * Two measurements never exceed the time for which a key has lived with a majority, and a key expires as soon as one of them says so. The
  * time since this node first saw the key is precise. The time that ticks have recorded in the log survives restarts and snapshots.
@@ -31,21 +32,11 @@ export class KeyExpirer {
   readonly #host: DecorationHost;
   readonly #store: Pick<LocalMapStore, 'isBatchAllowed' | 'gate'>;
   readonly #clock: MajorityClock;
-  #table: MapTable | undefined;
-  /** The version up to which all changes have been seen. */
-  #seen = 0;
-  readonly #isCurrent = ({ map, key, version }: MapCondition): boolean =>
-    this.#table?.get(map, key)?.version === version;
-  /** The keys by their deadlines on this node's majority clock, and on the clock of the log. */
-  readonly #dueHere = new DueQueue(this.#isCurrent);
-  readonly #dueInLog = new DueQueue(this.#isCurrent);
-  /** The keys that get a deadline in the log with the next tick. */
-  #withoutDeadline: MapCondition[] = [];
+  readonly #due = new DueKeys();
   /** The time in the log after the last tick, and the time at which this node first saw it. */
   #tick = { elapsedMs: 0, seenAt: 0 };
-  /** No key has a shorter time to live, nor this node a shorter life, than the time since this moment suggests. */
-  #calmSince = 0;
   #tickRetryAt = 0;
+  #expiryRetryAt = 0;
   /** The time at which a node last deleted expired keys. */
   #deletedAt = Number.NEGATIVE_INFINITY;
 
@@ -67,10 +58,10 @@ export class KeyExpirer {
     this.#clock.confirm();
     const now = this.#clock.now();
     const delayMs = this.#delayMs();
-    const keys = now - this.#deletedAt < delayMs ? [] : this.#expired(now - delayMs);
+    const keys = now - this.#deletedAt < delayMs || now < this.#expiryRetryAt ? [] : this.#expired(now - delayMs);
     const ticking = this.#tickIfDue(now, delayMs);
     if (keys.length > 0 && !(await this.#append({ type: 'map/expire', keys })))
-      for (const key of keys) this.#dueHere.add(this.#clock.now() + staggerMs, key);
+      this.#expiryRetryAt = this.#clock.now() + staggerMs;
     await ticking;
     return keys.length < entryChangesMax ? checkMs : busyCheckMs;
   }
@@ -80,47 +71,21 @@ export class KeyExpirer {
     const table = currentState(this.#host)?.maps;
     if (table === undefined) return undefined;
     const now = this.#clock.now();
-    const { lifetimes } = table;
-    // Before the first tick, nothing is collected, because the members may be too old for ticks.
-    const isStart = table !== this.#table || (this.#tick.elapsedMs === 0 && lifetimes.elapsedMs > 0);
-    this.#table = table;
-    const changes = lifetimes.size === 0 ? [] : (table.changesAfter(this.#seen) ?? lifetimes.items());
-    for (const { map, key, version, ttlMs } of changes) {
-      if (ttlMs === undefined || version <= this.#seen) continue;
-      this.#dueHere.add(now + ttlMs, { map, key, version });
-      this.#calmSince = Math.max(this.#calmSince, now - ttlMs);
-      if (lifetimes.elapsedMs > 0) this.#withoutDeadline.push({ map, key, version });
-    }
-    this.#seen = table.version;
-    if (isStart) {
-      this.#dueInLog.clear();
-      this.#withoutDeadline = Array.from(lifetimes.items(), ({ map, key, version }) => ({ map, key, version }));
-    } else if (lifetimes.size === 0) this.#withoutDeadline = [];
-    if (!isStart && lifetimes.elapsedMs === this.#tick.elapsedMs) return table;
-    this.#tick = { elapsedMs: lifetimes.elapsedMs, seenAt: now };
-    this.#withoutDeadline = this.#withoutDeadline.filter((key) => {
-      const deadline = lifetimes.deadlineOf(key.version);
-      if (deadline !== undefined) this.#dueInLog.add(deadline, key);
-      return deadline === undefined && this.#isCurrent(key);
-    });
+    const { elapsedMs } = table.lifetimes;
+    const isOther = this.#due.observe(table, now);
+    if (isOther || elapsedMs !== this.#tick.elapsedMs) this.#tick = { elapsedMs, seenAt: now };
     return table;
   }
 
   /** Returns the keys that had expired by this time, up to the number that one entry can contain. */
-  #expired(time: number): readonly MapCondition[] {
+  #expired(time: number): ExpireEntry['keys'] {
     const timeInLog = this.#tick.elapsedMs + time - this.#tick.seenAt;
-    const keys = new Map<number, MapCondition>();
-    while (keys.size < entryChangesMax) {
-      const next = this.#dueHere.take(time) ?? this.#dueInLog.take(timeInLog);
-      if (next === undefined) break;
-      keys.set(next.version, next);
-    }
-    return [...keys.values()];
+    return this.#due.take(time, timeInLog, entryChangesMax);
   }
 
   async #tickIfDue(now: number, delayMs: number): Promise<void> {
     const { elapsedMs: from, seenAt } = this.#tick;
-    const intervalMs = Math.min(Math.max((now - this.#calmSince) * tickShare, tickMsMin), tickMsMax);
+    const intervalMs = Math.min(Math.max((now - this.#due.calmSince) * tickShare, tickMsMin), tickMsMax);
     if (now - seenAt < intervalMs + delayMs || now < this.#tickRetryAt || !this.#store.isBatchAllowed) return;
     const isAppended = await this.#append({ type: 'map/tick', version: 2, from, to: from + Math.floor(now - seenAt) });
     if (!isAppended) this.#tickRetryAt = this.#clock.now() + staggerMs;

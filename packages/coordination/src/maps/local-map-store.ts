@@ -12,6 +12,7 @@ import { MapCompactedError } from '@paxakos/errors';
 import { combinedState, currentState } from '../state/coordinated.ts';
 import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
 import { batchVersion, type MapItem, mapsVersion } from '../state/map-entry.ts';
+import type { MapUsage } from '../state/map-room.ts';
 import type { MapTable } from '../state/map-table.ts';
 import { type RestoreGate, restoreGateOf } from '../state/restore-gate.ts';
 import { ChangeFeed } from './change-feed.ts';
@@ -69,6 +70,10 @@ export class LocalMapStore implements MapStore {
     return this.lookUp((table) => [...table.range(range)], options);
   }
 
+  usage(signal: AbortSignal | undefined): Promise<MapUsage> {
+    return this.lookUp((table) => table.room.usage, { consistency: 'linearizable', ...(signal && { signal }) });
+  }
+
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void {
     let isOver = false;
     let isLatest = start === 'latest';
@@ -102,7 +107,9 @@ export class LocalMapStore implements MapStore {
   }
 
   /** Returns the highest version, up to `wanted`, that every member reads, or must read already to apply the log. */
-  allowedUpTo(wanted: number): number {
+  allowedUpTo(wanted: number, isFresh = false): number {
+    // A refusal prompts the members whose formats are not known to answer.
+    if (isFresh) this.format.refusalOf(wanted, 'a change');
     if (this.#appliedFormat < wanted)
       this.#appliedFormat = Math.max(this.#appliedFormat, currentState(this.#host)?.maps.format ?? 1);
     if (this.#appliedFormat >= wanted) return wanted;
@@ -113,7 +120,8 @@ export class LocalMapStore implements MapStore {
     return this.allowedUpTo(batchVersion) === batchVersion;
   }
 
-  formatUpTo(wanted: number): number | Promise<number> {
+  formatUpTo(wanted: number, isFresh = false): number | Promise<number> {
+    if (isFresh) return this.allowedUpTo(wanted, true);
     // A new session needs a majority, and the node learns the formats of the members meanwhile.
     return this.allowedUpTo(wanted) === wanted ? wanted : this.#tickets.run(async () => this.allowedUpTo(wanted));
   }

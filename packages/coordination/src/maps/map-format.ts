@@ -1,10 +1,19 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
 import { checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
 import { writesJsonNumbers } from '../state/counter-bytes.ts';
-import type { MapChange, MapCondition, MapOperation } from '../state/map-entry.ts';
+import type { CallOperation, Increment, MapChange, MapCondition } from '../state/map-entry.ts';
 import { keyLengthMax, valueBytesMax } from '../state/map-table.ts';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 import type { KeyChange, SetOptions } from './versioned-map.ts';
+
+type Expiry = Pick<Increment, 'ttlMs' | 'keepTtl'>;
+
+/** Returns the options of a call that concern the time to live. Throws an `InvalidError` if one of them is invalid. */
+export function checkedExpiry(call: string, { ttlMs, keepTtl = false }: Pick<SetOptions, 'ttlMs' | 'keepTtl'>): Expiry {
+  if (ttlMs !== undefined) checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax);
+  if (typeof keepTtl !== 'boolean') throw new InvalidError(`${call}.keepTtl`, keepTtl, 'pass true or false');
+  return { ttlMs, keepTtl };
+}
 
 /** Checks the keys and values of one map, and converts its values to bytes and back. */
 export class MapFormat<Value> {
@@ -26,16 +35,15 @@ export class MapFormat<Value> {
   }
 
   /** Returns the operation that sets a valid value. */
-  set(key: string, value: unknown, ttlMs: number | undefined): MapOperation | Promise<MapOperation> {
+  set(key: string, value: unknown, expiry: Expiry): CallOperation | Promise<CallOperation> {
     this.checkKey(key);
-    if (ttlMs !== undefined) checkedMs('set.ttlMs', ttlMs, 1, longMsMax);
     const result = this.#schema?.['~standard'].validate(value) ?? { value: value as Value };
     // The promise may come from another realm, for example in a test runner.
-    if ('then' in result) return Promise.resolve(result).then((late) => this.#encoded(key, late, ttlMs));
-    return this.#encoded(key, result, ttlMs);
+    if ('then' in result) return Promise.resolve(result).then((late) => this.#encoded(key, late, expiry));
+    return this.#encoded(key, result, expiry);
   }
 
-  #encoded(key: string, result: SchemaResult<Value>, ttlMs: number | undefined): MapOperation {
+  #encoded(key: string, result: SchemaResult<Value>, { ttlMs, keepTtl }: Expiry): CallOperation {
     const what = (): string => `value of ${JSON.stringify(key)} in map ${this.name}`;
     if (result.issues !== undefined)
       throw new InvalidError(what(), undefined, result.issues.map(({ message }) => message).join('; '), 'is refused');
@@ -44,7 +52,8 @@ export class MapFormat<Value> {
       throw new InvalidError(what(), undefined, 'a value can be up to 1 MiB', `has ${value.length} bytes`);
     // Keeps a copy, because some codecs reuse their output buffer.
     const operation = { map: this.name, key, value: new Uint8Array(value) };
-    return ttlMs === undefined ? operation : { ...operation, ttlMs };
+    const timed = ttlMs === undefined ? operation : { ...operation, ttlMs };
+    return keepTtl ? { ...timed, keepTtl } : timed;
   }
 
   /** Returns the condition that the `if` option of a call states, if there is one. */

@@ -14,6 +14,8 @@ import {
 } from '../state/map-entry.ts';
 import { isTransaction } from '../state/map-table.ts';
 import type { LocalMapStore } from './local-map-store.ts';
+import { limitsKey } from './map-limits.ts';
+
 /** Checks every entry of maps that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
   const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
@@ -44,7 +46,10 @@ async function demandChange(caller: ClientCaller, transaction: Transaction): Pro
 async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
   const { step } = call;
   if (step === undefined || step.kind === 'turn') return demandChange(caller, call);
-  const { map: name, key } = step;
+  // A step that changes no limit only gives the library's maps their room, which a client with schedules may need.
+  if (step.kind === 'limits' && step.keysMax === 0 && step.bytesMax === 0) return;
+  const { map: name, key } = step.kind === 'limits' ? limitsKey : step;
+  if (step.kind === 'limits') return caller.demand([{ operation: 'set', name, key }]);
   if (step.kind === 'prefix') return caller.demand([{ operation: 'delete', name, key, isPrefix: true }]);
   // An increment reveals the value. It needs the same rights if it has to run as a transaction.
   return caller.demand([

@@ -1,6 +1,6 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { WorkPauses } from '@paxakos/core/plugin-kit';
-import type { Increment, PrefixDeletion } from '../state/map-entry.ts';
+import type { Increment, LimitsChange, PrefixDeletion } from '../state/map-entry.ts';
 import type { CallResult, ChangeWriter } from './change-writer.ts';
 import type { MapStore } from './map-store.ts';
 import type { TransactionRunner } from './transaction-runner.ts';
@@ -15,8 +15,8 @@ export interface MapParts {
 
 /** Resolves to `undefined` if a member is too old for the step, which then has had no effect. */
 export async function commitStep(
-  { writer }: MapParts,
-  step: Increment | PrefixDeletion,
+  { writer }: { readonly writer: Pick<ChangeWriter, 'commit'> },
+  step: Increment | PrefixDeletion | LimitsChange,
   signal: AbortSignal | undefined,
 ): Promise<CallResult | undefined> {
   try {

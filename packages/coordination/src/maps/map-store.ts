@@ -1,6 +1,7 @@
 import type { Clock, Consistency } from '@paxakos/core/contracts';
 import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
 import type { BatchEntry, MapChange, MapItem, TransactEntry } from '../state/map-entry.ts';
+import type { MapUsage } from '../state/map-room.ts';
 import type { MapTable } from '../state/map-table.ts';
 
 /** The keys of all maps at one moment. */
@@ -37,10 +38,12 @@ export interface MapStore {
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** Resolves to the items that a range had at one moment, in the order of their keys. */
   range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]>;
+  /** Resolves to the limits of the maps and their use, after all committed changes. */
+  usage(signal: AbortSignal | undefined): Promise<MapUsage>;
   /** Passes the selected changes to `receiver` from now on, without waiting for it. Returns a function that ends this. */
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void;
-  /** Resolves to the highest version of the format `maps`, up to `wanted`, that all members can apply. */
-  formatUpTo(wanted: number): number | Promise<number>;
+  /** Resolves to the highest version of the format `maps`, up to `wanted`, that all members can apply. `isFresh` asks anew. */
+  formatUpTo(wanted: number, isFresh?: boolean): number | Promise<number>;
   /** Appends an entry, and resolves to its outcome. The entry takes effect at most once, even if a leader fails meanwhile. */
   append(content: ChangeContent, signal: AbortSignal | undefined): Promise<unknown>;
 }

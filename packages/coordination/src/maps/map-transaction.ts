@@ -3,7 +3,7 @@ import { checkNames } from '@paxakos/core/plugin-kit';
 import { MapConflictError } from '@paxakos/errors';
 import { idOf } from '../state/key-selection.ts';
 import type { MapCondition, MapOperation } from '../state/map-entry.ts';
-import type { MapFormat } from './map-format.ts';
+import { checkedExpiry, type MapFormat } from './map-format.ts';
 import type { ItemSource } from './map-store.ts';
 import type { DeleteOptions, SetOptions } from './versioned-map.ts';
 
@@ -70,8 +70,8 @@ export class MapTransaction {
         return format.decoded({ map, key, version, ...(changed ?? item) }).value;
       },
       set: (key, value, options = {}) => {
-        checkNames('transaction: set', options, ['if', 'ttlMs']);
-        const operation = format.set(key, value, options.ttlMs);
+        checkNames('transaction: set', options, ['if', 'ttlMs', 'keepTtl']);
+        const operation = format.set(key, value, checkedExpiry('set', options));
         if (operation instanceof Promise) {
           operation.catch(() => {});
           throw new InvalidError(`schema of map ${map}`, undefined, 'use a synchronous one', 'is asynchronous');

@@ -12,12 +12,16 @@ import { type ClientServices, type ClientsNeeds, Probe } from '@paxakos/link';
 import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
 import type { MapEntry } from '../state/map-entry.ts';
+import { isLibraryMap } from '../state/map-room.ts';
 import { ChangeWriter } from './change-writer.ts';
 import { KeyExpirer } from './key-expirer.ts';
+import { LibraryWriter } from './library-writer.ts';
 import { LocalMapStore } from './local-map-store.ts';
 import { MapFormat } from './map-format.ts';
 import { guardMaps } from './map-guard.ts';
+import { limitCalls, type MapLimitCalls } from './map-limits.ts';
 import type { MapStore } from './map-store.ts';
+import type { Omissible } from './omissible.ts';
 import { ReplicatedMap } from './replicated-map.ts';
 import { serveMaps } from './serve-maps.ts';
 import { type TransactionFunction, type TransactionOptions, TransactionRunner } from './transaction-runner.ts';
@@ -33,9 +37,10 @@ export type MapInputs<Inputs> = { readonly [Name in keyof Inputs]: true | InputS
 /** The API of this decoration: `node.maps`. It has a property for each map. */
 export type ClusterMaps<Values, Inputs = object> = {
   readonly [Name in keyof Values]: ClusterMap<Values[Name], InputOf<Values, Inputs, Name>>;
-} & MapTransactions<Values, Inputs>;
+} & MapTransactions<Values, Inputs> &
+  Omissible<MapLimitCalls>;
 
-/** `ClusterMaps` without counters and ranges. */
+/** `ClusterMaps` without counters, ranges and limits. */
 export type Maps<Values, Inputs = object> = {
   readonly [Name in keyof Values]: VersionedMap<Values[Name], InputOf<Values, Inputs, Name>>;
 } & MapTransactions<Values, Inputs>;
@@ -121,9 +126,13 @@ export function furtherMap(maps: object, name: string): ClusterMap {
 }
 
 /** Returns the `maps` API of a member or a client. */
-export function mapsOver(store: MapStore, schemas: MapSchemas, codec: Codec): object {
+export function mapsOver(
+  store: MapStore,
+  schemas: MapSchemas,
+  codec: Codec,
+  writer: ChangeWriter = new ChangeWriter(store),
+): object {
   const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema));
-  const writer = new ChangeWriter(store);
   const pauses = new WorkPauses(store.clock);
   whenAborted(store.signal, () => pauses.end());
   const transactions = new TransactionRunner(store, writer, pauses, formats);
@@ -135,8 +144,12 @@ export function mapsOver(store: MapStore, schemas: MapSchemas, codec: Codec): ob
   };
   const opener: MapOpener = {
     further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined), parts),
-    separate: (name, own) => mapsOver(store, [[name, undefined]], own),
+    separate: (name, own) =>
+      mapsOver(store, [[name, undefined]], own, isLibraryMap(name) ? new LibraryWriter(store) : undefined),
   };
+  // Programs list their maps with `Object.keys`, and may have a map with the name of one of these calls.
+  for (const [name, value] of Object.entries(limitCalls(parts)))
+    if (!Object.hasOwn(api, name)) Object.defineProperty(api, name, { value, writable: true, configurable: true });
   return Object.defineProperty(api, openerKey, { value: opener });
 }
 

@@ -34,6 +34,7 @@ export function uncountable({ map, key }: KeyAddress, reason: 'noNumber' | 'over
 }
 
 function textOf({ operations, step }: MapCall): string {
+  if (step?.kind === 'limits') return 'set the limits of the maps';
   if (step?.kind === 'prefix') return `delete the keys that begin with ${JSON.stringify(step.key)} of map ${step.map}`;
   const first = step?.kind === 'increment' ? step : operations[0];
   const others = operations.length > 1 ? ' together with the other keys of its transaction' : '';

@@ -12,6 +12,7 @@ import type {
 } from '../maps/map-store.ts';
 import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
 import type { MapItem } from '../state/map-entry.ts';
+import type { MapUsage } from '../state/map-room.ts';
 import { KeyFetcher } from './key-fetcher.ts';
 import { readKeysMax } from './key-query.ts';
 import type { ItemPage, RangePage, SelectionRequest } from './map-pages.ts';
@@ -19,8 +20,8 @@ import type { ChangeBatch } from './waiting-watches.ts';
 
 /** The maximum number of times that a transaction fetches keys. Each key whose name depends on another value needs one more fetch. */
 const fetchesMax = 100;
-/** The maximum number of pages that one call reads. All maps together fill about 64 pages, unless they change meanwhile. */
-const pagesMax = 1_024;
+/** The maximum number of pages that one call reads. The largest maps fill about 2,048 pages, unless they change meanwhile. */
+const pagesMax = 8_192;
 /** While a member is too old for a format, the client asks again after this many milliseconds. */
 const formatMs = 5_000;
 
@@ -132,6 +133,10 @@ export class RemoteMapStore implements MapStore {
     throw new MapCompactedError(selection.map, position.since);
   }
 
+  async usage(signal: AbortSignal | undefined): Promise<MapUsage> {
+    return (await this.#link.query<MapUsage>('maps/usage', null, { mode: 'linearizable', signal })).value;
+  }
+
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void {
     const ending = new AbortController();
     const options = { mode: 'waiting', signal: ending.signal } as const;
@@ -170,15 +175,15 @@ export class RemoteMapStore implements MapStore {
     throw new MapCompactedError(selection.map, start, 'unreached');
   }
 
-  formatUpTo(wanted: number): number | Promise<number> {
-    if (this.#format >= wanted || this.clock.now() < this.#formatDueAt || this.#link.formatOf?.('maps') === 1)
-      return Math.min(this.#format, wanted);
+  formatUpTo(wanted: number, isFresh = false): number | Promise<number> {
+    const isKnown = !isFresh && this.clock.now() < this.#formatDueAt;
+    if (this.#format >= wanted || isKnown || this.#link.formatOf?.('maps') === 1) return Math.min(this.#format, wanted);
     const note = (version: number): number => {
       this.#format = version;
       this.#formatDueAt = this.clock.now() + formatMs;
       return Math.min(version, wanted);
     };
-    return this.#link.query<number>('maps/format', null, { mode: 'stale' }).then(
+    return this.#link.query<number>('maps/format', isFresh || null, { mode: 'stale' }).then(
       ({ value }) => note(value),
       (error: unknown) => {
         // An older member lacks the service.

@@ -1,11 +1,11 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger, checkedMs, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
+import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { isCountable } from '../state/counter-bytes.ts';
 import type { MapOperation, Transaction } from '../state/map-entry.ts';
 import { keyLengthMax } from '../state/map-table.ts';
 import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';
-import type { MapFormat } from './map-format.ts';
+import { checkedExpiry, type MapFormat } from './map-format.ts';
 import type { MapParts } from './map-parts.ts';
 import type { StoreReadOptions } from './map-store.ts';
 import { MapWatch } from './map-watch.ts';
@@ -68,10 +68,10 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   async set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
-    checkNames('set', options, ['if', 'ttlMs', 'signal']);
+    checkNames('set', options, ['if', 'ttlMs', 'keepTtl', 'signal']);
     const signal = checkedSignal('set', options.signal);
     const transactionOf = this.#conditional('set', key, options);
-    const operation = this.#format.set(key, value, options.ttlMs);
+    const operation = this.#format.set(key, value, checkedExpiry('set', options));
     const transaction = operation instanceof Promise ? operation.then(transactionOf) : transactionOf(operation);
     const { version } = await this.#parts.writer.commit(transaction, signal);
     return { version };
@@ -80,10 +80,14 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   async increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number> {
     this.#format.checkKey(key);
     if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
-    checkNames('increment', options, ['ttlMs', 'signal']);
-    const { ttlMs } = options;
-    if (ttlMs !== undefined) checkedMs('increment.ttlMs', ttlMs, 1, longMsMax);
-    const step = { kind: 'increment', map: this.#format.name, key, by, ttlMs } as const;
+    checkNames('increment', options, ['ttlMs', 'keepTtl', 'signal']);
+    const step = {
+      kind: 'increment',
+      map: this.#format.name,
+      key,
+      by,
+      ...checkedExpiry('increment', options),
+    } as const;
     return increment(this.#parts, this.#format, step, checkedSignal('increment', options.signal));
   }
 

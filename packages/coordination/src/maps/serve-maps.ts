@@ -16,6 +16,7 @@ import { type MapItem, mapsVersion } from '../state/map-entry.ts';
 import type { MapTable } from '../state/map-table.ts';
 import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from './key-query.ts';
 import { refusalsOf } from './map-guard.ts';
+import { limitsKey } from './map-limits.ts';
 import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from './map-pages.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
 import { WaitingWatches } from './waiting-watches.ts';
@@ -24,6 +25,8 @@ import { WaitingWatches } from './waiting-watches.ts';
 const readBytesMax = 8 * 1024 * 1024;
 /** A page ends once it has reached this size, in bytes. */
 const pageBytes = 1024 * 1024;
+/** So many items always exceed the size of a page. */
+const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));
 /** Takes the place of a key that the client may not read. No map has this name. */
 const refusedKey: KeyAddress = { map: '', key: '' };
 
@@ -72,9 +75,15 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
   // Answers with the version of the entries that all members read.
   serve(
     'maps/format',
-    () => {},
+    (request) => request === true,
     () => [],
-    () => () => store.allowedUpTo(mapsVersion),
+    (isFresh) => () => store.allowedUpTo(mapsVersion, isFresh),
+  );
+  serve(
+    'maps/usage',
+    () => {},
+    () => [accessTo(limitsKey)],
+    () => (table) => table.room.usage,
   );
   clients.serve('maps/get', getService);
 }
@@ -144,8 +153,7 @@ function pageOf(table: MapTable, request: SelectionRequest): ItemPage {
   const outdated = after === 0 ? [] : table.changesIn(request, since).map(({ key }) => key);
   const items: MapItem[] = [];
   let bytes = 0;
-  for (const item of after < version ? table.select(request) : []) {
-    if (item.version <= after) continue;
+  for (const item of after < version ? table.selectAfter(request, after, pageItemsMax) : []) {
     if (bytes >= pageBytes) return { version, items, outdated, isLast: false };
     items.push(item);
     bytes += bytesOf(item);

@@ -36,10 +36,16 @@ export interface SetOptions {
    */
   readonly if?: number | 'absent' | undefined;
   /**
-   * Deletes the key after this many milliseconds, unless it is set again.
+   * Deletes the key after this many milliseconds, unless it is set again. At most 100 years.
    * @defaultValue no limit
    */
   readonly ttlMs?: number;
+  /**
+   * Keeps the deadline of a key that has one. `ttlMs` then applies only to a key that is new or has no deadline. While a member is too old
+   * for this option, the call rejects with `PAXAKOS_UPGRADE`, and changes nothing.
+   * @defaultValue `false`
+   */
+  readonly keepTtl?: boolean;
   /** Aborts the call. If the `effect` of the error is `'unknown'`, the change may still take effect. */
   readonly signal?: AbortSignal;
 }
@@ -72,6 +78,11 @@ export interface IncrementOptions {
    * @defaultValue the `ttlMs` that the key has. Its time starts anew
    */
   readonly ttlMs?: number;
+  /**
+   * Keeps the deadline of a key that has one, as in `set`. So the first increment begins a window of `ttlMs`, and later ones count in it.
+   * @defaultValue `false`
+   */
+  readonly keepTtl?: boolean;
   /** Aborts the call, as in `set`. */
   readonly signal?: AbortSignal;
 }

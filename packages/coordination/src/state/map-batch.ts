@@ -3,11 +3,12 @@ import { entryChangesMax } from './change-history.ts';
 import type { KeyAddress } from './key-selection.ts';
 import {
   batchVersion,
+  type CallOperation,
   type CallOutcome,
   type MapCall,
   type MapCondition,
-  type MapOperation,
   mapsVersion,
+  stepVersion,
 } from './map-entry.ts';
 
 // The bytes of a batch are its version, and then its calls. A call is a number of steps, and then the steps. A step is its kind, its
@@ -24,6 +25,14 @@ const refusedStep = 4;
 const incrementStep = 5;
 const prefixStep = 6;
 const turnStep = 7;
+/** These kinds exist from version 4 on. A change of the limits has no key. */
+const keptSetStep = 8;
+const keptIncrementStep = 9;
+const limitsStep = 10;
+/** The kinds that are the only step of their call. */
+const soleSteps: readonly number[] = [incrementStep, prefixStep, keptIncrementStep, limitsStep];
+/** The last kind of each version. */
+const lastSteps: Readonly<Record<number, number>> = { 2: refusedStep, 3: turnStep, 4: limitsStep };
 
 /** Each type and each wish is encoded as its index. `count` and `turn` precede the outcome whose fields they hold. */
 const outcomeTypes = [
@@ -94,10 +103,18 @@ export function readItems<Item>(
   }
 }
 
+/** Returns the lowest version that can express a call. */
+export function versionOf(call: BatchCall): number {
+  if (call === 'refused') return batchVersion;
+  const { step, operations } = call;
+  const keepsTtl = step?.kind === 'increment' ? step.keepTtl : operations.some(({ keepTtl }) => keepTtl);
+  return keepsTtl === true || step?.kind === 'limits' ? mapsVersion : step === undefined ? batchVersion : stepVersion;
+}
+
 /** Writes the lowest version that can express the calls. */
 export function encodeBatch(calls: readonly BatchCall[]): Uint8Array {
   const writer = new KeyWriter();
-  writer.u8(calls.some((call) => call !== 'refused' && call.step !== undefined) ? mapsVersion : batchVersion);
+  writer.u8(calls.reduce((version, call) => Math.max(version, versionOf(call)), batchVersion));
   for (const call of calls) {
     if (call === 'refused') {
       writer.varint(1);
@@ -111,24 +128,33 @@ export function encodeBatch(calls: readonly BatchCall[]): Uint8Array {
       writer.key(condition);
       writer.varint(condition.version);
     }
-    for (const operation of call.operations) {
-      const { value, ttlMs } = operation;
-      writer.u8(value === undefined ? deleteStep : ttlMs === undefined ? setStep : timedSetStep);
-      writer.key(operation);
-      if (value !== undefined) writer.block(value);
-      if (value !== undefined && ttlMs !== undefined) writer.varint(Math.ceil(ttlMs));
-    }
+    for (const operation of call.operations) writeOperation(writer, operation);
   }
   return writer.view();
 }
 
+function writeOperation(writer: KeyWriter, operation: CallOperation): void {
+  const { value, ttlMs, keepTtl } = operation;
+  const kind = value === undefined ? deleteStep : keepTtl ? keptSetStep : ttlMs === undefined ? setStep : timedSetStep;
+  writer.u8(kind);
+  writer.key(operation);
+  if (value !== undefined) writer.block(value);
+  if (kind === timedSetStep || kind === keptSetStep) writer.varint(Math.ceil(ttlMs ?? 0));
+}
+
 function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void {
-  writer.u8(step.kind === 'turn' ? turnStep : step.kind === 'prefix' ? prefixStep : incrementStep);
   if (step.kind === 'turn') {
+    writer.u8(turnStep);
     writer.varint(step.place);
     writer.varint(step.skip);
     return writer.u8(wishes.indexOf(step.wish));
   }
+  if (step.kind === 'limits') {
+    writer.u8(limitsStep);
+    writer.varint(step.keysMax);
+    return writer.varint(step.bytesMax);
+  }
+  writer.u8(step.kind === 'prefix' ? prefixStep : step.keepTtl ? keptIncrementStep : incrementStep);
   writer.key(step);
   if (step.kind === 'prefix') return writer.varint(step.upTo);
   writeCodeUnits(writer, String(step.by));
@@ -138,9 +164,22 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
 function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']> {
   if (kind === turnStep)
     return { kind: 'turn', place: reader.varint(), skip: reader.varint(), wish: wishes[reader.u8()] ?? 'none' };
+  if (kind === limitsStep) return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint() };
   const { map, key } = reader.key();
   if (kind === prefixStep) return { kind: 'prefix', map, key, upTo: reader.varint() };
-  return { kind: 'increment', map, key, by: Number(readCodeUnits(reader)), ttlMs: reader.varint() || undefined };
+  const by = Number(readCodeUnits(reader));
+  return { kind: 'increment', map, key, by, ttlMs: reader.varint() || undefined, keepTtl: kind === keptIncrementStep };
+}
+
+function readOperation(reader: KeyReader, kind: number): CallOperation {
+  const { map, key } = reader.key();
+  if (kind === deleteStep) return { map, key };
+  // The value is copied, because a view would keep its whole entry in memory.
+  const value = new Uint8Array(reader.block());
+  if (kind === setStep) return { map, key, value };
+  const ttlMs = reader.varint();
+  if (kind === timedSetStep) return { map, key, value, ttlMs };
+  return ttlMs === 0 ? { map, key, value, keepTtl: true } : { map, key, value, ttlMs, keepTtl: true };
 }
 
 /** Returns `undefined` if the bytes are not a batch of a known version. */
@@ -161,26 +200,18 @@ export function batchVersionOf(bytes: unknown): number | undefined {
 
 function readCall(reader: KeyReader, version: number): BatchCall {
   const conditions: MapCondition[] = [];
-  const operations: MapOperation[] = [];
+  const operations: CallOperation[] = [];
   const count = reader.count(1);
   let step: MapCall['step'];
   for (let at = 0; at < count; at += 1) {
     const kind = reader.u8();
     if (kind === refusedStep && count === 1) return 'refused';
-    const isAllowedHere = kind === turnStep ? at === 0 : (kind === incrementStep || kind === prefixStep) && count === 1;
-    if (isAllowedHere && version > batchVersion) {
-      step = readStep(reader, kind);
-      continue;
-    }
-    if (kind > timedSetStep) throw new MalformedError('an unknown step');
-    const { map, key } = reader.key();
-    if (kind === conditionStep) conditions.push({ map, key, version: reader.varint() });
-    else if (kind === deleteStep) operations.push({ map, key });
-    else {
-      // The value is copied, because a view would keep its whole entry in memory.
-      const value = new Uint8Array(reader.block());
-      operations.push(kind === setStep ? { map, key, value } : { map, key, value, ttlMs: reader.varint() });
-    }
+    const isSole = soleSteps.includes(kind);
+    const isMisplaced = kind === refusedStep || (isSole && count > 1) || (kind === turnStep && at > 0);
+    if (isMisplaced || kind > (lastSteps[version] as number)) throw new MalformedError('an unknown step');
+    if (isSole || kind === turnStep) step = readStep(reader, kind);
+    else if (kind === conditionStep) conditions.push({ ...reader.key(), version: reader.varint() });
+    else operations.push(readOperation(reader, kind));
   }
   return step === undefined ? { conditions, operations } : { conditions, operations, step };
 }

@@ -50,7 +50,7 @@ export type TransactEntry = LogEntry<
 
 /**
  * Deletes up to 1,024 keys, skipping any whose version no longer matches the one listed. The outcome is the number of deleted keys. Nodes
- * append this entry when keys have expired.
+ * append this entry when keys have expired. A change with `keepTtl` does not count here, so that a busy key still expires.
  */
 export type ExpireEntry = LogEntry<
   'map/expire',
@@ -70,8 +70,15 @@ export type Transaction = Pick<TransactEntry, 'conditions' | 'operations'>;
 
 /** Version 2 of the format `maps` adds the entries below, and only the library appends them. */
 export const batchVersion = 2;
-/** The highest version of the format `maps`. Version 3 adds the `step` of a call. */
-export const mapsVersion = 3;
+/** Version 3 adds the `step` of a call. */
+export const stepVersion = 3;
+/** The highest version of the format `maps`. Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps room of their own. */
+export const mapsVersion = 4;
+
+/** An operation of a batch. With `keepTtl`, a key that has a time to live keeps its deadline, and `ttlMs` applies only to any other. */
+export interface CallOperation extends MapOperation {
+  readonly keepTtl?: boolean;
+}
 
 /** Adds `by` to the number in a key. Without `ttlMs`, the key keeps the one that it has. */
 export interface Increment {
@@ -80,6 +87,14 @@ export interface Increment {
   readonly key: string;
   readonly by: number;
   readonly ttlMs: number | undefined;
+  readonly keepTtl?: boolean;
+}
+
+/** Sets the limits of the maps. A limit of 0 stays as it is. */
+export interface LimitsChange {
+  readonly kind: 'limits';
+  readonly keysMax: number;
+  readonly bytesMax: number;
 }
 
 /** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. */
@@ -102,7 +117,8 @@ export interface Turn {
 
 /** One call of a batch. Only a turn comes with conditions and operations. */
 export interface MapCall extends Transaction {
-  readonly step?: Increment | PrefixDeletion | Turn;
+  readonly operations: readonly CallOperation[];
+  readonly step?: Increment | PrefixDeletion | Turn | LimitsChange;
 }
 
 export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' | 'overflow' }) & {

@@ -1,40 +1,223 @@
+import { bytesOf } from './change-history.ts';
+import type { KeyLifetimes } from './key-lifetimes.ts';
+import { KeyPage } from './key-page.ts';
+import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
 import type { MapItem } from './map-entry.ts';
+import { SortedKeys } from './sorted-keys.ts';
 
 /**
- * The items of one map, by key. A deleted key keeps its slot for a while. If a key is deleted from a large `Map` and added again and again,
- * V8 searches through all its former slots each time.
+ * A longer page is split, unless it has only one record. Two neighbours that together have no more than `mergedBytesMax` are merged. From
+ * format 4 on, the frozen table shows its pages, and the members compare it. So these rules must not change without a new format.
  */
+const pageBytesMax = 4_096;
+const mergedBytesMax = pageBytesMax / 2;
+
+/** The records of a page from the place `from` up to, but not including, `to`. */
+type Span = readonly [page: KeyPage, from: number, to: number];
+
+const firstKeyOf = (page: KeyPage): string => page.firstKey;
+
+/** The items of one map, in the order of their keys. */
 export class MapItems {
   size = 0;
-  #slots = new Map<string, MapItem | undefined>();
+  /** The size of all items, as `bytesOf` counts it. */
+  bytes = 0;
+  readonly #map: string;
+  readonly #lifetimes: KeyLifetimes;
+  readonly #pages = new SortedKeys(firstKeyOf);
+  /** The number of keys with a time to live. */
+  #timed = 0;
+
+  /** Creates an empty map, or restores one from the result of `freeze`. */
+  constructor(map: string, lifetimes: KeyLifetimes, frozen: readonly Uint8Array[] = []) {
+    this.#map = map;
+    this.#lifetimes = lifetimes;
+    for (const { buffer, byteOffset, length } of frozen) {
+      // A codec may return a `Buffer`, whose methods differ.
+      const page = new KeyPage(map, new Uint8Array(buffer, byteOffset, length));
+      for (let place = 0; place < page.count; place += 1) this.#count(page.keyLengthAt(place), page.recordAt(place), 1);
+      this.#add(page);
+    }
+  }
 
   get(key: string): MapItem | undefined {
-    return this.#slots.get(key);
+    const page = this.#pageOf(key);
+    const place = page?.search(key) ?? ~0;
+    return place < 0 ? undefined : page?.itemAt(place, key);
   }
 
-  /** Adds an item whose key the map does not contain. */
-  add(item: MapItem): void {
-    this.#slots.set(item.key, item);
-    this.size += 1;
+  recordOf(key: string): KeyRecord | undefined {
+    const page = this.#pageOf(key);
+    const place = page?.search(key) ?? ~0;
+    return place < 0 ? undefined : page?.recordAt(place);
   }
 
-  /** Removes a key that the map contains. */
-  delete(key: string): void {
-    this.#slots.set(key, undefined);
-    this.size -= 1;
-    if (this.#slots.size > 2 * this.size + 16) this.#slots = new Map(this.#all().map((item) => [item.key, item]));
+  /** Sets a key. Returns its former record. */
+  set(key: string, version: number, lifetime: Lifetime | undefined, value: Uint8Array): KeyRecord | undefined {
+    let page = this.#pageOf(key);
+    const place = page?.search(key) ?? ~0;
+    const former = place < 0 ? undefined : page?.recordAt(place);
+    if (former !== undefined) this.#count(key.length, former, -1);
+    this.#count(key.length, { lifetime, valueBytes: value.length }, 1);
+    const record = encodeRecord(key, version, lifetime, value);
+    // A new key must not cost a copy of a large value beside it.
+    if (page === undefined || (former === undefined && page.length > pageBytesMax)) {
+      page = new KeyPage(this.#map, record.slice());
+      this.#add(page);
+    } else if (place < 0) page.splice(~place, 0, record);
+    else page.splice(place, 1, record);
+    this.#balance(page);
+    return former;
   }
 
-  /** Returns the items in the order of their versions. */
-  inOrder(): readonly MapItem[] {
-    return this.#all().sort(byVersion);
+  /** Deletes a key. Returns its former record. */
+  delete(key: string): KeyRecord | undefined {
+    const page = this.#pageOf(key);
+    const place = page?.search(key) ?? ~0;
+    if (page === undefined || place < 0) return undefined;
+    const former = page.recordAt(place);
+    this.#count(key.length, former, -1);
+    page.splice(place, 1);
+    if (page.count === 0) this.#drop(page);
+    else this.#balance(page);
+    return former;
   }
 
-  #all(): MapItem[] {
-    return [...this.#slots.values()].filter((item) => item !== undefined);
+  /** Yields the records whose keys begin with `prefix` and are greater than `after`, in order. The map must not change meanwhile. */
+  *spans(prefix: string, after = ''): IterableIterator<Span> {
+    // No string lies between `after` and this one.
+    const first = after < prefix ? prefix : `${after}\0`;
+    let page = this.#pageOf(first);
+    const place = page?.search(first) ?? 0;
+    for (let from = place < 0 ? ~place : place; page !== undefined; page = page.next, from = 0) {
+      let to = page.next?.firstKey.startsWith(prefix) ? page.count : from;
+      while (to < page.count && page.keyAt(to).startsWith(prefix)) to += 1;
+      yield [page, from, to];
+      if (!page.next?.firstKey.startsWith(prefix)) return;
+    }
+  }
+
+  /** Yields the first `countMax` items with a prefix whose versions are greater than `after`, in the order of their versions. */
+  *byVersion(prefix: string, after: number, countMax: number): IterableIterator<MapItem> {
+    const found: { readonly version: number; readonly page: KeyPage; readonly place: number }[] = [];
+    let last = Number.POSITIVE_INFINITY;
+    const trim = (): void => {
+      found.sort((one, other) => one.version - other.version).splice(countMax);
+      last = found.at(-1)?.version ?? last;
+    };
+    for (const [page, from, to] of this.spans(prefix))
+      for (let place = from; place < to; place += 1) {
+        const { version } = page.recordAt(place);
+        if (after < version && version < last && found.push({ version, page, place }) >= 2 * countMax) trim();
+      }
+    trim();
+    for (const { page, place } of found) yield page.itemAt(place);
+  }
+
+  /** Returns the pages as bytes that never change. */
+  freeze(): readonly Uint8Array[] {
+    const pages: Uint8Array[] = [];
+    for (let page = this.#pages.first; page !== undefined; page = page.next) pages.push(page.freeze());
+    return pages;
+  }
+
+  /** Returns the items in the order of their versions, and the deadline of each version that has one, for a format without pages. */
+  freezeItems(): { readonly items: readonly MapItem[]; readonly deadlines: readonly (readonly [number, number])[] } {
+    const items: MapItem[] = [];
+    const deadlines: (readonly [number, number])[] = [];
+    for (let page = this.#pages.first; page !== undefined; page = page.next) {
+      // The values of a frozen page need no copy.
+      page.freeze();
+      for (let place = 0; place < page.count; place += 1) {
+        const record = page.recordAt(place);
+        items.push(page.itemAt(place, undefined, record));
+        if (record.lifetime?.deadline !== undefined) deadlines.push([record.version, record.lifetime.deadline]);
+      }
+    }
+    return { items: inOrder(items, ({ version }) => version), deadlines: inOrder(deadlines, ([version]) => version) };
+  }
+
+  /** Divides the records into pages anew, in a way that depends only on the records. */
+  repack(): void {
+    const former = [...this.spans('')].map(([page]) => [page.freeze(), page] as const);
+    for (const [, page] of former) this.#drop(page);
+    let open: KeyPage | undefined;
+    for (const [bytes] of former)
+      for (let at = 0, end = 0; at < bytes.length; at = end) {
+        end = recordAt(bytes, at).end;
+        if (open !== undefined && open.length + end - at <= pageBytesMax)
+          open.splice(open.count, 0, bytes.subarray(at, end));
+        else {
+          open = new KeyPage(this.#map, bytes.slice(at, end));
+          this.#add(open);
+        }
+      }
+  }
+
+  /** Returns the page on which a key belongs. */
+  #pageOf(key: string): KeyPage | undefined {
+    return this.#pages.atOrBefore(key) ?? this.#pages.first;
+  }
+
+  #count(keyLength: number, { lifetime, valueBytes }: Pick<KeyRecord, 'lifetime' | 'valueBytes'>, sign: 1 | -1): void {
+    this.size += sign;
+    this.bytes += sign * (bytesOf({ map: this.#map, key: '' }) + keyLength + valueBytes);
+    if (lifetime === undefined) return;
+    this.#timed += sign;
+    this.#lifetimes.size += sign;
+  }
+
+  /** Splits or merges a page that has changed. */
+  #balance(page: KeyPage): void {
+    if (page.length > pageBytesMax && page.count > 1) return this.#split(page);
+    const fits = (other: KeyPage | undefined): other is KeyPage =>
+      other !== undefined && page.length + other.length <= mergedBytesMax;
+    if (fits(page.next)) this.#merge(page, page.next);
+    else if (fits(page.previous)) this.#merge(page.previous, page);
+    else this.#touch(page);
+  }
+
+  #split(page: KeyPage): void {
+    const added = page.split();
+    this.#add(added);
+    this.#touch(page);
+    for (const half of [page, added]) if (half.length > pageBytesMax && half.count > 1) this.#split(half);
+  }
+
+  #merge(page: KeyPage, next: KeyPage): void {
+    page.splice(page.count, 0, next.freeze());
+    this.#drop(next);
+    this.#touch(page);
+  }
+
+  #add(page: KeyPage): void {
+    page.previous = this.#pages.atOrBefore(page.firstKey);
+    page.next = page.previous === undefined ? this.#pages.first : page.previous.next;
+    if (page.previous !== undefined) page.previous.next = page;
+    if (page.next !== undefined) page.next.previous = page;
+    this.#pages.add(page);
+    this.#touch(page);
+  }
+
+  #touch(page: KeyPage): void {
+    if (this.#timed > 0) this.#lifetimes.touch(page);
+  }
+
+  #drop(page: KeyPage): void {
+    this.#pages.delete(page);
+    if (page.previous !== undefined) page.previous.next = page.next;
+    if (page.next !== undefined) page.next.previous = page.previous;
+    // The expirer may still have the page. It must find no key there, and must not keep other pages in memory.
+    page.previous = undefined;
+    page.next = undefined;
+    page.splice(0, page.count);
+    this.#lifetimes.forget(page);
   }
 }
 
-export function byVersion(one: MapItem, other: MapItem): number {
-  return one.version - other.version;
+/** Sorts by distinct numbers. For a full table, this takes a fraction of the time that a sort with a function takes. */
+function inOrder<Item>(items: readonly Item[], numberOf: (item: Item) => number): Item[] {
+  const byNumber = new Map<number, Item>();
+  for (const item of items) byNumber.set(numberOf(item), item);
+  return Array.from(Float64Array.from(byNumber.keys()).sort(), (number) => byNumber.get(number) as Item);
 }

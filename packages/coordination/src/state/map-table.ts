@@ -1,17 +1,21 @@
 import { type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
+import { markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { LimitUse } from '@paxakos/link';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
 import { KeyLifetimes } from './key-lifetimes.ts';
-import { idOf, isSelected, type KeyRange, type KeySelection } from './key-selection.ts';
+import type { KeyRecord } from './key-record.ts';
+import { idOf, isSelected, type KeyAddress, type KeyRange, type KeySelection } from './key-selection.ts';
 import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes } from './map-batch.ts';
 import {
   type BatchEntry,
+  type CallOperation,
   type CallOutcome,
   type ExpireEntry,
   type Increment,
+  type LimitsChange,
   type MapCall,
   type MapChange,
   type MapEntry,
@@ -20,16 +24,14 @@ import {
   type MapOutcome,
   mapsVersion,
   type PrefixDeletion,
+  stepVersion,
   type TickEntry,
   type Transaction,
 } from './map-entry.ts';
-import { byVersion, MapItems } from './map-items.ts';
-import { SortedKeys } from './sorted-keys.ts';
+import { MapItems } from './map-items.ts';
+import { defaultLimits, type MapLimits, MapRoom } from './map-room.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
 
-/** The limits of a table: the number of its keys, and the size of its keys and values in bytes. */
-const keysMax = 65_536;
-const bytesMax = 64 * 1024 * 1024;
 /** The maximum length of a key or a map name, in characters. */
 export const keyLengthMax = 1_024;
 /** The maximum size of an encoded value, in bytes. */
@@ -38,11 +40,12 @@ export const valueBytesMax: number = 1024 * 1024;
 /** The versions between these two were skipped after a restore. Only a lost cluster can have issued them. */
 type VersionGap = readonly [before: number, after: number];
 
-/** The result of `MapTable.freeze`. The optional properties exist from format 2 on, and `queue` in format 3. */
+/** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` in 4. */
 export interface FrozenMaps {
-  readonly format: 1 | 2 | 3;
+  readonly format: 1 | 2 | 3 | 4;
   /** The version of the last change. */
   readonly version: number;
+  /** In format 4, `pages` has the items and their deadlines instead. */
   readonly items: readonly MapItem[];
   readonly history: readonly MapChange[];
   /** The version before the first change in `history`. */
@@ -53,6 +56,8 @@ export interface FrozenMaps {
   /** The version and the deadline of each item that has one. */
   readonly deadlines?: readonly (readonly [version: number, deadline: number])[];
   readonly queue?: FrozenQueue;
+  readonly limits?: MapLimits;
+  readonly pages?: readonly (readonly [map: string, pages: readonly Uint8Array[]])[];
 }
 
 const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
@@ -60,16 +65,14 @@ const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
 /**
  * The maps of a cluster, as a part of its state. A map exists as long as it contains a key.
  *
- * The table is deterministic and has no clock. Malformed entries have no effect. The table holds at most 65,536 keys and 64 MiB, and
- * refuses changes beyond that. It remembers the last 4,096 changes, up to 4 MiB.
+ * The table is deterministic and has no clock. Malformed entries have no effect. The table refuses changes for which `MapRoom` has
+ * no room. It remembers the last 4,096 changes, up to 4 MiB.
  */
 export class MapTable {
   readonly lifetimes: KeyLifetimes;
+  readonly room: MapRoom;
   #version: number;
-  #size = 0;
-  #bytes = 0;
   readonly #maps = new Map<string, MapItems>();
-  readonly #keys = new Map<string, SortedKeys>();
   readonly #history: ChangeHistory;
   /** Exists from the first entry of format 2 on. Until then, the frozen table must equal that of a release that has only format 1. */
   #forgotten: ForgottenKeys | undefined;
@@ -79,7 +82,7 @@ export class MapTable {
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = nothing) {
-    if (![1, 2, 3].includes(frozen.format))
+    if (![1, 2, 3, 4].includes(frozen.format))
       throw new InvalidError(
         'maps.format',
         frozen.format,
@@ -92,17 +95,20 @@ export class MapTable {
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change) => this.#onDrop(change));
     this.lifetimes = new KeyLifetimes(elapsedMs);
+    this.room = new MapRoom(frozen.limits);
+    for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
     const deadlines = new Map(frozen.deadlines);
-    for (const item of frozen.items) {
-      this.#put(item, deadlines.get(item.version));
-      this.#index(item, true);
+    for (const { map, key, version: since, value, ttlMs } of frozen.items) {
+      const lifetime = ttlMs === undefined ? undefined : { ttlMs, since, deadline: deadlines.get(since) };
+      this.#itemsOf(map).set(key, since, lifetime, value);
     }
+    for (const [map, { size, bytes }] of this.#maps) this.room.add(map, size, bytes);
   }
 
   /** The handlers for map entries. */
   readonly handlers: ApplyHandlers<MapEntry | BatchEntry | TickEntry> = {
     'map/expire': (entry) => this.#expire(known(entry, 1)),
-    'map/transact': (entry) => this.#transact(known(entry, 1)),
+    'map/transact': (entry) => this.#transact(known(entry, 1), false),
     'map/batch': (entry) => this.#batch(entry),
     'map/tick': (entry) => {
       const { from, to } = known(entry, 2);
@@ -118,11 +124,14 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
+    if (this.room.limits !== undefined) return 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
 
   get limits(): Readonly<Record<string, LimitUse>> {
-    return { map_keys: { used: this.#size, max: keysMax }, map_bytes: { used: this.#bytes, max: bytesMax } };
+    const [own, library] = [this.room.useOf(false), this.room.useOf(true)];
+    const separate = this.room.limits && { library_map_keys: library.keys, library_map_bytes: library.bytes };
+    return { map_keys: own.keys, map_bytes: own.bytes, ...separate };
   }
 
   names(): Iterable<string> {
@@ -133,28 +142,36 @@ export class MapTable {
     return this.#maps.get(map)?.size ?? 0;
   }
 
+  /** Returns the size of a map in bytes, as it counts towards the limit. */
+  bytesIn(map: string): number {
+    return this.#maps.get(map)?.bytes ?? 0;
+  }
+
   get(map: string, key: string): MapItem | undefined {
     return this.#maps.get(map)?.get(key);
   }
 
   /** Returns the selected items in the order of their versions. */
-  select({ map, key, isPrefix }: KeySelection): readonly MapItem[] {
-    const items = this.#maps.get(map);
-    if (items === undefined) return [];
-    if (!isPrefix) return [items.get(key)].filter((item) => item !== undefined);
-    if (key === '') return items.inOrder();
-    return [...this.range({ map, prefix: key, after: '', limit: keysMax })].sort(byVersion);
+  select(selection: KeySelection): readonly MapItem[] {
+    return [...this.selectAfter(selection, 0, Number.POSITIVE_INFINITY)];
+  }
+
+  /** Returns the first `countMax` selected items after a version, in the order of their versions. The table must not change meanwhile. */
+  selectAfter({ map, key, isPrefix }: KeySelection, after: number, countMax: number): Iterable<MapItem> {
+    if (isPrefix) return this.#maps.get(map)?.byVersion(key, after, countMax) ?? [];
+    const item = this.get(map, key);
+    return item !== undefined && item.version > after ? [item] : [];
   }
 
   /** Yields the items of a range in the order of their keys. The table must not change meanwhile. */
   *range({ map, prefix, after, limit }: KeyRange): IterableIterator<MapItem> {
     let left = limit;
-    for (const key of this.#keys.get(map)?.from(after > prefix ? after : prefix) ?? []) {
-      if (left === 0 || !key.startsWith(prefix)) return;
-      if (key === after) continue;
-      left -= 1;
-      yield this.get(map, key) as MapItem;
-    }
+    for (const [page, from, to] of this.#maps.get(map)?.spans(prefix, after) ?? [])
+      for (let place = from; place < to; place += 1) {
+        if (left === 0) return;
+        left -= 1;
+        yield page.itemAt(place);
+      }
   }
 
   /** Returns the changes after this version, or `undefined` if the table no longer remembers all of them. */
@@ -185,10 +202,10 @@ export class MapTable {
     if (this.#forgotten !== undefined && after >= this.#forgotten.floor)
       return (
         this.#forgotten.hasAfter(selection, after) ||
-        this.select(selection).some(({ version }) => after < version && version <= base)
+        [...this.selectAfter(selection, after, 1)].some(({ version }) => version <= base)
       );
     // A single key has not changed if its current version is old enough.
-    return selection.isPrefix || (this.get(selection.map, selection.key)?.version ?? base) > after;
+    return selection.isPrefix || (this.#recordOf(selection)?.version ?? base) > after;
   }
 
   /** Makes all later versions greater than `min`. */
@@ -201,18 +218,18 @@ export class MapTable {
 
   /** Returns the content of the table as a value that does not change afterwards. */
   freeze(): FrozenMaps {
-    const items = [...this.#maps.values()].flatMap((map) => map.inOrder());
+    const { limits } = this.room;
+    const itemised = limits ? [] : Array.from(this.#maps.values(), (map) => map.freezeItems());
+    const items = itemised.flatMap((map) => map.items);
     const frozen = { format: this.format, version: this.#version, items, history: this.#history.after(0) };
-    if (this.#forgotten === undefined) return frozen;
-    const deadlines: (readonly [number, number])[] = [];
-    for (const { version, ttlMs } of items) {
-      const deadline = ttlMs && this.lifetimes.deadlineOf(version);
-      if (deadline !== undefined) deadlines.push([version, deadline]);
-    }
+    if (this.#forgotten === undefined) return markImmutable(frozen);
+    const deadlines = itemised.flatMap((map) => map.deadlines);
+    const pages = limits && Array.from(this.#maps, ([name, map]) => [name, map.freeze()] as const);
     const { elapsedMs } = this.lifetimes;
     const forgotten = this.#forgotten.freeze();
-    const queue = this.#queue && { queue: this.#queue.freeze() };
-    return { ...frozen, base: this.#history.base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...queue };
+    const later = { ...(this.#queue && { queue: this.#queue.freeze() }), ...(limits && pages && { limits, pages }) };
+    const { base } = this.#history;
+    return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
   }
 
   #upgrade(): void {
@@ -223,7 +240,12 @@ export class MapTable {
     const version = batchVersionOf(bytes) ?? 0;
     if (version > mapsVersion) known({ type, version }, mapsVersion);
     this.#upgrade();
-    if (version === mapsVersion) this.#queue ??= this.#createQueue();
+    if (version >= stepVersion) this.#queue ??= this.#createQueue();
+    if (version === mapsVersion && this.room.limits === undefined) {
+      this.room.limits = defaultLimits;
+      // Until now, the pages have depended on when this node last restored a snapshot. From now on, all members must have the same ones.
+      for (const items of this.#maps.values()) items.repack();
+    }
     const calls = decodeBatch(bytes) ?? [];
     const allowed = calls.filter((call) => call !== 'refused');
     const isValid =
@@ -237,7 +259,7 @@ export class MapTable {
   #createQueue(frozen?: FrozenQueue): TransactionQueue {
     return new TransactionQueue(
       {
-        versionOf: ({ map, key }) => this.get(map, key)?.version ?? 0,
+        versionOf: (address) => this.#recordOf(address)?.version ?? 0,
         transact: (transaction) => this.#transact(transaction),
       },
       frozen,
@@ -249,108 +271,115 @@ export class MapTable {
     if (step === undefined) return this.#transact(call);
     if (step.kind === 'increment') return this.#increment(step);
     if (step.kind === 'prefix') return this.#deletePrefix(step);
+    if (step.kind === 'limits') return this.#setLimits(step);
     return this.#queue !== undefined && isTransaction(call) ? this.#queue.apply(call, step) : { type: 'void' };
   }
 
-  #increment({ map, key, by, ttlMs: newTtlMs }: Increment): CallOutcome {
+  #setLimits(change: LimitsChange): CallOutcome {
+    const { limits = defaultLimits } = this.room;
+    const [keysMax, bytesMax] = [change.keysMax || limits.keysMax, change.bytesMax || limits.bytesMax];
+    if (keysMax < defaultLimits.keysMax || bytesMax < defaultLimits.bytesMax) return { type: 'void' };
+    this.room.limits = { keysMax, bytesMax };
+    return { type: 'committed', version: this.#version };
+  }
+
+  #increment({ map, key, by, ttlMs: newTtlMs, keepTtl = false }: Increment): CallOutcome {
     if (!isCountable(by)) return { type: 'void' };
     const item = this.get(map, key);
     const count = sumOf(item === undefined ? 0 : numberOfBytes(item.value), by);
     if (typeof count === 'string') return { type: count };
     const ttlMs = newTtlMs ?? item?.ttlMs;
-    const operation = { map, key, value: bytesOfNumber(count), ...(ttlMs !== undefined && { ttlMs }) };
+    const operation = { map, key, value: bytesOfNumber(count), keepTtl, ...(ttlMs !== undefined && { ttlMs }) };
     return { ...this.#transact({ conditions: [], operations: [operation] }), count };
   }
 
   #deletePrefix({ map, key: prefix, upTo }: PrefixDeletion): CallOutcome {
     const keys: string[] = [];
-    for (const { key, version } of this.range({ map, prefix, after: '', limit: keysMax }))
+    for (const { key, version } of this.range({ map, prefix, after: '', limit: Number.POSITIVE_INFINITY }))
       if ((upTo === 0 || version <= upTo) && keys.push(key) === entryChangesMax) break;
     for (const key of keys) this.#change({ map, key });
     return { type: 'committed', version: this.#version, count: keys.length };
   }
 
-  #transact(transaction: Transaction): MapOutcome {
+  /** An entry of format 1 may have any property. Older releases ignore `keepTtl` there, so only a batch may use it. */
+  #transact(transaction: Omit<MapCall, 'step'>, isBatch = true): MapOutcome {
     if (!isTransaction(transaction)) return { type: 'void' };
     const { conditions, operations } = transaction;
     for (const [condition, { map, key, version }] of conditions.entries()) {
-      const current = this.get(map, key)?.version ?? 0;
+      const current = this.#recordOf({ map, key })?.version ?? 0;
       if (current !== version) return { type: 'conflict', condition, version: current };
     }
     if (!this.#hasRoomFor(operations)) return { type: 'full' };
-    for (const operation of operations) this.#change(operation);
+    for (const operation of operations) this.#change(operation, isBatch && operation.keepTtl === true);
     return { type: 'committed', version: this.#version };
   }
 
   #expire({ keys }: ExpireEntry): number {
     if (!Array.isArray(keys) || keys.length > entryChangesMax || !keys.every(isAddress)) return 0;
     const before = this.#version;
-    for (const { map, key, version } of keys) if (this.get(map, key)?.version === version) this.#change({ map, key });
+    for (const { map, key, version } of keys) {
+      const record = this.#recordOf({ map, key });
+      if ((record?.lifetime?.since ?? record?.version) === version) this.#change({ map, key });
+    }
     return this.#version - before;
   }
 
   #hasRoomFor(operations: readonly MapOperation[]): boolean {
-    let keys = 0;
-    let bytes = 0;
-    for (const operation of operations) {
-      const item = this.get(operation.map, operation.key);
-      keys += Number(operation.value !== undefined) - Number(item !== undefined);
-      bytes += (operation.value && bytesOf(operation)) ?? 0;
-      bytes -= item === undefined ? 0 : bytesOf(item);
-    }
-    return (keys <= 0 || this.#size + keys <= keysMax) && (bytes <= 0 || this.#bytes + bytes <= bytesMax);
+    const bytesMax = operations.reduce((sum, operation) => sum + bytesOf(operation), 0);
+    if (this.room.surelyFits(operations.length, bytesMax)) return true;
+    const growths = operations.map((operation) => {
+      const { map, key, value } = operation;
+      const former = this.#recordOf(operation);
+      const freed = former === undefined ? 0 : bytesOf({ map, key }) + former.valueBytes;
+      const keys = Number(value !== undefined) - Number(former !== undefined);
+      return { map, keys, bytes: (value === undefined ? 0 : bytesOf(operation)) - freed };
+    });
+    return this.room.fits(growths);
   }
 
   /** Carries out an operation. Deleting a key that does not exist does not count as a change. */
-  #change({ map, key, value, ttlMs }: MapOperation): void {
-    const former = this.#remove(map, key);
+  #change({ map, key, value, ttlMs }: CallOperation, keepsTtl = false): void {
+    if (value === undefined && !this.#maps.has(map)) return;
+    const items = this.#itemsOf(map);
+    const { size, bytes } = items;
+    const version = this.#version + 1;
+    const kept = keepsTtl ? items.recordOf(key)?.lifetime : undefined;
+    const lifetime = kept ?? (ttlMs === undefined ? undefined : { ttlMs, since: version, deadline: undefined });
+    const former = value === undefined ? items.delete(key) : items.set(key, version, lifetime, value);
     if (former === undefined && value === undefined) return;
-    this.#version += 1;
-    const version = this.#version;
-    const change: MapChange =
+    this.#version = version;
+    this.room.add(map, items.size - size, items.bytes - bytes);
+    // A map whose only key is replaced moves to the end of the frozen table, as it does in older releases.
+    if (former !== undefined && size === 1) this.#maps.delete(map);
+    if (items.size === 1) this.#maps.set(map, items);
+    if (former !== undefined && former.version <= this.#history.base)
+      this.#forgotten?.add({ map, key, version: former.version });
+    this.#history.add(
       value === undefined
         ? { map, key, version }
-        : ttlMs === undefined
+        : lifetime === undefined
           ? { map, key, version, value }
-          : { map, key, version, value, ttlMs };
-    if (value !== undefined) this.#put(change as MapItem);
-    if (former === undefined || value === undefined) this.#index(change, former === undefined);
-    if (former !== undefined && former.version <= this.#history.base) this.#forgotten?.add(former);
-    this.#history.add(change);
+          : { map, key, version, value, ttlMs: lifetime.ttlMs },
+    );
   }
 
   #onDrop(change: MapChange): void {
-    if (this.get(change.map, change.key)?.version === change.version) this.#forgotten?.delete(change);
+    if (this.#recordOf(change)?.version === change.version) this.#forgotten?.delete(change);
     else this.#forgotten?.add(change);
   }
 
-  #put(item: MapItem, deadline?: number): void {
-    const items = this.#maps.get(item.map) ?? new MapItems();
-    items.add(item);
-    this.#maps.set(item.map, items);
-    this.#size += 1;
-    this.#bytes += bytesOf(item);
-    this.lifetimes.add(item, deadline);
+  #recordOf({ map, key }: KeyAddress): KeyRecord | undefined {
+    return this.#maps.get(map)?.recordOf(key);
   }
 
-  #remove(map: string, key: string): MapItem | undefined {
-    const items = this.#maps.get(map);
-    const item = items?.get(key);
-    if (items === undefined || item === undefined) return undefined;
-    items.delete(key);
-    if (items.size === 0) this.#maps.delete(map);
-    this.#size -= 1;
-    this.#bytes -= bytesOf(item);
-    this.lifetimes.delete(item);
-    return item;
-  }
-
-  #index({ map, key }: MapChange, isAdded: boolean): void {
-    const keys = this.#keys.get(map) ?? new SortedKeys();
-    if (isAdded) keys.add(key);
-    else keys.delete(key);
-    if (keys.isEmpty) this.#keys.delete(map);
-    else this.#keys.set(map, keys);
+  /** Creates the map if it does not exist. The caller must then add a key. */
+  #itemsOf(map: string): MapItems {
+    let items = this.#maps.get(map);
+    if (items === undefined) {
+      items = new MapItems(map, this.lifetimes);
+      this.#maps.set(map, items);
+    }
+    return items;
   }
 }
 

@@ -1,57 +1,63 @@
-/** A block is split at this length, so that an insertion moves only a few keys. */
+import { countWhile } from './count-while.ts';
+
+/** A block is split at this length, so that an insertion moves only a few items. */
 const blockLengthMax = 512;
 
-/** A set of strings in the order of their code units. */
-export class SortedKeys {
+/** A set of strings, or of items that each have a key, in the order of the code units. A key may change if the order stays. */
+export class SortedKeys<Item = string> {
   /** No block is empty. */
-  readonly #blocks: string[][] = [];
+  readonly #blocks: Item[][] = [];
+  readonly #keyOf: (item: Item) => string;
 
-  get isEmpty(): boolean {
-    return this.#blocks.length === 0;
+  constructor(keyOf: (item: Item) => string = String) {
+    this.#keyOf = keyOf;
   }
 
-  /** Adds a key that the set does not contain. */
-  add(key: string): void {
-    const at = Math.min(this.#blockOf(key), this.#blocks.length - 1);
+  get first(): Item | undefined {
+    return this.#blocks[0]?.[0];
+  }
+
+  /** Returns the last item whose key is not greater than this one. */
+  atOrBefore(key: string): Item | undefined {
+    const block = this.#blocks[this.#blockOf(key)];
+    const count = block === undefined ? 0 : this.#countUpTo(block, key);
+    return count === 0 ? undefined : block?.[count - 1];
+  }
+
+  /** Adds an item whose key the set does not contain. */
+  add(item: Item): void {
+    const key = this.#keyOf(item);
+    const at = this.#blockOf(key);
     const block = this.#blocks[at];
-    if (block === undefined) return void this.#blocks.push([key]);
-    block.splice(placeIn(block, key), 0, key);
+    if (block === undefined) return void this.#blocks.push([item]);
+    block.splice(this.#countUpTo(block, key), 0, item);
     if (block.length >= blockLengthMax) this.#blocks.splice(at + 1, 0, block.splice(blockLengthMax / 2));
   }
 
-  /** Removes a key that the set contains. */
-  delete(key: string): void {
+  /** Removes an item that the set contains. */
+  delete(item: Item): void {
+    const key = this.#keyOf(item);
     const at = this.#blockOf(key);
-    const block = this.#blocks[at] as string[];
-    block.splice(placeIn(block, key), 1);
+    const block = this.#blocks[at] as Item[];
+    block.splice(this.#countUpTo(block, key) - 1, 1);
     if (block.length === 0) this.#blocks.splice(at, 1);
   }
 
-  /** Yields the keys that are not less than `first`. The set must not change meanwhile. */
-  *from(first: string): IterableIterator<string> {
+  /** Yields the items whose keys are not less than `first`. The set must not change meanwhile. */
+  *from(first: string): IterableIterator<Item> {
     for (let at = this.#blockOf(first); at < this.#blocks.length; at += 1) {
-      const block = this.#blocks[at] as string[];
-      for (let place = placeIn(block, first); place < block.length; place += 1) yield block[place] as string;
+      const block = this.#blocks[at] as Item[];
+      const from = countWhile(block, (item) => this.#keyOf(item) < first);
+      for (let place = from; place < block.length; place += 1) yield block[place] as Item;
     }
   }
 
-  /** Returns the index of the first block whose last key is not less than `key`. */
+  /** Returns the index of the last block that does not begin after `key`, or else 0. */
   #blockOf(key: string): number {
-    return countWhile(this.#blocks, (block) => (block.at(-1) as string) < key);
+    return Math.max(0, countWhile(this.#blocks, (block) => this.#keyOf(block[0] as Item) <= key) - 1);
   }
-}
 
-function placeIn(block: readonly string[], key: string): number {
-  return countWhile(block, (each) => each < key);
-}
-
-/** A binary search. All items for which `isBefore` is true must come first. */
-function countWhile<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
-  let low = 0;
-  for (let high = items.length; low < high; ) {
-    const middle = (low + high) >>> 1;
-    if (isBefore(items[middle] as Item)) low = middle + 1;
-    else high = middle;
+  #countUpTo(block: readonly Item[], key: string): number {
+    return countWhile(block, (item) => this.#keyOf(item) <= key);
   }
-  return low;
 }

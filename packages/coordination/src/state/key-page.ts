@@ -1,0 +1,124 @@
+import { countWhile } from './count-while.ts';
+import { type KeyRecord, keyAt, keyLengthAt, putDeadlineAt, recordAt, searchKey } from './key-record.ts';
+import type { MapItem } from './map-entry.ts';
+
+/** The memory of a page grows and shrinks in steps of this many bytes. */
+const stepBytes = 256;
+const noBytes = new Uint8Array(0);
+
+/**
+ * The records of neighbouring keys of one map, in one array of bytes. As objects, small keys would need ten times the memory, and a
+ * snapshot would have to encode each of them.
+ */
+export class KeyPage {
+  readonly map: string;
+  /** An empty page keeps its last value, so that its list can still find it. */
+  firstKey: string;
+  previous: KeyPage | undefined;
+  next: KeyPage | undefined;
+  /** The size of all records, in bytes. */
+  length: number;
+  #bytes: Uint8Array;
+  /** The offset of each record. */
+  readonly #starts: number[] = [];
+  /** True if a frozen table may have the bytes, so that they must be copied before a change. */
+  #isShared = true;
+
+  /** Creates a page from one or more records. It never changes the bytes. */
+  constructor(map: string, bytes: Uint8Array) {
+    this.map = map;
+    this.firstKey = keyAt(bytes, 0);
+    this.length = bytes.length;
+    this.#bytes = bytes;
+    for (let at = 0; at < bytes.length; at = recordAt(bytes, at).end) this.#starts.push(at);
+  }
+
+  get count(): number {
+    return this.#starts.length;
+  }
+
+  /** Returns the place of a key, or the negative number `~place` for the place at which an absent key belongs. */
+  search(key: string): number {
+    return searchKey(this.#bytes, this.#starts, key);
+  }
+
+  keyAt(place: number): string {
+    return keyAt(this.#bytes, this.#startOf(place));
+  }
+
+  keyLengthAt(place: number): number {
+    return keyLengthAt(this.#bytes, this.#startOf(place));
+  }
+
+  recordAt(place: number): KeyRecord {
+    return recordAt(this.#bytes, this.#startOf(place));
+  }
+
+  /** Returns an item that does not change afterwards. */
+  itemAt(place: number, key: string = this.keyAt(place), record: KeyRecord = this.recordAt(place)): MapItem {
+    const { map } = this;
+    const { version, lifetime, valueBytes, end } = record;
+    // A view would keep the whole page in memory, which matters little for a large value, or for a snapshot.
+    const value = this.#isShared
+      ? this.#bytes.subarray(end - valueBytes, end)
+      : this.#bytes.slice(end - valueBytes, end);
+    return lifetime === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs: lifetime.ttlMs };
+  }
+
+  /** Replaces `count` records from `place` on with the bytes of other records. */
+  splice(place: number, count: number, records: Uint8Array = noBytes): void {
+    const starts = this.#starts;
+    const from = this.#startOf(place);
+    const to = this.#startOf(place + count);
+    const shift = records.length - (to - from);
+    const source = this.#bytes;
+    const spare = source.length - (this.length + shift);
+    if (this.#isShared || spare < 0 || spare > 2 * stepBytes) {
+      this.#bytes = new Uint8Array(Math.ceil((this.length + shift) / stepBytes) * stepBytes);
+      this.#bytes.set(source.subarray(0, from));
+      this.#bytes.set(source.subarray(to, this.length), to + shift);
+      this.#isShared = false;
+    } else if (shift !== 0) source.copyWithin(to + shift, to, this.length);
+    this.#bytes.set(records, from);
+    this.length += shift;
+    if (shift !== 0)
+      for (let later = place + count; later < starts.length; later += 1) (starts[later] as number) += shift;
+    const added: number[] = [];
+    for (let at = 0; at < records.length; at = recordAt(records, at).end) added.push(from + at);
+    if (count !== 1 || added.length !== 1) starts.splice(place, count, ...added);
+    if (place === 0 && starts.length > 0) this.firstKey = this.keyAt(0);
+  }
+
+  /** Moves about half of the bytes to a new page. The page must have two records or more. */
+  split(): KeyPage {
+    const firstHalf = countWhile(this.#starts, (at) => at < this.length / 2);
+    const place = Math.min(firstHalf, this.count - 1);
+    const page = new KeyPage(this.map, new Uint8Array(this.#bytes.subarray(this.#startOf(place), this.length)));
+    this.splice(place, this.count - place);
+    return page;
+  }
+
+  /** Gives each record that lacks a deadline one that counts from `time`. Returns true if there was such a record. */
+  setDeadlines(time: number): boolean {
+    let isChanged = false;
+    for (const at of this.#starts) {
+      const { lifetime } = recordAt(this.#bytes, at);
+      if (lifetime === undefined || lifetime.deadline !== undefined) continue;
+      if (this.#isShared) this.splice(this.count, 0);
+      putDeadlineAt(this.#bytes, at, time + lifetime.ttlMs);
+      isChanged = true;
+    }
+    return isChanged;
+  }
+
+  /** Returns the records as bytes that never change. */
+  freeze(): Uint8Array {
+    if (this.#bytes.length !== this.length) this.#bytes = this.#bytes.subarray(0, this.length);
+    this.#isShared = true;
+    return this.#bytes;
+  }
+
+  #startOf(place: number): number {
+    return this.#starts[place] ?? this.length;
+  }
+}

@@ -1,0 +1,115 @@
+// Goal: `keepTtl` keeps a deadline on every way to change a key, and is refused while a member is too old. Method: three members and a
+// client on a virtual clock.
+import { TestDisk } from '@paxakos/testing';
+import test from 'ava';
+import { pluginMap } from '../src/index.ts';
+import { ClientCluster, mapUsers, startedCluster } from './client-cluster.ts';
+
+for (const [user, mapsOf] of Object.entries(mapUsers)) {
+  test(`keepTtl: a rate limit of 5 in 2 s permits 20 requests at 2 a second, on a ${user}`, async (t) => {
+    const cluster = await startedCluster();
+    const { stock } = await mapsOf(cluster);
+    const counts: number[] = [];
+    for (let request = 0; request < 20; request += 1) {
+      counts.push(await cluster.clock.run(stock.increment('ip', 1, { ttlMs: 2_000, keepTtl: true })));
+      await cluster.clock.pass(500);
+    }
+    t.deepEqual(counts, Array.from({ length: 4 }, () => [1, 2, 3, 4, 5]).flat());
+  });
+
+  test(`keepTtl: a key that changes all the time expires at its first deadline, on a ${user}`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    const all = await mapsOf(cluster);
+    const recipe = pluginMap(all, 'acme/data').map;
+    const longer = { ttlMs: 60_000, keepTtl: true };
+    const changes = {
+      set: () => all.stock.set('set', 1, { keepTtl: true }),
+      longer: () => all.stock.set('longer', 1, longer),
+      increment: () => all.stock.increment('increment', 1, { keepTtl: true }),
+      transaction: () => all.transaction(({ stock }) => stock.set('transaction', 1, longer)),
+      recipe: () => recipe.increment('recipe', 1, longer),
+    };
+    const setAt = clock.now;
+    const lives = Object.entries(changes).map(async ([key, change]) => {
+      const map = key === 'recipe' ? recipe : all.stock;
+      await map.set(key, 0, { ttlMs: 1_000 });
+      const expiry = (async () => {
+        for await (const { value } of map.watch(key)) if (value === undefined) break;
+        return clock.now - setAt;
+      })();
+      let livedMs: number | undefined;
+      void expiry.then((ms) => (livedMs = ms));
+      while (livedMs === undefined && clock.now < setAt + 2_000) {
+        await change();
+        await new Promise<void>((resolve) => clock.view().after(25, resolve));
+      }
+      return livedMs ?? 0;
+    });
+    for (const livedMs of await clock.run(Promise.all(lives)))
+      t.true(livedMs >= 1_000 && livedMs < 1_600, `${livedMs}`);
+  });
+
+  test(`keepTtl: ttlMs applies to a key without a deadline, and a call without keepTtl begins anew, on a ${user}`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    const { stock } = await mapsOf(cluster);
+    const keys = async () => (await clock.run(stock.entries({ prefix: '' }))).map(({ key }) => key);
+    void stock.set('lasting', 0);
+    void stock.set('lasting', 1, { ttlMs: 1_000, keepTtl: true });
+    void stock.set('new', 1, { keepTtl: true });
+    await clock.run(stock.set('renewed', 1, { ttlMs: 1_000, keepTtl: true }));
+    await clock.pass(900);
+    await clock.run(stock.increment('renewed', 1, { keepTtl: false }));
+    await clock.pass(800);
+    t.deepEqual(await keys(), ['new', 'renewed']);
+    await t.throwsAsync(stock.set('k', 1, { keepTtl: 1 as never }), { message: /^set\.keepTtl is 1: pass true/ });
+  });
+
+  test(`keepTtl and setLimits are refused while a member is too old, and work once it is upgraded, on a ${user}`, async (t) => {
+    const cluster = new ClientCluster();
+    const { clock } = cluster;
+    const disk = new TestDisk();
+    await Promise.all([
+      cluster.start('a'),
+      cluster.start('b', { formatVersionMax: 3, storage: disk.storage() }),
+      cluster.start('c'),
+    ]);
+    const all = await mapsOf(cluster);
+    const keep = { ttlMs: 60_000, keepTtl: true };
+    const calls = (): Promise<unknown>[] => [
+      all.stock.set('k', 1, keep),
+      all.stock.increment('k', 1, keep),
+      all.transaction(({ stock }) => stock.set('k', 1, keep)),
+      all.setLimits({ keysMax: 100_000 }),
+    ];
+    const [sum, ...refused] = await clock.run(Promise.allSettled([all.stock.increment('other'), ...calls()]));
+    t.like(sum, { value: 1 });
+    for (const each of refused) t.like(each, { reason: { code: 'PAXAKOS_UPGRADE', effect: 'none' } });
+    const format = (state: { freeze(): unknown }) => (state.freeze() as { maps: { format: number } }).maps.format;
+    t.is(await clock.run(cluster.node('a').read(format, { consistency: 'linearizable' })), 3);
+    await cluster.stop('b');
+    await cluster.start('b', { storage: disk.storage() });
+    await clock.pass(6_000);
+    await clock.run(Promise.all(calls()));
+    t.is(await clock.run(cluster.node('b').read(format, { consistency: 'linearizable' })), 4);
+  });
+}
+
+for (const [user, mapsOf] of Object.entries(mapUsers))
+  test(`keepTtl: the first call of a ${user} waits for a member whose format is not known yet`, async (t) => {
+    const cluster = new ClientCluster();
+    const { clock } = cluster;
+    const disk = new TestDisk();
+    await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { storage: disk.storage() })]);
+    await clock.run(cluster.node('a').maps.stock.set('k', 1));
+    await clock.pass(500);
+    await cluster.stop('c');
+    cluster.pause('b');
+    await cluster.start('c', { storage: disk.storage() });
+    const { stock } = await mapsOf(cluster);
+    const sum = stock.increment('k', 1, { keepTtl: true });
+    await clock.pass(700);
+    cluster.resume('b');
+    t.is(await clock.run(sum), 2);
+  });
