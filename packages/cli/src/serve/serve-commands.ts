@@ -49,6 +49,11 @@ export function addServeCommands(program: Command): void {
   addText(serve, '--admin-port <PORT>', `Port of the admin endpoint (Default: ${adminPortDefault})`);
   addText(serve, '--allowed-hosts <LIST>', 'Further names under which the admin endpoint is reached');
   addToken(serve);
+  addPath(
+    serve,
+    '--member <FILE>',
+    'Module that exports the result of defineMember() as member: a state, queries and more',
+  );
   addPath(serve, '--rules <FILE>', rulesHelp);
   addText(serve, '--format-version-max <N>', 'Highest format that the cluster may write, to keep a downgrade possible');
   addSwitch(serve, '--json', 'Print the id and the URL as JSON');

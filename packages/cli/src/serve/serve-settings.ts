@@ -25,6 +25,7 @@ export interface ServeArguments extends TokenArguments {
   readonly allowedHosts?: string;
   readonly formatVersionMax?: string;
   readonly rules?: string;
+  readonly member?: string;
 }
 
 /** All that a ready-made member needs. */
@@ -32,7 +33,9 @@ export interface MemberSettings {
   readonly id: string;
   readonly members: readonly Member[];
   readonly address?: string;
-  readonly transport: string;
+  /** Absent only with `member`, whose module may have a transport. */
+  readonly transport?: string;
+  readonly member?: { readonly file: string; readonly busDefault: string | undefined };
   readonly storage: string;
   readonly cluster?: string;
   readonly formatVersionMax?: number;
@@ -53,10 +56,12 @@ const busPortDefault = 7_000;
 export function settingsOf(given: ServeArguments, host: string = hostname()): MemberSettings {
   const service = settingOf('--service', given.service);
   const { busDefault, ...place } = service === undefined ? listedPlace(given) : podPlace(given, service, host);
-  const transport = secretOf('--bus', given.bus, given.busFile)?.text ?? busDefault;
-  if (transport === undefined)
+  const module = settingOf('--member', given.member);
+  const member = module && { file: given.member ?? pathOf(module.name, module.text), busDefault };
+  const transport = secretOf('--bus', given.bus, given.busFile)?.text ?? (member ? undefined : busDefault);
+  if (transport === undefined && member === undefined)
     throw missing('--bus', `a bus such as nats://host:4222, or set the --address of ${place.id}`);
-  if (/^memory:/i.test(transport))
+  if (/^memory:/i.test(transport ?? ''))
     throw new UsageError('the bus is memory:, which no other process can reach: use paxakos dev');
   const data = settingOf('--data', given.data);
   if (data === undefined) throw missing('--data', 'a directory that outlasts the process');
@@ -64,7 +69,8 @@ export function settingsOf(given: ServeArguments, host: string = hostname()): Me
   const version = settingOf('--format-version-max', given.formatVersionMax);
   return {
     ...place,
-    transport,
+    ...(transport !== undefined && { transport }),
+    ...(member && { member }),
     storage: given.data ?? pathOf(data.name, data.text),
     ...(cluster !== undefined && { cluster }),
     ...(version !== undefined && { formatVersionMax: integerOf(version, 1, 254) }),

@@ -1,5 +1,5 @@
 import { admin } from '@paxakos/admin';
-import { isPaxakosError, type StartedNode, startNode } from 'paxakos';
+import { isPaxakosError, loadMember, type StartedNode, startNode } from 'paxakos';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { authorizeBy } from './client-rules.ts';
@@ -21,6 +21,8 @@ const flags: ReadonlyMap<string, string> = new Map([
   ['cluster', '--cluster'],
   ['transport', '--bus'],
   ['storage', '--data'],
+  ['member', '--member'],
+  ['authorize', '--rules'],
   ['formatVersionMax', '--format-version-max'],
 ]);
 
@@ -40,11 +42,16 @@ export async function failureOf({ node }: ServedMember): Promise<void> {
   process.exitCode = exitCodes.failed;
 }
 
-async function start({ rules, ...settings }: MemberSettings): Promise<ServedMember> {
+async function start({ rules, member, ...settings }: MemberSettings): Promise<ServedMember> {
+  const definition = member && (await loadMember(member.file)).definition;
+  // The default bus has no protection, so it must never replace the transport of the module.
+  const busDefault = definition?.transport === undefined ? member?.busDefault : undefined;
   const node = await startNode({
+    ...(busDefault !== undefined && { transport: busDefault }),
+    ...(definition && { member: definition as never }),
     ...settings,
     admin: admin(settings.admin),
-    features: { clients: rules === undefined ? {} : { authorize: authorizeBy(rules, say) } },
+    features: rules === undefined ? {} : { clients: { authorize: authorizeBy(rules, say) } },
     elections: true,
     schedules: true,
     presence: true,

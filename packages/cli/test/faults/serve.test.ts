@@ -118,3 +118,28 @@ test('dev: exits with 1 if its members fail', async (t) => {
   while (!run.err.includes('EFBIG')) await set().catch(() => {});
   t.is(await run.ended(), 1);
 });
+
+test('serve --member: runs the state and the queries of a module, over its transport and under the rules', async (t) => {
+  const [folder, unused, port] = [dataFolder(t), await freePort(), await freePort()];
+  const [file, rules, transport] = [join(folder, 'sum.mjs'), join(folder, 'rules.json'), `tcp://a@127.0.0.1:${port}`];
+  writeFileSync(rules, '[{ "allow": "append" }, { "allow": "query", "name": "total" }]');
+  writeFileSync(
+    file,
+    `import { applyWith, defineMember } from '${import.meta.resolve('paxakos')}';
+    const sum = (total = 0) => ({ apply: applyWith({ add: ({ value }) => (total += value) }), freeze: () => total });
+    const queries = { total: (state) => state.freeze(), secret: () => 1 };
+    export const member = defineMember({ state: { create: sum, thaw: sum }, queries, transport: '${transport}' });`,
+  );
+  const args = [...serveArgs(t, unused), '--admin-port=0', '--rules', rules];
+  await new DemoRun(t, [...args, '--json', '--member', file]).printed();
+  const client = await connect({ transport, members: ['a'], logger: false });
+  t.teardown(() => client.stop());
+  await client.append({ id: '1', type: 'add', value: 5 });
+  t.is(await client.query('total'), 5);
+  await t.throwsAsync(client.query('secret'), forbidden);
+  for (const [more, problem] of [
+    [['--member', join(folder, 'absent.mjs')], /--member is .*absent\.mjs, which does not exist/],
+    [['--member', file, '--bus', `tcp://127.0.0.1:${unused}`], /--bus is also set in defineMember\(\)/],
+  ] as const)
+    await new DemoRun(t, [...args, ...more]).says(problem);
+});
