@@ -166,6 +166,14 @@ export interface MapListAnswer extends Page {
   readonly items: readonly KeyValue<unknown>[];
 }
 
+/** The limits of all maps of the application together, and how much of them is in use. */
+export interface MapLimitsAnswer {
+  readonly keysMax: number;
+  readonly bytesMax: number;
+  readonly keyCount: number;
+  readonly bytes: number;
+}
+
 export interface MapSetAnswer {
   readonly version: number;
 }

@@ -70,6 +70,13 @@ export interface MapSetRequest extends Omit<MapDeleteRequest, 'if'> {
   readonly value: unknown;
   readonly if?: number | 'absent';
   readonly ttlMs?: number;
+  readonly keepTtl?: boolean;
+}
+
+/** The body of `/api/maps/set-limits`. A limit that is left out stays. */
+export interface MapLimitsRequest {
+  readonly keysMax?: number;
+  readonly bytesMax?: number;
 }
 
 export interface TriggerRequest {

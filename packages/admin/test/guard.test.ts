@@ -35,6 +35,7 @@ const fieldsOf = (hold: string): Record<string, Record<string, unknown>> => ({
   '/api/map/watch': { map: 'config' },
   '/api/map/set': { map: 'config', key: 'key', value: 1 },
   '/api/map/delete': { map: 'config', key: 'key' },
+  '/api/maps/set-limits': { keysMax: 100_000 },
 });
 
 async function nodeWithSecrets(t: ExecutionContext, options: AdminOptions) {
@@ -61,6 +62,7 @@ async function nodeWithSecrets(t: ExecutionContext, options: AdminOptions) {
   const fingerprint = async () => ({
     members: node.members.all,
     items: await node.maps.config.entries(),
+    keysMax: (await node.maps.getLimits()).keysMax,
     locks: (await node.locks.list())
       .filter(({ name }) => !name.startsWith('paxakos/'))
       .map(({ holders, name }) => [name, holders.map((holder) => [holder.token, holder.isRevoked])]),

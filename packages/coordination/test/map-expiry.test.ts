@@ -1,6 +1,7 @@
 // Goal: a time to live counts only the time with a majority, survives restarts, and never ends early.
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
+import type { FrozenMaps } from '../src/state/map-table.ts';
 import { ClientCluster, collect, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 for (const [user, mapsOf] of Object.entries(mapUsers))
@@ -98,4 +99,25 @@ test('ttlMs: the log records time only while such keys exist, and only if all me
     await clock.pass(5_000);
     t.is(cluster.node('a').round, round);
   }
+});
+
+test('ttlMs: a key of three years expires at its deadline, although all members restart from their snapshots', async (t) => {
+  const { cluster, start, end, expiredAt } = await durableCluster();
+  const { clock } = cluster;
+  const ttlMs = 3 * 365 * 86_400_000;
+  await clock.run(cluster.node('a').maps.stock.set('k', 1, { ttlMs }));
+  await clock.pass(5_000);
+  // One tick stands for all but the last 30 s of these years.
+  const node = cluster.node('a');
+  const frozen = await node.read((state) => state.freeze(), { consistency: 'stale' });
+  const { elapsedMs: from, deadlines } = (frozen as { maps: FrozenMaps }).maps;
+  const to = (deadlines?.[0]?.[1] as number) - 30_000;
+  t.true(to > ttlMs - 30_000);
+  await clock.run(node.append({ id: 'years', type: 'map/tick', version: 2, from, to } as never));
+  const tickedAt = clock.now;
+  for (const id of cluster.ids) await end(id, true);
+  await Promise.all(cluster.ids.map((id) => start(id)));
+  await clock.pass(40_000);
+  const livedMs = (expiredAt() as number) - tickedAt;
+  t.true(livedMs >= 30_000 && livedMs < 40_000, `${livedMs}`);
 });

@@ -1,6 +1,6 @@
-import { type ClusterMap, deferredMap, type KeyValue } from '@paxakos/coordination';
+import { type ClusterMap, deferredMap, type KeyValue, type MapLimitCalls } from '@paxakos/coordination';
 import { type Consistency, InvalidError } from '@paxakos/core/contracts';
-import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
+import type { MapGetAnswer, MapLimitsAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
@@ -48,7 +48,7 @@ async function set(call: Call): Promise<MapSetAnswer> {
   const { fields, node, signal } = call;
   const [map, key] = [mapIn(call), fields.text('key')];
   await node.demandMajority(signal);
-  return map.set(key, fields.any('value'), { ...fields.some('if', 'ttlMs'), signal });
+  return map.set(key, fields.any('value'), { ...fields.some('if', 'ttlMs', 'keepTtl'), signal });
 }
 
 async function remove(call: Call): Promise<object> {
@@ -57,6 +57,16 @@ async function remove(call: Call): Promise<object> {
   await node.demandMajority(signal);
   await map.delete(key, { ...fields.some('if'), signal });
   return {};
+}
+
+async function limits({ node, signal }: Call): Promise<MapLimitsAnswer> {
+  await node.demandMajority(signal);
+  return (node.use('maps') as MapLimitCalls).getLimits({ signal });
+}
+
+async function setLimits({ fields, node, signal }: Call): Promise<MapLimitsAnswer> {
+  await node.demandMajority(signal);
+  return (node.use('maps') as MapLimitCalls).setLimits(fields.some('keysMax', 'bytesMax'), { signal });
 }
 
 export const mapRoutes: readonly Route[] = [
@@ -75,8 +85,10 @@ export const mapRoutes: readonly Route[] = [
     method: 'POST',
     path: '/api/map/set',
     access: 'token',
-    fields: ['map', 'key', 'value', 'if', 'ttlMs'],
+    fields: ['map', 'key', 'value', 'if', 'ttlMs', 'keepTtl'],
     answer: set,
   },
   { method: 'POST', path: '/api/map/delete', access: 'token', fields: ['map', 'key', 'if'], answer: remove },
+  { method: 'GET', path: '/api/maps/limits', access: 'local', answer: limits },
+  { method: 'POST', path: '/api/maps/set-limits', access: 'token', fields: ['keysMax', 'bytesMax'], answer: setLimits },
 ];

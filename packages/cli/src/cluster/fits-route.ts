@@ -8,6 +8,8 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/map/get': 'item',
   '/api/map/list': 'items',
   '/api/map/set': 'version',
+  '/api/maps/limits': 'keysMax',
+  '/api/maps/set-limits': 'keysMax',
   '/api/recipes': 'recipes',
   '/api/recipes/list': 'items',
   '/api/schedules': 'schedules',

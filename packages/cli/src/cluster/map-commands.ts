@@ -9,6 +9,7 @@ import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
 import { clientCodes, errorOf } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addLimitsCommand } from './map-limits-command.ts';
 import { printValue, readValue, type ValueArguments } from './map-values.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
 
@@ -17,6 +18,7 @@ interface MapArguments extends ConnectionArguments, ValueArguments {
   readonly prefix?: string;
   readonly if?: string;
   readonly ttl?: string;
+  readonly keepTtl?: boolean;
   readonly after?: string;
 }
 
@@ -40,10 +42,12 @@ export function addMapCommands(program: Command): void {
   addText(set, '--if <VERSION>', 'Only if the key has this version; absent: only if it does not exist');
   addText(remove, '--if <VERSION>', 'Only if the key has this version');
   addText(set, '--ttl <10m>', 'Delete the key after this time');
+  addSwitch(set, '--keep-ttl', 'Keep the deadline of a key that has one');
   addSwitch(set, '--text', 'Store the value as text, even if it looks like JSON');
   addSwitch(set, '--raw', 'Store the value as text, and keep the last line end of standard input');
   addSwitch(get, '--raw', 'Write the exact text into a pipe or file: no escapes, and no added line end');
   addText(watch, '--after <VERSION>', 'Begin with the changes after this version');
+  addLimitsCommand(map);
 }
 
 const versionOf = (name: string, text: string | undefined): number | undefined =>
@@ -65,6 +69,7 @@ async function setKey(map: string, key: string, typed: string, given: MapArgumen
   const options = {
     if: given.if?.toLowerCase() === 'absent' ? 'absent' : versionOf('--if', given.if),
     ttlMs: millisecondsOf('--ttl', given.ttl, 1, longMsMax),
+    ...(given.keepTtl === true && { keepTtl: true }),
   };
   const value = await readValue(typed, given);
   const answer = await (await connect(given)).post<MapSetAnswer>('/api/map/set', { map, key, value, ...options });

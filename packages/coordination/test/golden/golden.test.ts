@@ -1,4 +1,5 @@
 // Goal: the bytes of entries, queries and frozen states never change without a new version. `version-1.json` comes from the first release.
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
@@ -102,4 +103,33 @@ test('golden: the formats of version 3', (t) => {
     state: frozen,
   };
   t.deepEqual(actual, goldenOf(3));
+});
+
+test('golden: the formats of version 4', (t) => {
+  const none = { conditions: [], operations: [] };
+  const kept = { map: 'n', key: 'k', value, keepTtl: true };
+  const bytes = encodeBatch([
+    { ...none, operations: [kept, { ...kept, key: 'ü', ttlMs: 2 ** 40 }] },
+    { ...none, step: { kind: 'increment', map: 'n', key: 'k', by: 1, ttlMs: 7, keepTtl: true } },
+    { ...none, step: { kind: 'limits', keysMax: 1_000_000, bytesMax: 0 } },
+  ]);
+  const entries = [...first, { type: 'map/tick', version: 2, from: 0, to: 9 }, { type: 'map/batch', bytes }];
+  const { frozen, outcomes } = stateAfter(entries);
+  // The members compare their pages, so the places of splits and merges belong to the format.
+  const changes = (count: number, lengthOf: (at: number) => number | undefined) => {
+    const operations = Array.from({ length: count }, (_, at) => {
+      const length = lengthOf(at);
+      return { map: 'm', key: `${(at * 37) % 211}`, ...(length !== undefined && { value: new Uint8Array(length) }) };
+    });
+    return { type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]) };
+  };
+  const paged = stateAfter([
+    changes(100, (at) => at * 3),
+    ...entries,
+    changes(211, (at) => (at % 50 === 0 ? 5_000 : at)),
+    changes(170, () => undefined),
+  ]);
+  const pages = createHash('sha256').update(paged.frozen).digest('hex');
+  const actual = { batch: hex(bytes), outcomes: hex(outcomes[3]), state: frozen, pages };
+  t.deepEqual(actual, goldenOf(4));
 });
