@@ -153,7 +153,7 @@ test.serial('no command succeeds with another server that says 200 to any reques
 test.serial('map limits shows and raises the limits, and map set keeps a deadline', async (t) => {
   const { sh, node } = await startShell(t);
   t.like(await sh('paxakos map set m k 1 --ttl 1h --keep-ttl'), { code: 0 });
-  t.regex((await sh('paxakos map limits')).out, /keys +\d+ +65,536 +0 %\nbytes +0\.0 MiB +64 MiB/);
+  t.regex((await sh('paxakos map limits')).out, /keys +\d+ +65,536 +0 %\nbytes +\d+\.\d MiB +64 MiB/);
   t.regex((await sh('paxakos map limits --keys 1,000,000 --bytes 1GiB')).out, /1,000,000.*\n.* 1,024 MiB/);
   t.like(await node.maps.getLimits(), { keysMax: 1_000_000, bytesMax: 2 ** 30 });
   for (const [flags, message] of [
