@@ -1,5 +1,6 @@
 // Goal: queries and watches are right in an outage, and their cost is bounded. Method: three nodes and a client on a virtual clock.
 // `faults/entrances.test.ts` has the behaviour that needs no fault.
+import { flushMicrotasks } from '@paxakos/testing';
 import test from 'ava';
 import { type ClientRequest, defineMember } from '../src/index.ts';
 import { Bank, member, pay, state } from './bank.ts';
@@ -42,24 +43,21 @@ test('watch: never goes back while an ejected node passes through earlier states
   await clock.run(a.append(pay('ada', 1)));
   await clock.pass(1_000);
   const early = await clock.run(c.takeSnapshot());
+  // The node applies so many entries in several slices.
+  await clock.run(Promise.all(Array.from({ length: 2_500 }, () => a.append(pay('bob', 1)))));
   await clock.run(a.append(pay('ada', 1)));
-  const { items } = collect(c.watch('balance', 'ada'));
-  await clock.pass(1_000);
+  const watch = c.watch('balance', 'ada');
+  t.is((await clock.run(watch.next())).value, 2);
   cluster.network.partition(['a', 'b'], ['c']);
   // The watch has just asked for its next result, so its query is due while the state is an earlier one.
-  const due = c.watch('balance', 'ada');
-  cluster.network.heal();
-  await clock.run(due.next());
-  cluster.network.partition(['a', 'b'], ['c']);
-  const next = due.next();
+  const next = watch.next();
+  await flushMicrotasks();
   await c.eject('a test');
   await c.installSnapshot(early);
   await clock.pass(1_000);
   cluster.network.heal();
   await clock.run(a.append(pay('ada', 1)));
   t.is((await clock.run(next)).value, 3);
-  await clock.pass(1_000);
-  t.deepEqual(items, [2, 3]);
 });
 
 /** A definition that counts how often its query reads the node's state, and not a copy. */
