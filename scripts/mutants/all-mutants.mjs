@@ -18,6 +18,7 @@ import { restartMutants } from './restart-mutants.mjs';
 import { revocationMutants } from './revocation-mutants.mjs';
 import { scheduleMutants } from './schedule-mutants.mjs';
 import { sessionMutants } from './session-mutants.mjs';
+import { snapshotMutants } from './snapshot-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 import { verifyMutants } from './verify-mutants.mjs';
 
@@ -29,6 +30,7 @@ export const allMutants = [
   ...claimMutants,
   ...identityMutants,
   ...restartMutants,
+  ...snapshotMutants,
   ...sessionMutants,
   ...formatMutants,
   ...requestMutants,

@@ -16,7 +16,8 @@ import { storageErrors } from './storage-errors.ts';
 /** Some of the blocks of a segment. */
 export interface SegmentBlocks {
   readonly segment: Segment;
-  readonly blocks: readonly Block[];
+  /** A function is called when the reader reaches the segment. */
+  readonly blocks: readonly Block[] | (() => Promise<readonly Block[]>);
 }
 
 /** Selects all records from a sequence number onwards, or all records that concern certain rounds. */
@@ -35,8 +36,9 @@ export async function* readRecords(
 ): AsyncGenerator<Uint8Array> {
   for (const { segment } of captured) segment.readers += 1;
   try {
-    for (const { segment, blocks } of captured) {
+    for (const { segment, blocks: given } of captured) {
       check();
+      const blocks = typeof given === 'function' ? await given() : given;
       if (blocks.length === 0) continue;
       const file = await files.open(segment.path, 'read');
       try {

@@ -29,9 +29,14 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
 
 /**
  * Reads the log in a directory, and changes nothing. Rejects with a `StorageError` if a record not covered by the snapshot has damage that
- * a crash cannot explain. If only covered records are damaged, the log begins after them.
+ * a crash cannot explain. If only covered records are damaged, the log begins after them. With `skipsCovered`, most of them stay unchecked.
  */
-export async function recoverLog(files: FileSystem, directory: string, capacityBytes: number): Promise<RecoveredLog> {
+export async function recoverLog(
+  files: FileSystem,
+  directory: string,
+  capacityBytes: number,
+  skipsCovered = false,
+): Promise<RecoveredLog> {
   const names = await files.list(directory);
   const newest = names.reduce((highest, name) => Math.max(highest, snapshotNumber(name) ?? 0), 0);
   const snapshot = newest === 0 ? undefined : await readSnapshotHeader(files, directory, newest);
@@ -40,7 +45,7 @@ export async function recoverLog(files: FileSystem, directory: string, capacityB
   const markedRecords = readSyncMark(names);
   const isNew = numbers.length === 0 && snapshot === undefined && markedRecords === 0;
   if (isNew) return newLog(files, directory, names, capacityBytes);
-  const found = await scanLog(files, directory, numbers, snapshot, markedRecords);
+  const found = await scanLog(files, directory, numbers, snapshot, markedRecords, skipsCovered);
   const repair = async (): Promise<OpenFile> => {
     const file = await repairEnd(files, found);
     try {

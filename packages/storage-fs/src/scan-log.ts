@@ -14,6 +14,7 @@ import { readFully } from './read-fully.ts';
 import { SalvagedFile } from './salvaged-file.ts';
 import { type LastFrame, type ScannedSegment, scanSegment } from './scan-segment.ts';
 import { type LogPosition, Segment, segmentPath } from './segment.ts';
+import { skipCovered } from './skip-covered.ts';
 import { codeOf, storageErrors } from './storage-errors.ts';
 
 /** The beginning of a new log. */
@@ -37,7 +38,8 @@ export interface ScannedLog {
  * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if such a
  * record has damage that a crash cannot explain. If only covered records are damaged, the log begins after them.
  *
- * `numbers` are the numbers of the segments, in ascending order. `markedRecords` is the number in the sync mark.
+ * `numbers` are the numbers of the segments, in ascending order. `markedRecords` is the number in the sync mark. With `skipsCovered`,
+ * most records that the snapshot covers stay unchecked.
  */
 export async function scanLog(
   files: FileSystem,
@@ -45,8 +47,9 @@ export async function scanLog(
   numbers: readonly number[],
   snapshot: SnapshotHeader | undefined,
   markedRecords: number,
+  skipsCovered: boolean,
 ): Promise<ScannedLog> {
-  const scanner = new LogScanner(files, directory, snapshot);
+  const scanner = new LogScanner(files, directory, snapshot, skipsCovered);
   const first = snapshot?.firstSegment ?? 1;
   let next = first;
   for (const number of numbers.filter((each) => each >= first)) {
@@ -63,6 +66,7 @@ class LogScanner implements ScannedLog {
   readonly #directory: string;
   /** The sequence number of the first record that the snapshot does not cover. */
   readonly #position: number;
+  readonly #skipsCovered: boolean;
   #logId: Uint8Array | undefined;
   #end: LogPosition;
   /**
@@ -76,7 +80,8 @@ class LogScanner implements ScannedLog {
   tornEnd = 0;
   retainedFrom: RoundNum;
 
-  constructor(files: FileSystem, directory: string, header: SnapshotHeader | undefined) {
+  constructor(files: FileSystem, directory: string, header: SnapshotHeader | undefined, skipsCovered: boolean) {
+    this.#skipsCovered = skipsCovered;
     this.#files = files;
     this.#directory = directory;
     this.#position = header?.position ?? 1;
@@ -115,6 +120,10 @@ class LogScanner implements ScannedLog {
       if (Buffer.compare(this.#logId, header.logId) !== 0)
         throw storageErrors.corrupt(path, 32, 'this segment belongs to a different log');
       const segment = new Segment(this.#directory, header, this.#end);
+      // After damage, only a full scan finds the frame at which the log begins anew.
+      const continues = this.#damage === undefined && this.segments.at(-1)?.isSealed !== false;
+      if (this.#skipsCovered && continues)
+        await skipCovered(this.#files, this.#directory, opened, segment, this.#position);
       const scanned = await scanSegment(file, length, segment, this.#position);
       if (file.unreadableTo > segment.beginOffset) throw file.failure;
       this.#add(segment, scanned);

@@ -16,6 +16,16 @@ export interface LogPosition {
   readonly highestRound: number;
 }
 
+/** The frames at the beginning of a segment that the start has neither checked nor indexed, because a snapshot covers them. */
+export interface SkippedFrames {
+  readonly begin: LogPosition;
+  /** Its `highestRound` is an upper limit. */
+  readonly end: LogPosition;
+  readonly endOffset: number;
+  /** The index of these frames, once a reader has needed them. */
+  index?: Promise<Segment> | undefined;
+}
+
 const blockBytesMin = 65_536;
 
 /** One file of the log, with a sparse index of its rounds. The index has one entry for each block of about 64 KiB. */
@@ -37,6 +47,7 @@ export class Segment {
   isSealed = false;
   /** The number of readers that need the file. */
   readers = 0;
+  skipped: SkippedFrames | undefined;
   readonly #offsets: number[] = [];
   readonly #from: number[] = [];
   readonly #to: number[] = [];
@@ -61,8 +72,19 @@ export class Segment {
     return { frame: this.endFrame, sequence: this.endSequence, highestRound: this.highestRound };
   }
 
+  /** Continues with a later frame, and leaves the frames before it out of the index. */
+  skipTo(offset: number, { number, sequence, to }: FrameHeader): void {
+    const begin = this.end;
+    this.endOffset = offset;
+    this.endFrame = number;
+    this.endSequence = sequence;
+    this.highestRound = Math.max(this.highestRound, to);
+    this.skipped = { begin, end: this.end, endOffset: offset };
+  }
+
   /** Begins this segment at a later frame, because an earlier one is damaged. */
   beginAt(offset: number, { number, sequence }: FrameHeader): void {
+    this.skipped = undefined;
     this.beginOffset = offset;
     this.endOffset = offset;
     this.firstFrame = number;

@@ -19,8 +19,9 @@ import { placedBackup, readPlacedBackup } from './placed-backup.ts';
 import { type RecordSelection, readRecords, type SegmentBlocks } from './read-records.ts';
 import { type RecoveredLog, recoverLog } from './recover-log.ts';
 import { countDropped, type RetentionLimits } from './retention.ts';
-import type { Segment } from './segment.ts';
+import type { Block, Segment } from './segment.ts';
 import { Setbacks } from './setbacks.ts';
+import { scanSkipped } from './skip-covered.ts';
 import { writeSnapshot } from './snapshot-file.ts';
 import { SnapshotStore } from './snapshot-store.ts';
 import { codeOf, storageErrors } from './storage-errors.ts';
@@ -30,6 +31,8 @@ export interface StableStorageOptions {
   readonly directory: string;
   readonly segmentBytes: number;
   readonly retain: RetentionLimits;
+  /** True if a node without peers retains nothing. */
+  readonly retainsOnlyForPeers?: boolean;
   /** Runs before the directory is locked. May choose another directory than `directory`, or refuse it. */
   readonly locate?: () => Promise<Located>;
   readonly wait?: DirectoryWait | undefined;
@@ -131,14 +134,16 @@ export class StableStorage implements Storage {
     }
   }
 
-  async saveSnapshot(snapshot: Snapshot): Promise<void> {
+  async saveSnapshot(snapshot: Snapshot, cluster?: { readonly hasPeers: boolean }): Promise<void> {
     const log = this.#opened();
     if (log.writer.failure !== undefined) throw log.writer.failure;
     if (!Number.isSafeInteger(snapshot.round) || snapshot.round < 0) {
       throw new InvalidError('snapshot.round', snapshot.round, 'pass the round after which the snapshot was taken');
     }
     const position = log.writer.nextSequence;
-    const saved = this.#saving.then(() => this.#save(log, snapshot, position));
+    const { retain, retainsOnlyForPeers } = this.#options;
+    const limits = retainsOnlyForPeers === true && cluster?.hasPeers === false ? { entries: 0, bytes: 0 } : retain;
+    const saved = this.#saving.then(() => this.#save(log, snapshot, position, limits));
     this.#saving = saved.catch(() => {});
     await saved;
   }
@@ -150,8 +155,25 @@ export class StableStorage implements Storage {
   async *read(rounds: RoundRange): AsyncGenerator<Uint8Array> {
     const { writer } = this.#opened();
     if (writer.failure !== undefined) throw writer.failure;
-    const captured = writer.segments.map((segment) => ({ segment, blocks: segment.blocks(rounds) }));
+    const captured = writer.segments.map((segment) => this.#blocksOf(segment, rounds));
     yield* this.#read(captured, { rounds });
+  }
+
+  /** Returns the blocks that may contain records of these rounds. Indexes the frames that the start has skipped, if they may. */
+  #blocksOf(segment: Segment, rounds: RoundRange): SegmentBlocks {
+    const { skipped } = segment;
+    const blocks = segment.blocks(rounds);
+    if (skipped === undefined || skipped.end.highestRound < rounds.from) return { segment, blocks };
+    const withSkipped = async (): Promise<readonly Block[]> => {
+      skipped.index ??= scanSkipped(this.#files, this.#directory, segment, skipped).catch((error: unknown) => {
+        skipped.index = undefined;
+        if (error instanceof StorageError)
+          this.#retainedFrom = Math.max(this.#retainedFrom, skipped.end.highestRound + 1);
+        throw error;
+      });
+      return [...(await skipped.index).blocks(rounds), ...blocks];
+    };
+    return { segment, blocks: withSkipped };
   }
 
   close(): Promise<void> {
@@ -172,7 +194,7 @@ export class StableStorage implements Storage {
       await makeDirectories(this.#files, this.#directory);
       lock = withChecks(await this.#lock());
       const files = guardedFiles(this.#files, lock);
-      const recovered = await recoverLog(files, this.#directory, segmentBytes);
+      const recovered = await recoverLog(files, this.#directory, segmentBytes, true);
       const setbacks = new Setbacks(this.#directory, (trouble) => this.#report(trouble));
       const writer = new LogWriter(files, lock, this.#directory, recovered, segmentBytes, setbacks);
       if (!this.#defersChanges) await writer.begin();
@@ -242,7 +264,12 @@ export class StableStorage implements Storage {
     }
   }
 
-  async #save({ files, logId, snapshots, writer }: OpenLog, snapshot: Snapshot, position: number): Promise<void> {
+  async #save(
+    { files, logId, snapshots, writer }: OpenLog,
+    snapshot: Snapshot,
+    position: number,
+    limits: RetentionLimits,
+  ): Promise<void> {
     // The records that the snapshot covers must be durable first.
     await writer.append([]);
     const sourceErrors: unknown[] = [];
@@ -260,12 +287,12 @@ export class StableStorage implements Storage {
       const { round } = snapshot;
       const identity = { logId, number: snapshots.lastNumber + 1 };
       const header = await writeSnapshot(files, this.#directory, identity, data(), () => {
-        dropped = writer.segments.slice(0, countDropped(writer.segments, round, position, this.#options.retain));
+        dropped = writer.segments.slice(0, countDropped(writer.segments, round, position, limits));
         const { number, firstFrame, firstSequence } = writer.segments[dropped.length] as Segment;
         const retainedFrom = Math.max(this.#retainedFrom, ...dropped.map(({ highestRound }) => highestRound + 1));
         return { round, position, firstSegment: number, firstFrame, firstSequence, retainedFrom };
       });
-      this.#retainedFrom = header.retainedFrom;
+      this.#retainedFrom = Math.max(this.#retainedFrom, header.retainedFrom);
       writer.segments.splice(0, dropped.length);
       for (const segment of dropped) this.#dropped.add(segment);
       await snapshots.replace(header);

@@ -16,7 +16,7 @@ export interface FsStorageOptions {
   readonly segmentBytes?: number;
   /**
    * Limits how much of the log is kept for lagging peers after a snapshot has covered it. Both limits apply. The log is deleted a whole
-   * file at a time.
+   * file at a time. Without this option, the only member of a cluster keeps nothing.
    */
   readonly retain?: {
     /**
@@ -48,7 +48,8 @@ export function checkedOptions(options: FsStorageOptions): StableStorageOptions 
   }
   checkLimit('retain.entries', entries, 'rounds');
   checkLimit('retain.bytes', bytes, 'bytes');
-  return { directory, segmentBytes, retain: { entries, bytes } };
+  const isRetainGiven = retain.entries !== undefined || retain.bytes !== undefined;
+  return { directory, segmentBytes, retain: { entries, bytes }, retainsOnlyForPeers: !isRetainGiven };
 }
 
 function checkLimit(option: string, value: number, unit: string): void {

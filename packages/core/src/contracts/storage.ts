@@ -91,7 +91,7 @@ export interface Storage {
    *
    * @throws `StorageError` if the storage is already open, in this process or another one (`PAXAKOS_STORAGE_LOCKED`), or if any part of its
    * content except the end of the log is damaged (`PAXAKOS_STORAGE_CORRUPT`). Damage to records that the snapshot has replaced causes no
-   * error. It only raises `retainedFrom`.
+   * error. It only raises `retainedFrom`, at the latest when a `read` finds it and rejects.
    */
   open(): Promise<StoredLog>;
   /**
@@ -106,8 +106,10 @@ export interface Storage {
    *
    * If reading the snapshot throws, rejects with that error, and keeps the previous snapshot and all records. This does not count as a
    * storage failure.
+   *
+   * `hasPeers` is false if the node is the only member of its cluster, so that no other member can ask for retained rounds.
    */
-  saveSnapshot(snapshot: Snapshot): Promise<void>;
+  saveSnapshot(snapshot: Snapshot, cluster?: { readonly hasPeers: boolean }): Promise<void>;
   /** Opens the snapshot that was saved last. Resolves to `undefined` if the storage has none. */
   openSnapshot(): Promise<StoredSnapshot | undefined>;
   /** The first round from which `read` returns every record; 1 if no record has been dropped or damaged. */

@@ -42,6 +42,7 @@ export async function startCore(
     await prepare(core);
     // The node must not answer from records that are not durable.
     if (storage.deferChanges !== undefined) await storage.append([]);
+    await core.snapshots.storeIfMissed();
     core.start();
     hintAtLiteralNames(core, options);
     return core;
@@ -82,7 +83,15 @@ function withBackup(options: CheckedOptions, { backup }: StoredLog): CheckedOpti
 
 async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCore> {
   const { starting, storage } = options;
-  const records = log.records[Symbol.asyncIterator]();
+  let replayedBytes = 0;
+  const source = log.records[Symbol.asyncIterator]();
+  const records: AsyncIterator<Uint8Array> = {
+    async next() {
+      const next = await source.next();
+      if (next.done !== true) replayedBytes += next.value.length;
+      return next;
+    },
+  };
   const head = await headOf(records);
   const stored = await storage.openSnapshot();
   if (stored === undefined && head.length === 0) return await newCore(options);
@@ -97,7 +106,10 @@ async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCo
     beginning = { ...identityOf(options, head), backup: backup && (await thawed(options, backup)) };
   }
   const core = createCore(options, beginning);
+  if (stored !== undefined) core.snapshots.restored(stored);
   await replay(core, head, records);
+  // Otherwise, a node that writes little in each of its lives would never store a snapshot (H103).
+  core.driver.bytesWritten += replayedBytes;
   checkCluster(options, core);
   // A node that has never taken part may now run under the clean spelling of its names.
   const owner = stored === undefined ? head.findLast(isIdentity) : undefined;

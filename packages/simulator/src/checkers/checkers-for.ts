@@ -16,6 +16,7 @@ import { ParticipationChecker } from './participation-checker.ts';
 import { ProgressChecker } from './progress-checker.ts';
 import { PromisesChecker } from './promises-checker.ts';
 import { QuorumChecker } from './quorum-checker.ts';
+import { ReplayChecker } from './replay-checker.ts';
 import { StateEqualityChecker } from './state-equality-checker.ts';
 
 /** The names that the `unchecked` option accepts. */
@@ -36,11 +37,13 @@ export const checkerNames: readonly string[] = [
   'linearizability',
   'progress',
   'memory',
+  'replay',
 ];
 
 /**
  * Returns the checkers of a run, except for the `unchecked` ones. Each observation is passed to them in this order.
- * `openBytesMax` is the nodes' `tuning.openBytesMax`, which the memory checker needs.
+ * `openBytesMax` is the nodes' `tuning.openBytesMax`, which the memory checker needs. The replay checker needs their
+ * `snapshotEveryBytes`.
  */
 export function checkersFor(
   log: InferredLog,
@@ -48,6 +51,7 @@ export function checkersFor(
   unchecked: readonly string[],
   openBytesMax: number,
   reportViolation: (checker: string, problem: string) => void,
+  snapshotEveryBytes: number = Number.POSITIVE_INFINITY,
 ): Checker[] {
   const as =
     (name: string): ReportViolation =>
@@ -70,6 +74,7 @@ export function checkersFor(
     new LinearizabilityChecker(log, models, as('linearizability')),
     new ProgressChecker(as('progress')),
     new MemoryChecker(log, openBytesMax, as('memory')),
+    new ReplayChecker(snapshotEveryBytes, as('replay')),
   ];
   return all.filter(({ name }) => !unchecked.includes(name));
 }

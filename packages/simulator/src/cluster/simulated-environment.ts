@@ -118,8 +118,13 @@ export class SimulatedEnvironment {
       backup,
     });
     const { openBytesMax } = { ...defaultTuning, ...plan.tuning, ...checked.tuning };
-    this.#checkers = checkersFor(this.log, models, checked.unchecked, openBytesMax, (checker, problem) =>
-      this.reportViolation(checker, problem),
+    this.#checkers = checkersFor(
+      this.log,
+      models,
+      checked.unchecked,
+      openBytesMax,
+      (checker, problem) => this.reportViolation(checker, problem),
+      plan.snapshotEveryBytes,
     );
     this.network = new SimulatedNetwork({
       scheduler: this.scheduler,

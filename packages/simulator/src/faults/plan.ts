@@ -66,11 +66,20 @@ const huge = { ...large, pages: 768 } as const;
 /** The settings for thousands of entries. Each snapshot then contains a large session table, so snapshots are less frequent. */
 const flooded = { window: 64, fillingBytesMax: 1, segmentBytes: 262_144, snapshotEveryBytes: 300_000 } as const;
 
+/** In one seed of 32, a node is killed again and again, and no life writes enough for a snapshot. */
+const hasShortLives = (seed: number, profile: ProfileName): boolean => profile !== 'none' && seed % 32 === 19;
+const lifeMs = 250;
+const terse = { appendsPerSecond: 80, snapshotEveryBytes: 6_000, fillingBytesMax: 1 } as const;
+/** Half of these seeds have many snapshots instead, of a state that shares objects with them, and takes two slices to encode. */
+const sharing = { ...terse, burstMax: 4, pages: 4, fillingBytesMax: 60_000 } as const;
+
 /** Returns the plan of a seed. */
 export function planOf(seed: number, limits: PlanLimits): Plan {
   const random = new SeededRandom(seed, 'plan');
   const { profile } = limits;
-  const size = limits.nodes ?? random.pick([1, 2, 3, 3, 3, 3, 4, 5, 5, 6, 7]);
+  // A sole member commits the most entries between its crashes, so half of the seeds with short lives get one.
+  const sizes = hasShortLives(seed, profile) && seed % 128 < 64 ? [1] : [1, 2, 3, 3, 3, 3, 4, 5, 5, 6, 7];
+  const size = limits.nodes ?? random.pick(sizes);
   const founders = ids.slice(0, size);
   const spares = ids.slice(size, size + random.below(3));
   const all = [...founders, ...spares];
@@ -107,11 +116,16 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
     appendsPerSecond: random.pick([20, 40, 80]),
     burstMax: random.pick([1, 4, 12]),
     restores: profile !== 'none' && random.fork('restore').chance(0.1),
+    ...(hasShortLives(seed, profile) && (seed % 64 === 51 ? sharing : terse)),
     ...(limits.appendsPerSecond !== undefined && { appendsPerSecond: limits.appendsPerSecond }),
     ...(limits.isFlooded === true && flooded),
     ...(profile !== 'none' && seed % 64 === 11 && (seed % 512 === 267 ? huge : large)),
   };
-  const faults = [...faultsOf(plan, limits, planKind, random), ...secondSetOf(seed, plan, profile)];
+  const faults = [
+    ...faultsOf(plan, limits, planKind, random),
+    ...secondSetOf(seed, plan, profile),
+    ...(hasShortLives(seed, profile) ? shortLivesOf(plan) : []),
+  ];
   const has = (kind: Fault['kind']): boolean => faults.some((fault) => fault.kind === kind);
   const statesVersions = has('downgrade') && random.fork('versions').chance(0.5);
   return { ...plan, faults, statesVersions, namesCluster: has('foreign') };
@@ -147,6 +161,19 @@ function faultsOf(plan: PlanBasis, limits: PlanLimits, kind: PlanKind, random: S
 function secondSetOf(seed: number, { horizonMs }: PlanBasis, profile: ProfileName): readonly Fault[] {
   if (profile === 'none' || seed % 32 !== 27) return [];
   return [{ at: new SeededRandom(seed, 'second set').below(horizonMs / 2), kind: 'secondSet' }];
+}
+
+function shortLivesOf({
+  founders,
+  horizonMs,
+  volatile,
+}: Pick<Plan, 'founders' | 'horizonMs' | 'volatile'>): readonly Fault[] {
+  const node = founders.findLast((id) => !volatile.includes(id));
+  if (node === undefined) return [];
+  const crash = { kind: 'crash', node, downMs: 10, isPowerCut: false, afterChanges: 0 } as const;
+  // A long run gets no more crashes than one of the default length, because each of them takes time to simulate.
+  const length = Math.min(Math.floor(horizonMs / lifeMs) - 1, 31);
+  return Array.from({ length }, (_, index) => ({ ...crash, at: (index + 1) * lifeMs }));
 }
 
 function lossesOf(profile: ProfileName, random: SeededRandom): Pick<Weather, 'loss' | 'duplication'> {

@@ -72,8 +72,8 @@ export type Observation =
   | { readonly type: 'saving'; readonly life: Life }
   /** A snapshot became durable. */
   | { readonly type: 'saved'; readonly life: Life; readonly image: SnapshotImage; readonly bytes: number }
-  /** A life began with this snapshot. */
-  | { readonly type: 'restored'; readonly life: Life; readonly image: SnapshotImage }
+  /** A life began with this snapshot. `bytes` is its size in the storage. */
+  | { readonly type: 'restored'; readonly life: Life; readonly image: SnapshotImage; readonly bytes?: number }
   /** The storage is reading entries that a peer lacks. */
   | { readonly type: 'served'; readonly life: Life; readonly rounds: RoundRange }
   /** The storage has returned all its contents. */

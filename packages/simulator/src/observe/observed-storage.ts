@@ -39,7 +39,8 @@ export class ObservedStorage implements Storage {
     const life = this.#life;
     const { records } = await this.#inner.open();
     const snapshot = await this.#inner.openSnapshot();
-    if (snapshot !== undefined) this.#observe({ type: 'restored', life, image: await imageIn(snapshot.read()) });
+    if (snapshot !== undefined)
+      this.#observe({ type: 'restored', life, image: await imageIn(snapshot.read()), bytes: snapshot.bytesLength });
     await snapshot?.close();
     return { records: this.#found(records) };
   }

@@ -24,10 +24,15 @@ export interface FrozenTestbed {
   readonly elements: readonly number[];
   /** Long strings that make the frozen state large. A small state has none. */
   readonly pages?: readonly string[];
+  /** Exists together with `pages`. The state changes this very array later, as a careless application does. */
+  readonly tallies?: readonly number[];
 }
 
 /** The length of each page of a large testbed, in bytes. */
 const pageBytes = 32_768;
+
+/** The node needs several steps to copy this many tallies. The last one counts the writes, and the others stay 0. */
+const talliesLength = 20_000;
 
 /** Returns the text of a page that was last changed in this round. */
 function pageOf(round: number): string {
@@ -53,20 +58,23 @@ export class TestbedState implements State<TestbedEntry, FrozenTestbed> {
   readonly #elements: Set<number>;
   /** For each page, the round in which it was last changed. The page contents exist only in the frozen state. */
   readonly #pages: number[] | undefined;
+  readonly #tallies: number[] | undefined;
 
-  constructor({ members, window, counter, registers, elements, pages }: FrozenTestbed) {
+  constructor({ members, window, counter, registers, elements, pages, tallies }: FrozenTestbed) {
     this.#members = members;
     this.#window = window;
     this.#counter = counter;
     this.#registers = new Map(registers);
     this.#elements = new Set(elements);
     this.#pages = pages?.map(roundOf);
+    this.#tallies = tallies?.slice();
   }
 
   readonly apply: State<TestbedEntry>['apply'] = applyWith<TestbedEntry>({
     write: ({ key, value }, { round }) => {
       this.#registers.set(key, value);
       if (this.#pages !== undefined) this.#pages[round % this.#pages.length] = round;
+      this.#tallies?.push((this.#tallies.pop() ?? 0) + 1);
       return null;
     },
     read: ({ key }) => this.register(key),
@@ -124,12 +132,12 @@ export class TestbedState implements State<TestbedEntry, FrozenTestbed> {
 
   freeze(): FrozenTestbed {
     const pages = this.#pages?.map(pageOf);
-    return { ...this.#frozenObjects(), ...(pages && { pages }) };
+    return { ...this.#frozenObjects(), ...(pages && { pages }), ...(this.#tallies && { tallies: this.#tallies }) };
   }
 
   /** A short string that is the same for equal states. */
   get digest(): string {
-    return JSON.stringify({ ...this.#frozenObjects(), pages: this.#pages });
+    return JSON.stringify({ ...this.#frozenObjects(), pages: this.#pages, writes: this.#tallies?.at(-1) });
   }
 
   #frozenObjects(): FrozenTestbed {
@@ -144,13 +152,20 @@ export class TestbedState implements State<TestbedEntry, FrozenTestbed> {
   }
 }
 
-/** Creates testbeds for a cluster with these founders. Each page makes the frozen state 32 KiB larger. */
+/** Creates testbeds for a cluster with these founders. Each page makes the frozen state 32 KiB larger. A testbed with pages shares an
+ * array with its frozen form. */
 export function testbedFactory(
   members: readonly string[],
   window: number,
   pages = 0,
 ): StateFactory<TestbedState, FrozenTestbed> {
-  const blank = pages === 0 ? {} : { pages: Array.from({ length: pages }, () => pageOf(0)) };
+  const blank =
+    pages === 0
+      ? {}
+      : {
+          pages: Array.from({ length: pages }, () => pageOf(0)),
+          tallies: Array.from({ length: talliesLength }, () => 0),
+        };
   return {
     create: () => new TestbedState({ members, window, counter: 0, registers: [], elements: [], ...blank }),
     thaw: (frozen) => new TestbedState(frozen),

@@ -54,6 +54,8 @@ export class Applier {
   #types: EntryTypes | undefined;
   /** A frozen form of the state that may still share objects with it. Entries wait until it no longer does. */
   #frozen: FrozenState | undefined;
+  /** The time that applying entries has taken so far, in milliseconds. */
+  workMs = 0;
   state: AnyState | undefined;
   /** Applies one entry to the state. `EarlyMembers` replaces this function. */
   applyTo = (state: AnyState, entry: never, context: ApplyContext<never>): unknown => state.apply(entry, context);
@@ -173,7 +175,8 @@ export class Applier {
 
   #apply(count: number): void {
     const { clock } = this.#parts;
-    const until = clock.now() + sliceMs;
+    const begunAt = clock.now();
+    let now = begunAt;
     const reports: StateReport[] = [];
     const before = this.#round;
     const wasOutdated = this.#unknownType !== undefined;
@@ -187,8 +190,10 @@ export class Applier {
       if (!this.#applyOne(proposal, reports)) break;
       // Reading the clock costs as much as a small entry, so it is read less often once the entries have proved to be quick.
       const done = count - left + 1;
-      if ((done < 64 || done % 8 === 0) && clock.now() >= until) break;
+      if (done < 64 || done % 8 === 0) now = clock.now();
+      if (now >= begunAt + sliceMs) break;
     }
+    this.workMs += now - begunAt;
     this.#running = false;
     const unknownType = wasOutdated ? undefined : this.#unknownType;
     if (this.#round > before || unknownType !== undefined) this.#parts.onApplied(this.#round, reports, unknownType);

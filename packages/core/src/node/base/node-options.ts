@@ -147,8 +147,8 @@ export interface NodeOptions<S extends AnyState> {
    * The node stores a snapshot each time its log has grown by this many bytes, on average. The threshold varies randomly by up to 50%, so
    * that the nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits
    * until the log has grown by a quarter of that snapshot's size. A lagging node waits until it has caught up, or until its log has
-   * grown eight times as much.
-   * @defaultValue 64 MiB
+   * grown eight times as much. The log from before a restart counts.
+   * @defaultValue the size of the last snapshot, within 2 MiB and 64 MiB; less if entries are tiny or slow to apply
    */
   readonly snapshotEveryBytes?: number;
   /** Overrides the protocol's delays and limits. By default, `attemptMs` and `retransmitMs` grow if the cluster is slow. */
@@ -170,7 +170,7 @@ export type LenientOptions<S> = {
 
 type Given = NodeOptions<AnyState>;
 /** The options that have no default, or whose default only the log knows. */
-type Unset = 'address' | 'clusterId' | 'communicator' | 'concurrency' | 'transport';
+type Unset = 'address' | 'clusterId' | 'communicator' | 'concurrency' | 'snapshotEveryBytes' | 'transport';
 type Filled = Required<Omit<Given, Unset>> & { readonly [Name in Unset]: Given[Name] };
 
 /**
@@ -248,7 +248,7 @@ export function checkedOptions(options: Given): CheckedOptions {
     isStartingGiven: options.starting !== undefined,
     address: options.address,
     flags: { ...options.flags },
-    snapshotEveryBytes: options.snapshotEveryBytes ?? 64 * 1024 * 1024,
+    snapshotEveryBytes: options.snapshotEveryBytes,
     tuning: checkedTuning(options.tuning),
     givenTuning: { ...options.tuning },
   };

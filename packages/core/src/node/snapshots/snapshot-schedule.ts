@@ -2,46 +2,84 @@ import type { Random } from '../../contracts/index.ts';
 
 /** The factor by which a lagging node postpones its snapshot. The limit bounds the log of a node that never catches up. */
 const laggingFactor = 8;
+/** By default, the log may grow by the size of the last snapshot, within these limits. A replay then takes about as long as the thaw. */
+const defaultBytesMin = 2 * 1_024 * 1_024;
+const defaultBytesMax = 64 * 1_024 * 1_024;
+/** A replay needs as long for one small entry, or for one millisecond in `apply`, as for this many bytes of large entries. */
+const bytesPerRound = 128;
+const bytesPerApplyMs = 32_768;
+
+/** The log after the last snapshot, which the next start would have to replay. Earlier lives of the node have written a part of it. */
+export interface LogGrowth {
+  /** Infinity if some stored records are damaged. */
+  readonly bytes: number;
+  readonly rounds: number;
+  /** The time that applying these rounds has taken, in milliseconds. */
+  readonly applyMs: number;
+}
 
 /** Decides how much the log may grow before the next snapshot is due. */
 export class SnapshotSchedule {
-  readonly #everyBytes: number;
   readonly #random: Random;
-  #dueBytes: number;
+  /** The option `snapshotEveryBytes`. */
+  #everyBytes: number | undefined;
+  /** The size of the stored snapshot. */
+  #storedBytes = 0;
+  /** The next snapshot is due after this multiple of the average growth. */
+  #dueShare: number;
   /** The number of failures since the last success. */
   failures = 0;
 
-  constructor({ random, snapshotEveryBytes }: { readonly random: Random; readonly snapshotEveryBytes: number }) {
-    this.#everyBytes = snapshotEveryBytes;
-    this.#random = random;
-    this.#dueBytes = this.#varied(snapshotEveryBytes);
+  constructor(options: { readonly random: Random; readonly snapshotEveryBytes: number | undefined }) {
+    this.#everyBytes = options.snapshotEveryBytes;
+    this.#random = options.random;
+    this.#dueShare = this.#variedShare();
   }
 
-  /** Returns true if a snapshot is due after the log has grown by `bytes`. */
-  isDue(bytes: number, isLagging: () => boolean): boolean {
-    if (bytes < this.#dueBytes) return false;
+  isDue(growth: LogGrowth, isLagging: () => boolean): boolean {
+    const share = this.#shareOf(growth);
+    if (share < this.#dueShare) return false;
     // A node that catches up changes its state so fast that a frozen copy would soon need as much memory as the state itself.
-    return bytes >= this.#dueBytes * laggingFactor || !isLagging();
+    return share >= this.#dueShare * laggingFactor || !isLagging();
+  }
+
+  /** Returns true if earlier lives have missed a snapshot, and replaying their log costs more than storing one. */
+  isMissed(growth: LogGrowth): boolean {
+    return this.#shareOf(growth) >= 2 && growth.bytes >= this.#storedBytes;
+  }
+
+  /** Records the size of the snapshot with which the node has started. */
+  restored(bytesLength: number): void {
+    this.#storedBytes = bytesLength;
   }
 
   /** Records that a snapshot of this size was stored. */
   stored(bytesLength: number): void {
     this.failures = 0;
-    // A large state is stored less often, so that, on average, the snapshots take at most four times as many bytes as the log.
-    this.#dueBytes = this.#varied(Math.max(this.#everyBytes, bytesLength / 4));
+    this.#storedBytes = bytesLength;
+    this.#dueShare = this.#variedShare();
+    // A storage that does not read the snapshot is not durable, so there is no replay to keep short.
+    if (bytesLength === 0) this.#everyBytes ??= defaultBytesMax;
   }
 
-  /** Records that no snapshot could be taken. Each failure doubles the number of bytes before the next attempt. */
+  /** Records that no snapshot could be taken. Each failure doubles the growth before the next attempt. */
   failed(): void {
     this.failures += 1;
-    this.#dueBytes *= 2;
+    this.#dueShare *= 2;
   }
 
-  /**
-   * Applies up to 50% of random jitter to a byte count. All nodes write about the same number of bytes, and would otherwise all store their
-   * snapshots at the same time.
-   */
-  #varied(bytes: number): number {
-    return bytes * (0.5 + this.#random());
+  /** Returns the growth as a multiple of the average growth between two snapshots. */
+  #shareOf({ bytes, rounds, applyMs }: LogGrowth): number {
+    if (bytes === Number.POSITIVE_INFINITY) return bytes;
+    // A large state is stored less often, so that, on average, the snapshots take at most four times as many bytes as the log.
+    const most = bytes / Math.max(this.#storedBytes / 4, 1);
+    if (this.#everyBytes !== undefined) return Math.min(bytes / this.#everyBytes, most);
+    const replayBytes = Math.max(bytes, rounds * bytesPerRound, applyMs * bytesPerApplyMs);
+    return Math.min(replayBytes / Math.min(Math.max(this.#storedBytes, defaultBytesMin), defaultBytesMax), most);
+  }
+
+  /** Varies by up to 50%. All nodes write about the same number of bytes, and would otherwise all store their snapshots at the same time. */
+  #variedShare(): number {
+    return 0.5 + this.#random();
   }
 }

@@ -10,7 +10,7 @@ import type { Driver } from '../base/driver.ts';
 import type { CheckedOptions } from '../base/node-options.ts';
 import { withoutEarlySnapshot } from '../early/early-api.ts';
 import { LiveSnapshot, snapshotInMemory } from './live-snapshot.ts';
-import { SnapshotSchedule } from './snapshot-schedule.ts';
+import { type LogGrowth, SnapshotSchedule } from './snapshot-schedule.ts';
 
 /** The parts of a node that `Snapshots` uses. */
 export interface SnapshotsParts {
@@ -34,7 +34,9 @@ export class Snapshots {
   readonly stateOrigin: { isCopy: boolean } = { isCopy: false };
   readonly #parts: SnapshotsParts;
   readonly #schedule: SnapshotSchedule;
-  readonly #pauses: WorkPauses;
+  #pauses: WorkPauses;
+  /** The round of the last snapshot, and the applier's `workMs` at that time. */
+  #last = { round: 0, workMs: 0 };
   #saving: Saving | undefined;
   #isStoring = false;
   /** True if a snapshot was due and could not be taken, for example because the state was behind the log. */
@@ -100,6 +102,7 @@ export class Snapshots {
   async store(final = false): Promise<Snapshot | undefined> {
     const { applier, driver, replica } = this.#parts;
     driver.bytesWritten = 0;
+    this.#last = { round: applier.round, workMs: applier.workMs };
     const { state } = applier;
     const snapshot = state === undefined || replica.isProvisional ? undefined : this.#take(state, final);
     this.#isOverdue = snapshot === undefined;
@@ -117,7 +120,11 @@ export class Snapshots {
 
   /** Stores a snapshot, unless `isReplaced` returns true before it is complete. */
   async #save(snapshot: Snapshot, isReplaced: () => boolean): Promise<void> {
-    const { onFailure, options } = this.#parts;
+    const { onFailure, options, replica } = this.#parts;
+    const { members, epochs } = replica.view.window;
+    const hasPeers = [members, ...epochs.map((epoch) => epoch.members)].some((all) =>
+      all.some(({ id }) => id !== options.id),
+    );
     let bytes = 0;
     const chunks = async function* (): AsyncGenerator<Uint8Array> {
       for await (const chunk of snapshot) {
@@ -127,7 +134,7 @@ export class Snapshots {
       }
     };
     try {
-      await options.storage.saveSnapshot({ round: snapshot.round, [Symbol.asyncIterator]: chunks });
+      await options.storage.saveSnapshot({ round: snapshot.round, [Symbol.asyncIterator]: chunks }, { hasPeers });
     } catch (error) {
       if (isReplaced()) return;
       if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) onFailure(error);
@@ -153,12 +160,45 @@ export class Snapshots {
     return this.#installed === 0 && (this.#hasBase || this.#parts.replica.view.storedFrom === 1);
   }
 
-  /** Stores a snapshot if enough bytes have been written since the last one, or if a snapshot is overdue. */
+  get #growth(): LogGrowth {
+    const { applier, driver } = this.#parts;
+    const { round, workMs } = this.#last;
+    return { bytes: driver.bytesWritten, rounds: applier.round - round, applyMs: applier.workMs - workMs };
+  }
+
+  /** Records the snapshot that the node has found in its storage. Must be called before the replay. */
+  restored({ round, bytesLength }: StoredSnapshot): void {
+    this.#last.round = round;
+    this.#schedule.restored(bytesLength);
+  }
+
+  /**
+   * Stores a snapshot before the node starts, if its earlier lives have missed one. A process that always ends soon after its start would
+   * never complete one in the background (H103).
+   */
+  async storeIfMissed(): Promise<void> {
+    if (!this.#schedule.isMissed(this.#growth)) return;
+    // The node has no other work yet.
+    this.hurry();
+    this.#isStoring = true;
+    try {
+      await this.store();
+    } catch (error) {
+      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) throw error;
+      // The next entry repeats the attempt. By then, the application listens for the report.
+      this.#isOverdue = true;
+    } finally {
+      this.#isStoring = false;
+      this.#pauses = new WorkPauses(this.#parts.options.clock);
+    }
+  }
+
+  /** Stores a snapshot if the log has grown enough since the last one, or if a snapshot is overdue. */
   storeIfDue(): void {
-    const { applier, driver, replica } = this.#parts;
+    const { applier, replica } = this.#parts;
     const isOverdue = (this.#isOverdue || this.lacksBase) && applier.round >= replica.view.learner.committed;
     if (this.#isStoring || this.#saving !== undefined) return;
-    if (!isOverdue && !this.#schedule.isDue(driver.bytesWritten, () => replica.status === 'lagging')) return;
+    if (!isOverdue && !this.#schedule.isDue(this.#growth, () => replica.status === 'lagging')) return;
     this.#isStoring = true;
     this.store()
       // Nothing is lost, because the storage keeps the log. The node tries again once the log has grown further.
@@ -187,7 +227,7 @@ export class Snapshots {
     this.#schedule.failed();
   }
 
-  /** Encodes snapshots without pauses from now on, because the node is stopping. */
+  /** Encodes snapshots without pauses from now on, because the node has no other work. */
   hurry(): void {
     this.#pauses.end();
   }

@@ -1,0 +1,55 @@
+// Replay: the log that a start replays does not grow with the age of a node. A life that has replayed twice the log after which a snapshot is
+// due, and twice the size of its snapshot, begins to store a snapshot before it applies a further entry. This also holds if every life is too
+// short for a snapshot of its own.
+import type { DurableRecord } from '@paxakos/core/protocol';
+import type { Life } from '../engine/life.ts';
+import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
+
+/** What a life has read from its storage. */
+interface Start {
+  entryBytes: number;
+  snapshotBytes: number;
+  isRunning: boolean;
+}
+
+export class ReplayChecker implements Checker {
+  readonly name = 'replay';
+  readonly #snapshotEveryBytes: number;
+  readonly #reportViolation: ReportViolation;
+  /** The lives that have not been judged yet. */
+  readonly #starts = new WeakMap<Life, Start>();
+
+  constructor(snapshotEveryBytes: number, reportViolation: ReportViolation) {
+    this.#snapshotEveryBytes = snapshotEveryBytes;
+    this.#reportViolation = reportViolation;
+  }
+
+  see(observation: Observation): void {
+    if (observation.type === 'started')
+      this.#starts.set(observation.life, { entryBytes: 0, snapshotBytes: 0, isRunning: false });
+    if (!('life' in observation)) return;
+    const { life, type } = observation;
+    const start = this.#starts.get(life);
+    if (start === undefined) return;
+    if (type === 'restored') start.snapshotBytes = observation.bytes ?? 0;
+    else if (type === 'recovered') for (const record of observation.records) start.entryBytes += entryBytesOf(record);
+    else if (type === 'running') start.isRunning = true;
+    // A life that gets its state from a peer had none of which it could have taken a snapshot.
+    else if (type === 'saving' || (type === 'thawed' && start.isRunning)) this.#starts.delete(life);
+    else if (type === 'applied' && start.isRunning) this.#judge(life, start);
+  }
+
+  #judge(life: Life, { entryBytes, snapshotBytes }: Start): void {
+    this.#starts.delete(life);
+    const most = 2 * Math.max(this.#snapshotEveryBytes, snapshotBytes);
+    if (entryBytes <= most) return;
+    this.#reportViolation(
+      `${life.node} has replayed ${entryBytes} bytes, and stores no snapshot, but one is due after ${most}`,
+    );
+  }
+}
+
+function entryBytesOf(record: DurableRecord): number {
+  if (record.type === 'accept') return record.entries.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  return record.type === 'entries' ? record.entries.reduce((sum, { entry }) => sum + entry.bytes.length, 0) : 0;
+}
