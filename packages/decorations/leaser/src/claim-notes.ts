@@ -24,6 +24,9 @@ export function sessionNote(note: string, clock: Clock): string {
   return note === '' ? '' : `${note}${wallMsOf(clock)}`;
 }
 
+/** Returns the end of the ids of the sessions that end with the death of this process. */
+export const lifeNote = (lifeMark: string): string => `@life:${lifeMark}`;
+
 /** Returns the time from which ages are counted, in whole milliseconds. */
 export function wallMsOf(clock: Clock): number {
   return Math.floor(clock.wallNow?.() ?? clock.now());

@@ -1,6 +1,7 @@
 import { AbortedError, type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError } from '@paxakos/errors';
+import { lifeNote } from './claim-notes.ts';
 import type { LeaseTable } from './lease-table.ts';
 import type { TakeLeaseOptions } from './leaser-options.ts';
 
@@ -23,6 +24,11 @@ export interface PortableLeases {
   renew(id: string, signal?: AbortSignal): Promise<number | 'revoked' | 'gone'>;
   /** Frees the lease, if it still exists. Rejects with the errors of `node.append`. */
   release(id: string, signal?: AbortSignal): Promise<void>;
+  /**
+   * Frees the leases of the client whose `RemoteLeaser` has this `lifeMark`, apart from those with `outlivesProcess`. The caller must have
+   * proof that its process is dead (H26). Rejects with the errors of `node.read` and `node.append`.
+   */
+  endAllOf?(lifeMark: string, signal?: AbortSignal): Promise<void>;
 }
 
 interface PortableParts {
@@ -73,6 +79,12 @@ export function portableLeases({ node }: DecorationHost<AnyLogEntry>, parts: Por
     },
     async release(id, signal) {
       await apply('lease/end', partsOf(id).session, signal);
+    },
+    async endAllOf(lifeMark, signal) {
+      // A member that has just started may not have applied the last claims of the process.
+      await node.read(() => {}, { consistency: 'linearizable', ...(signal && { signal }) });
+      const dead = [...(parts.table()?.sessions() ?? [])].filter(({ session }) => session.endsWith(lifeNote(lifeMark)));
+      await Promise.all(dead.map(({ session }) => apply('lease/end', session, signal)));
     },
   };
 }

@@ -1,6 +1,6 @@
 import { AbortedError, type Commit, type Random, StoppedError } from '@paxakos/core/contracts';
 import { checkedMs, randomId } from '@paxakos/core/plugin-kit';
-import { checkedLabel, labelNote, sessionNote } from './claim-notes.ts';
+import { checkedLabel, labelNote, lifeNote, sessionNote } from './claim-notes.ts';
 import { claimRequest } from './claim-request.ts';
 import type { Lease } from './lease.ts';
 import { leaseEnds } from './lease-end.ts';
@@ -24,13 +24,25 @@ export class RemoteLeaser {
   readonly #format: RemoteFormat = { allowsBatches: false };
   /** The appends that end sessions and have no result yet. */
   readonly #ending = new Set<Promise<unknown>>();
-  /** One session for each duration in use. */
-  readonly #sessions = new Map<number, RemoteSession>();
+  readonly #lifeNote: string;
+  /** One session for each duration in use, and for each end of its id. */
+  readonly #sessions = new Map<string, RemoteSession>();
   #ids = 0;
   #isClosed = false;
 
-  /** @throws `InvalidError` (`PAXAKOS_INVALID`) if `durationMs` or `label` is invalid. */
-  constructor(table: RemoteTable, random: Random, durationMs: number = durationMsDefault, label?: string) {
+  /**
+   * `lifeMark` names this process for a member that can prove its death, and then frees its leases. It contains no slash.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if `durationMs` or `label` is invalid.
+   */
+  constructor(
+    table: RemoteTable,
+    random: Random,
+    durationMs: number = durationMsDefault,
+    label?: string,
+    lifeMark?: string,
+  ) {
+    this.#lifeNote = lifeMark === undefined ? '' : lifeNote(lifeMark);
     this.#table = { ...table, append: (entry, signal) => this.#noted(entry, table.append(entry, signal)) };
     this.#durationMs = checkedMs('locks.durationMs', durationMs);
     this.#life = randomId(random);
@@ -48,22 +60,23 @@ export class RemoteLeaser {
     if (this.#isClosed) throw new StoppedError('takeLease');
     if (options.signal?.aborted) throw new AbortedError('none', options.signal.reason);
     const { durationMs = this.#durationMs } = options;
-    const session = this.#sessions.get(durationMs) ?? this.#begin(durationMs);
+    const suffix = options.outlivesProcess ? '' : this.#lifeNote;
+    const session = this.#sessions.get(durationMs + suffix) ?? this.#begin(durationMs, suffix);
     const claim = this.#nextId() + labelNote(options.label) + (options.onPlace === undefined ? '' : placeMark);
     return session.take(claimRequest(names, claim, options), options);
   }
 
-  #begin(durationMs: number): RemoteSession {
+  #begin(durationMs: number, suffix: string): RemoteSession {
     const parts = {
       driftMax: driftMaxDefault,
       majority: this.#majority,
       isStopping: () => this.#isClosed,
       nextId: () => this.#nextId(),
-      onEnd: () => void this.#sessions.delete(durationMs),
+      onEnd: () => void this.#sessions.delete(durationMs + suffix),
     };
-    const id = this.#nextId() + sessionNote(this.#note, this.#table.clock);
+    const id = this.#nextId() + sessionNote(this.#note, this.#table.clock) + suffix;
     const session = new RemoteSession(this.#table, this.#format, durationMs, parts, id);
-    this.#sessions.set(durationMs, session);
+    this.#sessions.set(durationMs + suffix, session);
     return session;
   }
 
