@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Replica, type ReplicaOptions, startReplica } from 'paxakos';
@@ -9,11 +10,29 @@ import { Scope } from './scope.ts';
 const program = fileURLToPath(new URL('./replica-process.js', import.meta.url));
 /** The threads for files of an idle process have ended after this many milliseconds. */
 const idleMs = 25_000;
+const crowdSize = 30;
+
+/** The time that each process has needed to import `paxakos`, in milliseconds. */
+const importTimes: number[] = [];
 
 type Writer = Replica<{ m: number }>;
 
-/** Prints the longest wait of a writer while the host of its machine ends, and the memory of each kind of process. */
+/** Prints the costs of replicas. `PAXAKOS_MODULE` may name the `index.js` of another release, which their processes then use. */
 export async function printReplicas({ scale }: BenchOptions): Promise<void> {
+  await printHandOvers(scale);
+  await printCrowd();
+  console.log(`import: ${summary(importTimes)}`);
+  if (process.env['PAXAKOS_MODULE'] === undefined) await printDeaths(scale);
+}
+
+function summary(times: readonly number[]): string {
+  const sorted = times.toSorted((one, other) => one - other);
+  const [median, worst] = [sorted[sorted.length >> 1], sorted.at(-1)].map((ms) => ms?.toFixed(0));
+  return `median ${median} ms, worst ${worst} ms of ${sorted.length}`;
+}
+
+/** Prints the longest wait of a writer while the host of its machine ends. */
+async function printHandOvers(scale: number): Promise<void> {
   for (const members of [['a'], ['a', 'b', 'c']]) {
     await using scope = new Scope();
     const bus = members.length > 1 && { members, transport: `tcp+unix://${scope.directory}` };
@@ -29,25 +48,76 @@ export async function printReplicas({ scale }: BenchOptions): Promise<void> {
         times.push(await pauseMs(writer, host, signal));
         host = standby;
       }
-      times.sort((one, other) => one - other);
-      const [median, worst] = [times[times.length >> 1], times.at(-1)].map((ms) => ms?.toFixed(0));
-      console.log(`${members.length} member(s), ${signal}: median ${median} ms, worst ${worst} ms of ${times.length}`);
-    }
-    if (bus !== false) continue;
-    const kinds = { host, standby: await start(scope, own), 'canHost: false': await start(scope, script) };
-    await sleep(idleMs);
-    for (const [kind, child] of Object.entries(kinds)) {
-      child.send('memory');
-      const [bytes] = await once(child, 'message');
-      console.log(`${kind}: ${(bytes / 1e6).toFixed(0)} MB resident`);
+      console.log(`${members.length} member(s), ${signal}: ${summary(times)}`);
     }
   }
+}
+
+/** Prints the memory of many processes that share a directory, and the wait of a writer while their host ends. */
+async function printCrowd(): Promise<void> {
+  await using scope = new Scope();
+  const storage = scope.newDirectory();
+  const crowd: ChildProcess[] = [];
+  while (crowd.length < crowdSize) crowd.push(await start(scope, { storage }));
+  const kinds = { host: crowd[0], heir: crowd[1], 'last standby': crowd.at(-1) };
+  await sleep(idleMs);
+  for (const [kind, child] of Object.entries(kinds))
+    console.log(`${kind}: ${megabytes(await ask(child as ChildProcess, 'memory'))} resident`);
+  if (process.platform === 'linux')
+    console.log(
+      `${crowdSize} processes: ${megabytes(crowd.reduce((sum, child) => sum + privateBytes(child), 0))} private`,
+    );
+  await using writer = await startReplica<{ m: number }>({ storage, canHost: false, maps: { m: true }, logger: false });
+  const times: number[] = [];
+  while (times.length < 5) {
+    const { host } = await writer.health();
+    times.push(await pauseMs(writer, crowd.find(({ pid }) => pid === host?.pid) as ChildProcess, 'SIGTERM'));
+  }
+  console.log(`${crowdSize} processes, SIGTERM: ${summary(times)}`);
+}
+
+const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(0)} MB`;
+
+function privateBytes({ pid }: ChildProcess): number {
+  const sizes = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8').matchAll(/^Private_(?:Clean|Dirty): +(\d+) kB/gm);
+  return [...sizes].reduce((sum, [, kB]) => sum + Number(kB) * 1_024, 0);
+}
+
+/** Prints the time from SIGKILL at the holder of a lock with `freeOnDeath` until the next waiter has the lock. */
+async function printDeaths(scale: number): Promise<void> {
+  for (const holderHosts of [false, true]) {
+    await using scope = new Scope();
+    const options = { storage: scope.newDirectory(), locks: { freeOnDeath: true } };
+    let host = await start(scope, options);
+    await using waiter = await startReplica({ storage: options.storage, canHost: false, logger: false });
+    const times: number[] = [];
+    while (times.length < 20 * scale) {
+      const standby = await start(scope, options);
+      const holder = holderHosts ? host : standby;
+      await ask(holder, 'take');
+      const taking = waiter.locks.take('lock');
+      await sleep(300);
+      const killedAt = performance.now();
+      holder.kill('SIGKILL');
+      const lock = await taking;
+      times.push(performance.now() - killedAt);
+      await lock.release();
+      if (holderHosts) host = standby;
+    }
+    console.log(`freeOnDeath, SIGKILL at ${holderHosts ? 'the host' : 'a standby'}: ${summary(times)}`);
+  }
+}
+
+async function ask(child: ChildProcess, question: string): Promise<number> {
+  child.send(question);
+  return (await once(child, 'message'))[0];
 }
 
 async function start(scope: Scope, options: ReplicaOptions): Promise<ChildProcess> {
   const child = fork(program, [JSON.stringify(options)]);
   scope.own({ [Symbol.asyncDispose]: async () => void (child.kill('SIGKILL') && (await once(child, 'exit'))) });
-  await once(child, 'message', { signal: AbortSignal.timeout(60_000) });
+  const [importMs] = await once(child, 'message', { signal: AbortSignal.timeout(60_000) });
+  importTimes.push(importMs);
   return child;
 }
 

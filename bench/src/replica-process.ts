@@ -1,7 +1,14 @@
-// A process of the benchmark of replicas. It answers each message with its memory.
-import { type ReplicaOptions, startReplica } from 'paxakos';
+// A process of the benchmark of replicas. It tells how long its import took, and answers each message with its memory or takes a lock.
+import type { ReplicaOptions } from 'paxakos';
 
-await startReplica({ ...(JSON.parse(process.argv[2] ?? '') as ReplicaOptions), logger: false, stopOnSignals: true });
+const startedAt = performance.now();
+const { startReplica } = (await import(process.env['PAXAKOS_MODULE'] ?? 'paxakos')) as typeof import('paxakos');
+const importMs = performance.now() - startedAt;
+const options = JSON.parse(process.argv[2] ?? '') as ReplicaOptions;
+const replica = await startReplica({ ...options, logger: false, stopOnSignals: true });
 process.on('disconnect', () => process.exit());
-process.on('message', () => process.send?.(process.memoryUsage.rss()));
-process.send?.('runs');
+process.on('message', (message) => {
+  if (message === 'memory') process.send?.(process.memoryUsage.rss());
+  else void replica.locks.take('lock').then(() => process.send?.('held'));
+});
+process.send?.(importMs);

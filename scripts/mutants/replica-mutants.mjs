@@ -7,13 +7,62 @@ const of = (file, ...changes) =>
 export const replicaMutants = [
   ...of('meeting-place', [
     'H100 other users reach the socket of a copied directory',
-    'await chmod(folder, 0o700);',
-    '',
+    'files.chmod(folder, 0o700)',
+    'files.lstat(folder)',
   ]),
   ...of(
     'host-member',
     ['H100 a process without a bus hosts the member of a machine', 'id !== node.id', "id === ''"],
     ['H100 an older process fails although a newer one can host', 'isOlder || ', ''],
+  ),
+  ...mutantsOf(
+    'packages/storage-fs/src/life-socket.ts',
+    [
+      ['H26 the copy of a life socket proves a death', 'const parts = [file, ...place];', 'const parts = [...place];'],
+      [
+        'H26 the end of a worker thread proves a death',
+        "isMainThread && process.platform === 'linux'",
+        "process.platform === 'linux'",
+      ],
+      [
+        'H26 a life socket that answers proves a death',
+        "!== 'refuses') return 'running';",
+        "=== 'missing') return 'running';",
+      ],
+      [
+        'H26 a replica that stops leaves the proof of its death',
+        'unlink(join(directory, name)).then(',
+        'Promise.resolve().then(',
+      ],
+    ],
+    ['storage-fs', 'life-socket'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/remote-leaser.ts',
+    [
+      [
+        'H26 a death frees a lock that outlives its process',
+        "options.outlivesProcess ? '' : this.#lifeNote",
+        'this.#lifeNote',
+      ],
+    ],
+    ['paxakos', 'faults/free-on-death'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/portable-leases.ts',
+    [
+      [
+        'H26 a death frees the locks of other processes',
+        'session.endsWith(lifeNote(lifeMark))',
+        "session.includes(lifeNote(''))",
+      ],
+    ],
+    ['paxakos', 'faults/free-on-death'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/replica/heir-line.ts',
+    [['H100 paused heirs keep all others from taking over', ' && misses <= missesMax)', ')']],
+    ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(
     'packages/storage-fs/src/file-calls.ts',

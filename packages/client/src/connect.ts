@@ -103,14 +103,13 @@ export async function connect(options: ConnectOptions): Promise<object> {
   if (typeof (presence ?? true) !== 'boolean') throw new InvalidError('presence', presence, 'pass true or false');
   // Loaded on demand, because a member without locks and maps needs only the decoration from this package.
   const coordination = await import('@paxakos/coordination');
-  const scheduling = schedules ? (await import('@paxakos/schedules')).schedules() : withoutSchedules;
+  const remedy = `pass schedules: true to ${options.localMember === undefined ? 'connect' : 'startReplica'}()`;
+  const refuse = (): Promise<never> => Promise.reject(new InvalidError('schedules', false, remedy));
+  const scheduling = schedules ? (await import('@paxakos/schedules')).schedules() : withoutSchedules(refuse);
   return coordination.connectCoordinated(others, [coordination.elections(), coordination.presence(), scheduling]);
 }
 
-const refuse = (): Promise<never> =>
-  Promise.reject(new InvalidError('schedules', false, 'pass schedules: true to connect()'));
-
-const withoutSchedules: ClientRecipe = {
+const withoutSchedules = (refuse: () => Promise<never>): ClientRecipe => ({
   name: 'schedules',
   stability: 'stable',
   inert: {},
@@ -123,4 +122,4 @@ const withoutSchedules: ClientRecipe = {
     resume: refuse,
     history: refuse,
   }),
-};
+});

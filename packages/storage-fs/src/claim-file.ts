@@ -15,6 +15,7 @@ import {
   write,
   writeFile,
 } from './file-calls.ts';
+import { shareFile } from './share-file.ts';
 import { codeOf, isUnsupported } from './storage-errors.ts';
 
 /** A claim in a directory. */
@@ -54,10 +55,12 @@ export class ClaimFile {
     const text = encodeClaimant(self);
     try {
       await writeFile(draft, text);
+      await shareFile(draft);
       // Earlier releases rely on a claim that appears with its complete text. They cannot run on a volume without hard links.
       await link(draft, path).catch(async (error: unknown) => {
         if (!isUnsupported(error)) throw error;
         await writeFile(path, text, { flag: 'wx' });
+        await shareFile(path);
       });
       return new ClaimFile(directory, number, self, await open(path, 'r+'));
     } catch (error) {

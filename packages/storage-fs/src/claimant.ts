@@ -54,8 +54,13 @@ export async function thisClaimant(directory: string, id: string, hasSocket: boo
     platform: process.platform,
     boot: boot.trim(),
     inode: `${dev}:${ino}`,
-    isLocal: process.platform === 'linux' && localTypes.has(type >>> 0),
+    isLocal: process.platform === 'linux' ? localTypes.has(type >>> 0) : await isOnSystemDisk(dev),
   };
+}
+
+/** macOS has no fixed numbers for the types of file systems. Its `/tmp` is on the disk that also has the folders of the users. */
+async function isOnSystemDisk(dev: bigint): Promise<boolean> {
+  return process.platform === 'darwin' && (await stat('/tmp').catch(() => undefined))?.dev === dev;
 }
 
 export function encodeClaimant(claimant: Claimant): string {

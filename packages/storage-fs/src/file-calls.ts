@@ -4,7 +4,10 @@ import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import { fileThreads } from './file-threads.ts';
 
 /** The facts about a file that a thread passes on. */
-export type FileStats = Pick<BigIntStats, 'dev' | 'ino' | 'mode' | 'size' | 'birthtimeNs' | 'ctimeNs' | 'mtimeNs'>;
+export type FileStats = Pick<
+  BigIntStats,
+  'dev' | 'ino' | 'mode' | 'uid' | 'gid' | 'size' | 'birthtimeNs' | 'ctimeNs' | 'mtimeNs'
+>;
 
 /** The maximum number of bytes to read or write in one call. Node.js accepts at most 2^31 - 1. */
 const onceBytesMax = 1_073_741_824;
@@ -26,9 +29,11 @@ function withPath<T>(name: keyof typeof fs.promises, ...args: unknown[]): Promis
   return fileThreads.run({ name, args }, () => (fs.promises[name] as (...all: unknown[]) => Promise<T>)(...args));
 }
 
+export const chmod = (path: string, mode: number): Promise<void> => withPath('chmod', path, mode);
+export const lchown = (path: string, uid: number, gid: number): Promise<void> => withPath('lchown', path, uid, gid);
 export const link = (from: string, to: string): Promise<void> => withPath('link', from, to);
 export const lstat = (path: string): Promise<FileStats> => withPath('lstat', path, exact);
-export const mkdir = (path: string): Promise<void> => withPath('mkdir', path);
+export const mkdir = (path: string, mode?: number): Promise<void> => withPath('mkdir', path, mode);
 export const mkdtemp = (prefix: string): Promise<string> => withPath('mkdtemp', prefix);
 export const readdir = (path: string): Promise<string[]> => withPath('readdir', path);
 export const readText = (path: string): Promise<string> => withPath('readFile', path, 'utf8');

@@ -40,8 +40,8 @@ const run = ({ name, args, length, syncs }) => {
   const value = length === undefined ? call(...args) : call(args[0], shared, 0, length, args[1]);
   if (syncs && value === length) fs.fdatasyncSync(args[0]);
   if (!name.includes('stat')) return value;
-  const { dev, ino, mode, size, birthtimeNs, ctimeNs, mtimeNs, type } = value;
-  return { dev, ino, mode, size, birthtimeNs, ctimeNs, mtimeNs, type };
+  const { dev, ino, mode, uid, gid, size, birthtimeNs, ctimeNs, mtimeNs, type } = value;
+  return { dev, ino, mode, uid, gid, size, birthtimeNs, ctimeNs, mtimeNs, type };
 };
 const answer = (call) => {
   try {

@@ -8,6 +8,8 @@ const threadsMax = 8;
 const patienceMs = 2;
 /** At this interval, in milliseconds, the threads end that have had no call since the last time. */
 const sweepMs = 10_000;
+/** Before a storage opens, calls use libuv's pool, unless they have waited this many milliseconds for it. */
+const poolWaitMsMax = 250;
 
 /** The threads on which all storages of this process use their files. The application can fill libuv's pool, but not these threads. */
 export class FileThreads {
@@ -16,6 +18,8 @@ export class FileThreads {
    * process.
    */
   usesPool: boolean = 'Deno' in globalThis || (process as { permission?: object }).permission !== undefined;
+  /** True until a storage opens. A process that only looks at a directory, as most replicas do, needs no thread for that. */
+  isSparing: boolean;
   readonly pool: PoolProbe = new PoolProbe();
   /** The most recently used thread is last, and gets the next call. */
   #idle: FileThread[] = [];
@@ -26,9 +30,14 @@ export class FileThreads {
   #isGrowing = false;
   #sweep: NodeJS.Timeout | undefined;
 
+  constructor(isSparing = false) {
+    this.isSparing = isSparing;
+  }
+
   /** Makes a call on a thread. If there can be no thread, calls `inPool` instead. */
   async run<T>(call: FileCall, inPool: () => Promise<T>): Promise<T> {
-    const thread = this.usesPool ? undefined : (this.#idle.pop() ?? (await this.#next()));
+    const isPooled = this.usesPool || (this.isSparing && this.pool.waitMs < poolWaitMsMax);
+    const thread = isPooled ? undefined : (this.#idle.pop() ?? (await this.#next()));
     if (thread === undefined) {
       this.pool.measure();
       return await inPool();
@@ -99,4 +108,4 @@ export class FileThreads {
   }
 }
 
-export const fileThreads: FileThreads = new FileThreads();
+export const fileThreads: FileThreads = new FileThreads(true);

@@ -35,6 +35,10 @@ export function fsStorage(
   const { directory, wait } = options;
   const checked = checkedOptions({ ...options, directory: directory instanceof URL ? directory.href : directory });
   if (wait !== undefined) checkWait(wait);
-  const { expected, locate } = directoryLocator(checked.directory);
+  const { expected, locate: find } = directoryLocator(checked.directory);
+  const locate: typeof find = () => {
+    fileThreads.isSparing = false;
+    return find();
+  };
   return new StableStorage(nodeFileSystem, { ...checked, directory: expected, locate, wait, pool: fileThreads.pool });
 }

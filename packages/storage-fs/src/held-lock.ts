@@ -82,8 +82,12 @@ export class HeldLock implements DirectoryLock {
   #watch(): void {
     if (this.#isReleased || this.#loss !== undefined) return;
     const next = (): void => this.#watch();
+    const tend = async (): Promise<void> => {
+      await this.check();
+      if (this.#isKept && !this.#isReleased) await this.#socket.restore();
+    };
     // The next check is scheduled only after this one, so that a hanging disk does not block more and more threads.
-    this.#timer = realTime.setTimeout(() => void this.check().then(next, next), idleCheckMs).unref();
+    this.#timer = realTime.setTimeout(() => void tend().then(next, next), idleCheckMs).unref();
   }
 
   async #findLoss(path: string | undefined, file: OpenFile | undefined): Promise<StorageError | undefined> {

@@ -1,20 +1,13 @@
-import { connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { whenAborted } from '@paxakos/core/plugin-kit';
 import { fileIdOf } from './ended-holder.ts';
 import { lstat, rename, unlink } from './file-calls.ts';
-import { codeOf, isUnsupported } from './storage-errors.ts';
-import { withShortPath } from './with-short-path.ts';
-
-/** The result of an attempt to connect to a socket. */
-export type SocketState = 'answers' | 'refuses' | 'missing' | 'unreachable';
+import { listenIn, type SocketServer, type SocketState, stateOf, watchSocket } from './socket-file.ts';
+import { codeOf } from './storage-errors.ts';
 
 /** The name of the socket of the process that holds the directory. */
 export const holderName = 'holder.sock';
 const candidateName = /^candidate-[0-9a-f]{16}\.(sock|new)$/;
 const attemptsMax = 5;
-/** The number of processes that the end of the holder wakes. Further ones poll. */
-const watchersMax = 256;
 
 /**
  * A Unix socket in a directory, which shows that this process is running. The kernel accepts connections even while the process is paused,
@@ -22,34 +15,31 @@ const watchersMax = 256;
  */
 export class HolderSocket {
   readonly #directory: string;
+  readonly #id: string;
   /** Undefined if the system or the file system has no Unix sockets. */
-  readonly #server: Server | undefined;
-  readonly #watchers: ReadonlySet<Socket>;
+  #server: SocketServer | undefined;
   #name: string;
+  #restoring: Promise<void> = Promise.resolve();
 
-  private constructor(directory: string, name: string, server: Server | undefined, watchers: ReadonlySet<Socket>) {
+  private constructor(directory: string, id: string, server: SocketServer | undefined) {
     this.#directory = directory;
-    this.#name = name;
+    this.#id = id;
+    this.#name = `candidate-${id}.sock`;
     this.#server = server;
-    this.#watchers = watchers;
   }
 
   /** Opens the socket of a candidate, which is a process that is about to claim the directory. */
   static async open(directory: string, id: string): Promise<HolderSocket> {
     const [draft, name] = [`candidate-${id}.new`, `candidate-${id}.sock`];
-    const watchers = new Set<Socket>();
     for (let attempt = 1; ; attempt += 1) {
-      const server =
-        process.platform === 'win32'
-          ? undefined
-          : await withShortPath(directory, draft, (path) => listen(path, watchers));
+      const server = await listenIn(directory, draft);
       try {
         // Node.js deletes the original path when a thread ends. The file must remain, because only its refusal proves that end.
         if (server !== undefined) await rename(join(directory, draft), join(directory, name));
         else await unlink(join(directory, draft)).catch(() => {});
-        return new HolderSocket(directory, name, server, watchers);
+        return new HolderSocket(directory, id, server);
       } catch (error) {
-        server?.close();
+        await server?.close();
         // A new holder deletes the file if it finds the socket before the socket listens.
         if (codeOf(error) !== 'ENOENT' || attempt === attemptsMax) throw error;
       }
@@ -76,16 +66,32 @@ export class HolderSocket {
   }
 
   /**
+   * Opens another socket if a cleaner of old files has deleted this one. Otherwise, nobody could prove the end of this process. The new one
+   * keeps the name of a candidate, because the name of the holder may belong to another process by now.
+   */
+  restore(): Promise<void> {
+    const restore = async (): Promise<void> => {
+      const former = this.#server;
+      const found = await lstat(join(this.#directory, this.#name)).catch(codeOf);
+      if (former === undefined || found !== 'ENOENT') return;
+      const next = await HolderSocket.open(this.#directory, this.#id);
+      if (next.#server === undefined) return;
+      [this.#server, this.#name] = [next.#server, next.#name];
+      await former.close();
+    };
+    this.#restoring = restore().catch(() => {});
+    return this.#restoring;
+  }
+
+  /**
    * Closes the socket. The file must remain if the directory is lost, because its path may belong to another holder now. The file must also
    * remain if a claim may still name this process, because only a refusal proves that the claim is void.
    */
   async close(keepsFile: boolean): Promise<void> {
-    const server = this.#server;
-    if (server === undefined) return;
+    await this.#restoring;
+    if (this.#server === undefined) return;
     if (!keepsFile) await this.#remove(this.#name);
-    const closed = new Promise((resolve) => server.close(resolve));
-    for (const watcher of this.#watchers) watcher.destroy();
-    await closed;
+    await this.#server.close();
   }
 
   async #remove(name: string): Promise<void> {
@@ -104,48 +110,5 @@ export async function probeSocket(directory: string, id?: string): Promise<Socke
 
 /** Resolves when the holder hangs up, cannot be reached, or `signal` is aborted. The holders of earlier releases hang up at once. */
 export function watchHolder(directory: string, signal: AbortSignal): Promise<void> {
-  const watch = (path: string): Promise<void> =>
-    new Promise((resolve) => {
-      if (signal.aborted) return resolve();
-      const socket = connect({ path }).on('error', () => {});
-      const unwatch = whenAborted(signal, () => socket.destroy());
-      socket.resume().on('close', () => resolve(unwatch()));
-    });
-  return withShortPath(directory, holderName, watch);
-}
-
-/** A paused holder accepts no connections, so its queue can fill up. Linux then reports EAGAIN. */
-const states: ReadonlyMap<string | undefined, SocketState> = new Map([
-  ['EAGAIN', 'answers'],
-  ['ECONNREFUSED', 'refuses'],
-  ['ENOENT', 'missing'],
-]);
-
-function stateOf(directory: string, name: string): Promise<SocketState> {
-  const probe = (path: string): Promise<SocketState> =>
-    new Promise((resolve) => {
-      const socket = connect({ path }, () => {
-        socket.destroy();
-        resolve('answers');
-      });
-      socket.on('error', (error) => resolve(states.get(codeOf(error)) ?? 'unreachable'));
-    });
-  return withShortPath(directory, name, probe);
-}
-
-function listen(path: string, watchers: Set<Socket>): Promise<Server | undefined> {
-  return new Promise((resolve, reject) => {
-    const server = createServer((watcher) => {
-      watchers.add(watcher);
-      watcher.on('error', () => {}).on('close', () => watchers.delete(watcher));
-      watcher.unref().resume();
-    });
-    server.maxConnections = watchersMax;
-    // FUSE reports EIO if its file system creates an ordinary file instead of a socket.
-    server.on('error', (error) =>
-      isUnsupported(error) || codeOf(error) === 'EIO' ? resolve(undefined) : reject(error),
-    );
-    // Without `exclusive`, a worker of `node:cluster` would let its primary process hold the socket.
-    server.listen({ path, exclusive: true }, () => resolve(server.unref()));
-  });
+  return watchSocket(directory, holderName, signal);
 }

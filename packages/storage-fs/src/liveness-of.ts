@@ -1,5 +1,5 @@
 import type { Claimant } from './claimant.ts';
-import type { SocketState } from './holder-socket.ts';
+import type { SocketState } from './socket-file.ts';
 import { codeOf } from './storage-errors.ts';
 
 /** Tells whether the holder of a claim is running. `doubt` is the reason why this process cannot find out. */
@@ -15,7 +15,7 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
   const knowsBoots = holder.boot !== '' && self.boot !== '';
   const isSameSpace =
     knowsBoots && holder.boot === self.boot && Boolean(self.pidSpace) && holder.pidSpace === self.pidSpace;
-  if (!holder.hasSocket && isSameSpace && !exists(holder.pid)) return 'gone';
+  if (isSameSpace && !exists(holder.pid)) return 'gone';
   const isSameInode = holder.inode === self.inode;
   if (holder.isLocal && self.isLocal) {
     // No other machine has this disk now. Another boot means a restart or a moved disk, and another inode means a copy.
@@ -29,11 +29,14 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
 
 /** Other systems have no boot id and no PID namespaces. Windows has no socket, and macOS also refuses if a paused holder's queue is full. */
 function livenessByPid(holder: Claimant, self: Claimant): Liveness {
-  if (holder.host !== self.host || holder.platform !== self.platform) return { doubt: 'it ran on another machine' };
+  // A laptop takes its host name from the network that it is in.
+  const isSameMachine = holder.host === self.host || (holder.isLocal && self.isLocal);
+  if (!isSameMachine || holder.platform !== self.platform) return { doubt: 'it ran on another machine' };
   return exists(holder.pid) ? { doubt: 'a process with this id exists' } : 'gone';
 }
 
-function exists(pid: number): boolean {
+/** Returns false only if no process has this id, not even one that has ended and that its parent has not collected. */
+export function exists(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {

@@ -16,6 +16,7 @@ import {
   write,
 } from './file-calls.ts';
 import type { FileSystem, OpenFile } from './file-system.ts';
+import { shareFile } from './share-file.ts';
 
 const flags = { read: 'r', write: 'r+', create: 'w+' };
 
@@ -73,6 +74,7 @@ export const nodeFileSystem: FileSystem = {
   async makeDirectory(path) {
     try {
       await mkdir(path);
+      await shareFile(path, 'folder');
       return true;
     } catch (error) {
       if ((error as { code?: string }).code !== 'EEXIST') throw error;
@@ -80,7 +82,11 @@ export const nodeFileSystem: FileSystem = {
     }
   },
   list: readdir,
-  open: async (path, how) => new NodeFile(await open(path, flags[how])),
+  async open(path, how) {
+    const file = new NodeFile(await open(path, flags[how]));
+    if (how === 'create') await shareFile(path);
+    return file;
+  },
   rename,
   remove: unlink,
   syncDirectory,

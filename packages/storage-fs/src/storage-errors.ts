@@ -34,7 +34,7 @@ function poisoned(directory: string, cause: unknown): StorageError {
   const code: StorageErrorCode = isFull(cause) ? 'PAXAKOS_STORAGE_FULL' : 'PAXAKOS_STORAGE_POISONED';
   const what = isFull(cause)
     ? 'the disk is full: free some space outside this directory'
-    : `a write or sync failed (${reasonOf(cause)}): check the disk`;
+    : `a write or sync failed (${reasonOf(cause)}): ${limitRemedies.get(codeOf(cause) ?? '') ?? 'check the disk'}`;
   return new StorageError(code, `${directory}: ${what}, then restart the node; until then nothing is acknowledged`, {
     cause,
   });
@@ -75,6 +75,14 @@ export function isUnsupported(error: unknown): boolean {
   return [...lacking, 'EPERM', 'EACCES', 'EMLINK', 'EXDEV'].includes(codeOf(error) ?? '');
 }
 
+/** The errors that come from a limit of the process, and not from the disk. */
+const limitRemedies = new Map([
+  ['EMFILE', 'raise the limit on open files (ulimit -n)'],
+  ['ENFILE', 'raise the limit on open files of the system'],
+  ['EFBIG', 'raise the limit on the size of files (ulimit -f)'],
+  ['ERR_ACCESS_DENIED', 'start node without --permission, which forbids the syncs that make data durable'],
+]);
+
 const remedies = new Map<string, string>([
   ...lacking.map((code) => [code, 'its file system lacks this operation: use a local disk or a block volume'] as const),
   ['EACCES', 'give the user of this process read and write access'],
@@ -82,8 +90,7 @@ const remedies = new Map<string, string>([
   ['EROFS', 'its file system is read-only: mount it for writing, or choose another directory'],
   ['EEXIST', 'it is a file: choose a directory'],
   ['ENOTDIR', 'a part of its path is a file: choose another directory'],
-  ['EMFILE', 'raise the limit on open files'],
-  ['ENFILE', 'raise the limit on open files'],
+  ...limitRemedies,
 ]);
 
 export function reasonOf(cause: unknown): string {

@@ -6,9 +6,10 @@ import { join } from 'node:path';
 import test from 'ava';
 import { type Claimant, encodeClaimant, thisClaimant } from '../src/claimant.ts';
 import { lockDirectory } from '../src/directory-lock.ts';
-import { HolderSocket, type SocketState } from '../src/holder-socket.ts';
+import { HolderSocket } from '../src/holder-socket.ts';
 import { fsStorage } from '../src/index.ts';
 import { livenessOf } from '../src/liveness-of.ts';
+import type { SocketState } from '../src/socket-file.ts';
 import { lock } from './kept-lock.ts';
 import { bytesOf } from './model.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
@@ -127,6 +128,7 @@ test('H97 livenessOf: takes a holder for dead only if that is proven', (t) => {
   };
   const shared = { ...local, isLocal: false };
   const mac = { ...shared, platform: 'darwin', boot: '', pid: 2 ** 22 + 5 };
+  const laptop = { ...mac, isLocal: true };
   const socketless = { ...shared, hasSocket: false, pid: mac.pid, pidSpace: 'pid:[1]' };
   const cases: readonly (readonly [string, Claimant, Claimant, SocketState, string])[] = [
     ['a sandbox with its own boot id', { ...local, boot: 'b' }, local, 'answers', 'alive'],
@@ -148,6 +150,10 @@ test('H97 livenessOf: takes a holder for dead only if that is proven', (t) => {
     ['another container without a socket', { ...socketless, pidSpace: 'pid:[2]' }, socketless, 'missing', 'doubt'],
     ['another machine without a socket', { ...socketless, boot: 'b' }, socketless, 'missing', 'doubt'],
     ['unknown namespaces', { ...socketless, pidSpace: '' }, { ...socketless, pidSpace: '' }, 'missing', 'doubt'],
+    ['a dead process whose socket was deleted', { ...socketless, hasSocket: true }, socketless, 'missing', 'gone'],
+    ['a Mac that has changed its name', { ...laptop, host: 'other' }, laptop, 'refuses', 'gone'],
+    ['a paused process of a renamed Mac', { ...laptop, host: 'other', pid: process.pid }, laptop, 'refuses', 'doubt'],
+    ['a Mac that has mounted this disk', { ...mac, host: 'other' }, laptop, 'refuses', 'doubt'],
     ['a dead process on macOS', mac, mac, 'refuses', 'gone'],
     ['a paused process on macOS', { ...mac, pid: process.pid }, mac, 'refuses', 'doubt'],
     ['another Mac', { ...mac, host: 'other' }, mac, 'refuses', 'doubt'],

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { lstat, rm, stat } from 'node:fs/promises';
+import { lstatSync, rmSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { type AddressInfo, connect, type Server } from 'node:net';
 import { dirname } from 'node:path';
 import { TransportError } from '@paxakos/core/contracts';
@@ -11,7 +12,8 @@ import { type Endpoint, endpointText, showAddress } from './parse-endpoint.ts';
  * has left behind.
  */
 export async function listenAt(server: Server, endpoint: Endpoint): Promise<Endpoint> {
-  if ('path' in endpoint && (await isAbandoned(endpoint.path))) await rm(endpoint.path, { force: true });
+  // The application may keep libuv's pool busy. These calls block no longer than `listen`, which uses the same path.
+  if ('path' in endpoint && (await isAbandoned(endpoint.path))) rmSync(endpoint.path, { force: true });
   const listening = once(server, 'listening');
   // Without `exclusive`, the workers of `node:cluster` would share one port, and each of them would get some of the connections.
   server.listen({ ...endpoint, exclusive: true });
@@ -42,9 +44,16 @@ export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<
   return new TransportError(`${start} (${code}): ${remedy}`, { cause, isRefusal });
 }
 
+function isSocket(path: string): boolean {
+  try {
+    return lstatSync(path).isSocket();
+  } catch {
+    return false;
+  }
+}
+
 async function isAbandoned(path: string): Promise<boolean> {
-  const stats = await lstat(path).catch(() => undefined);
-  if (stats?.isSocket() !== true) return false;
+  if (!isSocket(path)) return false;
   const socket = connect({ path });
   try {
     await once(socket, 'connect');

@@ -40,10 +40,16 @@ export async function connectCoordinated<Values extends object, const D extends 
   builtIn: D,
 ): Promise<CoordinatedClient<Values> & RecipeApis<D>> {
   const { locks = {}, maps = {}, decorations = [], flags = {}, ...others } = options;
+  if (locks?.freeOnDeath === true && others.localMember === undefined)
+    throw new InvalidError(
+      'locks.freeOnDeath',
+      true,
+      'no member can prove the death of a client; use startReplica, or a shorter durationMs',
+    );
   const added = switched(decorations, flags);
   const recipes = [...builtIn.filter(({ name }) => !added.some((each) => each.name === name)), ...added];
   const equip = (link: ClusterLink): ClientFeatures<object> => {
-    const { apis, handOver } = clientFeatures(link, { locks, maps }, recipes);
+    const { apis, handOver } = clientFeatures(link, { locks, maps, lifeMark: others.localMember?.lifeMark }, recipes);
     // A recipe may have the name `query` or `watch`.
     return { apis: { ...queryCalls(link, []), ...apis }, handOver };
   };
@@ -53,10 +59,10 @@ export async function connectCoordinated<Values extends object, const D extends 
 /** Builds the locks, the maps and the recipes of a client. */
 export function clientFeatures(
   link: ClusterLink,
-  options: { readonly locks: LocksOptions; readonly maps: object },
+  options: { readonly locks: LocksOptions; readonly maps: object; readonly lifeMark?: string | undefined },
   recipes: readonly ClientRecipe[],
 ): ClientFeatures<object> {
-  const { locks, close } = clientLocks(link, options.locks);
+  const { locks, close } = clientLocks(link, options.locks, options.lifeMark);
   const maps = mapsOver(new RemoteMapStore(link), checkedSchemas(options.maps), link.codec);
   const endings: (() => Promise<void>)[] = [];
   const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => endWithin(link, fn, msMax));

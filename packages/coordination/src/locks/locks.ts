@@ -2,6 +2,7 @@ import {
   type AnyLogEntry,
   type Decoration,
   defineDecoration,
+  InvalidError,
   optional,
   type ReadsState,
 } from '@paxakos/core/contracts';
@@ -29,6 +30,17 @@ export interface LocksOptions {
    * @defaultValue `HOST:PID`; in a browser, the id of the process
    */
   readonly label?: string;
+  /**
+   * Ends the locks, terms and runs of a replica as soon as its machine proves that its process is dead. Work that outlasts the process, such
+   * as a child process or a request on its way, then overlaps with the next holder sooner. A node always frees its locks when it restarts
+   * on its directory. `connect` refuses `true`, because no member sees the process of a client.
+   * @defaultValue false: the locks of a dead replica expire
+   */
+  readonly freeOnDeath?: boolean;
+}
+
+export function checkFreeOnDeath({ freeOnDeath = false }: LocksOptions): void {
+  if (typeof freeOnDeath !== 'boolean') throw new InvalidError('locks.freeOnDeath', freeOnDeath, 'pass true or false');
 }
 
 /**
@@ -45,11 +57,12 @@ export interface LocksOptions {
 export function locks(
   options: LocksOptions = {},
 ): Decoration<'locks', ManagedLocks, ClientsNeeds, LeaseEntry> & ReadsState<CoordinatedState<unknown>> {
-  checkNames('locks', options, ['durationMs', 'label']);
+  checkNames('locks', options, ['durationMs', 'label', 'freeOnDeath']);
+  checkFreeOnDeath(options);
   if (options.durationMs !== undefined) checkedMs('locks.durationMs', options.durationMs);
-  const { label = defaultLabel() } = options;
+  const { label = defaultLabel(), freeOnDeath: _, ...others } = options;
   const taking = leaser({
-    ...options,
+    ...others,
     table: leasesIn,
     ...(label !== undefined && { label: checkedLabel('locks.label', label) }),
   });

@@ -16,6 +16,8 @@ import type { ClientProblem } from './member-reports.ts';
 
 /** What a process knows about the member on its own machine. */
 export interface LocalMember {
+  /** The name under which that member can prove the death of this process. */
+  readonly lifeMark?: string | undefined;
   /** Returns the problem to report instead of the one that the client has found. */
   explain(problem: ClientProblem): ClientProblem;
   /** Sets the function that makes the client fail permanently. */

@@ -1,7 +1,10 @@
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { ofProcess } from '../preset/of-process.ts';
+import { HeirLine } from './heir-line.ts';
 import { type HostContext, type HostState, type HostTask, hostMember } from './host-member.ts';
 import { hostOnThread } from './member-thread.ts';
+import { pause } from './pause.ts';
 import { threadVersion } from './thread-messages.ts';
 import { threadTask } from './thread-task.ts';
 
@@ -11,7 +14,12 @@ export interface Candidate {
   /** True once the replica hands its locks over. Its member runs until then. */
   readonly isStopping: boolean;
   onState(state: HostState): void;
+  /** Resolves to true if no process has the directory. */
+  isVacant(): Promise<boolean>;
 }
+
+/** A reserve that cannot load the member tries again after this many milliseconds. */
+const reloadMs = 10_000;
 
 const candidacies = (): Map<string, Candidacy> => ofProcess(`candidacies.${threadVersion}`, () => new Map());
 
@@ -86,11 +94,45 @@ export class Candidacy {
         for (const candidate of this.#candidates.slice()) candidate.onState(state);
       },
     };
-    const cause = typeof forThread === 'string' ? forThread : await hostOnThread(forThread, context);
-    if (cause === undefined) return;
-    const effect =
-      'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';
-    first.log.always('warn', `${effect}: ${cause}`, { code: 'mainThread' });
-    await hostMember(task, context);
+    if (this.#key === undefined) return await host(task, forThread, context);
+    const line = new HeirLine(task.directory, this.#key);
+    while (!context.signal.aborted) {
+      if (await this.#standBy(line, context, (inner) => host(task, forThread, inner))) return;
+      await pause(reloadMs, context.signal);
+    }
   }
+
+  /** Waits for a place in the line, and then hosts. Resolves to false if this process must enter the line again. */
+  async #standBy(line: HeirLine, context: HostContext, run: (context: HostContext) => Promise<void>): Promise<boolean> {
+    const { signal, report } = context;
+    const onCovered = (): void => (this.state === undefined ? report({ type: 'reserve' }) : undefined);
+    const isVacant = async (): Promise<boolean> => (await this.#candidates[0]?.isVacant()) ?? false;
+    await line.enter({ signal, onCovered, isVacant });
+    // The application of a reserve already runs. It must outlive a deployment that replaces or deletes the files of its member.
+    let isLoadingLate = this.state !== undefined;
+    let isFinal = true;
+    const onState = (state: HostState): void => {
+      line.tell(state);
+      if (state.type === 'failed' && isLoadingLate) isFinal = false;
+      isLoadingLate = false;
+      report(state.type === 'failed' && !isFinal ? { type: 'retrying', error: state.error } : state);
+    };
+    const unwatch = whenAborted(signal, () => line.leave());
+    try {
+      if (!signal.aborted) await run({ ...context, report: onState });
+      return isFinal;
+    } finally {
+      unwatch();
+      line.leave();
+    }
+  }
+}
+
+async function host(task: HostTask, forThread: HostTask | string, context: HostContext): Promise<void> {
+  const cause = typeof forThread === 'string' ? forThread : await hostOnThread(forThread, context);
+  if (cause === undefined) return;
+  const effect =
+    'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';
+  context.log('warn', `${effect}: ${cause}`, { code: 'mainThread' });
+  await hostMember(task, context);
 }

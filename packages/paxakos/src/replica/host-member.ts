@@ -1,16 +1,19 @@
 // Stands by for the directory, and runs the member once it has the directory. This works on any thread.
-import { readdir } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { InvalidError, isPaxakosError, type PaxakosNode, StorageError, type Transport } from '@paxakos/core';
-import { cleanNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { cleanNames, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
+import { files } from '@paxakos/storage-fs/shared';
 import { isAddress } from '../bus/connect-transport.ts';
 import { type Admin, loadOperatorAdmin } from '../preset/load-admin.ts';
 import { type AnyOptions, startMember } from '../preset/start-node.ts';
 import { MachineBus } from './machine-bus.ts';
 import { announceStart, publish } from './meeting-place.ts';
 import type { OperatorApi } from './operator-socket.ts';
+import { pause } from './pause.ts';
 import type { MemberOptions } from './replica-options.ts';
+import { type Hosted, problemOf, tendFolder } from './tend-folder.ts';
+import { busNotice, tryPorts } from './try-ports.ts';
 
 export interface HostTask {
   readonly directory: string;
@@ -18,13 +21,14 @@ export interface HostTask {
 }
 
 /**
+ * - `reserve`: other processes stand by, so this one has not loaded the member.
  * - `waiting`: another process has the directory. `starting`, `hosting`: this one has it.
  * - `retrying`: a start has failed for a reason that may pass.
  * - `unfit`: this process cannot host the member, but another one may. `failed`: the member has failed. Both are final.
  */
 export type HostState =
   | { readonly type: 'waiting'; readonly refusal: string; readonly reason: StorageError['reason'] }
-  | { readonly type: 'starting' | 'hosting' }
+  | { readonly type: 'reserve' | 'starting' | 'hosting' }
   | { readonly type: 'retrying' | 'unfit' | 'failed'; readonly error: Error };
 
 /** The connection between a host and the replica that it belongs to. */
@@ -45,6 +49,11 @@ const refusalsMax = 60;
 /** Resolves once this process neither has the directory nor waits for it. Rejects only if the stop of the member fails. */
 export async function hostMember(task: HostTask, context: HostContext): Promise<void> {
   const { signal, report } = context;
+  try {
+    await tryPorts(task.directory, task.member, signal);
+  } catch (error) {
+    return report({ type: 'failed', error: error as Error });
+  }
   let hasWaited = false;
   const onWait = ({ message, reason }: StorageError): void => {
     hasWaited = true;
@@ -56,7 +65,7 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
     // A transport opens only once.
     const spare = template === undefined || isAddress(template) ? template : template.unopened?.();
     const started = await start(task, template, context, onWait).catch((error: Error) => ({ error }));
-    if (!('error' in started)) return await run(started, context);
+    if (!('error' in started)) return await run(task.directory, started, context);
     const { error } = started;
     if (signal.aborted) return;
     const mayRetry = hasWaited && mayPass(error) && (spare !== undefined || template === undefined);
@@ -65,7 +74,7 @@ export async function hostMember(task: HostTask, context: HostContext): Promise<
       return report(template === undefined && isAbout(error, 'transport') ? { type: 'unfit', error } : endWith(error));
     report({ type: 'retrying', error });
     template = spare;
-    await pause(signal);
+    await pause(retryMs, signal);
   }
 }
 
@@ -90,7 +99,7 @@ const isRefusal = (error: Error): boolean =>
 
 /** A member without a bus would found a new cluster there, whose tokens begin again. */
 async function refuseEmptied(directory: string): Promise<void> {
-  if ((await readdir(directory)).some((name) => name.endsWith('.seg'))) return;
+  if ((await files.readdir(directory)).some((name) => name.endsWith('.seg'))) return;
   const remedy = 'restore it, or restart the processes to found an empty cluster';
   throw new StorageError('PAXAKOS_STORAGE_POISONED', `the log in ${directory} was deleted: ${remedy}`);
 }
@@ -113,10 +122,12 @@ async function start(
   transport: MemberOptions['transport'],
   { log, signal, connected, report }: HostContext,
   onWait: (refusal: StorageError) => void,
-): Promise<PaxakosNode> {
+): Promise<Hosted> {
   let bus = new MachineBus(undefined);
+  let outerBus: Transport | undefined;
   const wrapBus = (outer: Transport | undefined): Transport => {
     bus = new MachineBus(outer);
+    outerBus = outer;
     return bus;
   };
   const onLock = async (): Promise<void> => {
@@ -133,36 +144,30 @@ async function start(
     // Such a host would cut its machine off for as long as it runs.
     if (transport === undefined && node.members.all.some(({ id }) => id !== node.id))
       throw new InvalidError('transport', undefined, needsBus, 'is missing');
-    await publish(directory, { id: node.id, cluster: cleanNames(member).cluster, adminUrl: node.admin?.url });
+    const about = { id: node.id, cluster: cleanNames(member).cluster, problem: await problemOf(node) };
+    const notice = { ...about, adminUrl: node.admin?.url, pid: process.pid, ...busNotice(member, outerBus) };
+    await publish(directory, notice);
     await bus.admit(directory, node.admin ?? {});
-    return node;
+    return { node, notice, readmit: (found) => bus.readmit(directory, node.admin ?? {}, found) };
   } catch (error) {
     await node.stop().catch(() => {});
     throw error;
   }
 }
 
-async function run(node: PaxakosNode, { signal, report }: HostContext): Promise<void> {
+async function run(directory: string, hosted: Hosted, { signal, report }: HostContext): Promise<void> {
+  const { node } = hosted;
+  const tending = new AbortController();
+  void tendFolder(directory, hosted, tending.signal);
   report({ type: 'hosting' });
   await new Promise<unknown>((resolve) => {
     if (node.status === 'failed' || signal.aborted) resolve(undefined);
     node.on('failure', resolve);
     whenAborted(signal, () => resolve(undefined));
   });
+  tending.abort();
   if (node.status !== 'failed') return void (await node.stop());
   // The application may end the process as soon as it learns of the failure.
   await node.stop().catch(() => {});
   report(endWith(node.failure as Error));
-}
-
-function pause(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const end = (): void => {
-      realTime.clearTimeout(timer);
-      unwatch();
-      resolve();
-    };
-    const timer = realTime.setTimeout(end, retryMs);
-    const unwatch = whenAborted(signal, end);
-  });
 }

@@ -1,7 +1,7 @@
 import type { ClientProblem } from '@paxakos/client';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import type { HostState } from './host-member.ts';
-import { type Notice, noticeIn, starterIn } from './meeting-place.ts';
+import { type Notice, noticeIn, noticeNow, starterIn } from './meeting-place.ts';
 
 /** The process that holds the directory of a member. */
 export interface ReplicaHost {
@@ -41,6 +41,12 @@ export class HostWatch {
     return this.#next;
   }
 
+  /** Resolves to true if no process has the directory. Reads nothing while the client has a connection. */
+  async isVacant(): Promise<boolean> {
+    if (!this.isConnected) await this.refresh();
+    return !this.isConnected && this.host === undefined;
+  }
+
   async #read(): Promise<void> {
     const nothing = (): undefined => undefined;
     const directory = this.#directory;
@@ -52,6 +58,10 @@ export class HostWatch {
   }
 
   explain(problem: ClientProblem): ClientProblem {
+    const notice = this.host === undefined || this.isStarting ? undefined : noticeNow(this.#directory);
+    const told = notice?.pid === this.host?.pid ? notice?.problem : undefined;
+    if (told !== undefined && (problem.code === 'noMajority' || problem.code === 'noAnswer'))
+      return { ...problem, message: `the member in ${this.#directory} reports: ${told.message}`, remedy: told.remedy };
     if (problem.code === 'noMajority') {
       const remedy = 'check that a majority of the machines runs, and that their members reach each other';
       return { ...problem, message: `the member in ${this.#directory} answers, but completes no call`, remedy };

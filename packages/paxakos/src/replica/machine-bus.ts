@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { NodeInfo, Transport } from '@paxakos/core';
 import { tcpTransport } from '@paxakos/transport-tcp';
-import { placeSocket, type SocketAddress } from './meeting-place.ts';
+import { operatorSocketName, placeSocket, type SocketAddress, socketName } from './meeting-place.ts';
 import { type OperatorApi, openOperatorSocket } from './operator-socket.ts';
 
 type OpenArguments = Parameters<Transport['open']>;
@@ -20,6 +20,8 @@ export class MachineBus implements Transport {
   #socket: SocketAddress | undefined;
   #removeSocket: (() => void) | undefined;
   #closeOperatorSocket: (() => Promise<void>) | undefined;
+  #admitting: Promise<void> | undefined;
+  #isClosed = false;
   #opened: OpenArguments | undefined;
   #onTrouble: TroubleListener = () => {};
 
@@ -38,9 +40,28 @@ export class MachineBus implements Transport {
   }
 
   /** Begins to listen for the processes of this machine. Call it once the node has started, and before it stops. */
-  async admit(directory: string, { serveOperator }: OperatorApi): Promise<void> {
-    if (serveOperator !== undefined) this.#closeOperatorSocket = await openOperatorSocket(directory, serveOperator);
+  admit(directory: string, api: OperatorApi): Promise<void> {
+    return this.readmit(directory, api, []);
+  }
+
+  /** Opens each socket anew that is not among the names of the files in the folder. Its replicas then connect again. */
+  readmit(directory: string, { serveOperator }: OperatorApi, names: readonly string[]): Promise<void> {
+    const admit = async (): Promise<void> => {
+      if (serveOperator !== undefined && !names.includes(operatorSocketName)) {
+        const former = this.#closeOperatorSocket;
+        this.#closeOperatorSocket = await openOperatorSocket(directory, serveOperator);
+        await former?.();
+      }
+      if (!names.includes(socketName)) await this.#listen(directory);
+    };
+    const admitted = this.#isClosed ? Promise.resolve() : admit();
+    this.#admitting = admitted.catch(() => {});
+    return admitted;
+  }
+
+  async #listen(directory: string): Promise<void> {
     const [{ id }, deliver, cluster] = this.#opened as OpenArguments;
+    await this.#closeLocal();
     this.#removeSocket = await placeSocket(directory, (socket) => {
       this.#socket = socket;
       this.#local = tcpTransport({ listen: socket.address });
@@ -62,9 +83,16 @@ export class MachineBus implements Transport {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#admitting;
+    await Promise.all([this.#closeLocal(), this.#outer?.close(), this.#closeOperatorSocket?.()]);
+  }
+
+  async #closeLocal(): Promise<void> {
     this.#removeSocket?.();
+    this.#removeSocket = undefined;
     try {
-      await Promise.all([this.#outer?.close(), this.#local.close(), this.#closeOperatorSocket?.()]);
+      await this.#local.close();
     } finally {
       // Node.js deletes the original path, so the address must outlive the listener.
       await this.#socket?.release();

@@ -1,13 +1,13 @@
 // The folder `replicas` in the directory of a member, through which its processes find it. Safety does not depend on its content.
+// It uses the calls of the storage, because a takeover must not wait for libuv's pool.
 import { randomBytes } from 'node:crypto';
-import { lstatSync, unlinkSync } from 'node:fs';
-import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { lstatSync, readFileSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { withShortPath } from '@paxakos/storage-fs/shared';
+import { files, isOfGroup, makeDirectory, shareFile, withShortPath } from '@paxakos/storage-fs/shared';
 
 const folderName = 'replicas';
-const noticeName = 'member.json';
-const socketName = 'member.sock';
+export const noticeName = 'member.json';
+export const socketName = 'member.sock';
 /** Through this socket, `paxakos … --data` reaches the admin routes. */
 export const operatorSocketName = 'admin.sock';
 const starterName = 'starting.pid';
@@ -17,6 +17,12 @@ export interface Notice {
   readonly id: string;
   readonly cluster?: string | undefined;
   readonly adminUrl?: string | undefined;
+  readonly pid?: number | undefined;
+  /** A digest of the options of the bus, and the port at which the member listens. */
+  readonly bus?: string | undefined;
+  readonly busPort?: number | undefined;
+  /** The reason why the member serves nobody, if only the member can know it. */
+  readonly problem?: { readonly message: string; readonly remedy: string } | undefined;
 }
 
 /** The address of the member's socket. It is valid until `release` is called. */
@@ -25,40 +31,79 @@ export interface SocketAddress {
   release(this: void): Promise<void>;
 }
 
+export const folderOf = (directory: string): string => join(directory, folderName);
+
+const ignoring =
+  (code: string) =>
+  (error: NodeJS.ErrnoException): void => {
+    if (error.code !== code) throw error;
+  };
+
+/** Creates the folder, and also the directory if it is missing. */
+export async function makeFolder(directory: string): Promise<void> {
+  await makeDirectory(directory);
+  await prepareFolder(directory);
+}
+
+/** Only this user can enter the folder, unless a group shares the directory. */
+async function prepareFolder(directory: string): Promise<void> {
+  const folder = folderOf(directory);
+  await files.mkdir(folder, 0o700).catch(ignoring('EEXIST'));
+  // A copy of the directory may have lost the mode. A user who reaches the folder through its group cannot change it.
+  if (!(await isOfGroup(directory))) await files.chmod(folder, 0o700).catch(ignoring('EPERM'));
+  await shareFile(folder, 'folder');
+}
+
+async function write(path: string, text: string): Promise<void> {
+  await files.writeFile(path, text);
+  await shareFile(path);
+}
+
 /** Tells the other processes that this one holds the directory and reads its log. `publish` ends that. */
 export async function announceStart(directory: string): Promise<void> {
-  await mkdir(join(directory, folderName), { recursive: true, mode: 0o700 });
-  await writeFile(join(directory, folderName, starterName), String(process.pid));
+  await prepareFolder(directory);
+  await write(join(directory, folderName, starterName), String(process.pid));
 }
 
 /** Resolves to the id of the process that has announced its start. That process may have ended. */
 export async function starterIn(directory: string): Promise<number> {
-  return Number(await readFile(join(directory, folderName, starterName), 'utf8'));
+  return Number(await files.readText(join(directory, folderName, starterName)));
 }
 
-/** Creates the folder, which only this user can enter, and writes the notice. Only the holder of the directory may call this. */
+/** Creates the folder, and writes the notice. Only the holder of the directory may call this. */
 export async function publish(directory: string, notice: Notice): Promise<void> {
   const folder = join(directory, folderName);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  // A copy of the directory may have lost the mode.
-  await chmod(folder, 0o700);
-  await rm(join(folder, starterName), { force: true });
+  await prepareFolder(directory);
+  await files.unlink(join(folder, starterName)).catch(ignoring('ENOENT'));
   const text = `${JSON.stringify(notice)}\n`;
   const path = join(folder, noticeName);
-  if ((await readFile(path, 'utf8').catch(() => '')) === text) return;
-  await writeFile(`${path}.new`, text);
-  await rename(`${path}.new`, path);
+  if ((await files.readText(path).catch(() => '')) === text) return;
+  await write(`${path}.new`, text);
+  await files.rename(`${path}.new`, path);
 }
 
 /** Resolves to `undefined` if no host has published a notice. Rejects if this user may not read it. */
 export async function noticeIn(directory: string): Promise<Notice | undefined> {
   try {
-    const notice = JSON.parse(await readFile(join(directory, folderName, noticeName), 'utf8')) as Notice | null;
-    return typeof notice?.id === 'string' ? notice : undefined;
+    return parsedNotice(await files.readText(join(directory, folderName, noticeName)));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EACCES') throw error;
     return undefined;
   }
+}
+
+/** Returns the notice at once, for the text of an error. */
+export function noticeNow(directory: string): Notice | undefined {
+  try {
+    return parsedNotice(readFileSync(join(directory, folderName, noticeName), 'utf8'));
+  } catch {
+    return undefined;
+  }
+}
+
+function parsedNotice(text: string): Notice | undefined {
+  const notice = JSON.parse(text) as Notice | null;
+  return typeof notice?.id === 'string' ? notice : undefined;
 }
 
 /**
@@ -73,12 +118,13 @@ export async function placeSocket(
   const name = `${randomBytes(4).toString('hex')}.s`;
   const [draft, path] = [join(directory, folderName, name), join(directory, folderName, finalName)];
   await listen(await socketAddressIn(directory, name));
-  const { ino } = await lstat(draft);
-  await rename(draft, path);
+  const { ino } = await files.lstat(draft);
+  await shareFile(draft);
+  await files.rename(draft, path);
   // Synchronous, because the next host may begin once the storage has closed.
   return () => {
     try {
-      if (lstatSync(path).ino === ino) unlinkSync(path);
+      if (lstatSync(path, { bigint: true }).ino === ino) unlinkSync(path);
     } catch {
       // The next host replaces a socket that remains.
     }

@@ -1,18 +1,23 @@
-import { createRequire } from 'node:module';
 import { isAbsolute, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { isMainThread, Worker } from 'node:worker_threads';
+import { PaxakosError } from '@paxakos/core';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { HostContext, HostState, HostTask } from './host-member.ts';
 import { errorOf } from './portable-error.ts';
 import { type ThreadMessage, threadVersion } from './thread-messages.ts';
+import { connectionFlags, tlsDefaults } from './thread-settings.ts';
 
-/** This is text, like the program of the threads for files, so that no bundler rewrites it. Jest finds the CommonJS copy of the module. */
+/**
+ * This is text, like the program of the threads for files, so that no bundler rewrites it: webpack drops a call of `createRequire`. Jest
+ * finds the CommonJS copy of the module.
+ */
 const program = `
 const { setEnvironmentData, workerData } = require('node:worker_threads');
-const { url, version, task, script, isUntracked } = workerData;
+const { from, version, task, script, isUntracked, tls } = workerData;
 setEnvironmentData('paxakos.untracked', isUntracked);
 if (script !== undefined) process.argv[1] = script;
+Object.assign(require('node:tls'), tls);
+const url = require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/replica-thread')).href;
 import(url).then((module) => (module.runThread ?? module.default.runThread)(version, task));
 `;
 
@@ -34,10 +39,9 @@ export async function hostOnThread(task: HostTask, context: HostContext): Promis
   let crash: Error = new Error('it has exited');
   let abandon = (): void => {};
   worker.on('message', (message: ThreadMessage) => {
-    if (message.type === 'loaded') {
-      isLoaded = true;
-      return;
-    }
+    isLoaded ||= message?.type === 'loaded';
+    // With `--watch`, Node.js sends messages of its own.
+    if (message?.type !== 'state' && message?.type !== 'log' && message?.type !== 'ended') return;
     const error = message.error && errorOf(message.error);
     hasFailed ||= message.type === 'state' && message.state.type === 'failed';
     if (message.type === 'state') report({ ...message.state, ...(error && { error }) } as HostState);
@@ -62,20 +66,34 @@ export async function hostOnThread(task: HostTask, context: HostContext): Promis
   unwatch();
   if (!isLoaded) return notLoaded(crash);
   if (end?.error !== undefined) throw end.error;
-  if (end === undefined)
-    report({ type: 'failed', error: new Error(`the member's thread has ended: ${reasonOf(crash)}`, { cause: crash }) });
+  if (end === undefined) report({ type: 'failed', error: threadEnded(crash) });
   return undefined;
+}
+
+function threadEnded(cause: Error): PaxakosError {
+  const isFull = codeOf(cause) === 'ERR_WORKER_OUT_OF_MEMORY';
+  const remedy = isFull ? 'raise --max-old-space-size, and restart this process' : 'restart this process';
+  const message = `the member's thread has ended (${reasonOf(cause)}): ${remedy}`;
+  return new PaxakosError('PAXAKOS_THREAD_ENDED', message, { cause });
 }
 
 function newThread(task: HostTask): Worker {
   if ((process as { permission?: object }).permission !== undefined)
-    throw new Error('a thread would escape the limits of --permission');
-  const url = pathToFileURL(createRequire(ownFile()).resolve('paxakos/replica-thread')).href;
+    throw Object.assign(new Error('a thread would escape the limits of --permission'), { code: 'ERR_ACCESS_DENIED' });
   // The loaders and agents of the application must not run here.
   const { NODE_OPTIONS: _, ...env } = process.env;
-  const workerData = { url, version: threadVersion, task, script: process.argv[1], isUntracked: isMainThread };
+  const ofProcess = { from: ownFile(), script: process.argv[1], isUntracked: isMainThread, tls: tlsDefaults() };
+  const workerData = { ...ofProcess, version: threadVersion, task };
   // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
-  return new Worker(program, { eval: true, workerData, execArgv: [], env, trackUnmanagedFds: false });
+  const options = { eval: true, workerData, env, trackUnmanagedFds: false };
+  const execArgv = connectionFlags();
+  try {
+    return new Worker(program, { ...options, execArgv });
+  } catch (error) {
+    if (codeOf(error) !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
+    // In Node.js 22, this flag applies to all threads, and a thread refuses it.
+    return new Worker(program, { ...options, execArgv: execArgv.filter((flag) => !flag.endsWith('use-system-ca')) });
+  }
 }
 
 /** Returns the file that contains this code. `import.meta` would break Jest and CommonJS bundles. */
@@ -92,8 +110,15 @@ function ownFile(): string {
   }
 }
 
-const notLoaded = (error: unknown): string =>
-  `its thread cannot be loaded (${reasonOf(error)}). Keep paxakos out of the bundle, or install it beside the bundle`;
+const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
+
+function notLoaded(error: unknown): string {
+  const problem = `its thread cannot be loaded (${reasonOf(error)})`;
+  if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
+  if (['ERR_WORKER_INIT_FAILED', 'EAGAIN', 'EMFILE', 'ENFILE'].includes(codeOf(error)))
+    return `${problem}. Raise the limits on threads and open files (ulimit -u and -n)`;
+  return `${problem}. Keep paxakos out of the bundle, or install it beside the bundle`;
+}
 
 const reasonOf = (error: unknown): string =>
   String((error as Error | undefined)?.message ?? error).split('\n')[0] ?? '';

@@ -3,13 +3,15 @@ import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
 import { ProblemLog } from '@paxakos/logging';
+import { type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/shared';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
 import { Candidacy, type Candidate } from './candidacy.ts';
 import type { HostState } from './host-member.ts';
 import { HostWatch } from './host-watch.ts';
 import { isReplica, newReplicaId } from './machine-bus.ts';
-import { type Notice, noticeIn, type SocketAddress, socketAddressIn } from './meeting-place.ts';
+import { folderOf, makeFolder, type Notice, noticeIn } from './meeting-place.ts';
+import { MemberAddress } from './member-address.ts';
 import type { ReplicaParts } from './replica-options.ts';
 
 /** A process that cannot host waits this many milliseconds for the first host of a directory, as a client waits for a member. */
@@ -29,7 +31,8 @@ export class ReplicaRun implements Candidate {
   #failClient: (error: Error) => void = () => {};
   #onSettled: () => void = () => {};
   #candidacy: Candidacy | undefined;
-  #socket: SocketAddress | undefined;
+  #socket: MemberAddress | undefined;
+  #life: LifeSocket | undefined;
   #successorCheck: NodeJS.Timeout | undefined;
   #hasStarted = false;
   #isClosed = false;
@@ -56,8 +59,9 @@ export class ReplicaRun implements Candidate {
       signal.throwIfAborted();
       const names = this.#parts.canHost ? await this.#stand() : await this.#firstNotice();
       signal.throwIfAborted();
-      this.#socket = await socketAddressIn(this.#parts.directory);
-      return await this.#connect(this.#socket.address, names);
+      this.#socket = await MemberAddress.of(this.#parts.directory);
+      if (this.#freesOnDeath) await this.#openLife();
+      return await this.#connect(this.#socket, names);
     } catch (error) {
       await this.close().catch(() => {});
       throw signal.aborted ? signal.reason : error;
@@ -70,7 +74,7 @@ export class ReplicaRun implements Candidate {
   async close(): Promise<void> {
     this.#isClosed = true;
     realTime.clearTimeout(this.#successorCheck);
-    await Promise.all([this.#socket?.release(), this.#candidacy?.leave(this)]);
+    await Promise.all([this.#socket?.release(), this.#life?.close(), this.#candidacy?.leave(this)]);
   }
 
   onState(state: HostState): void {
@@ -87,10 +91,13 @@ export class ReplicaRun implements Candidate {
     this.#expectSuccessor(state.error, realTime.now());
   }
 
+  isVacant(): Promise<boolean> {
+    return this.watch.isVacant();
+  }
+
   #expectSuccessor(error: Error, since: number): void {
     const check = async (): Promise<void> => {
-      if (!this.watch.isConnected) await this.watch.refresh();
-      const isHosted = this.watch.isConnected || this.watch.host !== undefined;
+      const isHosted = !(await this.isVacant());
       const msMax = successorMs[this.#hasStarted ? 'running' : 'starting'];
       if (!isHosted && realTime.now() - since >= msMax) this.#fail(error);
       else this.#expectSuccessor(error, isHosted ? realTime.now() : since);
@@ -103,7 +110,7 @@ export class ReplicaRun implements Candidate {
     this.#failClient(error);
   }
 
-  /** Resolves once the member's code is loaded, and either runs or waits for the directory. A takeover then needs no loading. */
+  /** Resolves once the member runs or waits for the directory, in this process or in an heir with the same options. */
   async #stand(): Promise<Notice> {
     const { directory, member } = this.#parts;
     await new Promise<void>((resolve) => {
@@ -132,10 +139,29 @@ export class ReplicaRun implements Candidate {
     return `no process has hosted a member in ${this.#parts.directory}: check the path, or start one without canHost: false`;
   }
 
-  async #connect(address: string, { id, cluster }: Notice): Promise<ManagedClient> {
+  get #freesOnDeath(): boolean {
+    return this.#parts.client.locks?.freeOnDeath === true;
+  }
+
+  async #openLife(): Promise<void> {
+    const { directory } = this.#parts;
+    let cause = 'that needs Unix sockets, and a file system that records when a file was created';
+    try {
+      await makeFolder(directory);
+      this.#life = await openLifeSocket(folderOf(directory));
+    } catch (error) {
+      cause = (error as Error).message;
+    }
+    if (this.#life !== undefined) return;
+    const line = `locks.freeOnDeath has no effect, because ${directory} cannot prove the death of this process: ${cause}`;
+    this.log.always('warn', line, { code: 'freeOnDeath' });
+  }
+
+  async #connect(socket: MemberAddress, { id, cluster }: Notice): Promise<ManagedClient> {
     const { watch } = this;
     const { client } = this.#parts;
     const localMember = {
+      lifeMark: this.#life?.name,
       explain: this.#explain.bind(this),
       onFailure: (fail: (error: Error) => void): void => {
         this.#failClient = fail;
@@ -154,7 +180,7 @@ export class ReplicaRun implements Candidate {
           ...client,
           id: newReplicaId(),
           members: [id],
-          transport: tcpTransport({ addressOf: (node) => (isReplica(node) ? undefined : address) }),
+          transport: tcpTransport({ addressOf: (node) => (isReplica(node) ? undefined : socket.address) }),
           localMember,
           signal: this.#ending.signal,
           onEvent: (event, own) => {
@@ -186,6 +212,7 @@ export class ReplicaRun implements Candidate {
     // The tokens of another cluster may be lower.
     if (event.type === 'clusterChange') this.#fail(new ClusterReplacedError(event.from, event.to, false));
     if (event.type === 'failure') this.close().catch(() => {});
+    if (event.type === 'statusChange' || event.type === 'trouble') void this.#socket?.repair();
     if (event.type !== 'trouble' || !['reconnected', 'disconnected'].includes(event.trouble.type)) return;
     this.watch.isConnected = event.trouble.type === 'reconnected';
     void this.watch.refresh();

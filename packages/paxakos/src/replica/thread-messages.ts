@@ -3,7 +3,7 @@ import type { HostState } from './host-member.ts';
 import type { PortableError } from './portable-error.ts';
 
 /** A bundle may find the thread's file of another release. Raise this number with each change of the task or the messages. */
-export const threadVersion = 2;
+export const threadVersion = 3;
 
 /** A message from the member's thread. The messages to it are `'connected'` and `'stop'`. */
 export type ThreadMessage =

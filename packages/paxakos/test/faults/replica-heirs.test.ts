@@ -1,0 +1,54 @@
+// Goal: few processes load the member, and a takeover still succeeds if those few fail. Method: real processes and signals.
+import { readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { dataFolder, until } from '@paxakos/testing';
+import test from 'ava';
+import { eventually } from './eventually.ts';
+import { SteeredReplica } from './steered-replica.ts';
+
+test.serial(
+  'H100 startReplica: only two standbys have a thread, and the others step in for dead or paused ones',
+  async (t) => {
+    const storage = dataFolder(t);
+    const start = () => SteeredReplica.start(t, { storage });
+    const places = () => readdirSync(join(storage, 'replicas')).filter((name) => name.startsWith('heir-'));
+    const [host, heirs] = [await start(), [await start(), await start()]];
+    const reserves = await Promise.all([start(), start(), start()]);
+    const statuses = (all: readonly SteeredReplica[]) => Promise.all(all.map((each) => each.call('status')));
+    const areLoaded = async (all: readonly SteeredReplica[]) => (await statuses(all)).map(({ threads }) => threads > 0);
+    t.deepEqual(await areLoaded([host, ...heirs, ...reserves]), [true, true, true, false, false, false]);
+    await t.throwsAsync(SteeredReplica.start(t, { storage, tuning: { unknown: 1 } as never }), { message: /^tuning/ });
+
+    const dead = places();
+    await Promise.all(heirs.map((heir) => heir.end('SIGKILL')));
+    await eventually('two new heirs', async () => (await areLoaded(reserves)).filter(Boolean).length >= 2);
+    await until('the removal of the dead sockets', () => !places().some((name) => dead.includes(name)));
+    const loaded = await areLoaded(reserves);
+    const last = reserves[loaded.indexOf(false)] as SteeredReplica;
+    for (const each of reserves) if (each !== last) each.child.kill('SIGSTOP');
+    t.is(await last.call('count'), 1);
+    await host.end('SIGKILL');
+    t.is(await last.call('count'), 2);
+    await eventually('the new host', async () => (await last.call('status')).isHost);
+  },
+);
+
+test.serial(
+  "startReplica: an heir takes over while libuv's pool is blocked, also after a cleaner has deleted the sockets",
+  async (t) => {
+    const storage = dataFolder(t);
+    const host = await SteeredReplica.start(t, { storage });
+    const heir = await SteeredReplica.start(t, { storage });
+    rmSync(join(storage, 'replicas'), { recursive: true });
+    rmSync(join(storage, 'holder.sock'));
+    const script = await SteeredReplica.start(t, { storage, canHost: false });
+    t.is(await script.call('count'), 1);
+    await until('a new socket of the holder', () =>
+      readdirSync(storage).some((name) => /^candidate-.*sock$/.test(name)),
+    );
+    await heir.call('fillPool', dataFolder(t));
+    await host.end('SIGKILL');
+    t.is(await script.call('count'), 2);
+    t.is(await heir.call('count'), 3);
+  },
+);

@@ -1,0 +1,35 @@
+import { dirname, join } from 'node:path';
+import { chmod, type FileStats, lchown, lstat, readdir, stat } from './file-calls.ts';
+import { segmentNumber } from './segment.ts';
+
+/** Set-group-id, and write access for the group. Kubernetes gives a volume with `fsGroup` these bits. */
+const groupBits = 0o2020;
+
+/** Resolves to true if the users of a group share this directory. */
+export async function isOfGroup(directory: string): Promise<boolean> {
+  return (Number((await stat(directory)).mode) & groupBits) === groupBits;
+}
+
+/**
+ * Lets the other users of a directory use a file or folder that this process has just created there. Root gives it to the owner of the log,
+ * whose service could otherwise never start again. In the directory of a group, that group gets access.
+ *
+ * Never rejects: many volumes and containers allow neither change, and this process can use the file anyway.
+ */
+export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'): Promise<void> {
+  const directory = dirname(path);
+  try {
+    if (await isOfGroup(directory)) await chmod(path, kind === 'folder' ? 0o2770 : 0o660);
+    const owner = process.geteuid?.() === 0 ? await ownerOf(directory) : undefined;
+    if (owner !== undefined) await lchown(path, Number(owner.uid), Number(owner.gid));
+  } catch {
+    // The file keeps its owner and its mode.
+  }
+}
+
+/** The log comes first, because a volume may belong to root. Resolves to `undefined` if root is the only user. */
+async function ownerOf(directory: string): Promise<FileStats | undefined> {
+  const segment = (await readdir(directory)).find((name) => segmentNumber(name) !== undefined);
+  const log = segment === undefined ? undefined : await lstat(join(directory, segment)).catch(() => undefined);
+  return [log, await stat(directory)].find((stats) => stats !== undefined && stats.uid !== 0n);
+}
