@@ -5,7 +5,16 @@ const of = (source, ...changes) =>
   mutantsOf(`packages/${source}.ts`, changes, ['decorations/verify', 'majority', 'members']);
 
 export const verifyMutants = [
-  ...of('decorations/verify/src/digest-votes', ['H61 a copy counts as a second opinion', ' && !vote.isCopy', '']),
+  ...of(
+    'decorations/verify/src/digest-votes',
+    ['H61 a copy counts as a second opinion', ' && !vote.isCopy', ''],
+    ['H61 a copy confirms its source', "if (this.isProven(round)) return 'equal';", "if (count > 0) return 'equal';"],
+  ),
+  ...of('decorations/verify/src/verify', [
+    'H61 a member that restarts never learns of a difference',
+    'verifier.recheck();',
+    '',
+  ]),
   ...of(
     'decorations/verify/src/verifier',
     ['H61 a state that a voter contradicts is served', ' || votes.opponents(first.round).length > 0', ''],

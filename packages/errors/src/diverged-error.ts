@@ -2,6 +2,10 @@ import { PaxakosError, type RoundNum } from '@paxakos/core/contracts';
 
 /** This node's state differs from the majority's. The state diverged somewhere in rounds `from` to `to`. Code: `PAXAKOS_DIVERGED`. */
 export class DivergedError extends PaxakosError {
+  /** The sentence with which each report of different states ends. */
+  static readonly usualCauses: string =
+    'The usual causes are an apply that uses the clock, random numbers or anything else outside the entry and the state, code that changes ' +
+    'the state outside apply, a freeze or thaw that loses data, and members with different code';
   /** The round after the last checkpoint with equal states; 1 if there has been none since this node got its state. */
   readonly from: RoundNum;
   /** The checkpoint at which the states differed. */
@@ -10,7 +14,7 @@ export class DivergedError extends PaxakosError {
   constructor(from: RoundNum, to: RoundNum) {
     super(
       'PAXAKOS_DIVERGED',
-      `the state of this node differs from that of a majority: it went wrong in one of the rounds ${from} to ${to}`,
+      `the state of this node differs from that of a majority: it went wrong in one of the rounds ${from} to ${to}. ${DivergedError.usualCauses}`,
     );
     this.from = from;
     this.to = to;

@@ -3,8 +3,11 @@ import type { ProbeAnswer, Problem } from '../answers.ts';
 import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
-/** The texts of these problems contain nothing but durations. */
-const delays: ReadonlySet<string> = new Set(['slowDisk', 'slowNetwork', 'blockedLoop', 'busyPool']);
+/**
+ * A node with these problems stays ready. Their texts contain nothing but durations, ids and rounds. Different states concern all members at
+ * once, so a failed probe would end the service, and stall the restarts that repair them.
+ */
+const warned: ReadonlySet<string> = new Set(['slowDisk', 'slowNetwork', 'blockedLoop', 'busyPool', 'statesDiffer']);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 
 /** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */
@@ -46,7 +49,7 @@ async function readiness(call: Call): Promise<Findings> {
       : (has('noVotes') && 'needed members answer, but do not vote') ||
         (!isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`),
   } satisfies Record<(typeof readyChecks)[number], string | false>;
-  return { failures, warnings: details.filter(({ code }) => delays.has(code)) };
+  return { failures, warnings: details.filter(({ code }) => warned.has(code)) };
 }
 
 function report(

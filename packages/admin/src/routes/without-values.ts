@@ -7,7 +7,9 @@ import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 const plainCodes: ReadonlySet<string> = new Set(
   `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes
   deadlock differs disconnected disoriented dropped lost memberDown noAddress noMajority noStorage notMember notVoting occupied outdated reconnected recovered
-  refused slow slowStorage stopped stopping stranded unasked unfounded unheard unjoined unreachable`.split(/\s+/),
+  refused slow slowStorage statesDiffer stopped stopping stranded unasked unfounded unheard unjoined unreachable`.split(
+    /\s+/,
+  ),
 );
 
 export function plainProblem<Kind extends Problem | RecentProblem>(problem: Kind): Kind {

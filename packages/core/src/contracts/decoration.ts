@@ -6,6 +6,7 @@ import type { CommunicatorTrouble } from './communicator.ts';
 import type { EarlyValue } from './early-names.ts';
 import type { EventOfType, PaxakosEvent } from './event.ts';
 import type { Format } from './format.ts';
+import type { DecorationProblem } from './health.ts';
 import type { AnyLogEntry } from './log-entry.ts';
 import type { NodeInfo, Sender } from './node-info.ts';
 import type { CoordNum, IncarnationId, NodeId, RoundNum } from './numbers.ts';
@@ -220,6 +221,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * Each snapshot stores the value, so it survives a restart.
    */
   readonly stateOrigin?: { isCopy: boolean };
+  /**
+   * The functions that `health()` asks for further problems. A decoration may add one, which must be quick, and must not throw. Every client
+   * can read the texts, so they must contain no data of the application.
+   */
+  readonly problems?: Set<() => DecorationProblem | undefined>;
   /** True if the log, as far as this node can tell, neither lists the node nor needs its vote: it was removed, or never added. */
   readonly isExiled?: boolean;
   /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the early release. */

@@ -32,6 +32,9 @@ export interface RecentError {
   readonly agoMs: number;
 }
 
+/** The problems that decorations find. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right. */
+export type DecorationProblemCode = 'statesDiffer';
+
 /** The kind of a problem. With `'memberDown'` and the codes after it, the node still serves all calls. */
 export type HealthProblemCode =
   | 'failed'
@@ -50,6 +53,7 @@ export type HealthProblemCode =
   | 'voterBehind'
   /** Needed members answer, but their votes do not arrive. */
   | 'noVotes'
+  | DecorationProblemCode
   | 'memberDown'
   | 'slowDisk'
   | 'slowNetwork'
@@ -61,6 +65,13 @@ export interface HealthProblem {
   readonly code: HealthProblemCode;
   readonly message: string;
   readonly remedy: string;
+}
+
+/** A problem that a decoration adds to the health of its node, and of the clients that use this node. */
+export interface DecorationProblem extends HealthProblem {
+  readonly code: DecorationProblemCode;
+  /** If true, the node stays healthy. */
+  readonly isTolerated?: boolean;
 }
 
 /** The condition of a node and its cluster. It is plain data, so a status page can return it as JSON. */

@@ -67,7 +67,16 @@ export {
 } from './errors.ts';
 export type { EventOfType, PaxakosEvent } from './event.ts';
 export type { Format } from './format.ts';
-export type { Health, HealthOptions, HealthProblem, HealthProblemCode, MemberHealth, RecentError } from './health.ts';
+export type {
+  DecorationProblem,
+  DecorationProblemCode,
+  Health,
+  HealthOptions,
+  HealthProblem,
+  HealthProblemCode,
+  MemberHealth,
+  RecentError,
+} from './health.ts';
 export type { AnyLogEntry, EntryOfType, LogEntry, OutcomeOf } from './log-entry.ts';
 export type { ChangeRefusal, MemberChange, Rejoin } from './member-change.ts';
 export type { ForcibleChangeOptions, MemberChangeOptions, Members } from './members.ts';

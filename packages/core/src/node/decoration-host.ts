@@ -9,6 +9,7 @@ import type {
   CommunicatorTrouble,
   CoordNum,
   DecorationHost,
+  DecorationProblem,
   DueTimer,
   Entry,
   EventOfType,
@@ -101,6 +102,10 @@ export class CoreDecorationHost implements DecorationHost {
 
   get stateOrigin(): { isCopy: boolean } {
     return this.#core.snapshots.stateOrigin;
+  }
+
+  get problems(): Set<() => DecorationProblem | undefined> {
+    return this.#core.health.finders;
   }
 
   get isExiled(): boolean {

@@ -21,6 +21,7 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   memberDown: { graceMs: 60_000, ended: 'all members answer again' },
   notVoting: { graceMs: 30_000, ended: 'this node votes' },
   noVotes: { graceMs: 0, ended: 'this node no longer waits for votes' },
+  statesDiffer: { graceMs: 4_000, ended: 'this node no longer knows of a different state' },
   voterBehind: { graceMs: 4_000, ended: 'the cluster no longer waits for a voter that is behind' },
   slowDisk: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the disk' },
   busyPool: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the thread pool' },

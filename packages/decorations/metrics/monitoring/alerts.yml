@@ -31,6 +31,14 @@ groups:
           summary: The nodes of {{ $labels.job }} have a majority, but no leader.
           description: Read the logs of the members, and check that the feature ensureLeadership is on.
 
+      - alert: PaxakosStatesDiffer
+        expr: max by (job, namespace, cluster_name) (paxakos_problem{code="statesDiffer"}) == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: The members of {{ $labels.job }} have different states, and cannot tell which is right.
+          description: Start all members. If the alert stays, follow "The states differ" on the page Troubleshooting of the manual.
+
       - alert: PaxakosMemberDown
         expr: max by (job, namespace, cluster_name, peer) (paxakos_peer_up) == 0
         for: 5m
@@ -51,7 +59,7 @@ groups:
 
       - alert: PaxakosNodeUnhealthy
         expr: |
-          paxakos_problem{code!="memberDown"} == 1
+          paxakos_problem{code!~"memberDown|statesDiffer"} == 1
             unless on (job, namespace, cluster_name) max by (job, namespace, cluster_name) (paxakos_has_majority) == 0
         for: 2m
         labels: { severity: warning }

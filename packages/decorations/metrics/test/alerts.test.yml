@@ -24,6 +24,16 @@ tests:
               summary: No node of j reaches a majority, so appends fail and locks expire.
               description: Start the missing members, or repair the network.
 
+  - name: different states are one alert, also while the members restart in turn
+    interval: 1m
+    input_series:
+      - { series: 'paxakos_problem{job="j",node_id="a",code="statesDiffer"}', values: 1x4 stale }
+      - { series: 'paxakos_problem{job="j",node_id="b",code="statesDiffer"}', values: _x4 1x2 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 3m, exp_samples: [{ labels: '{alertname="PaxakosStatesDiffer"}', value: 1 }] }
+      - { expr: *firing, eval_time: 5m, exp_samples: [{ labels: '{alertname="PaxakosStatesDiffer"}', value: 1 }] }
+      - { expr: *firing, eval_time: 9m }
+
   - name: all nodes fall silent
     interval: 1m
     input_series:

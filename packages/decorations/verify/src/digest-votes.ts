@@ -11,8 +11,9 @@ const nodesMax = 256;
 const blank: Digest = '';
 
 /**
- * The result of a checkpoint. `'equal'`: a majority has this node's state. `'diverged'`: a majority has a different state, even
- * without unconfirmed copies. `'undecided'`: no state has such a majority. `'open'`: answers are missing.
+ * The result of a checkpoint. `'equal'`: a majority has this node's state, and it needs no unconfirmed copy, or no voter can differ.
+ * `'diverged'`: a majority has a different state, even without such copies. `'undecided'`: no state has such a majority. `'open'`: answers
+ * are missing.
  */
 export type Verdict = 'equal' | 'diverged' | 'undecided' | 'open';
 
@@ -96,12 +97,33 @@ export class DigestVotes {
     let voted = 0;
     let most = 0;
     for (const [digest, count] of this.#counts(own, round)) {
-      if (count >= majority && digest === own.digest) return 'equal';
+      if (count >= majority && digest === own.digest) {
+        if (this.isProven(round)) return 'equal';
+        return this.isAgreed(round) ? 'open' : 'undecided';
+      }
       if (count >= majority) return this.#hasOriginals(own, round, digest) ? 'diverged' : 'undecided';
       voted += count;
       most = Math.max(most, count);
     }
     return most + length - voted < majority ? 'undecided' : 'open';
+  }
+
+  /** Returns true if a majority has this node's state, perhaps only thanks to copies, and no voter has another one so far. */
+  isAgreed(round: RoundNum): boolean {
+    const own = this.#own.get(round);
+    if (own === undefined) return false;
+    const counts = this.#counts(own, round);
+    return counts.size === 1 && (counts.get(own.digest) ?? 0) >= majorityOf(own.voters.length);
+  }
+
+  /** Returns each voter that has answered, and whether it has a different state. */
+  answers(round: RoundNum): readonly (readonly [NodeId, boolean])[] {
+    const own = this.#own.get(round);
+    if (own === undefined) return [];
+    return own.voters.flatMap((id) => {
+      const said = this.#said(own, round, id);
+      return said === undefined ? [] : [[id, said !== blank && said !== own.digest] as const];
+    });
   }
 
   /** Returns true if this node votes, every voter has answered, and no voter has a state that differs from this node's state. */

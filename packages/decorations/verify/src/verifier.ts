@@ -2,6 +2,7 @@ import type { DecorationHost, Format, NodeId, NodeInfo, RoundNum } from '@paxako
 import { DivergedError } from '@paxakos/errors';
 import { CheckpointInitiator } from './checkpoint-initiator.ts';
 import { CheckpointSchedule } from './checkpoint-schedule.ts';
+import { Differences } from './differences.ts';
 import type { Digest } from './digest.ts';
 import { DigestVotes } from './digest-votes.ts';
 import { Digester } from './digester.ts';
@@ -14,12 +15,14 @@ const asksMax = 5;
 const openMax = 4;
 /** The maximum number of attempts that `confirms` and `mayServe` make. */
 const triesMax = 5;
+/** A node whose state is in doubt asks the others again after this many times `answerMs`. */
+const recheckFactor = 5;
 /** The maximum fraction of its time that this node spends on digests. */
 const workShareMax = 0.02;
 
 /** The result of a checkpoint on this node. */
 export type Check =
-  /** A majority has the same state as this node. */
+  /** A majority has the same state as this node. An unconfirmed copy counts only if all voters have answered, and none differs. */
   | { readonly type: 'equal'; readonly round: RoundNum }
   /** A majority has a different state. This node has ejected its own state. */
   | { readonly type: 'diverged'; readonly round: RoundNum; readonly error: DivergedError }
@@ -54,6 +57,7 @@ export class Verifier {
   readonly #format: Format;
   readonly #origin: { isCopy: boolean };
   readonly #digestVotes: DigestVotes;
+  readonly #differences = new Differences();
   readonly #digester: Digester;
   readonly #schedule: CheckpointSchedule;
   readonly #initiator: CheckpointInitiator;
@@ -74,6 +78,13 @@ export class Verifier {
   lastConfirmed: RoundNum | undefined;
   /** The last round in which a majority without unconfirmed copies agreed with this node, or all voters answered and none disagreed. */
   #lastProven: RoundNum | undefined;
+  /** The last round in which a majority agreed with this node, if copies count. Further checkpoints would show nothing new. */
+  #lastAgreed: RoundNum = 0;
+  /** The last round in which a voter differed, or only copies made a majority. */
+  #lastDoubted: RoundNum = 0;
+  #lastUndecided: RoundNum = 0;
+  /** The round of the state at the last call of `recheck`, and the time of that call. */
+  #rechecked: Comparison;
   #comparison: Comparison | undefined;
   #hasRefusedAlone = false;
   /** The time at which a peer without a state last said that it reaches a majority. */
@@ -99,6 +110,8 @@ export class Verifier {
     this.#schedule = new CheckpointSchedule(() => settings.everyRounds() * this.#slowdown);
     this.checkedAt = host.clock.now();
     this.#changedIn = host.node.round;
+    this.#rechecked = { round: host.node.round, at: this.checkedAt };
+    host.problems?.add(() => this.#differences.problem(host.clock.now()));
     this.#initiator = new CheckpointInitiator({
       host,
       announce: (round) => this.#announce(round),
@@ -129,6 +142,23 @@ export class Verifier {
     if (typeof this.#options.everyRounds === 'function') this.#schedule.skip(this.#host.node.round);
   }
 
+  /**
+   * Repeats the comparison while the state is in doubt. An idle cluster has no checkpoints, so a member that returns or restarts would never
+   * learn of a difference, and this node would never learn of a repair. This writes nothing to the log.
+   */
+  recheck(): void {
+    const { clock, node } = this.#host;
+    const { round, status } = node;
+    const isInDoubt = this.#origin.isCopy || this.#lastDoubted > (this.#lastProven ?? 0);
+    if (!isInDoubt || status === 'disoriented' || round === 0) return;
+    if (clock.now() < this.#rechecked.at + Math.max(recheckFactor * this.#answerMs(), this.intervalMsMin)) return;
+    const isIdle = round === this.#rechecked.round;
+    this.#rechecked = { round, at: clock.now() };
+    const digest = this.#digestVotes.ownDigest(round);
+    if (digest !== undefined) this.#sendDigest(this.#others(), round, digest, true);
+    else if (isIdle && !this.#digester.isBusy) this.#lookNow(() => {});
+  }
+
   /** Makes a checkpoint soon. A node that does not lead asks the leader to make it, unless `insists` is true. */
   request(insists: boolean): void {
     const { status } = this.#host.node;
@@ -147,9 +177,7 @@ export class Verifier {
     const votes = this.#digestVotes;
     return this.#compareUntil(
       round,
-      (seen) =>
-        Math.max(this.lastConfirmed ?? -1, this.#lastProven ?? -1) >= round ||
-        (seen !== undefined && (votes.judge(seen) === 'equal' || votes.isProven(seen))),
+      (seen) => (this.#lastProven ?? -1) >= round || (seen !== undefined && votes.isProven(seen)),
     );
   }
 
@@ -276,7 +304,7 @@ export class Verifier {
 
   /** True until a majority confirms the last state change. After that, `intervalMs` triggers no checkpoint until the next change. */
   get isDue(): boolean {
-    return this.#changedIn > (this.lastConfirmed ?? 0);
+    return this.#changedIn > Math.max(this.lastConfirmed ?? 0, this.#lastAgreed);
   }
 
   /** The minimum time between checkpoints triggered by `intervalMs`. It limits the time spent on digests. */
@@ -288,12 +316,27 @@ export class Verifier {
     if (!this.#digestVotes.isProven(round)) return;
     this.#lastProven = Math.max(this.#lastProven ?? 0, round);
     this.#origin.isCopy = false;
+    this.#differences.clear(round);
     this.#wakeAll();
+  }
+
+  /** Notes what a checkpoint shows that has not proven the state. */
+  #noteDoubt(round: RoundNum): void {
+    const votes = this.#digestVotes;
+    const isAgreed = votes.isAgreed(round);
+    if (isAgreed) this.#lastAgreed = Math.max(this.#lastAgreed, round);
+    const isOpposed = votes.answers(round).some(([, differs]) => differs);
+    if (isAgreed || isOpposed) this.#lastDoubted = Math.max(this.#lastDoubted, round);
+    const isComplete = votes.silent(round).length === 0;
+    this.#differences.note(votes, round, this.#host.clock.now() + (isComplete ? 0 : this.#answerMs()));
+    // `#ask` reports an open checkpoint when it gives up on it.
+    if (isComplete && isOpposed && !this.#open.has(round)) this.#undecided(round);
   }
 
   #judge(round: RoundNum): void {
     this.#noteProof(round);
     const verdict = this.#digestVotes.judge(round);
+    if (verdict !== 'diverged' && round > (this.#lastProven ?? 0)) this.#noteDoubt(round);
     if (verdict !== 'equal' && verdict !== 'diverged') return;
     if (!this.#digestVotes.settle(round)) return;
     this.#open.delete(round);
@@ -322,6 +365,11 @@ export class Verifier {
     this.#open.clear();
     this.lastConfirmed = undefined;
     this.#lastProven = undefined;
+    this.#lastAgreed = 0;
+    this.#lastDoubted = 0;
+    this.#lastUndecided = 0;
+    this.#differences.clear();
+    this.#rechecked = { round, at: this.#host.clock.now() };
     this.#schedule.skip(round);
     this.#wakeAll();
   }
@@ -363,7 +411,9 @@ export class Verifier {
     if (digest !== undefined) answer(digest);
     else if (node.round === round && node.status !== 'disoriented')
       this.#digester.begin(round, (own) => {
-        if (own !== undefined && this.#note(round, own)) answer(own);
+        if (own === undefined || !this.#note(round, own)) return;
+        answer(own);
+        this.#judge(round);
       });
     else if (isLost) void this.#answerBlank(to, round);
   }
@@ -400,14 +450,15 @@ export class Verifier {
     this.#judge(round);
     if (!this.#open.delete(round)) return;
     if (this.#digestVotes.views(round) > 1) this.#undecided(round);
-    else this.#initiator.adaptDistance(false);
+    else this.#initiator.adaptDistance(this.#digestVotes.isAgreed(round));
   }
 
   #undecided(round: RoundNum): void {
-    const reason =
-      `the state of this node differs from that of ${this.#digestVotes.opponents(round).join(', ')}, and no majority of independent ` +
-      'states tells which is right. Start all members. If this warning stays, call eject() on all nodes with the wrong state';
-    this.#host.reportTrouble({ type: 'warning', reason });
+    if (round === this.#lastUndecided) return;
+    this.#lastUndecided = round;
+    const problem = this.#differences.problem(Number.POSITIVE_INFINITY);
+    if (problem !== undefined)
+      this.#host.reportTrouble({ type: 'warning', reason: `${problem.message}: ${problem.remedy}` });
     this.onCheck({ type: 'undecided', round });
   }
 

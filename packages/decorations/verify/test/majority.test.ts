@@ -102,6 +102,71 @@ for (const event of ['nothing', 'a stop', 'a crash', 'a downgrade of that member
     await cluster.stopAll();
   });
 
+/** Returns the members that are unhealthy because of different states. */
+async function complaining(cluster: TestCluster, ids: readonly string[] = cluster.ids): Promise<readonly string[]> {
+  const all = await cluster.clock.run(Promise.all(ids.map((id) => cluster.node(id).health())));
+  return ids.filter((_, at) => !all[at]?.isHealthy && all[at]?.details.some(({ code }) => code === 'statesDiffer'));
+}
+
+for (const event of ['nothing', 'a restart of each', 'a crash of the copy', 'a copy of the copy', 'an older member'])
+  test(`H61: a copy does not confirm its source, and all members report the difference, after ${event}`, async (t) => {
+    const { cluster, start, crash, eject } = await started();
+    const replace = async (id: string): Promise<void> => {
+      await eject(id);
+      await cluster.level();
+    };
+    await cluster.stop('b');
+    cluster.state('a').sum += 100;
+    await replace('c');
+    if (event === 'a copy of the copy') await replace('a');
+    await cluster.append('a', add());
+    await cluster.clock.pass(70_000);
+    t.false(await cluster.clock.run(cluster.node('a').verify.confirms()));
+    t.deepEqual(await complaining(cluster, ['a', 'c']), []);
+    await start('b', event === 'an older member' ? { node: { formatVersionMax: 1 } } : {});
+    await cluster.append('a', add());
+    await cluster.level();
+    await cluster.clock.pass(15_000);
+    t.deepEqual(await complaining(cluster), ['a', 'b', 'c']);
+    for (const id of { 'a restart of each': cluster.ids, 'a crash of the copy': ['c'] }[event] ?? []) {
+      if (event === 'a restart of each') await cluster.stop(id);
+      else crash(id);
+      await start(id);
+      await cluster.clock.pass(15_000);
+      t.deepEqual(await complaining(cluster), ['a', 'b', 'c'], id);
+    }
+    await cluster.append('a', add());
+    await cluster.clock.pass(70_000);
+    t.deepEqual(await complaining(cluster), ['a', 'b', 'c']);
+    for (const id of cluster.ids) {
+      t.deepEqual([...cluster.checks(id, 'equal'), ...cluster.checks(id, 'diverged')], [], id);
+      t.not(cluster.checks(id, 'undecided').length, 0, id);
+    }
+    const { details } = await cluster.clock.run(cluster.node('a').health());
+    t.regex(`${details[0]?.message}: ${details[0]?.remedy}`, /differs from that of b .*eject.*usual causes .*clock/);
+    await eject('a', 'c');
+    await cluster.level();
+    await cluster.clock.pass(15_000);
+    t.deepEqual(await complaining(cluster), []);
+    for (const id of cluster.ids) t.is(cluster.state(id).sum, 8);
+    await cluster.stopAll();
+  });
+
+test('verify: a difference is reported while the third member is down, and ends when that member decides it', async (t) => {
+  const { cluster, start } = await started();
+  await cluster.stop('b');
+  cluster.state('a').sum += 100;
+  await cluster.clock.pass(70_000);
+  t.deepEqual(await complaining(cluster, ['a', 'c']), ['a', 'c']);
+  await start('b');
+  await cluster.append('a', add());
+  await cluster.clock.pass(30_000);
+  t.deepEqual(await complaining(cluster), []);
+  t.regex(cluster.checks('a', 'diverged')[0]?.error.message ?? '', /usual causes .*random numbers/);
+  t.is(cluster.state('a').sum, 6);
+  await cluster.stopAll();
+});
+
 test('verify: a copy counts once the member that returns has agreed, also after a restart', async (t) => {
   const { cluster, start, eject } = await started();
   await cluster.stop('b');

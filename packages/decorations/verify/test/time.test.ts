@@ -255,10 +255,12 @@ test('verify.confirms(): an earlier digest of the same round does not confirm a 
   const cluster = await startedCluster({ verify: { everyRounds: never, intervalMs: never } });
   await cluster.append('a', add());
   await cluster.level();
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  // Each node gets its own snapshot, because a copy of the other's would be no second opinion.
+  const own = async (id: string) => [id, await cluster.clock.run(cluster.node(id).takeSnapshot())] as const;
+  const snapshots = [await own('a'), await own('b')];
   for (const id of cluster.ids) cluster.kill(id);
   // Both nodes are passive, and there is no active node that could let them vote.
-  for (const id of ['a', 'b']) await cluster.start(id, { starting: { as: 'recover', snapshot } });
+  for (const [id, snapshot] of snapshots) await cluster.start(id, { starting: { as: 'recover', snapshot } });
   t.true(await cluster.clock.run(cluster.node('a').verify.confirms()));
   t.is(cluster.node('b').round, 1);
   cluster.state('a').sum += 1;

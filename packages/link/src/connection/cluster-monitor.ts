@@ -3,6 +3,7 @@ import {
   AbortedError,
   type Clock,
   type ClusterId,
+  type DecorationProblem,
   escapeText,
   type NodeId,
   type RoundNum,
@@ -10,6 +11,7 @@ import {
 } from '@paxakos/core/contracts';
 import { majorityOf, realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
+import type { Answer } from '../wire/member-message.ts';
 import type { ClientEvents, ClientStatus } from './client-events.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import type { MemberBus } from './member-bus.ts';
@@ -32,7 +34,7 @@ const answerMs = 1_000;
 
 /** The condition of a client and its cluster. It is plain data, so a status page can return it as JSON. */
 export interface ClientHealth {
-  /** True if calls work: the client has no problem, apart from a minority that is down. */
+  /** True if calls work: the client and its member have no problem, apart from a minority that is down, or a mere warning. */
   readonly isHealthy: boolean;
   /** The problems, one sentence each. */
   readonly problems: readonly string[];
@@ -141,11 +143,13 @@ export class ClusterMonitor {
     const waitMs = givenMs ?? Math.max(answerMs, sender.pace.callMs * 2);
     const since = this.#clock.now();
     let hasQuorum = false;
+    let ofMember: readonly DecorationProblem[] = [];
     if (!this.#isOver) {
       for (const member of choice.members) this.#bus.send(member, { type: 'hello' });
-      const withdraw = this.#askMajority(() => {
+      const withdraw = this.#askMajority((answer, member) => {
         hasQuorum = true;
-      });
+        ofMember = problemsIn(answer, member);
+      }, 'problems');
       const isComplete = (): boolean => hasQuorum && choice.memberIds.every((id) => reports.hasAnswered(id, since));
       await this.#until(isComplete, waitMs / 2, signal);
       // The failure of one member must not look like the loss of the majority.
@@ -156,9 +160,10 @@ export class ClusterMonitor {
       if (hasQuorum) this.#regain();
       else this.#doubt();
     }
-    const details = this.#problemsOf(hasQuorum, since);
+    const own = this.#problemsOf(hasQuorum, since);
+    const details = [...own, ...ofMember.map(({ code, message, remedy }) => ({ code, message, remedy }))];
     return {
-      isHealthy: details.every(({ code }) => code === 'memberDown'),
+      isHealthy: own.every(({ code }) => code === 'memberDown') && ofMember.every(({ isTolerated }) => isTolerated),
       problems: details.map(({ message }) => message),
       details,
       status: this.status,
@@ -187,9 +192,9 @@ export class ClusterMonitor {
   }
 
   /** Asks for a linearizable read until a member answers. Returns a function that withdraws the request. */
-  #askMajority(onAnswer: () => void): () => void {
+  #askMajority(onAnswer: (answer: Answer, member: NodeId) => void, request: 'problems' | null = null): () => void {
     return this.#bus.sender.add({
-      body: { type: 'query', service: 'round', minRound: 0, isLinearizable: true, payload: jsonCodec.encode(null) },
+      body: { type: 'query', service: 'round', minRound: 0, isLinearizable: true, payload: jsonCodec.encode(request) },
       isWaiting: false,
       isTest: true,
       onAnswer,
@@ -304,6 +309,20 @@ export class ClusterMonitor {
     const outcome = code === 'noMajority' ? 'was ready for a client' : 'answered';
     const cause = `none of ${escapeText(members)} ${outcome} within 30 s (${message})`;
     return new TransportError(`${cause}: ${remedy}${this.#options.namesHint}`);
+  }
+}
+
+/** Returns the problems that a member has listed. A member of an earlier release lists none. */
+function problemsIn(answer: Answer, member: NodeId): readonly DecorationProblem[] {
+  try {
+    if (answer.type !== 'value' || answer.value === undefined) return [];
+    return ((jsonCodec.decode(answer.value) ?? []) as DecorationProblem[]).map((problem) => ({
+      ...problem,
+      message: escapeText(`the member ${member} reports: ${problem.message}`),
+    }));
+  } catch {
+    // An answer that cannot be read still shows that a majority answers.
+    return [];
   }
 }
 

@@ -1,11 +1,18 @@
-import type { Clock, ClusterId, CommunicatorTrouble, NodeId } from '@paxakos/core/contracts';
+import type { Clock, ClusterId, CommunicatorTrouble, DecorationProblemCode, NodeId } from '@paxakos/core/contracts';
 import { majorityOf } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 import type { MemberMessage } from '../wire/member-message.ts';
 
 /** A problem of a client. The code is stable, but the texts may change in any release. With `'memberDown'`, all calls still work. */
 export interface ClientProblem {
-  readonly code: 'noAnswer' | 'otherCluster' | 'noMajority' | 'memberDown' | 'failed' | 'stopped';
+  readonly code:
+    | 'noAnswer'
+    | 'otherCluster'
+    | 'noMajority'
+    | 'memberDown'
+    | 'failed'
+    | 'stopped'
+    | DecorationProblemCode;
   readonly message: string;
   readonly remedy: string;
 }

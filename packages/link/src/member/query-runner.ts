@@ -14,12 +14,15 @@ import type { Answer } from '../wire/member-message.ts';
 import type { ScreenedCaller } from './client-policy.ts';
 import { RunningQuery, type Served } from './running-query.ts';
 
-/** A client asks this service for a recent round. Every client may do that. */
-const roundService: ClientService = {
-  prepare: () => () => null,
+/**
+ * A client asks this service for a recent round. Every client may do that. With the request `'problems'`, it also gets the problems that the
+ * decorations of this member have found. Earlier releases answer each request with `null`.
+ */
+const roundService = ({ problems = new Set() }: DecorationHost): ClientService => ({
+  prepare: (request) => () => (request === 'problems' ? [...problems].flatMap((find) => find() ?? []) : null),
   isAffectedBy: () => false,
-  authorize: async () => null,
-};
+  authorize: async (request) => request,
+});
 
 /** A member pauses after this many bytes of answers, because a short query can have a long answer, and many can arrive at once. */
 const answerBytesMax = 4 * 1024 * 1024;
@@ -54,7 +57,7 @@ export class QueryRunner {
 
   constructor(host: DecorationHost) {
     this.#host = host;
-    this.add('round', roundService);
+    this.add('round', roundService(host));
     for (const type of ['install', 'eject', 'outdated'] as const)
       host.onEvent(type, () => {
         for (const { queries } of this.#services.values()) wakeAll(queries);

@@ -1,5 +1,6 @@
 import type {
   AppendError,
+  DecorationProblem,
   Health,
   HealthOptions,
   HealthProblem,
@@ -9,7 +10,7 @@ import type {
   RoundNum,
   Status,
 } from '../../contracts/index.ts';
-import { NoQuorumError } from '../../contracts/index.ts';
+import { escapeText, NoQuorumError } from '../../contracts/index.ts';
 import { checkedMs, checkNames } from '../../plugin-kit/index.ts';
 import { type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
@@ -49,6 +50,7 @@ type Answers = ReadonlyMap<NodeId, IncarnationId>;
 
 /** Describes the condition of a node: for `node.health`, and in the errors of its appends. */
 export class HealthCheck {
+  readonly finders: Set<() => DecorationProblem | undefined> = new Set();
   readonly #core: HealthCheckParts;
   /** The last error with each code, the oldest first. */
   readonly #errors = new Map<string, { readonly error: AppendError; readonly at: number; readonly round: RoundNum }>();
@@ -164,10 +166,17 @@ export class HealthCheck {
       this.#storageProblem(),
       ...(driver.halted ? [] : slownessOf(this.#core)),
     ];
-    const details = all.filter((each) => each !== undefined);
+    const own = all.filter((each) => each !== undefined);
+    const added = driver.halted ? [] : [...this.finders].flatMap((find) => find() ?? []);
+    const details = [
+      ...own,
+      ...added.map(({ code, message, remedy }) => ({ code, message: escapeText(message), remedy })),
+    ];
     const isWriting = now < writes.hangsAt && !writes.isBusy;
     return {
-      isHealthy: details.every(({ code }) => tolerated.has(code) || (code === 'slowStorage' && isWriting)),
+      isHealthy:
+        own.every(({ code }) => tolerated.has(code) || (code === 'slowStorage' && isWriting)) &&
+        added.every(({ isTolerated }) => isTolerated),
       problems: details.map(({ message }) => message),
       details,
       status,

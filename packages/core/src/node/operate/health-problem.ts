@@ -1,6 +1,13 @@
-import { escapeText, type HealthProblem, type HealthProblemCode } from '../../contracts/index.ts';
+import {
+  type DecorationProblemCode,
+  escapeText,
+  type HealthProblem,
+  type HealthProblemCode,
+} from '../../contracts/index.ts';
 
-export const remedies: Readonly<Record<HealthProblemCode, string>> = {
+type OwnCode = Exclude<HealthProblemCode, DecorationProblemCode>;
+
+export const remedies: Readonly<Record<OwnCode, string>> = {
   failed: 'remove the cause, and restart the process',
   stopped: 'start a new node',
   disoriented:
@@ -24,7 +31,7 @@ export const remedies: Readonly<Record<HealthProblemCode, string>> = {
   busyPool: "run fewer tasks in libuv's thread pool, raise UV_THREADPOOL_SIZE, or allow worker threads",
 };
 
-export const problem = (code: HealthProblemCode, message: string): HealthProblem => ({
+export const problem = (code: OwnCode, message: string): HealthProblem => ({
   code,
   message: escapeText(message, Number.POSITIVE_INFINITY),
   remedy: remedies[code],

@@ -1,0 +1,48 @@
+import type { DecorationProblem, NodeId, RoundNum } from '@paxakos/core/contracts';
+import { DivergedError } from '@paxakos/errors';
+import type { DigestVotes } from './digest-votes.ts';
+
+/** The latest comparison with one voter. */
+interface Finding {
+  readonly round: RoundNum;
+  /** The time from which the difference is reported; `undefined` if the voter had the same state, or none. */
+  readonly reportAt: number | undefined;
+}
+
+const remedy =
+  'start all members. If the difference stays, find the wrong state, and call eject() on each node that has it, or recover these nodes as ' +
+  `after a lost disk. ${DivergedError.usualCauses}`;
+
+/** The voters whose state differs from that of this node, while no majority of independent states tells which is right. */
+export class Differences {
+  #findings = new Map<NodeId, Finding>();
+
+  /**
+   * Notes the digests of a checkpoint that does not prove this node's state. A voter that has not answered keeps its earlier finding.
+   * `reportAt` leaves the silent voters time to decide the matter.
+   */
+  note(votes: DigestVotes, round: RoundNum, reportAt: number): void {
+    for (const [id, differs] of votes.answers(round)) {
+      const before = this.#findings.get(id);
+      if (before !== undefined && before.round > round) continue;
+      this.#findings.set(id, {
+        round,
+        reportAt: differs ? Math.min(reportAt, before?.reportAt ?? reportAt) : undefined,
+      });
+    }
+  }
+
+  /** Forgets the findings up to a round, because it has proven this node's state. Without a round, forgets all. */
+  clear(through: RoundNum = Number.POSITIVE_INFINITY): void {
+    this.#findings = new Map([...this.#findings].filter(([, { round }]) => round > through));
+  }
+
+  problem(now: number): DecorationProblem | undefined {
+    const differing = [...this.#findings].filter(([, { reportAt }]) => reportAt !== undefined && reportAt <= now);
+    if (differing.length === 0) return undefined;
+    const ids = differing.map(([id]) => id).sort();
+    const round = Math.max(...differing.map(([, finding]) => finding.round));
+    const message = `the state of this node differs from that of ${ids.join(', ')} in round ${round}, and no majority of independent states tells which is right`;
+    return { code: 'statesDiffer', message, remedy };
+  }
+}
