@@ -40,7 +40,7 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
 /** Resolves to the reason why the member serves nobody, if its replicas would otherwise blame the member itself, or a majority. */
 export async function problemOf(node: PaxakosNode): Promise<Notice['problem']> {
   if (node.waitingFor.length === 0 && node.members.all.some(({ id }) => id === node.id)) return undefined;
-  const { details } = await node.health({ waitMs: 0 });
+  const { details } = await node.health({ waitMs: 1 });
   const found = details.find(({ code }) => ['notMember', 'unfounded', 'unjoined'].includes(code));
   return found && { message: found.message, remedy: found.remedy };
 }
