@@ -36,6 +36,19 @@ export const scheduleMutants = [
     'if (this.hasDate && record === undefined) return { record };',
     '',
   ]),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/stop-grace.ts',
+    [
+      [
+        'H26 a stop takes the lock of an inner function without a grace',
+        'pauses.pause(Math.max(0, ms))',
+        'pauses.pause(0)',
+      ],
+      ['P12 a lock that a job takes prolongs the stop', 'endsAt - this.#clock.now()', '60_000'],
+      ['P12 a stopping process admits any call', '!caller.isTraced(holder)', 'true'],
+    ],
+    ['coordination', 'grace'],
+  ),
   ...of('job-call', 'schedules', [
     'P12 the error of a scheduled job is not reported',
     'if (!isExpected)',

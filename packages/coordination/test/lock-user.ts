@@ -1,5 +1,5 @@
 import type { CommunicatorTrouble } from '@paxakos/core';
-import type { ClusterMaps, Elections, ManagedLocks } from '../src/index.ts';
+import type { ClusterMaps, Elections, ManagedLocks, Presence } from '../src/index.ts';
 import { type ClientCluster, startedCluster } from './client-cluster.ts';
 
 export const kinds = ['member', 'client'] as const;
@@ -10,6 +10,7 @@ export interface LockUser {
   readonly id: string;
   readonly locks: ManagedLocks;
   readonly elections: Elections;
+  readonly presence: Presence;
   readonly maps: ClusterMaps<{ readonly config: unknown }>;
   /** The troubles of its locks and elections. */
   readonly troubles: readonly CommunicatorTrouble[];
@@ -27,9 +28,9 @@ export async function lockUser(kind: (typeof kinds)[number], cluster?: ClientClu
   if ('round' in user) user.on('trouble', note);
   else user.on('trouble', note);
   const clock = cluster.clock.view();
-  const { id, locks, elections, maps } = user;
+  const { id, locks, elections, maps, presence } = user;
   const sleep = (ms: number): Promise<void> => new Promise((resolve) => void clock.after(ms, resolve));
-  return { cluster, id, locks, elections, maps, troubles, stop: () => user.stop(), sleep };
+  return { cluster, id, locks, elections, maps, presence, troubles, stop: () => user.stop(), sleep };
 }
 
 export function aborted(signal: AbortSignal): Promise<void> {

@@ -1,4 +1,4 @@
-import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
+import { type Lock, type Probe, type RecipeContext, runJobOf } from '@paxakos/coordination';
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { textOf } from './error-text.ts';
@@ -72,7 +72,7 @@ export class JobCall {
     };
     try {
       const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
-      await probe.observe({ type: 'run', ...given }, async () => await job(given));
+      await probe.observe({ type: 'run', ...given }, () => runJobOf(this.#lock, () => job(given)));
       return this.#conclude('succeeded', null);
     } catch (error) {
       const { isHeld } = this.#lock;

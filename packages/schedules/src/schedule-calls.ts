@@ -1,4 +1,11 @@
-import { checkedSignal, Probe, type ProbeReading, type RecipeContext, type SignalOptions } from '@paxakos/coordination';
+import {
+  checkedSignal,
+  endOfCall,
+  Probe,
+  type ProbeReading,
+  type RecipeContext,
+  type SignalOptions,
+} from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { ClaimLoop, type LoopParts } from './claim-loop.ts';
 import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
@@ -39,7 +46,7 @@ export class ScheduleCalls implements ManagedSchedules {
   constructor(context: RecipeContext) {
     const probe = new Probe(() => this.#reading());
     probe.attachTo(this);
-    const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, context.stopping));
+    const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, undefined));
     const reports = new ScheduleReports(context.reportTrouble);
     const store = ScheduleStore.of(context.data);
     const gates = { updates: new Gate(gateWidth), claims: new Gate(gateWidth), ends: new Gate(gateWidth) };
@@ -182,11 +189,12 @@ export class ScheduleCalls implements ManagedSchedules {
     fits: (record: ScheduleRecord | undefined) => boolean,
     signal: AbortSignal | undefined,
   ): Promise<void> {
-    const { clock, stopping, store } = this.#parts;
+    const { clock, link, stopping, store } = this.#parts;
+    const end = endOfCall(link, stopping);
     for (const ms of [1, 2, 4, 9].map((share) => (rollCallMs * share) / 16)) {
-      await abortable(pause(clock, ms, stopping), signal);
+      await abortable(pause(clock, ms, end), signal);
       // A process that stops cannot wait for the answers.
-      if (stopping.aborted) throw new StoppedError('remove');
+      if (end.aborted) throw new StoppedError('remove');
       if (fits(await store.get(name, signal))) return;
     }
   }

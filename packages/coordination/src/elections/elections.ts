@@ -5,6 +5,7 @@ import {
   checkReentrant,
   defineRecipe,
   disabledWatch,
+  isEnclosed,
   jobGraceMs,
   type Lock,
   type LockHolder,
@@ -133,7 +134,9 @@ class LockElections implements Elections {
     const { locks, stopping } = this.#parts;
     const lock = lockOf(name);
     const how = { ...others, graceMs, reentrant, ...(signal && { signal, endSignal: signal }) };
-    const isOver = (): boolean => stopping.aborted || signal?.aborted === true;
+    // A job that awaits this call gets one term even during its grace. Outside a grace, the locks refuse that term.
+    let outlastsStop = isEnclosed();
+    const isOver = (): boolean => (stopping.aborted && !outlastsStop) || signal?.aborted === true;
     if (!isOver()) this.#checkNesting(name, reentrant);
     while (!isOver()) {
       let result: JobResult | undefined;
@@ -141,8 +144,9 @@ class LockElections implements Elections {
         result = isOver() ? 'again' : await this.#serve(name, term, job, reentrant);
       };
       try {
-        // `using` follows the async context of its function. That slows the process down, and a job may run for months.
-        if (reentrant) await locks.using(lock, serve, how);
+        // `using` follows the async context of its function. That slows the process down, and a job may run for months. But a
+        // long grace needs the context, so that it also covers the locks that the job holds or awaits when the stop begins.
+        if (reentrant || graceMs > jobGraceMs) await locks.using(lock, serve, how);
         else {
           const term = await locks.take(lock, how);
           try {
@@ -152,8 +156,9 @@ class LockElections implements Elections {
           }
         }
       } catch (error) {
-        if (result === undefined && !isOver()) throw error;
+        if (result === undefined && !stopping.aborted && !isOver()) throw error;
       }
+      if (stopping.aborted) outlastsStop = false;
       if (result === 'done') return;
       if (typeof result === 'object') throw result.error;
     }

@@ -1,8 +1,8 @@
 import { AbortedError, type CommunicatorTrouble, InvalidError } from '@paxakos/core/contracts';
-import { checkedLeaseNames, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
+import { checkedLeaseNames, type LeaseCaller, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
 import { type ClusterLink, Probe } from '@paxakos/link';
+import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
 import { isReserved } from '../state/reserved-names.ts';
-import { type EnclosingLock, enclosingLocks, runEnclosed } from './enclosing-locks.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
 import { holdersOf } from './lock-reads.ts';
 import type { Lock, LockHolder, Locks } from './locks-api.ts';
@@ -76,19 +76,22 @@ export class LeaseLocks implements Locks {
 
   #acquire(name: Name, options: TakeLeaseOptions, isReentrant: boolean): Promise<Lock> {
     const { leaser } = this.#parts;
-    const around = enclosingLocks().filter(({ owner, lock }) => owner === this && !isReleased(lock));
-    if (around.length === 0) return leaser.takeLease(name, options);
+    const enclosing = enclosingLocks();
+    const caller = callerIn(enclosing);
+    const around = enclosing.filter(({ owner, lock }) => owner === this && !isReleased(lock));
+    if (around.length === 0) return leaser.takeLease(name, options, caller);
     const names = checkedLeaseNames(name, options);
     const entered = around.filter(({ lock }) => lock.names.some((each) => names.includes(each)));
-    if (entered.length === 0) return leaser.takeLease(names, options);
-    if (isReentrant) return this.#reenter(names, entered, options);
-    return leaser.takeLease(names, this.#warning(names, entered, options));
+    if (entered.length === 0) return leaser.takeLease(names, options, caller);
+    if (isReentrant) return this.#reenter(names, entered, options, caller);
+    return leaser.takeLease(names, this.#warning(names, entered, options), caller);
   }
 
   async #reenter(
     names: readonly string[],
     entered: readonly EnclosingLock[],
     options: TakeLeaseOptions,
+    caller: LeaseCaller,
   ): Promise<Lock> {
     const { limit = 1, signal } = options;
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
@@ -106,7 +109,7 @@ export class LeaseLocks implements Locks {
       }
     }
     for (const part of parts) part.check();
-    const own = missing.length === 0 ? undefined : await this.#parts.leaser.takeLease(missing, options);
+    const own = missing.length === 0 ? undefined : await this.#parts.leaser.takeLease(missing, options, caller);
     const lock = new ReenteredLock(names, [...parts], own, options.endSignal);
     if (!lock.isHeld) await lock.release();
     lock.check();

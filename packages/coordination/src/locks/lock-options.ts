@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import type { TakeLeaseOptions } from '@paxakos/leaser';
-import { hasAsyncContext } from './enclosing-locks.ts';
+import { hasAsyncContext } from '../shared/enclosing-locks.ts';
 
 /** The options of `take` and `using`. */
 export interface TakeLockOptions {

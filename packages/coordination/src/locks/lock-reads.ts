@@ -1,4 +1,5 @@
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
 import type { LockHolder, LockStatus } from './locks-api.ts';
 import type { HoldersRequest, StatusAnswer, StatusRequest } from './serve-locks.ts';
@@ -23,7 +24,7 @@ export function watchHolder(
     seen = holder?.token ?? 0;
     return [holder];
   };
-  return followRemote(fetch, [signal, link.signal]);
+  return followRemote(fetch, [signal, endOfCall(link)]);
 }
 
 export async function statusOf(
@@ -46,5 +47,5 @@ export function watchStatus(
     seen = mark;
     return [status];
   };
-  return followRemote(fetch, [signal, link.signal]);
+  return followRemote(fetch, [signal, endOfCall(link)]);
 }

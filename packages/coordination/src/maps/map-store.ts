@@ -31,6 +31,8 @@ export interface MapStore {
   readonly clock: Clock;
   /** Aborted when the process stops. */
   readonly signal: AbortSignal;
+  /** Aborted when the calls of a client end, which is after the graces of its jobs. */
+  readonly closed?: AbortSignal;
   get(address: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined>;
   /** Resolves to the result of `fn`. May call `fn` several times. */
   lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions): Promise<Result>;

@@ -1,6 +1,7 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
+import { endOfCall } from '../shared/end-of-call.ts';
 import { interruptible } from '../shared/interruptible.ts';
 import { bytesOf, changeBytesMax, changesMax } from '../state/change-history.ts';
 import type { KeySelection } from '../state/key-selection.ts';
@@ -30,7 +31,7 @@ export class MapWatch<Value> implements WatchReceiver {
 
   constructor(store: MapStore, format: MapFormat<Value>, selection: KeySelection, options: WatchOptions<Value>) {
     const { after, onReset } = options;
-    const signals = [options.signal, store.signal];
+    const signals = [options.signal, endOfCall(store)];
     this.#store = store;
     this.#format = format;
     this.#selection = selection;

@@ -134,7 +134,7 @@ export function mapsOver(
 ): object {
   const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema));
   const pauses = new WorkPauses(store.clock);
-  whenAborted(store.signal, () => pauses.end());
+  whenAborted(store.closed ?? store.signal, () => pauses.end());
   const transactions = new TransactionRunner(store, writer, pauses, formats);
   const parts = { store, writer, transactions, pauses };
   const api = {

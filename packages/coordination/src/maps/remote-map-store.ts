@@ -29,6 +29,7 @@ const formatMs = 5_000;
 export class RemoteMapStore implements MapStore {
   readonly clock: Clock;
   readonly signal: AbortSignal;
+  readonly closed: AbortSignal;
   readonly #link: ClusterLink;
   readonly #append: ReturnType<ClusterLink['createAppender']>;
   readonly #fetchers: Readonly<Record<'stale' | 'linearizable', KeyFetcher>>;
@@ -38,6 +39,7 @@ export class RemoteMapStore implements MapStore {
   constructor(link: ClusterLink) {
     this.clock = link.clock;
     this.signal = link.signal;
+    this.closed = link.closed ?? link.signal;
     this.#link = link;
     this.#append = link.createAppender();
     this.#fetchers = { stale: new KeyFetcher(link, 'stale'), linearizable: new KeyFetcher(link, 'linearizable') };

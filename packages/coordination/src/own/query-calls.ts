@@ -2,6 +2,7 @@ import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts'
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
 import type { QueryCalls, RunQueryOptions, WatchQueryOptions } from './query-api.ts';
 import {
@@ -44,7 +45,7 @@ export function queryCalls(link: ClusterLink, expected: readonly string[]): Quer
       message = { ...message, last: digestOf(value) };
       return [decoded(value)];
     };
-    return followRemote(next, [given, link.signal]);
+    return followRemote(next, [given, endOfCall(link)]);
   };
   return { query, watch };
 }

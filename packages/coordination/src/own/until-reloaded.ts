@@ -1,6 +1,7 @@
 import { AbortedError, ShutDownError } from '@paxakos/core/contracts';
 import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '@paxakos/link';
+import { endOfCall } from '../shared/end-of-call.ts';
 
 /** The time for which a call waits for the end of a reload, and the pause between its attempts, in milliseconds. */
 const reloadMs = 10_000;
@@ -26,6 +27,7 @@ export async function untilReloaded<Result>(
 ): Promise<Result> {
   const { signal, isPatient = false } = wait;
   let endsAt = link.clock.now() + reloadMs;
+  const end = endOfCall(link);
   for (;;) {
     try {
       return await call();
@@ -38,10 +40,10 @@ export async function untilReloaded<Result>(
       }
     }
     const pauses = new WorkPauses(link.clock);
-    const unwatches = [signal, link.signal].map((each) => whenAborted(each, () => pauses.end()));
-    if (!signal?.aborted && !link.signal.aborted) await pauses.pause(retryMs);
+    const unwatches = [signal, end].map((each) => whenAborted(each, () => pauses.end()));
+    if (!signal?.aborted && !end.aborted) await pauses.pause(retryMs);
     for (const unwatch of unwatches) unwatch();
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
-    if (link.signal.aborted) throw new ShutDownError('none');
+    if (end.aborted) throw new ShutDownError('none');
   }
 }

@@ -1,11 +1,17 @@
-import { type Clock, type CommunicatorTrouble, InvalidError, StoppedError } from '@paxakos/core/contracts';
+import {
+  type Clock,
+  type CommunicatorTrouble,
+  InvalidError,
+  isPaxakosError,
+  StoppedError,
+} from '@paxakos/core/contracts';
 import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
-import { groupOf, type Lock, type Locks } from '../recipe/index.ts';
+import { endOfCall, groupOf, type Lock, type Locks, type RecipeContext } from '../recipe/index.ts';
 import type { OwnPresence } from './presence-api.ts';
 import { type ClaimValue, checkedValue, claimValueOf, entryIdOf } from './presence-claim.ts';
 
 /** The parts of a member or a client that its entries use. */
-export interface KeptEntryParts {
+export interface KeptEntryParts extends Pick<RecipeContext, 'link'> {
   readonly locks: Pick<Locks, 'take'>;
   readonly clock: Clock;
   /** Aborted when the process begins to stop. */
@@ -54,7 +60,10 @@ export class KeptEntry implements OwnPresence {
   // `update` and `leave` are bound, so that they can be destructured.
   readonly update = async (value: unknown): Promise<void> => {
     const copy = checkedValue('update', value);
-    if (this.#parts.stopping.aborted) throw new StoppedError('update');
+    const { link, stopping } = this.#parts;
+    if (endOfCall(link, stopping).aborted) throw new StoppedError('update');
+    // The stop has removed the entry, which must not fail a job that reports its progress during its grace.
+    if (this.#hasLeft && stopping.aborted) return;
     if (this.#hasLeft) throw new InvalidError('update: entry', this.id, 'call join again', 'has left its group');
     this.#update ??= pendingUpdate();
     this.#update.value = copy;
@@ -101,6 +110,8 @@ export class KeptEntry implements OwnPresence {
     try {
       this.#lock = await this.#parts.locks.take(former.name, { shared: true, value, signal: this.#givenUp.signal });
     } catch (error) {
+      // An entry that has joined during a grace ends with that grace.
+      this.#hasLeft ||= isPaxakosError(error, 'PAXAKOS_STOPPED');
       if (this.#hasLeft) update?.resolve();
       else if (update === undefined) await this.#onRefusal(error);
       else update.reject(error);

@@ -1,6 +1,6 @@
 import { StoppedError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { checkedSignal, followRemote, type RecipeContext, type SignalOptions } from '../recipe/index.ts';
+import { checkedSignal, endOfCall, followRemote, type RecipeContext, type SignalOptions } from '../recipe/index.ts';
 import { KeptEntry } from './kept-entry.ts';
 import { nextReport } from './next-report.ts';
 import type { OwnPresence, Presence, PresenceEntry } from './presence-api.ts';
@@ -18,13 +18,14 @@ export class LockPresence implements Presence {
   }
 
   async join<Value>(group: string, value?: Value, options: SignalOptions = {}): Promise<OwnPresence<Value>> {
-    const { locks, random, stopping } = this.#parts;
+    const { link, locks, random, stopping } = this.#parts;
     const name = lockOf('join', group);
     const published = claimValueOf(randomKey(random), 0, checkedValue('join', value));
     const signal = checkedSignal('join', options);
-    if (stopping.aborted) throw new StoppedError('join');
+    const end = endOfCall(link, stopping);
+    if (end.aborted) throw new StoppedError('join');
     const lock = await locks.take(name, { shared: true, value: published, ...(signal && { signal }) });
-    if (stopping.aborted) {
+    if (end.aborted) {
       void lock.release();
       throw new StoppedError('join');
     }
@@ -52,7 +53,7 @@ export class LockPresence implements Presence {
       cursor = report.cursor;
       return isNews ? [roster.entries as readonly PresenceEntry<Value>[]] : [];
     };
-    return followRemote(fetch, [signal, this.#parts.stopping]);
+    return followRemote(fetch, [signal, endOfCall(this.#parts.link, this.#parts.stopping)]);
   }
 
   /** Resolves once all entries of this process have left. */

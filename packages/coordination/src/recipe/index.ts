@@ -13,6 +13,8 @@ export { watchHolder } from '../locks/lock-reads.ts';
 export type { Lock, LockHolder, Locks } from '../locks/locks-api.ts';
 export type { RecipeData } from '../maps/plugin-map.ts';
 export { disabledWatch } from '../shared/disabled-watch.ts';
+export { isEnclosed, runJobOf } from '../shared/enclosing-locks.ts';
+export { endOfCall } from '../shared/end-of-call.ts';
 export { followRemote } from '../shared/follow-remote.ts';
 export { leasesIn } from '../state/coordinated.ts';
 export {

@@ -23,6 +23,7 @@ export type {
   TakeResult,
 } from './lease-entry.ts';
 export { LeaseFormat, leaseFormats } from './lease-format.ts';
+export type { LeaseCaller } from './lease-handle.ts';
 export { type FrozenLeases, LeaseTable } from './lease-table.ts';
 export { type LeaserApi, leaser } from './leaser.ts';
 export { checkedLeaseNames, type LeaserOptions, type TakeLeaseOptions } from './leaser-options.ts';

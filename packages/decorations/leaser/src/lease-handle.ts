@@ -20,8 +20,17 @@ export interface HandleSession {
   onReleased(handle: LeaseHandle): Promise<void>;
 }
 
+/** The origin of a call. It lets the holder of a lease take further ones during the grace of a stop. */
+export interface LeaseCaller {
+  /** The leases under which the calling code runs. */
+  readonly within: readonly Lease[];
+  /** Returns true if the calls of this lease's holder have the lease in their `within`. */
+  isTraced(lease: Lease): boolean;
+}
+
 /** A call to `takeLease`. */
 export interface TakeLeaseCall {
+  readonly caller: LeaseCaller | undefined;
   readonly graceMs: number;
   readonly holdMsMax: number;
   readonly endSignal: AbortSignal | undefined;
@@ -34,6 +43,8 @@ export interface TakeLeaseCall {
 /** One claim of this node, from the call to `takeLease` until the lease has ended. */
 export class LeaseHandle implements Lease {
   readonly request: ClaimRequest;
+  /** Set once the lease winds down: the time on the node's clock at which it is released. */
+  graceEndsAt: number | undefined;
   readonly #session: HandleSession;
   readonly #call: TakeLeaseCall;
   /** Created on demand, like the error, because both cost more than the rest of a short hold. */
@@ -107,9 +118,12 @@ export class LeaseHandle implements Lease {
     return this.#end !== undefined;
   }
 
-  /** True if a stop waits for the holder. */
-  get hasGrace(): boolean {
-    return this.#call.graceMs > 0;
+  get graceMs(): number {
+    return this.#call.graceMs;
+  }
+
+  get caller(): LeaseCaller | undefined {
+    return this.#call.caller;
   }
 
   // `check` and `release` are bound, because jobs destructure their leases.
@@ -173,6 +187,7 @@ export class LeaseHandle implements Lease {
   async windDown(end: LeaseEnd): Promise<void> {
     this.#session.lookAtClock();
     if (this.#phase !== 'held') return;
+    this.graceEndsAt ??= this.#session.clock.now() + this.#call.graceMs;
     this.#woundDown ??= new Promise((resolve) => {
       const cancel = this.#session.clock.after(this.#call.graceMs, () => void this.release());
       this.#onOver = () => {

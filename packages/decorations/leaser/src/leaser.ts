@@ -18,6 +18,7 @@ import type { Lease } from './lease.ts';
 import { type LeaseEnd, leaseEnds } from './lease-end.ts';
 import type { LeaseEntry } from './lease-entry.ts';
 import { LeaseFormat } from './lease-format.ts';
+import type { LeaseCaller } from './lease-handle.ts';
 import type { LeaseTable } from './lease-table.ts';
 import {
   type CheckedLeaserOptions,
@@ -34,13 +35,14 @@ import { PlaceWatch } from './place-watch.ts';
 import { type PortableLeases, portableLeases } from './portable-leases.ts';
 import { releasersTables, SessionClearer } from './session-clearer.ts';
 import { SessionHandOver } from './session-hand-over.ts';
-import { SessionKeeper, type SessionKeeperParts, windDownAll } from './session-keeper.ts';
+import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
+import { StopGrace } from './stop-grace.ts';
 
 /** The API of this decoration: `node.leaser`. */
 export interface LeaserApi {
   /**
    * Takes a lease, or several leases at once. If others hold one of them, the call waits in line. It gets either all of its leases
-   * or none. They are extended automatically until they are released or lost.
+   * or none. They are extended automatically until they are released or lost. `caller` is for packages that run functions under leases.
    *
    * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lease could not be acquired within `waitMs`. Its `reason` says why.
    * @throws `LeaseTableFullError` (`PAXAKOS_LEASE_TABLE_FULL`) if the lease table is full.
@@ -48,7 +50,7 @@ export interface LeaserApi {
    * @throws `StoppedError` (`PAXAKOS_STOPPED`) if the node has stopped, `InvalidError` (`PAXAKOS_INVALID`) if an argument is
    * invalid, and any `AppendError` that retries cannot resolve.
    */
-  takeLease(name: string | readonly string[], options?: TakeLeaseOptions): Promise<Lease>;
+  takeLease(name: string | readonly string[], options?: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease>;
   /** The leases that this node holds now. */
   readonly held: readonly Lease[];
 }
@@ -99,18 +101,19 @@ class Leaser implements LeaserApi {
   readonly #ending = new Set<string>();
   readonly #places = new PlaceWatch();
   readonly #handOver: SessionHandOver;
+  readonly #grace: StopGrace;
   readonly #former: FormerSessions;
   /** The beginning of all ids of this run. */
   readonly #prefix: string;
   readonly #note: string;
   #ids = 0;
-  #isStopping = false;
   #lookedAt = Number.NEGATIVE_INFINITY;
   #unlisten: (() => void) | undefined;
 
   constructor(host: DecorationHost<AnyLogEntry>, options: CheckedLeaserOptions) {
     this.#host = host;
     this.#options = options;
+    this.#grace = new StopGrace(host.clock);
     this.#note = labelNote(options.label);
     const check = (value: unknown): number => checkedMs('leaser.durationMs', value);
     this.#durationMs = host.setting('durationMs', options.durationMs, durationMsDefault, check);
@@ -147,7 +150,7 @@ class Leaser implements LeaserApi {
         return commit.finally(() => this.#ending.delete(entry.session));
       },
       isBatching: () => format.allowsBatches(this.#parts.table()),
-      isStopping: () => this.#isStopping,
+      isStopping: () => this.#grace.isOver,
       isFreeing: (name) => {
         const holder = this.#parts.table()?.holderOf(name);
         return holder !== undefined && this.#former.endIfFormer(holder);
@@ -161,7 +164,7 @@ class Leaser implements LeaserApi {
     onEvent('install', () => this.#onInstall());
     onEvent('failure', ({ error }) => this.#close({ ...leaseEnds.failed, cause: error }));
     // The holders' own timers end the wait. This limit only guards against a fault in them.
-    host.beforeStop(() => this.#windDown(), 2 * graceMsMax);
+    host.beforeStop(() => this.#grace.run(() => [...this.#sessions.values()], leaseEnds.nodeStops), 2 * graceMsMax);
     signal.addEventListener('abort', () => this.#close(leaseEnds.nodeStops), { once: true });
   }
 
@@ -186,17 +189,20 @@ class Leaser implements LeaserApi {
     });
   }
 
-  takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}): Promise<Lease> {
-    return this.#take(name, options, (durationMs) => this.#sessionFor(durationMs, options.outlivesProcess ?? false));
+  takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}, caller?: LeaseCaller): Promise<Lease> {
+    const sessionFor = (durationMs: number): SessionKeeper =>
+      this.#sessionFor(durationMs, options.outlivesProcess ?? false);
+    return this.#take(name, options, sessionFor, caller);
   }
 
   async #take(
     name: string | readonly string[],
     options: TakeLeaseOptions,
     sessionFor: (durationMs: number) => SessionKeeper,
+    caller?: LeaseCaller,
   ): Promise<Lease> {
     const names = checkedLeaseNames(name, options);
-    if (this.#isStopping || this.#host.signal.aborted) throw new StoppedError('takeLease');
+    if (!this.#grace.admits(caller) || this.#host.signal.aborted) throw new StoppedError('takeLease');
     // This throws immediately if the `table` option is invalid. If there is no state yet, a `hookError` event reports the error
     // later.
     this.#table();
@@ -206,7 +212,7 @@ class Leaser implements LeaserApi {
     const request = claimRequest(names, claim, options);
     if (options.onPlace !== undefined) this.#watchPlace(claim, options.onPlace);
     try {
-      return await sessionFor(durationMs).take(request, options);
+      return await sessionFor(durationMs).take(request, options, caller);
     } finally {
       this.#places.unwatch(claim);
     }
@@ -285,11 +291,6 @@ class Leaser implements LeaserApi {
     if (table === undefined) return;
     this.#each((session) => session.onInstall(table));
     this.#places.lookAtAll(table);
-  }
-
-  #windDown(): Promise<void> {
-    this.#isStopping = true;
-    return windDownAll([...this.#sessions.values()], leaseEnds.nodeStops);
   }
 
   /** Ends all leases, and then tells the other nodes, so that the next waiters get the leases immediately. */

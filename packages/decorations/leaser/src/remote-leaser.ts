@@ -5,11 +5,13 @@ import { claimRequest } from './claim-request.ts';
 import type { Lease } from './lease.ts';
 import { leaseEnds } from './lease-end.ts';
 import type { LeaseEntry } from './lease-entry.ts';
+import type { LeaseCaller } from './lease-handle.ts';
 import { checkedLeaseNames, driftMaxDefault, durationMsDefault, type TakeLeaseOptions } from './leaser-options.ts';
 import { MajorityWatch } from './majority-watch.ts';
 import { type RemoteFormat, RemoteSession, type RemoteTable } from './remote-session.ts';
-import { type SessionKeeper, windDownAll } from './session-keeper.ts';
+import type { SessionKeeper } from './session-keeper.ts';
 import { placeMark } from './session-report.ts';
+import { StopGrace } from './stop-grace.ts';
 
 /** The longest time that `close` waits until the leases are handed over, in milliseconds. */
 const closeMsMax = 5_000;
@@ -20,6 +22,7 @@ export class RemoteLeaser {
   readonly #durationMs: number;
   readonly #life: string;
   readonly #note: string;
+  readonly #grace: StopGrace;
   readonly #majority: MajorityWatch;
   readonly #format: RemoteFormat = { allowsBatches: false };
   /** The appends that end sessions and have no result yet. */
@@ -28,7 +31,6 @@ export class RemoteLeaser {
   /** One session for each duration in use, and for each end of its id. */
   readonly #sessions = new Map<string, RemoteSession>();
   #ids = 0;
-  #isClosed = false;
 
   /**
    * `lifeMark` names this process for a member that can prove its death, and then frees its leases. It contains no slash.
@@ -45,6 +47,7 @@ export class RemoteLeaser {
     this.#lifeNote = lifeMark === undefined ? '' : lifeNote(lifeMark);
     this.#table = { ...table, append: (entry, signal) => this.#noted(entry, table.append(entry, signal)) };
     this.#durationMs = checkedMs('locks.durationMs', durationMs);
+    this.#grace = new StopGrace(table.clock);
     this.#life = randomId(random);
     this.#note = label === undefined ? '' : labelNote(checkedLabel('locks.label', label));
     this.#majority = new MajorityWatch(
@@ -55,22 +58,26 @@ export class RemoteLeaser {
   }
 
   /** Takes a lease as `node.leaser.takeLease` does. */
-  async takeLease(name: string | readonly string[], options: TakeLeaseOptions = {}): Promise<Lease> {
+  async takeLease(
+    name: string | readonly string[],
+    options: TakeLeaseOptions = {},
+    caller?: LeaseCaller,
+  ): Promise<Lease> {
     const names = checkedLeaseNames(name, options);
-    if (this.#isClosed) throw new StoppedError('takeLease');
+    if (!this.#grace.admits(caller)) throw new StoppedError('takeLease');
     if (options.signal?.aborted) throw new AbortedError('none', options.signal.reason);
     const { durationMs = this.#durationMs } = options;
     const suffix = options.outlivesProcess ? '' : this.#lifeNote;
     const session = this.#sessions.get(durationMs + suffix) ?? this.#begin(durationMs, suffix);
     const claim = this.#nextId() + labelNote(options.label) + (options.onPlace === undefined ? '' : placeMark);
-    return session.take(claimRequest(names, claim, options), options);
+    return session.take(claimRequest(names, claim, options), options, caller);
   }
 
   #begin(durationMs: number, suffix: string): RemoteSession {
     const parts = {
       driftMax: driftMaxDefault,
       majority: this.#majority,
-      isStopping: () => this.#isClosed,
+      isStopping: () => this.#grace.isOver,
       nextId: () => this.#nextId(),
       onEnd: () => void this.#sessions.delete(durationMs + suffix),
     };
@@ -86,8 +93,7 @@ export class RemoteLeaser {
 
   /** Ends all leases and waiting calls. Waits for holders with a `graceMs`, and then for up to 5 s until the claims are removed. */
   async close(): Promise<void> {
-    this.#isClosed = true;
-    await windDownAll(this.#keepers, leaseEnds.clientStops);
+    await this.#grace.run(() => this.#keepers, leaseEnds.clientStops);
     const limit = new AbortController();
     for (const keeper of this.#keepers) {
       keeper.close(leaseEnds.clientStops, new StoppedError('takeLease'));

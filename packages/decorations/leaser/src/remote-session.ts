@@ -9,6 +9,7 @@ import {
 import type { Lease } from './lease.ts';
 import { type BatchOutcome, decodeLeaseBatch, type LeaseBatchEntry } from './lease-batch.ts';
 import type { ClaimRequest, LeaseEntry } from './lease-entry.ts';
+import type { LeaseCaller } from './lease-handle.ts';
 import type { TakeLeaseOptions } from './leaser-options.ts';
 import { ownEntryOf } from './own-entry.ts';
 import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
@@ -88,11 +89,11 @@ export class RemoteSession {
     this.keeper = new SessionKeeper(all, durationMs, session);
   }
 
-  async take(request: ClaimRequest, options: TakeLeaseOptions): Promise<Lease> {
+  async take(request: ClaimRequest, options: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease> {
     const { onPlace } = options;
     if (onPlace !== undefined) this.#onPlaces.set(request.claim, onPlace);
     try {
-      return await this.keeper.take(request, options);
+      return await this.keeper.take(request, options, caller);
     } finally {
       this.#onPlaces.delete(request.claim);
     }

@@ -1,5 +1,5 @@
 import type { Clock, Commit, CommunicatorTrouble, NodeId, RetryPolicy } from '@paxakos/core/contracts';
-import { AbortedError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
+import { AbortedError, isPaxakosError } from '@paxakos/core/contracts';
 import { indefinitely, realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError, LeaseTimeoutError } from '@paxakos/errors';
 import { isPermanent, unansweredError } from './claim-failures.ts';
@@ -8,7 +8,7 @@ import type { Lease } from './lease.ts';
 import { batchEntry, type LeaseBatchEntry } from './lease-batch.ts';
 import { type LeaseEnd, leaseEnds, lossTrouble } from './lease-end.ts';
 import type { ClaimRequest, LeaseEntry } from './lease-entry.ts';
-import { type HandleSession, LeaseHandle } from './lease-handle.ts';
+import { type HandleSession, type LeaseCaller, LeaseHandle } from './lease-handle.ts';
 import type { TakeLeaseOptions } from './leaser-options.ts';
 import type { MajorityWatch } from './majority-watch.ts';
 import type { OwnEntry } from './own-entry.ts';
@@ -33,7 +33,7 @@ export interface SessionKeeperParts {
   ): Promise<Commit<unknown>>;
   /** Returns true if the members read batches. */
   isBatching(this: void): boolean;
-  /** Returns true once the node has begun to stop. From then on, no call gets a lease. */
+  /** Returns true once the node stops, and no grace is left. From then on, no call gets a lease. */
   isStopping(this: void): boolean;
   /** Returns true if the claim that holds this lease is being removed, because its process is gone. */
   isFreeing?(this: void, name: string): boolean;
@@ -126,7 +126,7 @@ export class SessionKeeper implements HandleSession {
   }
 
   /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until its entry is applied. */
-  take(request: ClaimRequest, options: TakeLeaseOptions): Promise<Lease> {
+  take(request: ClaimRequest, options: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease> {
     const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs = 0, endSignal } = options;
     const { holdMsMax = Number.POSITIVE_INFINITY } = options;
     const { clock, majority } = this.#parts;
@@ -141,7 +141,7 @@ export class SessionKeeper implements HandleSession {
         unwatchMajority?.();
         unwatch();
       };
-      const handle = new LeaseHandle(this, request, { resolve, reject, stop, graceMs, holdMsMax, endSignal });
+      const handle = new LeaseHandle(this, request, { resolve, reject, stop, graceMs, holdMsMax, endSignal, caller });
       this.#handles.set(request.claim, handle);
       this.#queue.add(handle);
       this.#flushSoon();
@@ -321,7 +321,7 @@ export class SessionKeeper implements HandleSession {
       // A call that still waits joins the line again once the claim has expired. A release could arrive after that, and remove a holder.
       this.cutShort(handle, leaseEnds.revoked);
     } else if (handle.phase === 'held' && found?.token !== handle.token) {
-      this.#lose(table.session(this.session) === undefined ? this.#holding : [handle], leaseEnds.cleared);
+      this.#lose(table.session(this.session) === undefined ? this.holding : [handle], leaseEnds.cleared);
     } else if (found === undefined) {
       if (this.#queue.has(handle)) return;
       // The claim was cleared while it waited, so it joins the line again.
@@ -354,30 +354,20 @@ export class SessionKeeper implements HandleSession {
 
   /** Called when the node has lost its state. */
   onEject(reason: unknown): void {
-    this.#lose(this.#holding, { ...leaseEnds.ejected, cause: reason });
+    this.#lose(this.holding, { ...leaseEnds.ejected, cause: reason });
     this.#isGood = false;
     this.#validity.forget();
   }
 
-  /** True if a stop waits for one of the holders. */
-  get hasGrace(): boolean {
-    return this.#holding.some(({ hasGrace }) => hasGrace);
-  }
-
-  /** Asks the holders that have a `graceMs` to end their work. Resolves once each of their leases is released or lost. */
-  async windDown(end: LeaseEnd): Promise<void> {
-    await Promise.all(this.#holding.filter(({ hasGrace }) => hasGrace).map((handle) => handle.windDown(end)));
-  }
-
-  /** Ends all waiting calls, and withdraws their claims. */
-  refuseAll(error: unknown): void {
-    for (const handle of this.#handles.values()) this.#refuse(handle, error);
+  /** Ends all waiting calls but those that `spares` selects, and withdraws their claims. */
+  refuseAll(error: unknown, spares?: (caller: LeaseCaller | undefined) => boolean): void {
+    for (const handle of this.#handles.values()) if (!spares?.(handle.caller)) this.#refuse(handle, error);
   }
 
   /** Ends all leases and all waiting calls, because the node is stopping or has failed. */
   close(end: LeaseEnd, error: unknown): void {
     const waiting = [...this.#handles.values()].filter(({ phase }) => phase === 'waiting');
-    this.#lose(this.#holding, end);
+    this.#lose(this.holding, end);
     for (const handle of waiting) {
       handle.refuse(error);
       this.#forget(handle);
@@ -388,7 +378,7 @@ export class SessionKeeper implements HandleSession {
   lookAtClock(): void {
     if (!this.#isGood || this.leftMs > 0) return;
     this.#isGood = false;
-    const expired = this.#holding;
+    const expired = this.holding;
     const end = isPaxakosError(this.#lastError, 'PAXAKOS_EXILED') ? leaseEnds.removed : leaseEnds.expired;
     this.#lose(expired, { ...end, cause: this.#lastError });
     if (expired.length > 0) void this.#release(expired.map(({ request }) => request.claim));
@@ -402,7 +392,8 @@ export class SessionKeeper implements HandleSession {
     });
   }
 
-  get #holding(): readonly LeaseHandle[] {
+  /** The claims that hold their leases, also those that wind down. */
+  get holding(): readonly LeaseHandle[] {
     return [...this.#handles.values()].filter(({ phase }) => phase === 'held');
   }
 
@@ -429,7 +420,7 @@ export class SessionKeeper implements HandleSession {
 
   /** Stops keeping the session, but leaves its holders in the table. */
   abandon(): void {
-    this.#lose(this.#holding, leaseEnds.released);
+    this.#lose(this.holding, leaseEnds.released);
     this.#flush();
   }
 
@@ -455,12 +446,4 @@ export class SessionKeeper implements HandleSession {
     this.#flushSoon();
     return this.#releases.add(claims);
   }
-}
-
-/** Lets the holders that have a `graceMs` end their work while the claims of a stopping process are still in the table. */
-export async function windDownAll(sessions: readonly SessionKeeper[], end: LeaseEnd): Promise<void> {
-  if (!sessions.some(({ hasGrace }) => hasGrace)) return;
-  // A waiting claim could get its leases meanwhile, and would keep them from the other nodes until the stop ends.
-  for (const session of sessions) session.refuseAll(new StoppedError('takeLease'));
-  await Promise.all(sessions.map((session) => session.windDown(end)));
 }

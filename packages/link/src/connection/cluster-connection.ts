@@ -60,6 +60,8 @@ export class ClusterConnection implements ClusterLink {
   readonly random: Random;
   readonly codec: Codec;
   readonly signal: AbortSignal;
+  readonly #closing = new AbortController();
+  readonly closed: AbortSignal = this.#closing.signal;
   readonly #bus: MemberBus;
   readonly #monitor: ClusterMonitor;
   readonly #events: ClientEvents;
@@ -68,7 +70,6 @@ export class ClusterConnection implements ClusterLink {
   readonly #lossListeners: ((error: Error) => void)[] = [];
   /** The error with which the client last lost its cluster. */
   #loss: Error | undefined;
-  #isClosed = false;
 
   /** `stopping` is aborted when the client begins to stop. Calls still work until `close` is called. */
   constructor(
@@ -95,7 +96,7 @@ export class ClusterConnection implements ClusterLink {
 
   /** Ends all calls. */
   close(): void {
-    this.#isClosed = true;
+    this.#closing.abort();
     for (const end of Array.from(this.#open)) end((effect) => new ShutDownError(effect));
   }
 
@@ -193,7 +194,7 @@ export class ClusterConnection implements ClusterLink {
 
   #call(body: AppendRequest | QueryRequest, isWaiting: boolean, signal: AbortSignal | undefined): Promise<Completion> {
     const { sender } = this.#bus;
-    if (this.#isClosed) return Promise.reject(new ShutDownError('none'));
+    if (this.closed.aborted) return Promise.reject(new ShutDownError('none'));
     if (this.#monitor.failure !== undefined) return Promise.reject(this.#monitor.failure);
     if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
     if (sender.isFull) return Promise.reject(overloaded());

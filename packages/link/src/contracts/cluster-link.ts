@@ -31,6 +31,8 @@ export interface ClusterLink {
   readonly codec: Codec;
   /** Aborted when the client begins to stop, or when the member has stopped. */
   readonly signal: AbortSignal;
+  /** Aborted when the calls of a client end, which is after the graces of its jobs. If it is absent, `signal` tells that. */
+  readonly closed?: AbortSignal;
   /** Returns a function whose appends take effect at most once. They do not wait for the appends of other such functions. */
   createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>>;
   /** Resolves to the answer of a service, and to the round of the state from which the answer was read. */

@@ -1,4 +1,4 @@
-import type { Lease } from '@paxakos/leaser';
+import type { Lease, LeaseCaller } from '@paxakos/leaser';
 
 /** A lock whose function has not ended yet, as the calls that this function makes see it. */
 export interface EnclosingLock {
@@ -40,6 +40,23 @@ export function enclosingLocks(): readonly EnclosingLock[] {
   return context?.getStore()?.filter(({ isRunning }) => isRunning) ?? [];
 }
 
+/** Returns true if the present call comes from a scheduled job or from a lock's function. */
+export const isEnclosed = (): boolean => enclosingLocks().length > 0;
+
+const traced = new WeakSet<Lease>();
+const isTraced = (lock: Lease): boolean => traced.has(lock);
+const outsider: LeaseCaller = { within: [], isTraced };
+
+/** Returns the origin of a call, for the leaser. */
+export function callerIn(enclosing: readonly EnclosingLock[]): LeaseCaller {
+  return enclosing.length === 0 ? outsider : { within: enclosing.map(({ lock }) => lock), isTraced };
+}
+
+/** Calls the job of a lock that a recipe has taken with `take`. During the grace of a stop, the calls of that job keep working. */
+export function runJobOf<Result>(lock: Lease, job: () => Result | Promise<Result>): Promise<Result> {
+  return runEnclosed(lock, lock, 1, job);
+}
+
 /** Calls `fn`. Until it has ended, `enclosingLocks` contains the lock for everything that `fn` calls or schedules. */
 export async function runEnclosed<Result>(
   owner: object,
@@ -49,6 +66,7 @@ export async function runEnclosed<Result>(
 ): Promise<Result> {
   if (context === undefined) return fn(lock);
   const enclosing = { owner, lock, limit, isRunning: true };
+  traced.add(lock);
   running += 1;
   try {
     // `await` starts a lazy thenable, such as a query builder, so it belongs into the context.
