@@ -94,7 +94,7 @@ export class ScheduleReports {
 
   /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */
   delayed({ name }: Schedule, error: unknown): void {
-    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(name, `is delayed (${textOf(error)})`);
+    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(name, `is delayed (${textOf(error)})`, false, error);
   }
 
   #warn(name: string, text: string, isHarmless = false, error?: unknown): void {

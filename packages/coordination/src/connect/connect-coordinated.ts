@@ -80,7 +80,11 @@ export function clientFeatures(
 function endWithin(link: ClusterLink, fn: () => Promise<void>, msMax: number): Promise<void> {
   const pauses = new WorkPauses(link.clock);
   const report = (error: unknown): void =>
-    link.reportTrouble?.({ type: 'warning', reason: `a recipe has failed while the client stops (${String(error)})` });
+    link.reportTrouble?.({
+      type: 'warning',
+      reason: `a recipe has failed while the client stops (${String(error)})`,
+      error,
+    });
   void Promise.resolve()
     .then(fn)
     .catch(report)

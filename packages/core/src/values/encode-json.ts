@@ -89,7 +89,11 @@ export function escaped(value: unknown, path: Path): unknown {
       if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path) };
       if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path) };
       if (isPlain(value)) return escapedObject(value, path);
-      throw refused(value, path, 'only plain objects, arrays, StateMap, BytesMap and Uint8Array are allowed');
+      throw refused(
+        value,
+        path,
+        `only plain objects, arrays, StateMap, BytesMap and Uint8Array are allowed, and no ${classOf(value)}`,
+      );
     case 'undefined':
       throw refused(value, path, 'leave the property out, or use null');
     case 'bigint':
@@ -98,6 +102,8 @@ export function escaped(value: unknown, path: Path): unknown {
       throw refused(value, path, 'only data can be encoded');
   }
 }
+
+const classOf = (value: object): string => String(value.constructor?.name || 'instance of a class');
 
 /** Looks for a cycle only now, so that other values pay nothing. In a cycle, the last steps of the path lead back to the value. */
 function tooDeep(value: object, path: Path): InvalidError {

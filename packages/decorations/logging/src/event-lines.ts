@@ -1,4 +1,5 @@
 import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
+import { textOf } from './causes.ts';
 import type { ProblemLog } from './problem-log.ts';
 
 const fetchRemedy = 'The catchUp decoration fetches the state of another member';
@@ -41,20 +42,9 @@ export function logEvents({ node, onEvent }: DecorationHost, log: ProblemLog, ha
     const line = `the voter hooks of ${rejectedBy.join(', ')} rejected the entry of type "${entryType}" in round ${round}`;
     log.limited('info', line, { code: 'replaced' });
   });
-  onEvent('hookError', ({ error, hook }) => {
-    const line = `the function for ${hook} has failed: ${textOf(error)}. Correct the function`;
-    log.limited('error', line, { code: 'hookError', err: error });
-  });
+  onEvent('hookError', ({ error, hook }) => log.hookError(hook, error));
   onEvent('failure', ({ error }) => {
     const line = `node "${node.id}" has failed, and no longer votes: ${textOf(error)}. Remove the cause, and restart the process`;
     log.always('error', line, { code: isPaxakosError(error) ? error.code : 'failure', err: error });
   });
-}
-
-function textOf(error: unknown): string {
-  try {
-    return isPaxakosError(error) ? error.message : String(error);
-  } catch {
-    return 'a value without a text';
-  }
 }

@@ -1,5 +1,6 @@
-import type { Clock, CommunicatorTrouble } from '@paxakos/core/contracts';
+import { type Clock, type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
 import { escapeText } from '@paxakos/settings';
+import { causesText, textOf } from './causes.ts';
 import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 
 /** The same line is logged at most once in this many milliseconds. Lines that differ only in their numbers count as the same. */
@@ -26,7 +27,7 @@ interface Period {
   omitted: number;
 }
 
-/** Writes the lines of one node or client. Each message becomes one line of plain text, and repeats are limited. */
+/** Writes the lines of one node or client. Each message becomes one line of plain text with the causes of its error, and repeats are limited. */
 export class ProblemLog {
   readonly #logger: Logger;
   readonly #clock: Clock;
@@ -52,7 +53,7 @@ export class ProblemLog {
         ? last
         : { endsAt: now + repeatMs, logged: new Set<string>(), omitted: last?.omitted ?? 0 };
     this.#periods.set(level, period);
-    const key = `${details.peer} ${shapeOf(message)}`;
+    const key = `${details.peer} ${shapeOf(lineOf(message, details.err))}`;
     if (period.logged.has(key) || period.logged.size >= linesMax) {
       period.omitted += 1;
       return false;
@@ -67,7 +68,7 @@ export class ProblemLog {
   /** Logs a message whose rate the caller limits. */
   always(level: LogLevel, message: string, { code, peer, err }: LogDetails): void {
     const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...(err !== undefined && { err }) };
-    const line = escapeText(message, lineLengthMax);
+    const line = lineOf(message, err);
     // An unknown logger may take its first argument for the message.
     Object.defineProperty(fields, 'toString', { value: () => `[${this.#node}] ${line}` });
     try {
@@ -75,6 +76,18 @@ export class ProblemLog {
     } catch {
       // A logger that throws must not affect the node, and nothing is left to report it to.
     }
+  }
+
+  /** Logs a `hookError` event. An error of the library is seldom the fault of the function that it has passed through. */
+  hookError(hook: string, error: unknown): void {
+    const isOwn = isPaxakosError(error) && error.code !== 'PAXAKOS_INVALID';
+    const effect = hook.endsWith('state.freeze')
+      ? ', so this node can neither store snapshots nor compare its state'
+      : '';
+    const line = isOwn
+      ? `${hook} has failed${effect}: ${textOf(error)}`
+      : `the function for ${hook} has failed: ${textOf(error)}. Correct the function`;
+    this.limited('error', line, { code: 'hookError', err: error });
   }
 
   /** Logs a `trouble` event. Trouble that a restart of a peer causes is no warning. */
@@ -95,6 +108,12 @@ export class ProblemLog {
       this.limited(isRoutine ? 'debug' : isHarmless ? 'info' : 'warn', about + (reason ?? type), details);
     }
   }
+}
+
+/** A long message is cut before its causes are. */
+function lineOf(message: string, error: unknown): string {
+  const causes = causesText(escapeText(message, lineLengthMax), error);
+  return escapeText(message, Math.max(lineLengthMax / 4, lineLengthMax - causes.length)) + causes;
 }
 
 /** Returns a message without the times and counts in it. Digits within names and addresses stay. */

@@ -75,6 +75,43 @@ test('logger: gets the error of a trouble event itself', (t) => {
   t.is(errors[0], err);
 });
 
+test('logger: each kind of logger gets the causes of an error in its message', async (t) => {
+  const lines: string[] = [];
+  const write = (...parts: unknown[]): void => void lines.push(String(parts.at(-1)));
+  const stream = new PassThrough().on('data', (line) => write(JSON.parse(line).message));
+  const loggers = [
+    winston.createLogger({ transports: new winston.transports.Stream({ stream }) }),
+    pino({}, { write: (line) => write(JSON.parse(line).msg) }),
+    { table: write, group: write, warn: write, error: write },
+    { log: write, verbose: write, warn: write, error: write },
+    { warn: write, error: write },
+  ];
+  const refused = Object.assign(new Error('no\nroute'), { code: 'EHOSTUNREACH' });
+  const error = new TypeError('fetch failed', { cause: new AggregateError([refused, 'a text']) });
+  for (const logger of loggers)
+    new ProblemLog(logger, new TestClock().view(), 'a').trouble({ type: 'warning', reason: 'fetch failed', error });
+  await until('the lines', () => lines.length === loggers.length);
+  for (const line of lines) t.regex(line, /fetch failed.* Cause: Error: no\\nroute \(EHOSTUNREACH\)\. Cause: a text$/);
+});
+
+test('logger: a cause appears once, survives a long message, and makes a repeated message new', (t) => {
+  const lines: string[] = [];
+  const write = (_fields: object, line: string): void => void lines.push(line);
+  const log = new ProblemLog({ warn: write, error: write }, new TestClock().view(), 'a');
+  const warn = (text: string, cause: unknown) =>
+    log.limited('warn', text, { code: 'x', err: new Error('', { cause }) });
+  const circular = new Error('round');
+  circular.cause = circular;
+  for (const cause of [circular, circular, { message: 'plain' }, Object.create(null)]) warn('failed', cause);
+  warn('failed (quoted)', new Error('quoted'));
+  t.deepEqual(
+    lines.splice(0).map((line) => line.replace(/ \(repeated.*\)/, '')),
+    ['failed. Cause: Error: round', 'failed. Cause: plain', 'failed. Cause: a value without a text', 'failed (quoted)'],
+  );
+  warn('x'.repeat(5_000), 'last');
+  t.regex(lines[0] ?? '', /^x{1900,2000}…\. Cause: last$/);
+});
+
 test('logger: a method that rejects leaves no unhandled rejection', async (t) => {
   const unhandled: unknown[] = [];
   process.on('unhandledRejection', (reason) => unhandled.push(reason));

@@ -81,7 +81,7 @@ export class Digester {
       this.#next?.done(undefined);
       this.#next = { round, builder, parts, prepare, done };
     } catch (error) {
-      reportError('digest', error);
+      reportError('state.freeze', error);
       return done(undefined);
     }
     if (!this.#isActive) void this.#run();
@@ -138,7 +138,7 @@ export class Digester {
         await slices.next((value as Uint8Array).length);
       }
     } catch (error) {
-      reportError('digest', error);
+      reportError('state.freeze', error);
     }
     return undefined;
   }

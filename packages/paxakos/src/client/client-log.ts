@@ -26,10 +26,8 @@ export function logClientEvent(log: ProblemLog, event: ClientEvent): void {
         'Its locks are lost, and its open calls have failed. Unless this is a restore, give the members a storage';
       return log.always('warn', `${problem}. ${remedy}`, { code: 'PAXAKOS_CLUSTER_REPLACED' });
     }
-    case 'hookError': {
-      const line = `the function for ${event.hook} has failed: ${textOf(event.error)}. Correct the function`;
-      return void log.limited('error', line, { code: 'hookError', err: event.error });
-    }
+    case 'hookError':
+      return log.hookError(event.hook, event.error);
     case 'failure': {
       const code = isPaxakosError(event.error) ? event.error.code : 'failure';
       return log.always('error', `this client has failed: ${textOf(event.error)}`, { code, err: event.error });
