@@ -25,6 +25,7 @@ const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolea
   unchecked: 'object',
   operatorInstallsSnapshots: 'boolean',
   requireUnpromptedLeader: 'boolean',
+  formatVersionMax: 'function',
   decorate: 'function',
   drive: 'function',
   driveClient: 'function',

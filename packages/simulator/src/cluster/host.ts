@@ -163,6 +163,10 @@ export class Host {
       this.#observe({ type: 'restored', life, image: decodeImage(starting.snapshot as Uint8Array) });
     if (starting.as === 'recover' && starting.snapshot !== undefined)
       this.#observe({ type: 'backupGiven', life, round: decodeImage(starting.snapshot as Uint8Array).round });
+    const random = this.#random.fork(`application ${life.ordinal}`);
+    const { application } = world.checked;
+    const context = { id: this.id, random, worldMs: () => world.scheduler.now };
+    const formatVersionMax = application.formatVersionMax?.(context);
     const builder = createNode<AnyState>({
       id: this.id,
       members: this.#membersFor(starting),
@@ -180,11 +184,9 @@ export class Host {
       ...world.codeOf(this.hasOldCode),
       ...(world.codec && { codec: world.codec }),
       ...(clusterId && { clusterId }),
+      ...(formatVersionMax !== undefined && { formatVersionMax }),
     }).with(this.#observer(life));
-    const random = this.#random.fork(`application ${life.ordinal}`);
-    const { application } = world.checked;
-    const decorated =
-      application.decorate?.(builder as never, { id: this.id, random, worldMs: () => world.scheduler.now }) ?? builder;
+    const decorated = application.decorate?.(builder as never, context) ?? builder;
     decorated.start().then(
       (node) => this.#started(life, node, random),
       (error: unknown) => this.#failedToStart(life, error),

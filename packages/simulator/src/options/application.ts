@@ -55,6 +55,8 @@ export interface Startable<S extends AnyState, Apis extends object> {
 
 /** The hooks that let an application build and use simulated nodes. */
 export interface Application<S extends AnyState, Apis extends object> {
+  /** Returns the option of this name for a node, to simulate a cluster of mixed releases. Called before each start of a node. */
+  readonly formatVersionMax?: (context: NodeContext) => number | undefined;
   /** Adds decorations to a node. Called before each start of a node. */
   readonly decorate?: (builder: NodeBuilder<S, object>, context: NodeContext) => Startable<S, Apis>;
   /** Runs the application's code against a node. Called each time a node finishes starting. If the function throws, the run fails. */

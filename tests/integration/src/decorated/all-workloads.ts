@@ -6,6 +6,7 @@ import { gaps } from './workloads/gaps.ts';
 import { keyExpiry } from './workloads/key-expiry.ts';
 import { leases } from './workloads/leases.ts';
 import { mapChanges } from './workloads/map-changes.ts';
+import { mapLimits } from './workloads/map-limits.ts';
 import { mapWatches } from './workloads/map-watches.ts';
 import { presenceGroups } from './workloads/presence-groups.ts';
 import { queries } from './workloads/queries.ts';
@@ -30,6 +31,7 @@ export const allWorkloads: readonly Workload[] = [
   presenceGroups,
   counters,
   ranges,
+  mapLimits,
   queries,
 ];
 

@@ -7,6 +7,7 @@ import type { DecorationWatch, WatchedNode } from './decoration-watch.ts';
 import { DelegationWatch } from './delegation-watch.ts';
 import { GapWatch } from './gap-watch.ts';
 import { LeaderWatch } from './leader-watch.ts';
+import { OlderMember } from './older-member.ts';
 import { ReadWatch } from './read-watch.ts';
 import { RepairWatch } from './repair-watch.ts';
 import { StateWatch } from './state-watch.ts';
@@ -37,6 +38,7 @@ export class DecoratedRun {
   readonly #unfinished = new WeakMap<Participant, Set<string>>();
   readonly #clientIds = new Set<string>();
   #ids = 0;
+  readonly olderMember: OlderMember = new OlderMember();
   worldMs: () => number = () => 0;
 
   readonly nextId = (): string => {
@@ -49,7 +51,7 @@ export class DecoratedRun {
     if (this.#workloads.length === 0)
       this.#workloads = (only === undefined ? someWorkloads(random) : [only]).map(({ name, create }) => ({
         name,
-        workload: create(),
+        workload: create(this.olderMember),
       }));
   }
 
@@ -97,6 +99,7 @@ export class DecoratedRun {
 
   /** Throws if a state breaks a rule of a workload. */
   checkState(state: DecoratedState): void {
+    this.olderMember.checkState(state);
     for (const { workload } of this.#workloads) workload.checkState?.(state, this.#participants);
   }
 

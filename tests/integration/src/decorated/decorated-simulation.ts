@@ -37,6 +37,7 @@ export async function decoratedSimulation(only?: Workload): Promise<CampaignOpti
     invariant: (state) => run.checkState(state as DecoratedState),
     consistencies: ['linearizable', 'lease', 'laxLease'],
     ...(only === undefined ? { sessions: 'lasting' } : { appendsPerSecond: 2 }),
+    formatVersionMax: (context) => run.olderMember.formatVersionMax(context),
     decorate(builder, { random, worldMs }) {
       run.worldMs = worldMs;
       run.prepare(random, only);

@@ -1,4 +1,4 @@
-import { type CoordinatedState, coordinated } from '@paxakos/coordination';
+import { type CoordinatedState, coordinated, type MapUsage } from '@paxakos/coordination';
 import { jsonCodec, type LogEntry, type NodeInfo, type State, type StateFactory } from '@paxakos/core';
 import type { LeaseTable } from '@paxakos/leaser';
 import { type FrozenTestbed, type TestbedEntry, TestbedState } from '@paxakos/simulator';
@@ -44,6 +44,8 @@ export interface Tables {
   readonly leases: LeaseTable;
   readonly maps: {
     readonly version: number;
+    readonly format: number;
+    readonly room: { readonly usage: MapUsage };
     rememberedAfter(
       version: number,
     ): readonly { readonly map: string; readonly key: string; readonly value?: Uint8Array; readonly version: number }[];
@@ -83,7 +85,7 @@ function digestOfOthers(state: DecoratedState): string {
   const { maps, ...rest } = state.freeze() as { readonly maps?: { readonly history: readonly unknown[] } };
   const { leases, maps: table } = tablesOf(state);
   // While the tables are unused, the frozen form depends on whether the own part is used.
-  if (maps === undefined || (leases.freeze().last === 0 && table.version === 0)) return '';
+  if (maps === undefined || (leases.freeze().last === 0 && table.version === 0 && table.format < 4)) return '';
   // The whole history would make the cost of a run quadratic.
   const history = [maps.history.length, ...maps.history.slice(-1)];
   return new TextDecoder().decode(jsonCodec.encode({ ...rest, own: null, maps: { ...maps, history } }));

@@ -1,5 +1,5 @@
-// Key expiry: a key never expires before its time to live has passed on some clock. Setting it again cancels the expiry. After the faults,
-// every key with a time to live expires.
+// Key expiry: a key never expires before its time to live has passed on some clock. Setting it again cancels the expiry, unless the
+// call keeps the deadline. After the faults, every key expires whose time to live is not years.
 import assert from 'node:assert/strict';
 import type { DecoratedState } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
@@ -9,10 +9,12 @@ import { repeat } from './steps.ts';
 interface Expiring {
   readonly id: number;
   readonly ttlMs?: number;
+  readonly keepTtl?: boolean;
 }
 
 /** The time that the readings of the clocks can miss while a node starts or ends, in ms. */
 const toleranceMs = 10;
+const yearsMs = 3 * 365 * 86_400_000;
 
 class KeyExpiry implements WorkloadRun {
   readonly #history = new MapHistory<Expiring>('expiring');
@@ -28,7 +30,8 @@ class KeyExpiry implements WorkloadRun {
     this.#readings.set(participant, participant.context.clock.now());
     return repeat(participant, 4_000, async () => {
       const id = history.nextId();
-      const options = random.chance(0.2) ? {} : { ttlMs: random.pick([300, 1_000, 2_000]) };
+      const timed = random.chance(0.2) ? {} : { ttlMs: random.pick([300, 1_000, 2_000, 2_000, yearsMs]) };
+      const options = { ...timed, keepTtl: random.chance(0.3) };
       const setting = history.mapOf(participant).set(`key ${random.below(4)}`, { id, ...options }, options);
       return 'value' in (await history.write(id, setting));
     });
@@ -46,13 +49,14 @@ class KeyExpiry implements WorkloadRun {
         assert(leftMs < toleranceMs, `key expiry: ${key} expires ${leftMs} ms early`);
         all[0]?.context.count('a key expires');
       }
-      if (value?.ttlMs === undefined) this.#deadlines.delete(key);
+      if (value?.keepTtl === true && this.#deadlines.has(key)) all[0]?.context.count('a key keeps its deadline');
+      else if (value?.ttlMs === undefined) this.#deadlines.delete(key);
       else this.#deadlines.set(key, this.#fastestMs + value.ttlMs);
     }
   }
 
   unmetCondition(): string | undefined {
-    const [key] = this.#deadlines.keys();
+    const [key] = [...this.#deadlines].find(([, deadline]) => deadline < yearsMs) ?? [];
     return key && `${key} has not expired`;
   }
 
@@ -70,6 +74,6 @@ class KeyExpiry implements WorkloadRun {
 export const keyExpiry: Workload = {
   name: 'key expiry',
   maps: ['expiring'],
-  branches: ['a key expires'],
+  branches: ['a key expires', 'a key keeps its deadline'],
   create: () => new KeyExpiry(),
 };

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import type { NodeContext } from '@paxakos/simulator';
+import { type DecoratedState, tablesOf } from './decorated-state.ts';
+
+/** The highest version of a format that the older member reads. */
+const olderVersion = 3;
+
+/** In some runs, the first founder reads only older formats, until one of its restarts upgrades it. */
+export class OlderMember {
+  /** True if the run has, or has had, an older member. */
+  isMixed = false;
+  #id: string | undefined;
+  #isOlder = false;
+  /** True while the older member has always been a member, so that no newer format may be in use. */
+  #holdsBack = false;
+
+  /** Returns the `formatVersionMax` of a node that starts. */
+  formatVersionMax({ id, random }: NodeContext): number | undefined {
+    if (this.#id === undefined) {
+      this.#id = id;
+      this.isMixed = this.#isOlder = this.#holdsBack = random.chance(0.3);
+    } else if (id === this.#id && random.chance(0.5)) this.#isOlder = this.#holdsBack = false;
+    return id === this.#id && this.#isOlder ? olderVersion : undefined;
+  }
+
+  checkState(state: DecoratedState): void {
+    this.#holdsBack &&= state.own.testbed.freeze().members.includes(this.#id as string);
+    const { format } = tablesOf(state).maps;
+    assert(!this.#holdsBack || format <= olderVersion, `the maps have format ${format}, which ${this.#id} cannot read`);
+  }
+}
