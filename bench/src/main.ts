@@ -4,6 +4,7 @@ import { measure, measureIdle, measureInTurns } from './bench-cluster.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { compare } from './compare/compare.ts';
 import { printHandOver } from './print-hand-over.ts';
+import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
 import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
@@ -83,6 +84,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.peers !== undefined) await compare(options.peers);
   else if (options.idle) await printIdle(options);
   else if (options.replicas) await printReplicas(options);
+  else if (options.maps) await printMaps(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));
   else if (options.reads) await printReads(options, 3_000 * options.scale);

@@ -76,7 +76,7 @@ async function printCrowd(): Promise<void> {
   console.log(`${crowdSize} processes, SIGTERM: ${summary(times)}`);
 }
 
-const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(0)} MB`;
+export const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(0)} MB`;
 
 function privateBytes({ pid }: ChildProcess): number {
   const sizes = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8').matchAll(/^Private_(?:Clean|Dirty): +(\d+) kB/gm);
@@ -108,12 +108,12 @@ async function printDeaths(scale: number): Promise<void> {
   }
 }
 
-async function ask(child: ChildProcess, question: string): Promise<number> {
+export async function ask(child: ChildProcess, question: string): Promise<number> {
   child.send(question);
   return (await once(child, 'message'))[0];
 }
 
-async function start(scope: Scope, options: ReplicaOptions): Promise<ChildProcess> {
+export async function start(scope: Scope, options: ReplicaOptions): Promise<ChildProcess> {
   const child = fork(program, [JSON.stringify(options)]);
   scope.own({ [Symbol.asyncDispose]: async () => void (child.kill('SIGKILL') && (await once(child, 'exit'))) });
   const [importMs] = await once(child, 'message', { signal: AbortSignal.timeout(60_000) });
@@ -122,7 +122,7 @@ async function start(scope: Scope, options: ReplicaOptions): Promise<ChildProces
 }
 
 /** Writes one key after the other, from before the signal until after the end of the host. Resolves to the longest write. */
-async function pauseMs(writer: Writer, host: ChildProcess, signal: NodeJS.Signals): Promise<number> {
+export async function pauseMs(writer: Writer, host: ChildProcess, signal: NodeJS.Signals): Promise<number> {
   await sleep(500);
   let longestMs = 0;
   let writesLeft = 20;
