@@ -32,6 +32,14 @@ test('counters sample: counts on all nodes, reads pages in order, and deletes a 
   t.is(await run('counters'), '/docs/clients: 3, /docs/locks: 3\n/docs/maps: 3\ndeleted 3 keys\n');
 });
 
+test('rate-limit sample: refuses the fourth request', async (t) => {
+  t.is(await run('rate-limit'), '200\n200\n200\n429\n');
+});
+
+test('idempotency-keys sample: charges once', async (t) => {
+  t.is(await run('idempotency-keys'), 'receipt 1\nreceipt 1\n');
+});
+
 test('cron-leader sample: one node runs the job, and another one takes over when it stops', async (t) => {
   t.regex(await run('cron-leader'), /^([abc]) runs the job, and stops\n(?!\1)[abc] has taken over\n$/);
 });
