@@ -22,6 +22,7 @@ export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'inst
     metrics: optional(),
     presence: optional(),
     schedules: optional(),
+    sharedMember: optional(),
   },
 });
 

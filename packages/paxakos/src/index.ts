@@ -105,4 +105,4 @@ export type { NodeShape, StartedNode } from './preset/started-node.ts';
 export type { DrainOptions } from './preset/stop-on-signals.ts';
 export type { ReplicaHost } from './replica/host-watch.ts';
 export type { ReplicaOptions } from './replica/replica-options.ts';
-export { type Replica, type ReplicaHealth, startReplica } from './replica/start-replica.ts';
+export { type MemberReplica, type Replica, type ReplicaHealth, startReplica } from './replica/start-replica.ts';

@@ -1,8 +1,10 @@
 // The program of the thread on which a replica hosts its member. Applications use `startReplica`.
-import { parentPort } from 'node:worker_threads';
-import { type HostContext, type HostState, type HostTask, hostMember } from './replica/host-member.ts';
+import { type MessagePort, parentPort } from 'node:worker_threads';
+import { type HostContext, type HostState, hostMember } from './replica/host-member.ts';
 import { portableOf } from './replica/portable-error.ts';
+import { remoteSchemas } from './replica/remote-schemas.ts';
 import { type ThreadMessage, threadVersion } from './replica/thread-messages.ts';
+import type { ThreadTask } from './replica/thread-task.ts';
 
 const post = (message: ThreadMessage): void => {
   parentPort?.postMessage(message);
@@ -10,7 +12,7 @@ const post = (message: ThreadMessage): void => {
 const portable = (error: unknown) => (error === undefined ? undefined : portableOf(error));
 
 /** Hosts the member until the parent asks for the stop. The thread never waits for its parent, whose event loop may be blocked. */
-export async function runThread(version: number, task: unknown): Promise<void> {
+export async function runThread(version: number, task: unknown, functions?: object): Promise<void> {
   if (version !== threadVersion) throw new Error('it belongs to another release of paxakos');
   const stopping = new AbortController();
   const connected = new AbortController();
@@ -21,6 +23,11 @@ export async function runThread(version: number, task: unknown): Promise<void> {
   const report = ({ error, ...state }: HostState & { readonly error?: Error }): void =>
     post({ type: 'state', state, error: portable(error) });
   const context = { log, signal: stopping.signal, connected: connected.signal, report };
-  const failure = await hostMember(task as HostTask, context).catch(portable);
+  const { checkedMaps, member, ...place } = task as ThreadTask;
+  const { definition, schemaPort } = functions as { readonly definition?: object; readonly schemaPort: MessagePort };
+  const maps = { ...member.maps, ...remoteSchemas(schemaPort, checkedMaps) };
+  const failure = await hostMember({ ...place, member: { ...member, maps, member: definition } }, context).catch(
+    portable,
+  );
   post({ type: 'ended', error: failure ?? undefined });
 }

@@ -21,6 +21,8 @@ export type AdminNeeds = {
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
   readonly presence: Need<object, true>;
   readonly schedules: Need<Schedules, true>;
+  /** Exists on the member of replicas. */
+  readonly sharedMember: Need<object, true>;
 };
 
 type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;

@@ -1,4 +1,4 @@
-import { type ClusterMap, furtherMap } from '@paxakos/coordination';
+import { type ClusterMap, furtherMap, mapOutlineIn } from '@paxakos/coordination';
 import { showText } from '@paxakos/core/contracts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call } from '../http/route.ts';
@@ -8,11 +8,26 @@ export const isLibraryMap = (name: string): boolean => name.startsWith('paxakos/
 export const namesOf = ({ node }: Call): readonly string[] =>
   Object.keys(node.use('maps')).filter((name) => name !== 'transaction');
 
-/** Only the maps of the node's own options can be used, so that their schemas check each value. A node that names none takes any. */
+/** True if the node also serves maps that it does not name. The replicas of a machine may run programs with different maps. */
+export const servesOthers = (call: Call): boolean =>
+  namesOf(call).length === 0 || call.node.host.uses.sharedMember !== undefined;
+
+function hasKeys({ node }: Call, name: string): boolean {
+  let keyCount = 0;
+  const count = (state: unknown): void => {
+    keyCount = mapOutlineIn(state, name, 0).keyCount;
+  };
+  // A stale read calls its function at once.
+  node.host.node.read(count, { consistency: 'stale' }).catch(() => {});
+  return keyCount > 0;
+}
+
+/** Only the maps of the node's own options can be used, so that their schemas check each value. A node that names none takes any, and the member of replicas also takes a map that has keys. */
 export function mapNamed(call: Call, name: string): ClusterMap {
   const names = namesOf(call);
   if (names.includes(name)) return Reflect.get(call.node.use('maps'), name) as ClusterMap;
-  if (names.length === 0 && !isLibraryMap(name)) return furtherMap(call.node.use('maps'), name);
+  const isKnown = names.length === 0 || (servesOthers(call) && hasKeys(call, name));
+  if (isKnown && !isLibraryMap(name)) return furtherMap(call.node.use('maps'), name);
   const remedy = `add it to the maps option of the node, which has ${names.join(', ') || 'none'}`;
   throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `this node has no map ${showText(name)}`, remedy, 'none');
 }

@@ -6,7 +6,7 @@ import { type HostContext, type HostState, type HostTask, hostMember } from './h
 import { hostOnThread } from './member-thread.ts';
 import { pause } from './pause.ts';
 import { threadVersion } from './thread-messages.ts';
-import { threadTask } from './thread-task.ts';
+import { type ThreadTask, threadTask } from './thread-task.ts';
 
 /** A replica that lets its process host the member. */
 export interface Candidate {
@@ -37,7 +37,7 @@ export class Candidacy {
   readonly #stopping = new AbortController();
   readonly #ended: Promise<void>;
 
-  private constructor(task: HostTask, forThread: HostTask | string, key: string | undefined, first: Candidate) {
+  private constructor(task: HostTask, forThread: ThreadTask | string, key: string | undefined, first: Candidate) {
     this.#key = key;
     this.#candidates = [first];
     this.#ended = this.#run(task, forThread, first);
@@ -79,7 +79,7 @@ export class Candidacy {
     if (this.#key !== undefined && candidacies().get(this.#key) === this) candidacies().delete(this.#key);
   }
 
-  async #run(task: HostTask, forThread: HostTask | string, first: Candidate): Promise<void> {
+  async #run(task: HostTask, forThread: ThreadTask | string, first: Candidate): Promise<void> {
     const context: HostContext = {
       signal: this.#stopping.signal,
       connected: this.connected.signal,
@@ -128,8 +128,9 @@ export class Candidacy {
   }
 }
 
-async function host(task: HostTask, forThread: HostTask | string, context: HostContext): Promise<void> {
-  const cause = typeof forThread === 'string' ? forThread : await hostOnThread(forThread, context);
+async function host(task: HostTask, forThread: ThreadTask | string, context: HostContext): Promise<void> {
+  const cause =
+    typeof forThread === 'string' ? forThread : await hostOnThread(forThread, task.member.maps ?? {}, context);
   if (cause === undefined) return;
   const effect =
     'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';

@@ -1,12 +1,22 @@
 // Stands by for the directory, and runs the member once it has the directory. This works on any thread.
 import { pathToFileURL } from 'node:url';
-import { InvalidError, isPaxakosError, type PaxakosNode, StorageError, type Transport } from '@paxakos/core';
+import {
+  defineDecoration,
+  InvalidError,
+  isPaxakosError,
+  type PaxakosNode,
+  StorageError,
+  type Transport,
+} from '@paxakos/core';
 import { cleanNames, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import { files } from '@paxakos/storage-fs/shared';
 import { isAddress } from '../bus/connect-transport.ts';
+import type { DefinedMember } from '../member/member-definition.ts';
+import { withMember } from '../member/with-member.ts';
 import { type Admin, loadOperatorAdmin } from '../preset/load-admin.ts';
 import { type AnyOptions, startMember } from '../preset/start-node.ts';
+import { withLocalProof } from './local-proof.ts';
 import { MachineBus } from './machine-bus.ts';
 import { announceStart, publish } from './meeting-place.ts';
 import type { OperatorApi } from './operator-socket.ts';
@@ -18,6 +28,7 @@ import { busNotice, tryPorts } from './try-ports.ts';
 export interface HostTask {
   readonly directory: string;
   readonly member: MemberOptions;
+  readonly moduleUrl?: string | undefined;
 }
 
 /**
@@ -47,9 +58,12 @@ const retryMs = 1_000;
 const refusalsMax = 60;
 
 /** Resolves once this process neither has the directory nor waits for it. Rejects only if the stop of the member fails. */
-export async function hostMember(task: HostTask, context: HostContext): Promise<void> {
+export async function hostMember(given: HostTask, context: HostContext): Promise<void> {
   const { signal, report } = context;
+  const definition = given.member.member as DefinedMember | undefined;
+  let task = given;
   try {
+    if (definition !== undefined) task = { ...given, member: withMember(given.member, definition) };
     await tryPorts(task.directory, task.member, signal);
   } catch (error) {
     return report({ type: 'failed', error: error as Error });
@@ -106,8 +120,21 @@ async function refuseEmptied(directory: string): Promise<void> {
 
 function endWith(error: Error): HostState {
   const isOlder = isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION') || isPaxakosError(error, 'PAXAKOS_OUTDATED');
-  return { type: isOlder ? 'unfit' : 'failed', error };
+  // A process with another member module may handle that entry, or thaw that state.
+  const isOfModule = isPaxakosError(error, 'PAXAKOS_OUTDATED') || isPaxakosError(error, 'PAXAKOS_SNAPSHOT');
+  if (isOfModule)
+    error.message += `${error.cause instanceof Error ? ` (${error.cause.message})` : ''}. If other processes have the option member, this one needs their latest module too, or canHost: false`;
+  return { type: isOlder || isOfModule ? 'unfit' : 'failed', error };
 }
+
+/** Resolves to the error of a member whose log has an entry that its code does not handle. It would serve nobody while it holds the directory. */
+async function outdatedError(node: PaxakosNode): Promise<Error | undefined> {
+  if (node.status !== 'outdated') return undefined;
+  return await node.read(() => undefined, { consistency: 'stale' }).catch((error: Error) => error);
+}
+
+/** Tells the admin endpoint that the other programs of this machine may have further maps. */
+const sharedMember = defineDecoration()({ name: 'sharedMember', install: () => ({}) });
 
 function loggerOver(log: HostContext['log']): Logger {
   const method =
@@ -123,10 +150,11 @@ async function start(
   { log, signal, connected, report }: HostContext,
   onWait: (refusal: StorageError) => void,
 ): Promise<Hosted> {
+  const features = withLocalProof(member.features);
   let bus = new MachineBus(undefined);
   let outerBus: Transport | undefined;
   const wrapBus = (outer: Transport | undefined): Transport => {
-    bus = new MachineBus(outer);
+    bus = new MachineBus(outer, features !== undefined);
     outerBus = outer;
     return bus;
   };
@@ -136,11 +164,20 @@ async function start(
     await announceStart(directory).catch(() => {});
   };
   const wait = { signal, onWait, onLock };
-  const options = { ...member, transport, logger: loggerOver(log), storage: pathToFileURL(directory) } as AnyOptions;
+  const decorations = [...(member.decorations ?? []), sharedMember];
+  const options = {
+    ...member,
+    ...(features && { features }),
+    decorations,
+    transport,
+    logger: loggerOver(log),
+    storage: pathToFileURL(directory),
+  } as AnyOptions;
   const sharing = { wait, wrapBus, operatorAdmin: await loadOperatorAdmin() };
   const node: PaxakosNode & { readonly admin?: Admin & OperatorApi } = await startMember(options, sharing);
   try {
     if (node.status === 'failed') throw node.failure;
+    if (node.status === 'outdated') throw await outdatedError(node);
     // Such a host would cut its machine off for as long as it runs.
     if (transport === undefined && node.members.all.some(({ id }) => id !== node.id))
       throw new InvalidError('transport', undefined, needsBus, 'is missing');
@@ -161,13 +198,15 @@ async function run(directory: string, hosted: Hosted, { signal, report }: HostCo
   void tendFolder(directory, hosted, tending.signal);
   report({ type: 'hosting' });
   await new Promise<unknown>((resolve) => {
-    if (node.status === 'failed' || signal.aborted) resolve(undefined);
+    if (node.status === 'failed' || node.status === 'outdated' || signal.aborted) resolve(undefined);
     node.on('failure', resolve);
+    node.on('outdated', resolve);
     whenAborted(signal, () => resolve(undefined));
   });
   tending.abort();
-  if (node.status !== 'failed') return void (await node.stop());
+  const error = node.status === 'failed' ? (node.failure as Error) : await outdatedError(node);
+  if (error === undefined) return void (await node.stop());
   // The application may end the process as soon as it learns of the failure.
   await node.stop().catch(() => {});
-  report(endWith(node.failure as Error));
+  report(endWith(error));
 }

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import type { NodeInfo, Transport } from '@paxakos/core';
+import type { NodeId, NodeInfo, Transport } from '@paxakos/core';
+import { ByteReader } from '@paxakos/core/plugin-kit';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { operatorSocketName, placeSocket, type SocketAddress, socketName } from './meeting-place.ts';
 import { type OperatorApi, openOperatorSocket } from './operator-socket.ts';
@@ -15,6 +16,7 @@ export const isReplica = ({ id }: NodeInfo): boolean => /^replica-\d+-[0-9a-f]{1
 /** The transport of a shared member: a Unix socket to the processes of its machine, and the bus to all others, if there is one. */
 export class MachineBus implements Transport {
   readonly #outer: Transport | undefined;
+  readonly #isTrusted: boolean;
   readonly checkedAddress?: NonNullable<Transport['checkedAddress']>;
   #local: Transport = tcpTransport();
   #socket: SocketAddress | undefined;
@@ -25,7 +27,9 @@ export class MachineBus implements Transport {
   #opened: OpenArguments | undefined;
   #onTrouble: TroubleListener = () => {};
 
-  constructor(outer: Transport | undefined) {
+  /** `isTrusted`: the id of a replica gives rights, so this drops each frame with such an id that comes over `outer`. */
+  constructor(outer: Transport | undefined, isTrusted = false) {
+    this.#isTrusted = isTrusted;
     this.#outer = outer;
     if (outer?.checkedAddress !== undefined) this.checkedAddress = outer.checkedAddress.bind(outer);
   }
@@ -36,7 +40,11 @@ export class MachineBus implements Transport {
 
   async open(...args: OpenArguments): Promise<void> {
     this.#opened = args;
-    await this.#outer?.open(...args);
+    const [self, deliver, cluster] = args;
+    const screened: typeof deliver = (frame, sender) => {
+      if (!isReplica({ id: senderOf(frame) })) deliver(frame, sender);
+    };
+    await this.#outer?.open(self, this.#isTrusted ? screened : deliver, cluster);
   }
 
   /** Begins to listen for the processes of this machine. Call it once the node has started, and before it stops. */
@@ -97,5 +105,19 @@ export class MachineBus implements Transport {
       // Node.js deletes the original path, so the address must outlive the listener.
       await this.#socket?.release();
     }
+  }
+}
+
+const reader = new ByteReader();
+
+/** Reads the sender from the header of a frame: after two bytes, the name of the cluster and its id. The node refuses a malformed one. */
+function senderOf(frame: Uint8Array): NodeId {
+  try {
+    reader.open(frame, 2);
+    reader.text(255);
+    reader.longId();
+    return reader.nodeId();
+  } catch {
+    return '';
   }
 }

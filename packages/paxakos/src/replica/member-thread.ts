@@ -1,11 +1,14 @@
 import { isAbsolute, join } from 'node:path';
-import { isMainThread, Worker } from 'node:worker_threads';
+import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import type { HostContext, HostState, HostTask } from './host-member.ts';
+import type { HostContext, HostState } from './host-member.ts';
 import { errorOf } from './portable-error.ts';
+import { answerForSchemas } from './remote-schemas.ts';
 import { type ThreadMessage, threadVersion } from './thread-messages.ts';
+import { moduleLoader, moduleSettings } from './thread-module.ts';
 import { connectionFlags, tlsDefaults } from './thread-settings.ts';
+import type { ThreadTask } from './thread-task.ts';
 
 /**
  * This is text, like the program of the threads for files, so that no bundler rewrites it: webpack drops a call of `createRequire`. Jest
@@ -13,23 +16,25 @@ import { connectionFlags, tlsDefaults } from './thread-settings.ts';
  */
 const program = `
 const { setEnvironmentData, workerData } = require('node:worker_threads');
-const { from, version, task, script, isUntracked, tls } = workerData;
+const { from, version, task, script, isUntracked, tls, memberModule, schemaPort } = workerData;
+setEnvironmentData('paxakos.hasMemberModule', memberModule !== undefined);
 setEnvironmentData('paxakos.untracked', isUntracked);
 if (script !== undefined) process.argv[1] = script;
 Object.assign(require('node:tls'), tls);
-const url = require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/replica-thread')).href;
-import(url).then((module) => (module.runThread ?? module.default.runThread)(version, task));
+const ownUrl = () => require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/replica-thread')).href;
+const loading = memberModule ? (${moduleLoader})(memberModule) : import(ownUrl()).then((program) => ({ program }));
+loading.then(({ program, definition }) => (program.runThread ?? program.default.runThread)(version, task, { definition, schemaPort }));
 `;
 
 /**
  * Runs `hostMember` on a new thread, and resolves once that thread has ended. If the thread cannot be loaded, resolves to the reason, and
  * the directory is untouched.
  */
-export async function hostOnThread(task: HostTask, context: HostContext): Promise<string | undefined> {
+export async function hostOnThread(task: ThreadTask, maps: object, context: HostContext): Promise<string | undefined> {
   const { signal, connected, report, log } = context;
   let worker: Worker;
   try {
-    worker = newThread(task);
+    worker = newThread(task, maps);
   } catch (error) {
     return notLoaded(error);
   }
@@ -64,7 +69,7 @@ export async function hostOnThread(task: HostTask, context: HostContext): Promis
     worker.once('exit', resolve);
   });
   unwatch();
-  if (!isLoaded) return notLoaded(crash);
+  if (!isLoaded) return notLoaded(crash, task.moduleUrl !== undefined);
   if (end?.error !== undefined) throw end.error;
   if (end === undefined) report({ type: 'failed', error: threadEnded(crash) });
   return undefined;
@@ -77,22 +82,29 @@ function threadEnded(cause: Error): PaxakosError {
   return new PaxakosError('PAXAKOS_THREAD_ENDED', message, { cause });
 }
 
-function newThread(task: HostTask): Worker {
+function newThread(task: ThreadTask, maps: object): Worker {
   if ((process as { permission?: object }).permission !== undefined)
     throw Object.assign(new Error('a thread would escape the limits of --permission'), { code: 'ERR_ACCESS_DENIED' });
   // The loaders and agents of the application must not run here.
   const { NODE_OPTIONS: _, ...env } = process.env;
   const ofProcess = { from: ownFile(), script: process.argv[1], isUntracked: isMainThread, tls: tlsDefaults() };
-  const workerData = { ...ofProcess, version: threadVersion, task };
-  // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
-  const options = { eval: true, workerData, env, trackUnmanagedFds: false };
-  const execArgv = connectionFlags();
+  const { memberModule, moduleFlags } = moduleSettings(task.moduleUrl);
+  const startWith = (execArgv: string[]): Worker => {
+    const { port1, port2: schemaPort } = new MessageChannel();
+    const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
+    // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
+    const options = { eval: true, workerData, env, trackUnmanagedFds: false };
+    const worker = new Worker(program, { ...options, execArgv, transferList: [schemaPort] });
+    answerForSchemas(port1, maps);
+    return worker;
+  };
+  const execArgv = [...connectionFlags(), ...moduleFlags];
   try {
-    return new Worker(program, { ...options, execArgv });
+    return startWith(execArgv);
   } catch (error) {
     if (codeOf(error) !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
     // In Node.js 22, this flag applies to all threads, and a thread refuses it.
-    return new Worker(program, { ...options, execArgv: execArgv.filter((flag) => !flag.endsWith('use-system-ca')) });
+    return startWith(execArgv.filter((flag) => !flag.endsWith('use-system-ca')));
   }
 }
 
@@ -112,11 +124,13 @@ function ownFile(): string {
 
 const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
 
-function notLoaded(error: unknown): string {
+function notLoaded(error: unknown, hasModule = false): string {
   const problem = `its thread cannot be loaded (${reasonOf(error)})`;
   if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
   if (['ERR_WORKER_INIT_FAILED', 'EAGAIN', 'EMFILE', 'ENFILE'].includes(codeOf(error)))
     return `${problem}. Raise the limits on threads and open files (ulimit -u and -n)`;
+  if (hasModule)
+    return `the thread cannot load the member module (${reasonOf(error)}). It has no loader but tsx, so compile the module, and keep its file`;
   return `${problem}. Keep paxakos out of the bundle, or install it beside the bundle`;
 }
 

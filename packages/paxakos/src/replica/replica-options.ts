@@ -11,6 +11,9 @@ import { checkNames, cleanNames } from '@paxakos/core/plugin-kit';
 import { fsStorage } from '@paxakos/storage-fs';
 import { isAddress } from '../bus/connect-transport.ts';
 import type { ClientOptions } from '../client/connect.ts';
+import type { LoadedMember } from '../member/load-member.ts';
+import type { MemberOption } from '../member/member-definition.ts';
+import { withMember } from '../member/with-member.ts';
 import type { Features } from '../preset/features.ts';
 import type { AdminOptions } from '../preset/load-admin.ts';
 import { isDirectory } from '../preset/node-storage.ts';
@@ -29,7 +32,22 @@ const memberNames = [
 ] as const;
 const sharedNames = ['cluster', 'clusterId', 'literalNames', 'codec', 'decorations', 'flags'] as const;
 const clientNames = ['locks', 'maps', 'presence', 'schedules', 'tracing', 'logger', 'onEvent', 'checkMs'] as const;
-const ownNames = ['storage', 'id', 'members', 'transport', 'canHost', 'elections', 'signal', 'stopOnSignals'] as const;
+/** The options of `startNode` that a replica takes only from a member definition. */
+const definedNames = ['state', 'schemas', 'queries', 'authorize', 'version', 'entryVersions'] as const;
+const ownNames = [
+  'storage',
+  'member',
+  'id',
+  'members',
+  'transport',
+  'canHost',
+  'elections',
+  'signal',
+  'stopOnSignals',
+] as const;
+
+const intoModule =
+  'pass it to defineMember() in a module of its own, and set the option member to the URL of that module';
 
 /** The id of the only member, unless `id` is set. It must never change, because the directories record it. */
 const defaultId = 'a';
@@ -44,6 +62,12 @@ export interface ReplicaOptions<Values = object, Inputs = object>
     Pick<LenientOptions<NodeOptions<AnyState>>, 'starting'> {
   /** The directory that the processes of this machine share, as a path or a `file:` URL. Another directory is another member. */
   readonly storage: string | URL;
+  /**
+   * The module that exports the result of `defineMember` as `member`, such as `new URL('./bank.js', import.meta.url)`. This process and the
+   * member's thread both load it. With the definition itself, the member runs on the main thread.
+   * @defaultValue a member without a state of its own
+   */
+  readonly member?: MemberOption | undefined;
   /**
    * The id of this machine's member.
    * @defaultValue `'a'`
@@ -81,22 +105,25 @@ export interface ReplicaParts {
   readonly directory: string;
   readonly canHost: boolean;
   readonly member: MemberOptions;
+  /** The URL of the module that has the definition in `member.member`. */
+  readonly moduleUrl: string | undefined;
   readonly client: Omit<ClientOptions, 'members' | 'transport'>;
 }
 
 /** Throws an `InvalidError` if an option is unknown, or if the options do not fit together. The member and the client check the rest. */
-export function replicaParts(options: ReplicaOptions): ReplicaParts {
-  if ('state' in options)
-    throw new InvalidError('state', options.state, 'functions cannot enter the thread of the member; use startNode');
+export function replicaParts(options: ReplicaOptions, loaded?: LoadedMember): ReplicaParts {
+  const misplaced = definedNames.find((name) => name in options);
+  if (misplaced !== undefined)
+    throw new InvalidError(misplaced, undefined, intoModule, 'cannot enter the thread of the member');
   checkNames('startReplica', options, [...ownNames, ...clientNames, ...sharedNames, ...memberNames]);
-  const { storage, canHost = true, elections = true, flags = flagsFromEnvironment(process.env), locks } = options;
-  if (!isDirectory(storage))
-    throw new InvalidError('storage', storage, "pass the directory that the processes share, such as 'data'");
-  const directory = String(storage);
-  fsStorage({ directory });
+  const { canHost = true, elections = true, flags = flagsFromEnvironment(process.env), locks } = options;
+  const directory = directoryOf(options);
   for (const [name, value] of Object.entries({ canHost, elections }))
     if (typeof value !== 'boolean') throw new InvalidError(name, value, 'pass true or false');
-  const { admin, features, signal, decorations = [] } = options;
+  const { admin, signal, decorations = [], maps = {} } = options;
+  const definition = loaded?.definition;
+  const joined = definition === undefined ? options : withMember(options, definition);
+  const { features } = joined;
   if (signal !== undefined && !(signal instanceof AbortSignal))
     throw new InvalidError('signal', signal, 'pass an AbortSignal');
   if (admin !== undefined && admin !== false && admin?.port === undefined)
@@ -106,14 +133,40 @@ export function replicaParts(options: ReplicaOptions): ReplicaParts {
   checkRecipes(decorations);
   const shared = { ...picked(options, sharedNames), flags };
   // The member offers everything, because the processes of a machine may run different programs.
-  const offers = { elections: true, schedules: true, presence: true, maps: {} };
-  const member = { ...shared, ...picked(options, memberNames), ...offers, ...placeOf(options) };
-  const client = { ...shared, ...picked(options, clientNames), ...(locks === true && { locks: {} }) };
-  return { directory, canHost, member: member as MemberOptions, client: client as ReplicaParts['client'] };
+  const offers = { elections: true, schedules: true, presence: true, maps };
+  const { transport, ...names } = placeOf(joined);
+  const place = definition?.transport === undefined ? { transport, ...names } : names;
+  const member = { ...shared, ...picked(options, memberNames), ...offers, ...place, member: definition };
+  const client = {
+    ...shared,
+    member: definition,
+    ...picked(options, clientNames),
+    ...(locks === true && { locks: {} }),
+  };
+  return {
+    directory,
+    canHost,
+    moduleUrl: loaded?.url,
+    member: member as MemberOptions,
+    client: client as ReplicaParts['client'],
+  };
+}
+
+export function directoryOf({ storage }: ReplicaOptions): string {
+  if (!isDirectory(storage))
+    throw new InvalidError('storage', storage, "pass the directory that the processes share, such as 'data'");
+  const directory = String(storage);
+  fsStorage({ directory });
+  return directory;
 }
 
 /** Returns the id, the founders and the bus of the member. */
-function placeOf({ id, members, transport, literalNames }: ReplicaOptions): object {
+function placeOf({
+  id,
+  members,
+  transport,
+  literalNames,
+}: ReplicaOptions): Pick<ReplicaOptions, 'id' | 'members' | 'transport'> {
   const isAlone = members === undefined || (Array.isArray(members) && members.length === 1);
   if (transport === undefined && !isAlone)
     throw new InvalidError('transport', undefined, 'pass the bus between the members', 'is missing');
@@ -135,7 +188,7 @@ function checkRecipes(decorations: readonly ClientRecipe[]): void {
   if (Array.isArray(decorations) && decorations.every((each) => typeof each?.onClient === 'function')) return;
   if (Array.isArray(decorations) && decorations.some((each) => typeof each === 'function'))
     throw new InvalidError('decorations', undefined, 'call it, and pass its result', 'contains a function');
-  throw new InvalidError('decorations', decorations, 'pass results of defineRecipe(); others need startNode');
+  throw new InvalidError('decorations', decorations, `pass results of defineRecipe(); for any other, ${intoModule}`);
 }
 
 function picked(options: object, names: readonly string[]): object {

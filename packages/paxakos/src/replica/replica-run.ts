@@ -112,11 +112,11 @@ export class ReplicaRun implements Candidate {
 
   /** Resolves once the member runs or waits for the directory, in this process or in an heir with the same options. */
   async #stand(): Promise<Notice> {
-    const { directory, member } = this.#parts;
+    const { directory, member, moduleUrl } = this.#parts;
     await new Promise<void>((resolve) => {
       this.#onSettled = resolve;
       whenAborted(this.#ending.signal, resolve);
-      this.#candidacy = Candidacy.join({ directory, member }, this);
+      this.#candidacy = Candidacy.join({ directory, member, moduleUrl }, this);
     });
     return member;
   }

@@ -1,11 +1,14 @@
+import { getEnvironmentData } from 'node:worker_threads';
 import type { ClientHealth, ManagedClient } from '@paxakos/client';
-import type { ClientRecipe, RecipeApis } from '@paxakos/coordination';
+import type { ClientRecipe, RecipeApis, UnknownQueries } from '@paxakos/coordination';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core';
 import { directoryLocator } from '@paxakos/storage-fs/shared';
+import { loadMember } from '../member/load-member.ts';
+import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
 import { stopOnSignals } from '../preset/stop-on-signals.ts';
 import type { ReplicaHost } from './host-watch.ts';
 import { platformWarning } from './platform-warning.ts';
-import { type ReplicaOptions, replicaParts } from './replica-options.ts';
+import { directoryOf, type ReplicaOptions, replicaParts } from './replica-options.ts';
 import { ReplicaRun } from './replica-run.ts';
 
 /** The condition of a replica. `members` lists only the member of this machine. */
@@ -16,7 +19,8 @@ export interface ReplicaHealth extends ClientHealth {
 }
 
 /** The result of `startReplica`. `stop` also hands the member over to another process. */
-export interface Replica<Values = object, Inputs = object> extends ManagedClient<Values, AnyLogEntry, Inputs> {
+export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry, Q = UnknownQueries>
+  extends ManagedClient<Values, E, Inputs, Q> {
   /** True while this process hosts the member of its machine. This is no election: each machine has a host. */
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
@@ -24,6 +28,32 @@ export interface Replica<Values = object, Inputs = object> extends ManagedClient
   health(options?: Parameters<ManagedClient['health']>[0]): Promise<ReplicaHealth>;
 }
 
+/** A replica with the entries, queries, maps and recipes of the member definition `M`, and with further maps. */
+export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = object> = Replica<
+  TypesOf<M>['maps'] & Values,
+  TypesOf<M>['mapInputs'] & Inputs,
+  TypesOf<M>['entry'],
+  TypesOf<M>['queries']
+> &
+  RecipeApis<TypesOf<M>['recipes']>;
+
+/**
+ * Starts a replica whose member runs a module. A URL has no type, so name the definition to have entries and queries checked.
+ *
+ * @example
+ * ```ts
+ * import type { member } from './bank.js';
+ * const replica = await startReplica<typeof member>({ storage: 'data', member: new URL('./bank.js', import.meta.url) });
+ * ```
+ */
+export async function startReplica<
+  M extends MemberDefinition = MemberDefinition,
+  Values extends object = object,
+  Inputs = object,
+  const D extends readonly ClientRecipe[] = readonly [],
+>(
+  options: ReplicaOptions<Values, Inputs> & { readonly member: MemberOption<M>; readonly decorations?: D },
+): Promise<MemberReplica<M, Values, Inputs> & RecipeApis<D>>;
 /**
  * Starts one of several identical processes. The processes that share a directory share one member: each is a client of that member, and
  * one of them also hosts it, in a worker thread. If the host ends, another process takes over. Separate directories are separate clusters,
@@ -54,9 +84,12 @@ export async function startReplica<Values extends object = object, Inputs = obje
 export async function startReplica(options: ReplicaOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with storage to startReplica()');
-  const parts = replicaParts(options);
-  const { locate } = directoryLocator(parts.directory);
+  // Each such thread would start the next one.
+  if (getEnvironmentData('paxakos.hasMemberModule') === true)
+    throw new InvalidError('member', undefined, 'keep that call out of the module and its imports', 'starts a replica');
+  const { locate } = directoryLocator(directoryOf(options));
   return await stopOnSignals('startReplica', options.stopOnSignals, async (signalled) => {
+    const parts = replicaParts(options, options.member === undefined ? undefined : await loadMember(options.member));
     const { directory, trouble } = await locate();
     const run = new ReplicaRun({ ...parts, directory });
     if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });

@@ -5,10 +5,15 @@ import tls from 'node:tls';
 const flagWithValue = /^--(tls-keylog|dns-result-order|network-family-autoselection-attempt-timeout)(=|$)/;
 const plainFlag = /^--(no-)?(use-system-ca|use-env-proxy|(enable-)?network-family-autoselection)$/;
 
-/** Returns the flags for the thread, from `NODE_OPTIONS` and the command line. */
-export function connectionFlags(): string[] {
+/** Returns the words of `NODE_OPTIONS`, and the flags of the command line. */
+export function processFlags(): string[] {
   const words = process.env['NODE_OPTIONS']?.match(/(?:"[^"]*"|[^\s"])+/g) ?? [];
-  const all = [...words.map((word) => word.replaceAll('"', '')), ...process.execArgv];
+  return [...words.map((word) => word.replaceAll('"', '')), ...process.execArgv];
+}
+
+/** Returns the flags for the thread. */
+export function connectionFlags(): string[] {
+  const all = processFlags();
   return all.flatMap((word, at) => {
     const flag = word.replace(/^[^=]*/, (name) => name.replaceAll('_', '-'));
     if (!flagWithValue.test(flag)) return plainFlag.test(flag) ? flag : [];

@@ -1,0 +1,51 @@
+// The schemas in the option `maps` are functions of the application's thread. The member needs them only for the values that an operator
+// sets, so its thread asks for each such value. Nothing else in the member waits for the answer.
+import type { MessagePort } from 'node:worker_threads';
+import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
+
+type MapSchemas = Readonly<Record<string, true | ValueSchema>>;
+
+interface Question {
+  readonly id: number;
+  readonly map: string;
+  readonly value: unknown;
+}
+
+interface Answer {
+  readonly id: number;
+  readonly result: SchemaResult<unknown>;
+}
+
+/** Answers the questions of `remoteSchemas` on the other end of `port`. */
+export function answerForSchemas(port: MessagePort, maps: object): void {
+  const answer = async ({ id, map, value }: Question): Promise<void> => {
+    const post = (result: Answer['result']): void => port.postMessage({ id, result } satisfies Answer);
+    try {
+      const result = await (Reflect.get(maps, map) as ValueSchema)['~standard'].validate(value);
+      post(result.issues ? { issues: result.issues.map(({ message }) => ({ message })) } : { value: result.value });
+    } catch (error) {
+      post({ issues: [{ message: `the schema has thrown ${String(error)}` }] });
+    }
+  };
+  port.on('message', (question: Question) => void answer(question)).unref();
+}
+
+/** Returns the option `maps` with a schema for each of these names. The limits of the admin endpoint bound the open questions. */
+export function remoteSchemas(port: MessagePort, names: readonly string[]): MapSchemas {
+  const open = new Map<number, (result: Answer['result']) => void>();
+  let lastId = 0;
+  port.on('message', ({ id, result }: Answer) => {
+    open.get(id)?.(result);
+    open.delete(id);
+  });
+  const schemaOf = (map: string): ValueSchema => {
+    const validate = (value: unknown): Promise<Answer['result']> =>
+      new Promise((resolve) => {
+        lastId += 1;
+        port.postMessage({ id: lastId, map, value } satisfies Question);
+        open.set(lastId, resolve);
+      });
+    return { '~standard': { version: 1, validate } };
+  };
+  return Object.fromEntries(names.map((name) => [name, schemaOf(name)]));
+}
