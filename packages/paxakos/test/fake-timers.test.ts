@@ -1,10 +1,10 @@
 // Goal: nodes and clients work while a test fakes the timers, and advancing the timers moves their clock. Method: install the fake timers
 // that Jest and Vitest use. The installation test of `scripts` runs both test runners themselves.
 import { freePort } from '@paxakos/servers';
-import { dataFolder } from '@paxakos/testing';
+import { dataFolder, withoutSlowness } from '@paxakos/testing';
 import { install } from '@sinonjs/fake-timers';
 import test, { type ExecutionContext } from 'ava';
-import { connect, startNode } from '../src/index.ts';
+import { connect, startNode, startReplica } from '../src/index.ts';
 
 const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
 const options = { members, locks: true, maps: { config: true }, logger: false } as const;
@@ -51,3 +51,56 @@ test.serial(
     t.true(lock.signal.aborted);
   },
 );
+
+const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
+
+const starts = {
+  'a replica': async (t: ExecutionContext, logger: object) => [
+    await startReplica({ storage: dataFolder(t), schedules: true, maps: options.maps, logger: logger as never }),
+  ],
+  'three nodes': (_: ExecutionContext, logger: object) =>
+    Promise.all(
+      members.map(({ id }) =>
+        startNode({ ...options, id, transport: 'memory:nightly', schedules: true, logger: logger as never }),
+      ),
+    ),
+};
+
+for (const [name, start] of Object.entries(starts))
+  test.serial(`fake timers: the schedules of ${name} run on time, and an advance leaps in between`, async (t) => {
+    const clock = fakeTimers(t);
+    clock.setSystemTime(Date.parse('2027-01-01T12:00Z'));
+    const lines: string[] = [];
+    const note = (_: unknown, line: string): void => void lines.push(line);
+    const all = await start(t, { error: note, warn: note, info: () => {}, debug: () => {} });
+    t.teardown(() => Promise.all(all.map((each) => each.stop())).then(() => {}));
+    const [{ locks, maps, schedules }] = all as [(typeof all)[number]];
+    const runs: string[] = [];
+    const stamp = (what: string): void => void runs.push(`${what} ${new Date().toISOString().slice(8, 16)}`);
+    const calls = all.map((each) =>
+      each.schedules.run('nightly', '0 3 * * *', () => stamp('nightly'), { missed: 'skip' }),
+    );
+    const sleep = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, hourMs));
+    calls.push(schedules.run('once', new Date('2027-01-02T09:00Z'), () => sleep().then(() => stamp('slept'))));
+    const lock = await locks.take('held', { durationMs: 60_000 });
+    const waiting = locks.take('held', { waitMs: hourMs }).catch((error) => error.code);
+    await maps.config.set('hour', 1, { ttlMs: hourMs });
+    await maps.config.set('week', 1, { ttlMs: 7 * dayMs });
+    const nextTimerId = (): number => Number(setTimeout(() => {}));
+    const firstId = nextTimerId();
+    await clock.tickAsync(2 * dayMs + 15 * hourMs);
+    t.deepEqual(runs, ['nightly 02T03:00', 'slept 02T10:00', 'nightly 03T03:00', 'nightly 04T03:00']);
+    // Without leaps, one node alone sets over a million timers.
+    const timers = nextTimerId() - firstId;
+    t.true(timers < 50_000, `${timers} timers`);
+    t.true(lock.isHeld);
+    t.is(await waiting, 'PAXAKOS_LEASE_TIMEOUT');
+    const keys = async (): Promise<string[]> => (await maps.config.entries()).map(({ key }) => key);
+    t.deepEqual(await keys(), ['week']);
+    await lock.release();
+    calls.push(schedules.run('minutely', minuteMs, () => stamp('minutely')));
+    await clock.tickAsync(2 * minuteMs);
+    t.deepEqual(runs.slice(4), ['minutely 04T03:01', 'minutely 04T03:02']);
+    t.is(withoutSlowness(lines.join('\n')), '');
+    await Promise.all([...all.map((each) => each.stop()), ...calls]);
+  });

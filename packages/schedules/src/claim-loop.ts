@@ -3,6 +3,7 @@ import { InvalidError, isPaxakosError, type NodeId, type Random } from '@paxakos
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
 import { dated, isOver, withStoredDate } from './date-transitions.ts';
+import { followFakeTime, type Sleeper } from './fake-advance.ts';
 import { joined, placeOf, rejoined } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
@@ -66,7 +67,7 @@ function otherKind(name: string, hasDate: boolean): InvalidError {
  * Takes part in one schedule. Each turn compares the record with the time, and then sleeps, updates the record or claims a
  * run. The watch only tells when to act: each change reads the record, and decides again.
  */
-export class ClaimLoop {
+export class ClaimLoop implements Sleeper {
   /** Resolves once the cluster knows the schedule, or when the loop has ended. */
   readonly registered: Promise<void>;
   readonly hasDate: boolean;
@@ -90,6 +91,8 @@ export class ClaimLoop {
   #joins = true;
   /** While the record has another expression: the time on the process's clock at which this loop writes its own. */
   #assertsAt = Number.POSITIVE_INFINITY;
+  /** Set while the loop sleeps with nothing to do. */
+  #wakeAt: number | undefined;
   #rivalMs = rivalMsMin;
   #failure: { readonly error: unknown } | undefined;
 
@@ -100,7 +103,7 @@ export class ClaimLoop {
     this.#fraction = parts.random();
     this.#alarm = new Alarm(parts.clock);
     this.#runs = new RunSupervisor(parts, schedule, async (error) =>
-      error === undefined ? this.#alarm.ring() : this.#onError(error),
+      error === undefined ? this.wake() : this.#onError(error),
     );
     this.registered = new Promise((resolve) => {
       this.#onRegistered = resolve;
@@ -111,6 +114,19 @@ export class ClaimLoop {
     return this.#ending.signal.aborted;
   }
 
+  get wakeAt(): number | undefined {
+    return this.#runs.isRecording ? undefined : this.#wakeAt;
+  }
+
+  get jobs(): Iterable<object> {
+    return this.#runs.calls;
+  }
+
+  readonly wake = (): void => {
+    this.#wakeAt = undefined;
+    this.#alarm.ring();
+  };
+
   get #isNew(): boolean {
     return this.#onRegistered !== undefined;
   }
@@ -120,7 +136,7 @@ export class ClaimLoop {
     const ends = [stopping, this.#schedule.signal].map((signal) =>
       whenAborted(signal, () => this.#end(signal?.reason)),
     );
-    ends.push(clusterClock.follow(this.#alarm.ring));
+    ends.push(clusterClock.follow(this.wake), followFakeTime(this));
     while (!this.isEnding)
       await this.#turn().then(
         (ms) => this.#alarm.sleep(this.isEnding ? 0 : ms),
@@ -144,7 +160,7 @@ export class ClaimLoop {
 
   #onNews(): void {
     this.#bidding?.abort(null);
-    this.#alarm.ring();
+    this.wake();
   }
 
   #noteRegistered(): void {
@@ -166,12 +182,13 @@ export class ClaimLoop {
     await pause(this.#parts.clock, errorMs, this.#ending.signal);
   }
 
-  #readTime(): Promise<ClusterTime> {
+  readTime(): Promise<ClusterTime> {
     return abortable(this.#parts.clusterClock.read(), this.#ending.signal);
   }
 
   /** Resolves to the time until the next turn, in milliseconds. */
   async #turn(): Promise<number> {
+    this.#wakeAt = undefined;
     if (!this.#isWatching) await this.#watch();
     const seen = this.#seen;
     if (seen === undefined) return Number.POSITIVE_INFINITY;
@@ -181,7 +198,7 @@ export class ClaimLoop {
     const expected = this.#offerOf(seen, estimate);
     if (expected.lane === undefined && expected.record === seen.record) return this.#idle(expected.record, estimate);
     if (expected.lane !== undefined && this.#defers(seen, expected.record)) return this.#headStart(expected.record);
-    const time = await this.#readTime();
+    const time = await this.readTime();
     if (this.#seen !== seen) return 0;
     const { lane, record } = this.#offerOf(seen, time);
     if (lane !== undefined) await this.#bid(lane);
@@ -215,12 +232,12 @@ export class ClaimLoop {
     const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
     const { gates, store } = this.#parts;
     const write: Write = (name, change) => store.update(name, change, signal);
-    return gates.updates.pass(async () => this.#change(write, await this.#readTime(), choose), signal);
+    return gates.updates.pass(async () => this.#change(write, await this.readTime(), choose), signal);
   }
 
   async #watch(): Promise<void> {
     // The time is known only once all members can apply the entries of schedules.
-    await this.#readTime();
+    await this.readTime();
     this.#isWatching = true;
     const onChange = (stored: Stored): void => {
       this.#seen = stored;
@@ -282,7 +299,9 @@ export class ClaimLoop {
       ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
     ];
     // A tick that is due waits for the end of a run.
-    return Math.min(...times.filter((ms) => ms > 0));
+    const sleepMs = Math.min(...times.filter((ms) => ms > 0));
+    this.#wakeAt = time.reached + sleepMs;
+    return sleepMs;
   }
 
   #defers(seen: Stored, record: ScheduleRecord): boolean {

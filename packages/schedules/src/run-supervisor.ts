@@ -35,6 +35,8 @@ export class RunSupervisor {
   readonly #parts: RunParts;
   readonly #schedule: Schedule;
   readonly #onEnd: (error?: unknown) => Promise<void>;
+  /** The calls of jobs that have neither ended nor been given up. */
+  readonly calls: Set<JobCall> = new Set();
   readonly #own = new Map<number, ClaimedRun>();
   /** The ends of this process's runs that the record may still lack, by token. */
   readonly #ends = new Map<number, OwnEnd>();
@@ -54,12 +56,19 @@ export class RunSupervisor {
     return this.#own.values();
   }
 
+  /** True while this process records the end of a run, or releases its lock. */
+  get isRecording(): boolean {
+    return this.#own.size > this.calls.size;
+  }
+
   /** Calls the job for a run that this process has claimed, records the end, and releases the lock. */
   start(run: ClaimedRun, lock: Lock, ending: AbortSignal): void {
     this.#own.set(run.token, run);
     const work = async (): Promise<void> => {
       const call = lock.isHeld ? new JobCall(this.#parts, this.#schedule, run, lock, ending) : undefined;
+      if (call !== undefined) this.calls.add(call);
       const end = (await call?.outcome) ?? 'unstarted';
+      if (call !== undefined) this.calls.delete(call);
       const isSuccess = end !== 'unstarted' && end.outcome === 'succeeded';
       try {
         this.#ends.set(run.token, isSuccess ? { end, run, countedAs: 'interrupted' } : { end });

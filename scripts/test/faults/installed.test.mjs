@@ -201,13 +201,15 @@ test.serial('Jest and Vitest: run the samples of the guide without a configurati
   await runners.run(t, init, `pnpm add --ignore-scripts ${runnerVersions}`);
   cpSync(join(application, 'node_modules/paxakos'), join(runners.folder, 'node_modules/paxakos'), { recursive: true });
   cpSync(join(root, 'scripts/test/faults/runners'), runners.folder, { recursive: true });
-  const [forVitest, forJest] = readFileSync(join(root, 'docs/guides/testing.md'), 'utf8').match(
+  const [forVitest, forJest, app, nightly] = readFileSync(join(root, 'docs/guides/testing.md'), 'utf8').match(
     /(?<=```js\n).*?(?=```)/gs,
   );
   runners.write('for-vitest.test.js', forVitest);
   runners.write('for-jest.test.js', forJest);
+  runners.write('app.js', app);
+  runners.write('for-vitest-nightly.test.js', nightly);
   await Promise.all([
-    runTests(t, 'vitest run --globals for-vitest everything', 5),
+    runTests(t, 'vitest run --globals for-vitest everything', 6),
     runTests(t, 'jest for-jest everything', 5),
   ]);
 });

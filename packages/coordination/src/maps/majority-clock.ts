@@ -1,4 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
+import { fakeTime } from '@paxakos/core/plugin-kit';
 
 /** The time by which a confirmation may be late, and the most that slow round trips add to it, in milliseconds. */
 const toleranceMs = 100;
@@ -22,7 +23,12 @@ export class MajorityClock {
     this.#intervalMs = intervalMs;
   }
 
+  /** Keys also age while a test lets its fake time leap. */
   now(): number {
+    return this.#reading() + fakeTime.leapedMs();
+  }
+
+  #reading(): number {
     return this.#readingMs + Math.max(0, Math.min(this.#host.clock.now() - this.#confirmedAt, this.#runsForMs));
   }
 
@@ -34,7 +40,7 @@ export class MajorityClock {
     const askedAt = clock.now();
     const onConfirmed = (): void => {
       const tripMs = clock.now() - askedAt;
-      this.#readingMs = this.now();
+      this.#readingMs = this.#reading();
       this.#confirmedAt = clock.now();
       // One long trip may span an outage, and says nothing about the network.
       this.#runsForMs = this.#intervalMs + toleranceMs + Math.min(2 * Math.min(tripMs, this.#lastTripMs), tripsMsMax);

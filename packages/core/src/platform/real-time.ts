@@ -31,6 +31,9 @@ const platform = globalThis as unknown as Pick<RealTime, 'setImmediate'> & {
 /** A spy on `setTimeout` hides its clock, so a second function is asked. */
 const originals = (): Originals | undefined => (setTimeout as MaybeFake).clock ?? (clearInterval as MaybeFake).clock;
 
+/** Returns the clock of the fake timers, if there are any. */
+export const fakeClock = (): object | undefined => (hasFakeTimers() ? originals() : undefined);
+
 /** Returns true while the global `setTimeout` is a fake. */
 export const hasFakeTimers = (): boolean => originals()?._setTimeout !== undefined;
 

@@ -1,4 +1,5 @@
 import type { Clock } from '../contracts/index.ts';
+import { fakeTime, shortMsMax, startTwin } from './fake-time.ts';
 import { hasFakeTimers, realTime } from './real-time.ts';
 
 /** The longest delay of a timer, in milliseconds. With a longer delay, the platform would fire the timer immediately. */
@@ -8,29 +9,29 @@ const timerDelayMax = 0x7fffffff;
 let skippedMs = 0;
 
 const now = (): number => realTime.now() + skippedMs;
+const nowWithLeaps = (): number => now() + fakeTime.leapedMs();
 
 /** Calls back after about `delayMs` of real time, or as soon as a test has advanced its fake timers that far. Returns the cancellation. */
-function startTimer(delayMs: number, callback: () => void): () => void {
+function startTimer(delayMs: number, timeOf: () => number, callback: () => void): () => void {
   if (!hasFakeTimers()) {
     const timer = realTime.setTimeout(callback, delayMs);
     return () => realTime.clearTimeout(timer);
   }
-  const endsAt = now() + delayMs;
-  // The test may switch to other timers before this one ends.
-  const clearFake = clearTimeout;
+  const endsAt = timeOf() + delayMs;
+  const leftMs = (): number => Math.min(delayMs, endsAt - timeOf());
   const cancel = (): void => {
     realTime.clearTimeout(real);
-    clearFake(fake);
+    cancelFake();
   };
   const real = realTime.setTimeout(() => {
     cancel();
     callback();
   }, delayMs);
-  const fake = setTimeout(() => {
-    skippedMs += Math.max(0, endsAt - now());
+  const cancelFake = startTwin(leftMs, timeOf === now, () => {
+    skippedMs += Math.max(0, leftMs());
     cancel();
     callback();
-  }, delayMs);
+  });
   return cancel;
 }
 
@@ -41,12 +42,13 @@ function startTimer(delayMs: number, callback: () => void): () => void {
 export const systemClock: Clock = {
   now,
   after(delayMs, callback) {
-    const dueAt = now() + delayMs;
+    const timeOf = delayMs > shortMsMax ? nowWithLeaps : now;
+    const dueAt = timeOf() + delayMs;
     let cancel: () => void;
     const wait = (): void => {
       // A timer may fire a little early, and a long delay takes several timers.
-      const delay = Math.max(0, Math.min(Math.ceil(dueAt - now()), timerDelayMax));
-      cancel = startTimer(delay, () => (dueAt - now() > 0 ? wait() : callback()));
+      const delay = Math.max(0, Math.min(Math.ceil(dueAt - timeOf()), timerDelayMax));
+      cancel = startTimer(delay, timeOf, () => (dueAt - timeOf() > 0 ? wait() : callback()));
     };
     wait();
     return () => cancel();

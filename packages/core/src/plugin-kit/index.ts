@@ -5,6 +5,7 @@ export { ByteWriter } from '../bytes/byte-writer.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
 export { markImmutable } from '../contracts/immutable-mark.ts';
 export { majorityOf } from '../contracts/majority.ts';
+export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
 export { type RealTime, realTime } from '../platform/real-time.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
 export { checkNames } from './check-names.ts';

@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { Estimate } from '@paxakos/core/plugin-kit';
+import { Estimate, fakeTime } from '@paxakos/core/plugin-kit';
 
 /**
  * A moment on the node's clock and on the wall clock, which keeps running while the machine is suspended. Without a wall clock, both values
@@ -58,7 +58,9 @@ export class SessionValidity {
 
   #now(): Moment {
     const own = this.#clock.now();
-    return { own, wall: this.#clock.wallNow?.() ?? own };
+    const wall = this.#clock.wallNow?.();
+    // A leap of a test's fake time is no suspension: no member counts it towards the session.
+    return { own, wall: wall === undefined ? own : wall - fakeTime.leapedMs() };
   }
 
   /** Called just before a renewal is sent. `id` is the id of its entry. */

@@ -1,4 +1,4 @@
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { fakeTime, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { ofProcess } from '../preset/of-process.ts';
 import { HeirLine } from './heir-line.ts';
@@ -134,6 +134,6 @@ async function host(task: HostTask, forThread: ThreadTask | string, context: Hos
   if (cause === undefined) return;
   const effect =
     'if this process hosts the member, it does so on the main thread, where a blocked event loop delays all processes';
-  context.log('warn', `${effect}: ${cause}`, { code: 'mainThread' });
+  if (fakeTime.clock() === undefined) context.log('warn', `${effect}: ${cause}`, { code: 'mainThread' });
   await hostMember(task, context);
 }

@@ -1,6 +1,6 @@
 // Decides whether the options of a member can enter a thread.
 import type { ClientRecipe } from '@paxakos/coordination';
-import { spelledFlags } from '@paxakos/core/plugin-kit';
+import { fakeTime, spelledFlags } from '@paxakos/core/plugin-kit';
 import { addressPartsOf, isAddress } from '../bus/connect-transport.ts';
 import type { DefinedMember } from '../member/member-definition.ts';
 import type { HostTask } from './host-member.ts';
@@ -14,6 +14,7 @@ const intoModule = 'move it to defineMember()';
 
 /** Returns the task for a thread, or the reason why the member must run on the thread of its replica. */
 export function threadTask({ directory, member, moduleUrl }: HostTask): ThreadTask | string {
+  if (fakeTime.clock() !== undefined) return 'a thread does not follow fake timers';
   const { decorations = [], flags = {}, member: option, maps = {}, ...plain } = member;
   const definition = option as DefinedMember | undefined;
   if (definition !== undefined && moduleUrl === undefined)
