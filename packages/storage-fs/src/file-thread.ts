@@ -84,6 +84,8 @@ export class FileThread {
       stderr: true,
       // A file must stay open when the thread that opened it ends.
       trackUnmanagedFds: false,
+      // By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts.
+      resourceLimits: { codeRangeSizeMb: 8 },
     });
     let message = 'the thread for files has ended';
     this.#worker.on('message', (reply: Reply | number) =>

@@ -26,6 +26,9 @@ const loading = memberModule ? (${moduleLoader})(memberModule) : import(ownUrl()
 loading.then(({ program, definition }) => (program.runThread ?? program.default.runThread)(version, task, { definition, schemaPort }));
 `;
 
+/** By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts. */
+const resourceLimits = { codeRangeSizeMb: 64 };
+
 /**
  * Runs `hostMember` on a new thread, and resolves once that thread has ended. If the thread cannot be loaded, resolves to the reason, and
  * the directory is untouched.
@@ -63,7 +66,10 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   });
   const stop = (): void => worker.postMessage('stop');
   const unwatch = whenAborted(signal, stop);
-  whenAborted(connected, () => worker.postMessage('connected'));
+  const onConnected = (): void => worker.postMessage('connected');
+  // The replica of a reserve has connected long before its thread starts.
+  if (connected.aborted) onConnected();
+  whenAborted(connected, onConnected);
   await new Promise((resolve) => {
     abandon = () => resolve(worker.unref());
     worker.once('exit', resolve);
@@ -93,7 +99,7 @@ function newThread(task: ThreadTask, maps: object): Worker {
     const { port1, port2: schemaPort } = new MessageChannel();
     const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
     // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
-    const options = { eval: true, workerData, env, trackUnmanagedFds: false };
+    const options = { eval: true, workerData, env, trackUnmanagedFds: false, resourceLimits };
     const worker = new Worker(program, { ...options, execArgv, transferList: [schemaPort] });
     answerForSchemas(port1, maps);
     return worker;
