@@ -104,6 +104,10 @@ export class SealedTransport implements AuthenticatedTransport {
     return this.#inner.checkedAddress === undefined ? node.address : this.#inner.checkedAddress(node);
   }
 
+  addressesOf(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
+    return this.#inner.addressesOf?.(nodes) ?? [];
+  }
+
   get frameBytesMax(): number {
     return Math.max(0, this.#inner.frameBytesMax - overheadBytes);
   }

@@ -106,6 +106,16 @@ class Tcp implements TcpTransport {
     return used === node.address ? endpointText(endpoint) : node.address;
   }
 
+  addressesOf(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
+    const listed = Array.from(this.#listed?.keys() ?? [], (id) => ({ id }));
+    const called = [...nodes, ...listed].flatMap((node) => {
+      const address = this.#addressOf(node);
+      return address === undefined ? [] : { id: node.id, address };
+    });
+    // A node whose list lacks one of these calls it at its own address.
+    return this.#listed === undefined ? called : [...called, ...nodes];
+  }
+
   onTrouble(listener: (trouble: TransportTrouble) => void): void {
     this.#trouble.listener = listener;
   }

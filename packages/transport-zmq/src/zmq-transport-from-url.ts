@@ -36,13 +36,16 @@ export function zmqTransportFromUrl(url: string | URL): ZmqTransport {
   const { listen, nodes, directory } = readPeerAddress(url, rules);
   if (directory !== undefined) return inDirectory(directory);
   if (nodes === undefined) return zmqTransport({ bind: `tcp://${listen}` });
-  return listedZmqTransport({
-    addressOf({ id, address }) {
-      const endpoint = nodes.has(id) ? `tcp://${nodes.get(id)}` : address;
-      if (endpoint === undefined) throw unlistedNode(id, nodes);
-      return endpoint;
+  return listedZmqTransport(
+    {
+      addressOf({ id, address }) {
+        const endpoint = nodes.has(id) ? `tcp://${nodes.get(id)}` : address;
+        if (endpoint === undefined) throw unlistedNode(id, nodes);
+        return endpoint;
+      },
     },
-  });
+    [...nodes.keys()],
+  );
 }
 
 function inDirectory(directory: string): ZmqTransport {

@@ -51,12 +51,12 @@ export interface ZmqTransport extends Transport, AsyncDisposable {
  * ```
  */
 export function zmqTransport(options: ZmqTransportOptions = {}): ZmqTransport {
-  return new Zmq(resolveOptions(options), false);
+  return new Zmq(resolveOptions(options), undefined);
 }
 
 /** Creates a transport whose `addressOf` reads a list, and falls back to the address of a node. */
-export function listedZmqTransport(options: ZmqTransportOptions): ZmqTransport {
-  return new Zmq(resolveOptions(options), true);
+export function listedZmqTransport(options: ZmqTransportOptions, listed: readonly NodeId[]): ZmqTransport {
+  return new Zmq(resolveOptions(options), listed);
 }
 
 /** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
@@ -71,7 +71,7 @@ const downMax = 256;
 class Zmq implements ZmqTransport {
   readonly frameBytesMax: number;
   readonly #options: ResolvedZmqOptions;
-  readonly #isListed: boolean;
+  readonly #listed: readonly NodeId[] | undefined;
   readonly #trouble = new TroubleReporter();
   readonly #connections = new Map<NodeId, PeerConnection>();
   #self: NodeId | undefined;
@@ -84,14 +84,14 @@ class Zmq implements ZmqTransport {
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(options: ResolvedZmqOptions, isListed: boolean) {
-    this.#isListed = isListed;
+  constructor(options: ResolvedZmqOptions, listed: readonly NodeId[] | undefined) {
+    this.#listed = listed;
     this.#options = options;
     this.frameBytesMax = options.frameBytesMax;
   }
 
   unopened(): Transport {
-    return new Zmq(this.#options, this.#isListed);
+    return new Zmq(this.#options, this.#listed);
   }
 
   get endpoint(): string | undefined {
@@ -106,10 +106,21 @@ class Zmq implements ZmqTransport {
     const used = this.#options.addressOf(node);
     const endpoint = checkedEndpoint(`address of ${showText(node.id)}`, used);
     // A node whose list lacks this one calls it at its own address.
-    if (this.#isListed && node.address !== undefined)
+    if (this.#listed !== undefined && node.address !== undefined)
       return checkedEndpoint(`address of ${showText(node.id)}`, node.address);
     // If `addressOf` does not simply return the address, the address may have any form.
     return used === node.address ? endpoint : node.address;
+  }
+
+  addressesOf(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
+    const all = nodes.concat(this.#listed?.map((id) => ({ id })) ?? []);
+    // With a list, a node whose own list lacks one of these calls it at its own address.
+    const found = this.#listed === undefined ? [] : [...nodes];
+    for (const node of all) {
+      const address = this.#addressOf(node);
+      if (address !== undefined) found.push({ id: node.id, address });
+    }
+    return found;
   }
 
   open(self: NodeInfo, deliver: Deliver, cluster: string): Promise<void> {

@@ -1,5 +1,13 @@
-// The log ignores the addition of a member that it has, and takes any address. An operator must hear of both.
-import { cleanSetting, type DecorationHost, type Member, type NodeId, type NodeInfo } from '@paxakos/core/contracts';
+// The log ignores the addition of a member that it has, and takes any address. An operator must hear of both, with a command that helps.
+import {
+  cleanSetting,
+  type DecorationHost,
+  isPaxakosError,
+  type Member,
+  type NodeId,
+  type NodeInfo,
+  placeOf,
+} from '@paxakos/core/contracts';
 import type { Problem } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 
@@ -20,11 +28,10 @@ function spelled(host: Host, node: NodeInfo): string | undefined | null {
   }
 }
 
-/** Returns the same text for all spellings of an address. */
-function placeOf(host: Host, { id, address }: NodeInfo): string | undefined {
+/** Returns the same text for all spellings of a node's address. */
+function placeAt(host: Host, { id, address }: NodeInfo): string | undefined {
   if (typeof address !== 'string') return undefined;
-  const text = spelled(host, { id, address: cleanSetting(address) }) ?? address;
-  return /^tcp:/i.test(text) ? text.toLowerCase().replace('//localhost:', '//127.0.0.1:') : text;
+  return placeOf(spelled(host, { id, address: cleanSetting(address) }) ?? address);
 }
 
 /** Returns the members that the bus cannot call, because they have no address. */
@@ -46,7 +53,7 @@ export function refuseOtherMember(host: Host, added: Member): void {
   const known = all.find(({ id }) => id === added.id) ?? all.find(({ id }) => id === cleanSetting(added.id));
   if (known === undefined) return;
   const { id, address = 'no address' } = known;
-  if (typeof added.address === 'string' && placeOf(host, added) !== placeOf(host, known))
+  if (typeof added.address === 'string' && placeAt(host, added) !== placeAt(host, known))
     throw conflict(
       `${id} is already a member, at ${address}`,
       `to move it, use ${command('set-address', id, added.address)}`,
@@ -57,15 +64,37 @@ export function refuseOtherMember(host: Host, added: Member): void {
     throw conflict(`${id} is already a voter`, `to make it a learner, first use ${command('remove', id)}`);
 }
 
-/** Refuses the address of another member. `changed` is the member that moves or is replaced. */
-export function refuseTakenAddress(host: Host, node: NodeInfo, changed?: NodeId): void {
-  const place = placeOf(host, node);
+/**
+ * Makes a change that gives `node` an address, unless another node has that address. `changed` is the member that moves or is replaced.
+ * `node.members` knows the addresses that the bus lists, but ignores those of a bus that needs none.
+ */
+export async function unlessTaken(
+  host: Host,
+  {
+    node,
+    changed,
+    force,
+  }: { readonly node: NodeInfo | undefined; readonly changed?: NodeId; readonly force?: boolean | undefined },
+  change: () => Promise<void>,
+): Promise<void> {
+  if (node === undefined || force) return await change();
+  const place = placeAt(host, node);
   const others = host.node.members.all.filter(({ id }) => ![node.id, cleanSetting(node.id), changed].includes(id));
-  const owner = others.find((other) => placeOf(host, other) === place);
-  if (place === undefined || owner === undefined) return;
-  const remedy =
+  const holder = place === undefined ? undefined : others.find((other) => placeAt(host, other) === place);
+  if (holder !== undefined) throw taken(host, holder, node, changed);
+  await change().catch((error: unknown) => {
+    throw isPaxakosError(error, 'PAXAKOS_MEMBERS') && error.holder ? taken(host, error.holder, node, changed) : error;
+  });
+}
+
+function taken(host: Host, { id, address = '' }: NodeInfo, node: NodeInfo, changed: NodeId | undefined): Refusal {
+  const problem = `${address} is the address of ${id}`;
+  if (!host.node.members.all.some((member) => member.id === id))
+    return conflict(`${problem} in the address of the bus`, 'choose another address, or force the change');
+  return conflict(
+    problem,
     changed === node.id
-      ? `first use ${command('set-address', owner.id, 'ADDRESS')}; if they swap their addresses, force the change`
-      : `if ${node.id} takes its place, use ${command('replace', owner.id, node.id, '--address', node.address ?? place)}`;
-  throw conflict(`${owner.address} is the address of ${owner.id}`, remedy);
+      ? `first use ${command('set-address', id, 'ADDRESS')}; if they swap their addresses, force the change`
+      : `if ${node.id} takes its place, use ${command('replace', id, node.id, '--address', node.address ?? address)}`,
+  );
 }

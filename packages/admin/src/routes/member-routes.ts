@@ -1,7 +1,7 @@
 import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
 import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts';
 import { answerMs, noMajority, patientMs } from '../cluster/admin-node.ts';
-import { lackingAddress, noAddress, refuseOtherMember, refuseTakenAddress } from '../cluster/member-conflicts.ts';
+import { lackingAddress, noAddress, refuseOtherMember, unlessTaken } from '../cluster/member-conflicts.ts';
 import type { Survey } from '../cluster/survey.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -92,22 +92,23 @@ async function add(members: Members, call: Call, options: ForcibleChangeOptions)
   const { host } = call.node;
   const member = newMemberIn(call);
   if (member !== undefined) refuseOtherMember(host, member);
-  if (member !== undefined && !options.force) refuseTakenAddress(host, member);
-  await members.add(call.fields.any('member') as Member, options);
+  await unlessTaken(host, { node: member, ...options }, () =>
+    members.add(call.fields.any('member') as Member, options),
+  );
   // Another addition of this id may have come first.
   if (member !== undefined) refuseOtherMember(host, member);
 }
 
 function replace(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
   const [{ id }, member] = [memberIn(call), newMemberIn(call)];
-  if (member !== undefined && !options.force) refuseTakenAddress(call.node.host, member, id);
-  return members.replace(id, call.fields.any('member') as Member, options);
+  const change = (): Promise<void> => members.replace(id, call.fields.any('member') as Member, options);
+  return unlessTaken(call.node.host, { node: member, changed: id, ...options }, change);
 }
 
 function setAddress(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
   const [{ id }, address] = [memberIn(call), call.fields.text('address')];
-  if (!options.force) refuseTakenAddress(call.node.host, { id, address }, id);
-  return members.setAddress(id, address, options);
+  const change = (): Promise<void> => members.setAddress(id, address, options);
+  return unlessTaken(call.node.host, { node: { id, address }, changed: id, ...options }, change);
 }
 
 async function canStop(call: Call): Promise<CanStopAnswer> {

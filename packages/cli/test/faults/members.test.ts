@@ -2,9 +2,10 @@
 // cluster, and follow the advice.
 import { admin } from '@paxakos/admin';
 import type { ApplyContext } from '@paxakos/core';
+import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
-import { startNode } from 'paxakos';
+import { startNode, startReplica } from 'paxakos';
 import { ran } from '../run-command.ts';
 import { GuideShell } from './guide-shell.ts';
 
@@ -84,3 +85,22 @@ test.serial(
     t.deepEqual(node.members.all, [{ id: 'a' }]);
   },
 );
+
+test.serial('members add: refuses the address that the bus gives to another node, also at a replica', async (t) => {
+  const [a, b, c] = [await freePort(), await freePort(), await freePort()];
+  const replica = await startReplica({
+    id: 'a',
+    members: ['a'],
+    transport: `tcp://a@127.0.0.1:${a},b@127.0.0.1:${b}`,
+    storage: dataFolder(t),
+    admin: { port: 0, token: 'the-token' },
+    logger: false,
+  });
+  t.teardown(() => replica.stop());
+  const env = { PAXAKOS_URL: replica.admin.url, PAXAKOS_TOKEN: 'the-token' };
+  const add = (port: number) => ran(t, ['members', 'add', 'c', '--address', `tcp://localhost:${port}`], { env });
+  const [own, listed] = [await add(a), await add(b)];
+  t.deepEqual([own.code, listed.code, (await add(c)).code], [6, 6, 0]);
+  t.regex(own.err, /is the address of a.*members replace a c/s);
+  t.regex(listed.err, /is the address of b in the address of the bus/);
+});

@@ -128,7 +128,7 @@ export class KeptEntry implements OwnPresence {
   #onRefusal(error: unknown): Promise<void> {
     const problem = `this process cannot return to the group ${JSON.stringify(groupOf(this.#lock.name))}`;
     const reason = `${problem} (${(error as Error).message}). It keeps trying`;
-    if (!this.#isRefused) this.#parts.reportTrouble({ type: 'warning', reason });
+    if (!this.#isRefused) this.#parts.reportTrouble({ type: 'warning', reason, error });
     this.#isRefused = true;
     return this.#pauses.pause(refusedMs);
   }

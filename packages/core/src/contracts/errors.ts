@@ -1,5 +1,6 @@
 import { describeNoQuorum } from './describe-no-quorum.ts';
 import type { ChangeRefusal } from './member-change.ts';
+import type { NodeInfo } from './node-info.ts';
 import type { NodeId, RoundNum } from './numbers.ts';
 import { escapeText } from './visible-text.ts';
 
@@ -107,7 +108,7 @@ export class TransportError extends PaxakosError {
   }
 }
 
-const changeRefusals: { readonly [Refusal in ChangeRefusal]: string } = {
+const changeRefusals: { readonly [Refusal in Exclude<ChangeRefusal, 'addressTaken'>]: string } = {
   notMember: 'no member has this id: node.members.all lists the members',
   outdated: 'another change to this member came first: check node.members.all, and repeat the call if needed',
   alreadyMember: 'the new node is already a member: remove the old member with node.members.remove()',
@@ -119,15 +120,20 @@ const changeRefusals: { readonly [Refusal in ChangeRefusal]: string } = {
 /** A membership change was refused and had no effect. `refusal` is the reason. Code: `PAXAKOS_MEMBERS`. */
 export class MemberChangeError extends PaxakosError {
   readonly refusal: ChangeRefusal;
+  /** With `'addressTaken'`: the node that has the address, and that address. */
+  declare readonly holder?: NodeInfo;
 
   /** `lookAlike`: a member whose id the caller may have meant. It appears only in the message. */
-  constructor(node: NodeId | undefined, refusal: ChangeRefusal, lookAlike?: NodeId) {
+  constructor(node: NodeId | undefined, refusal: ChangeRefusal, lookAlike?: NodeId, holder?: NodeInfo) {
     const why =
-      lookAlike === undefined
-        ? changeRefusals[refusal]
-        : `no member has this id: write it like the member ${describe(lookAlike)}`;
+      refusal === 'addressTaken'
+        ? `${describe(holder?.address)} is the address of ${describe(holder?.id)}: pass another one, replace that member, or pass { force: true }`
+        : lookAlike === undefined
+          ? changeRefusals[refusal]
+          : `no member has this id: write it like the member ${describe(lookAlike)}`;
     super('PAXAKOS_MEMBERS', `the change to member ${describe(node)} is refused: ${why}`);
     this.refusal = refusal;
+    if (holder !== undefined) this.holder = holder;
   }
 }
 

@@ -86,6 +86,7 @@ export type { ClusterId, CoordNum, IncarnationId, LifeId, NodeId, RoundNum, Roun
 export { OutdatedError, UnknownEntryError } from './outdated-error.ts';
 export type { Pace } from './pace.ts';
 export type { Consistency, EventsOptions, PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
+export { placeOf } from './place-of.ts';
 export { recoveryAdvice } from './recovery-advice.ts';
 export type { Attempt, AttemptListener, CancelError, Route, RoutedAppend, TravellingAppend } from './route.ts';
 export { type Session, SessionExpiredError, type SessionTicket } from './session.ts';

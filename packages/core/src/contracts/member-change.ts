@@ -34,6 +34,7 @@ export type MemberChange =
 /**
  * The reason why a change has no effect. `'notMember'`: the node is not a member. `'outdated'`: a round after `since` has changed the
  * node's membership or incarnation. `'alreadyMember'`: the new node is already a member. `'noMajority'`: too few of the remaining voters
- * have an incarnation in the log. `'lastVoter'`: no voter would remain.
+ * have an incarnation in the log. `'lastVoter'`: no voter would remain. `'addressTaken'`: another node has the address, which the
+ * caller's node finds before it appends anything.
  */
-export type ChangeRefusal = 'notMember' | 'outdated' | 'alreadyMember' | 'noMajority' | 'lastVoter';
+export type ChangeRefusal = 'notMember' | 'outdated' | 'alreadyMember' | 'noMajority' | 'lastVoter' | 'addressTaken';

@@ -11,7 +11,7 @@ export interface MemberChangeOptions {
 export interface ForcibleChangeOptions extends MemberChangeOptions {
   /**
    * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current
-   * voters remain in charge. Do not switch off a removed voter before then.
+   * voters remain in charge. Do not switch off a removed voter before then. Also accepts the address of another node.
    * @defaultValue `false`
    */
   readonly force?: boolean;
@@ -24,7 +24,8 @@ export interface ForcibleChangeOptions extends MemberChangeOptions {
  * A call resolves once the resulting voters govern the next round. By then, a majority of them has also stored the log up to the first
  * round that they govern.
  *
- * Ids and addresses are read like those in the options of the node, and the transport checks each address.
+ * Ids and addresses are read like those in the options of the node, and the transport checks each address. The address of another node is
+ * refused, unless `force` is set.
  *
  * A call rejects with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid, with `MemberChangeError` (`PAXAKOS_MEMBERS`) if
  * the change is refused, and with an `AppendError` if its entry cannot be appended.
@@ -36,7 +37,7 @@ export interface Members {
    * Adds a member. Its vote counts once the node has started and the log contains its incarnation. A member that never starts
    * therefore does not lower availability. If the node is already a member, the call has no effect.
    */
-  add(member: Member | NodeId, options?: MemberChangeOptions): Promise<void>;
+  add(member: Member | NodeId, options?: ForcibleChangeOptions): Promise<void>;
   /**
    * Removes a member. Its node may be switched off once the call has resolved. If the node is added again later, it counts as a
    * new member.
@@ -48,7 +49,7 @@ export interface Members {
    * Changes the address at which the other nodes reach a member. `undefined` removes the address. The change takes effect
    * immediately.
    */
-  setAddress(node: NodeId, address: string | undefined, options?: MemberChangeOptions): Promise<void>;
+  setAddress(node: NodeId, address: string | undefined, options?: ForcibleChangeOptions): Promise<void>;
   /**
    * Turns a learner into a voter. The call first waits until the learner is less than one window behind. If the learner has lost
    * its disk, the call also waits until the learner has rejoined. With `force`, the call does not wait.

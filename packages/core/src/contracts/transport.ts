@@ -60,6 +60,11 @@ export interface Transport {
    */
   checkedAddress?(node: NodeInfo): string | undefined;
   /**
+   * Returns each address at which these nodes are called, and those of all other nodes that the transport's own options list. A node may
+   * appear twice, or not at all. With it, `node.members` refuses an address that is taken. A transport that uses no addresses omits it.
+   */
+  addressesOf?(nodes: readonly NodeInfo[]): readonly NodeInfo[];
+  /**
    * Returns a transport with the same options that was never opened. A client whose `cluster` has white space or quotes needs it to try
    * both spellings, and calls it only before `open`. A wrapper returns `undefined` if its inner transport cannot do this.
    */

@@ -114,7 +114,8 @@ const isRefusal = (error: Error): boolean =>
 /** A member without a bus would found a new cluster there, whose tokens begin again. */
 async function refuseEmptied(directory: string): Promise<void> {
   if ((await files.readdir(directory)).some((name) => name.endsWith('.seg'))) return;
-  const remedy = 'restore it, or restart the processes to found an empty cluster';
+  const remedy =
+    'stop all processes, and run paxakos restore FILE --data DIRECTORY. Without that, a restart founds an empty cluster';
   throw new StorageError('PAXAKOS_STORAGE_POISONED', `the log in ${directory} was deleted: ${remedy}`);
 }
 

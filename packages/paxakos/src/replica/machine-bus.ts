@@ -34,6 +34,10 @@ export class MachineBus implements Transport {
     if (outer?.checkedAddress !== undefined) this.checkedAddress = outer.checkedAddress.bind(outer);
   }
 
+  addressesOf(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
+    return this.#outer?.addressesOf?.(nodes) ?? [];
+  }
+
   get frameBytesMax(): number {
     return Math.min(this.#local.frameBytesMax, this.#outer?.frameBytesMax ?? Number.POSITIVE_INFINITY);
   }

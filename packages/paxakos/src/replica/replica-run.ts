@@ -84,10 +84,13 @@ export class ReplicaRun implements Candidate {
     else void this.watch.refresh();
     if (state.type === 'retrying') {
       const line = `this process cannot take the member over, and will try again: ${state.error.message}`;
-      this.log.limited('warn', line, { code: 'takeover' });
+      this.log.limited('warn', line, { code: 'takeover', err: state.error });
     }
     if (state.type !== 'unfit') return;
-    this.log.always('warn', `this process leaves the member to another one: ${state.error.message}`, { code: 'unfit' });
+    this.log.always('warn', `this process leaves the member to another one: ${state.error.message}`, {
+      code: 'unfit',
+      err: state.error,
+    });
     this.#expectSuccessor(state.error, realTime.now());
   }
 

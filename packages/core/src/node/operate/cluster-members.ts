@@ -29,6 +29,7 @@ import { hasAnswers } from '../../protocol/index.ts';
 import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
 import { cleanAddress, knownIdOf } from '../base/node-names.ts';
+import { addressHolder } from './address-holder.ts';
 import type { NodeParts } from './node-parts.ts';
 
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
@@ -52,9 +53,11 @@ export class ClusterMembers implements Members {
     return this.#parts.view.window.members;
   }
 
-  async add(member: Member | NodeId, options: MemberChangeOptions = {}): Promise<void> {
+  async add(member: Member | NodeId, options: ForcibleChangeOptions = {}): Promise<void> {
     const added = this.#newMember(member);
-    await this.#change({ type: 'add', member: added }, checkedOptions('members.add', options));
+    checkedOptions('members.add', options);
+    if (!this.#ids.includes(added.id)) this.#checkAddress(added, options);
+    await this.#change({ type: 'add', member: added }, options);
   }
 
   async remove(node: NodeId, options: ForcibleChangeOptions = {}): Promise<void> {
@@ -68,13 +71,16 @@ export class ClusterMembers implements Members {
       throw new InvalidError('member.id', added.id, remedy);
     }
     const change = { type: 'replace', member: added, ...this.#named(node, options) } as const;
-    await this.#change(change, checkedOptions('members.replace', options));
+    this.#checkAddress(added, checkedOptions('members.replace', options), change.node);
+    await this.#change(change, options);
   }
 
-  async setAddress(node: NodeId, address: string | undefined, options: MemberChangeOptions = {}): Promise<void> {
+  async setAddress(node: NodeId, address: string | undefined, options: ForcibleChangeOptions = {}): Promise<void> {
     const { node: id } = this.#named(node, {});
     const { address: clean } = this.#withCleanAddress(checkedMember('member', { id, address }));
-    await this.#change({ type: 'setAddress', node: id, address: clean }, checkedOptions('members.setAddress', options));
+    checkedOptions('members.setAddress', options);
+    if (clean !== undefined) this.#checkAddress({ id, address: clean }, options);
+    await this.#change({ type: 'setAddress', node: id, address: clean }, options);
   }
 
   async promote(node: NodeId, options: ForcibleChangeOptions = {}): Promise<void> {
@@ -115,6 +121,11 @@ export class ClusterMembers implements Members {
     if (other === undefined) return this.#withCleanAddress({ ...member, id });
     const problem = `is ${showText(member.id)}, but ${showText(other)} is already a member`;
     throw new InvalidError('member.id', id, `choose an id that differs more; ${literalRemedy}`, problem);
+  }
+
+  #checkAddress(node: NodeInfo, { force }: ForcibleChangeOptions, leaving?: NodeId): void {
+    const holder = force ? undefined : addressHolder(this.#parts, node, leaving);
+    if (holder !== undefined) throw new MemberChangeError(node.id, 'addressTaken', undefined, holder);
   }
 
   #withCleanAddress(member: Member): Member {
