@@ -15,6 +15,7 @@ export type {
   ManagedClient,
 } from '@paxakos/client';
 export type * from '@paxakos/coordination';
+export { defineRecipe } from '@paxakos/coordination/lazy';
 export * from '@paxakos/core';
 export type { ChangeRefusal, DueTimer, ReplacedEntry } from '@paxakos/core/contracts';
 export type { DelegateeContext, Delegation, DelegationOptions } from '@paxakos/delegation';
