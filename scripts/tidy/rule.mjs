@@ -16,8 +16,6 @@ export function fileRule({ title, where, check, bad, good = [] }) {
 
 export const isScript = (path) => /\.(ts|tsx|mts|js|mjs|cjs)$/.test(path);
 export const isSource = (path) => /^packages\/(.+\/)?src\/.+\.ts$/.test(path);
-export const isOwnCode = (path) =>
-  isSource(path) || (/^((bench|playground|site|tests\/[^/]+)\/src|scripts)\//.test(path) && isScript(path));
 export const isIndex = (path) => path.endsWith('/index.ts');
 
 /** Returns the folder of the package that contains a file, such as `packages/core` or `bench`. */
