@@ -1,7 +1,8 @@
 import type { QueryFunctions } from '@paxakos/coordination';
-import { type AnyState, InvalidError, type StateFactory } from '@paxakos/core';
+import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { schemas as schemasDecoration } from '@paxakos/schemas';
+import { runThread } from '../replica-thread.ts';
 import { definedKey, listedBy, type MemberDefinition, type MemberParts, type Queried } from './member-definition.ts';
 
 const partNames: readonly (keyof MemberParts)[] = [
@@ -53,7 +54,7 @@ export function defineMember(parts: MemberParts): object {
   return Object.freeze({
     ...parts,
     ...(state !== undefined && types.length > 0 && { state: listing(state, types) }),
-    [definedKey]: () => import('../replica-thread.ts'),
+    [definedKey]: { runThread, jsonCodec },
   });
 }
 

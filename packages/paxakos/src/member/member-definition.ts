@@ -64,8 +64,8 @@ export interface TypesOf<M extends MemberDefinition> {
 
 /** A definition at run time. A bundle or a loader may have made it with another copy of this package. */
 export interface DefinedMember extends MemberParts {
-  /** Loads the thread's program from the copy of this package that the module uses, whose codec knows the module's `StateMap`s. */
-  readonly [definedKey]: () => Promise<object>;
+  /** The thread's program and the default codec, from that copy. Only this codec knows the `StateMap`s of the module. */
+  readonly [definedKey]: { readonly runThread: unknown; readonly jsonCodec: Codec };
 }
 
 export const definedKey: unique symbol = Symbol.for('paxakos.member');

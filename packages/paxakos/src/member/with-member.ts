@@ -1,13 +1,14 @@
 // Joins a member definition with the options of a node, a replica or a client.
-import { InvalidError } from '@paxakos/core';
+import { InvalidError, jsonCodec } from '@paxakos/core';
 import type { Features } from '../preset/features.ts';
-import { type DefinedMember, definedKey, isRecipe, type MemberParts } from './member-definition.ts';
+import { type DefinedMember, definedKey, isRecipe } from './member-definition.ts';
 
 /** The options that a definition can also set. */
 interface Joinable {
   readonly maps?: object | undefined;
   readonly decorations?: readonly object[];
   readonly features?: object;
+  readonly codec?: object;
 }
 
 /** Returns the fields of both. A field that both set differently is refused, because either could be meant. */
@@ -24,13 +25,14 @@ function joined<Fields extends object>(prefix: string, given: Fields | undefined
 
 function joinedShared<Options extends Joinable>(
   options: Options,
-  { maps, codec }: MemberParts,
+  { maps, codec, [definedKey]: ofModule }: DefinedMember,
   added: readonly object[],
 ): Options {
   const { decorations = [] } = options;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   return {
     ...joined('', options, { codec }),
+    ...((options.codec ?? codec) === undefined && ofModule.jsonCodec !== jsonCodec && { codec: ofModule.jsonCodec }),
     ...(maps !== undefined && { maps: joined('maps.', options.maps, maps) }),
     ...(added.length > 0 && { decorations: [...new Set([...added, ...decorations])] }),
   };

@@ -4,17 +4,20 @@ import { processFlags } from './thread-settings.ts';
 
 /**
  * The text of a function for the thread's program. It resolves to the definition, and to the thread's program from the copy of paxakos that the member
- * module uses. So a bundle of that module needs nothing beside it. tsx registers itself only on the main thread.
+ * module uses. So a bundle of that module needs nothing beside it. tsx registers itself only on the main thread, and the CommonJS copy of
+ * its API for ES modules does not find its hooks.
  */
 export const moduleLoader = `async ({ url, tsxFrom }) => {
   if (tsxFrom !== undefined) {
     const requireTsx = require('node:module').createRequire(tsxFrom);
-    for (const api of ['tsx/cjs/api', 'tsx/esm/api']) requireTsx(api).register();
+    requireTsx('tsx/cjs/api').register();
+    const api = requireTsx.resolve('tsx/esm/api').replace(/[.]cjs$/, '.mjs');
+    (await import(require('node:url').pathToFileURL(api).href)).register();
   }
   const key = Symbol.for('paxakos.member');
   const module = await import(url);
   const definition = [module.member, module.default?.member, module.default].find((each) => each?.[key]);
-  return { definition, program: await definition[key]() };
+  return { definition, program: definition[key] };
 }`;
 
 /** Returns the argument of `moduleLoader`, and the flags that the thread needs. */

@@ -17,7 +17,8 @@ async function start(t: ExecutionContext, storage: string, more: Partial<Replica
   const lines: string[] = [];
   const note = (_: object, line: string): void => void lines.push(line);
   const own = { snapshotEveryBytes: 2 ** 26 + starts++, logger: { warn: note, error: note } };
-  const replica = (await startReplica({ storage, ...own, ...more })) as Replica<Record<string, unknown>>;
+  const started: object = await startReplica({ storage, ...own, ...more });
+  const replica = started as Replica<Record<string, unknown>>;
   t.teardown(() => replica.stop());
   return Object.assign(replica, { says: (text: string) => lines.some((line) => line.includes(text)) });
 }
