@@ -9,16 +9,14 @@ const keysMax = 5;
 /** The page asks every second, so it gets only the size of a larger value. */
 const valueBytesMax = 256;
 
-/** Returns the first names of the application's maps. There can be as many maps as keys, so it does not sort them all. */
+/** There can be as many maps as keys, so the page chooses among this many, the oldest ones. */
+const namesMax = 10_000;
+
+/** Returns the first names of the application's maps. */
 function firstNames(all: Iterable<string>, count: number): string[] {
-  let kept: string[] = [];
-  let last: string | undefined;
-  for (const name of all) {
-    if (isLibraryMap(name) || (last !== undefined && name > last) || kept.push(name) < 2 * count) continue;
-    kept = kept.sort().slice(0, count);
-    last = kept.at(-1);
-  }
-  return kept.sort().slice(0, count);
+  const names: string[] = [];
+  for (const name of all) if (!isLibraryMap(name) && names.push(name) >= namesMax) break;
+  return names.sort().slice(0, count);
 }
 
 /** A value that does not decode must not hide its map. */
