@@ -93,6 +93,11 @@ test('rules: a refusal names its rule', (t) => {
   t.deepEqual(reasons, ['rule 2 in line 4 of --rules denies it', 'no rule of --rules allows it']);
 });
 
+test('rules: can name the operation of a recipe, and * includes it', (t) => {
+  const may = rulesWith(t, [{ deny: 'queues.push' }, { deny: '*', name: 'billing' }, { allow: '*' }]);
+  t.deepEqual([may('queues.push', 'a'), may('queues.take', 'billing'), may('queues.take', 'a')], [false, false, true]);
+});
+
 test('rules: a list of locks lacks those of a denied schedule', (t) => {
   const may = rulesWith(t, [{ deny: 'listSchedules', name: 'billing*' }, { allow: 'listLocks' }]);
   t.true(may('listLocks', ''));

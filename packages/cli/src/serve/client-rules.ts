@@ -25,8 +25,14 @@ export interface Rule {
   readonly isFilter?: boolean;
 }
 
+/** Stands for all operations that recipes define, such as `queues.push`. */
+export const ofRecipes = '*.*';
+
 /** A schedule has one lock for each run that can be in progress. */
 const lanes = Array.from({ length: 16 }, (_, lane) => `paxakos/schedule/${lane}/`);
+
+export const hasOperation = ({ operations }: Rule, operation: Operation): boolean =>
+  operations.includes(operation) || (operation.includes('.') && operations.includes(ofRecipes));
 
 export const covers = (outer: Range, inner: Range): boolean =>
   outer.isPrefix ? inner.text.startsWith(outer.text) : !inner.isPrefix && inner.text === outer.text;
@@ -75,7 +81,7 @@ function matches(
     ranges.some((range) => covers(range, asked) || (!rule.isFilter && !rule.allows && covers(asked, range)));
   const isList = operation === 'listLocks' && within === undefined;
   return (
-    rule.operations.includes(operation) &&
+    hasOperation(rule, operation) &&
     (rule.isProven ?? isProven) === isProven &&
     meets(rule.clients, { text: client, isPrefix: false }) &&
     meets(rule.names, { text: name, isPrefix: isList || (isPrefix && key === undefined) }) &&

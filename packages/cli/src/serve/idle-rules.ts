@@ -1,5 +1,5 @@
 // Finds the rules, and the parts of rules, that never decide a request.
-import { covers, type Range, type Rule, withImplied } from './client-rules.ts';
+import { covers, hasOperation, type Range, type Rule, withImplied } from './client-rules.ts';
 
 /** One value of a field of a rule, and a test for whether another rule matches that value too. */
 interface Value {
@@ -30,7 +30,7 @@ function fieldsOf(rule: Rule): readonly (readonly Value[])[] {
   );
   const proofs = [true, false].filter((each) => (rule.isProven ?? each) === each);
   return [
-    rule.operations.map((text) => ({ text, isIn: (other: Rule) => other.operations.includes(text) })),
+    rule.operations.map((text) => ({ text, isIn: (other: Rule) => hasOperation(other, text) })),
     ...ranges,
     proofs.map((each) => ({ text: '*', isIn: (other: Rule) => (other.isProven ?? each) === each })),
   ];

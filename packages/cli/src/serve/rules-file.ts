@@ -6,7 +6,7 @@ import { pathOf } from '../cli/options.ts';
 import { contentOf, settingOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
-import type { Operation, Range, Rule } from './client-rules.ts';
+import { type Operation, ofRecipes, type Range, type Rule } from './client-rules.ts';
 import { idleRules, overruling } from './idle-rules.ts';
 import { doubtAbout, itemsIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
 import { example, parseRules } from './rules-syntax.ts';
@@ -134,7 +134,8 @@ function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
 function operationsOf(where: string, text: string, hasKey: boolean): readonly Operation[] {
   const possible = allOperations.filter((operation) => hasKeys[operation] || !hasKey);
   const found = possible.filter((operation) => text === '*' || text === operation);
-  if (found.length > 0) return found;
+  if (found.length > 0) return text === '*' && !hasKey ? [...found, ofRecipes] : found;
+  if (/^\w+\.[\w.]+$/.test(text)) return [text as Operation];
   const meant = itemsIn(text, true).flatMap(
     (item) => wordLike(item, ['*', ...possible]) ?? synonyms[wordLike(item, Object.keys(synonyms)) ?? ''] ?? '',
   );
