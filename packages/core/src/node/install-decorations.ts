@@ -47,6 +47,10 @@ export function checkDecorations(decorations: readonly AnyDecoration[]): void {
     const refuse = (code: DecorationErrorCode, problem: string): never => {
       throw new DecorationError(code, `decoration "${name}" ${problem}`);
     };
+    if (contract === undefined) {
+      const remedy = typeof decoration === 'function' ? `call it: ${name}()` : 'make it with defineDecoration()';
+      refuse('PAXAKOS_DECORATION_FAILED', `is a plain ${typeof decoration}: ${remedy}`);
+    }
     const version = `version ${String(contract)} of the decoration API, but core has version 1`;
     if (contract !== 1) refuse('PAXAKOS_DECORATION_FAILED', `needs ${version}: install matching versions`);
     if (reservedNames.has(name))

@@ -199,6 +199,8 @@ test('start: refuses duplicate, missing and misordered decorations, and reserved
   });
   for (const name of ['append', 'status', 'stop', 'then', 'constructor'])
     t.like(await t.throwsAsync(start(plain(name))), { code: 'PAXAKOS_DECORATION_TWICE' }, name);
+  const audit = () => base;
+  t.regex(String(await t.throwsAsync(start(audit as never))), /"audit" is a plain function: call it: audit\(\)$/);
   const old = { ...base, contract: 0 };
   t.regex(String(await t.throwsAsync(start(old))), /needs version 0 of the decoration API, but core has version 1/);
   for (const wrong of [undefined, {}, { name: '' }, () => {}])
