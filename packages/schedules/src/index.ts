@@ -1,10 +1,12 @@
 export type {
   ManagedSchedules,
+  OverviewSource,
   RunResult,
   RunStatus,
   ScheduledJob,
   ScheduledRun,
   ScheduleOptions,
+  ScheduleOverview,
   ScheduleStatus,
   Schedules,
 } from './schedules-api.ts';

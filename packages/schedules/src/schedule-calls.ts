@@ -16,7 +16,16 @@ import { type ClaimedRun, dateOf, type ScheduleRecord } from './schedule-record.
 import { ScheduleReports } from './schedule-reports.ts';
 import { resultOf, statusOf } from './schedule-status.ts';
 import { lockOf, ScheduleStore } from './schedule-store.ts';
-import type { ManagedSchedules, RunResult, ScheduledJob, ScheduleOptions, ScheduleStatus } from './schedules-api.ts';
+import type { ScheduleTotals } from './schedule-totals.ts';
+import type {
+  ManagedSchedules,
+  OverviewSource,
+  RunResult,
+  ScheduledJob,
+  ScheduleOptions,
+  ScheduleOverview,
+  ScheduleStatus,
+} from './schedules-api.ts';
 import { paused, resumed } from './tick-transitions.ts';
 import { abortable, endWithin, Gate, pause } from './waiting.ts';
 
@@ -29,6 +38,8 @@ const gateWidth = 256;
 /** The time for which `remove` waits for a sign of the processes that may run the schedule, in milliseconds. */
 const rollCallMs = 2_000;
 
+const overviewLength = 100;
+
 const unknown = (call: string, name: string): InvalidError =>
   new InvalidError(`${call}: the name`, name, 'no such schedule exists; list() shows the names');
 const stillRun = (name: string): InvalidError =>
@@ -39,11 +50,14 @@ const stillRun = (name: string): InvalidError =>
   );
 
 /** The schedules of a member or a client. */
-export class ScheduleCalls implements ManagedSchedules {
+export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   readonly #parts: RecipeContext & LoopParts;
   readonly #loops = new Map<string, ClaimLoop>();
+  readonly #totals: ScheduleTotals | undefined;
 
-  constructor(context: RecipeContext) {
+  /** Only a member has `totals`. */
+  constructor(context: RecipeContext, totals: ScheduleTotals | undefined) {
+    this.#totals = totals;
     const probe = new Probe(() => this.#reading());
     probe.attachTo(this);
     const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, undefined));
@@ -60,7 +74,7 @@ export class ScheduleCalls implements ManagedSchedules {
 
   async #reading(): Promise<ProbeReading> {
     const limits = { schedules: { used: this.#loops.size, max: loopsMax } };
-    const missedTicks = await this.#parts.store.sum(({ counts }) => counts.missed);
+    const missedTicks = (await this.#totals?.read())?.missed;
     return { limits, ...(missedTicks !== undefined && { missedTicks }) };
   }
 
@@ -101,6 +115,29 @@ export class ScheduleCalls implements ManagedSchedules {
       statuses.push(...(await Promise.all(portion)));
     }
     return statuses;
+  }
+
+  async overview(options: SignalOptions = {}): Promise<ScheduleOverview> {
+    const { clusterClock, stopping, store } = this.#parts;
+    const signal = checkedSignal('overview', options) ?? stopping;
+    const first = await store.page({ after: '', limit: overviewLength + 1, signal }, 'linearizable');
+    if (first.length === 0) return { schedules: [], histories: [], hasMore: false };
+    const { reached: now } = await abortable(clusterClock.read(), signal);
+    const records = new Map(first);
+    const hasMore = first.length > overviewLength;
+    const overdue: string[] = [];
+    for (const { name } of (hasMore && (await this.#totals?.read())?.overdueAt(now)) || [])
+      if (overdue.push(name) >= overviewLength) break;
+    for (const [name, record] of await Promise.all(
+      overdue.map(async (name) => [name, await store.get(name, signal)] as const),
+    ))
+      if (record !== undefined) records.set(name, record);
+    const all = await Promise.all(Array.from(records, ([name, record]) => this.#statusOf(name, record, now, options)));
+    const schedules = all
+      .sort((one, other) => Number(other.isOverdue) - Number(one.isOverdue) || (one.name < other.name ? -1 : 1))
+      .slice(0, overviewLength);
+    const histories = schedules.map(({ name }) => historyOf(records.get(name) as ScheduleRecord).map(resultOf));
+    return { schedules, histories, hasMore };
   }
 
   /** If no other process runs the schedule, the record keeps the run of a dead process. Only its lock tells. */

@@ -22,17 +22,13 @@ export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedA
   return startedAt + Math.max(patienceOf(startedAt, timetable.after(startedAt)), 2 * Math.max(0, ...usual));
 }
 
-function hasOverdueRun({ running, nextAt }: ScheduleRecord, now: number): boolean {
+/** Returns the time from which a schedule is overdue, unless its record changes. It may be infinite. */
+export function overdueFrom(record: ScheduleRecord): number {
+  const { running } = record;
+  const nextAt = record.nextAt ?? Number.POSITIVE_INFINITY;
+  if (running.length === 0) return isPaused(record) ? Number.POSITIVE_INFINITY : nextAt + unclaimedMsMax;
   // The claim of an older release has no `overdueAt`.
-  return running.some(
-    ({ startedAt, overdueAt }) =>
-      now >= (overdueAt ?? startedAt + patienceOf(startedAt, nextAt ?? Number.POSITIVE_INFINITY)),
-  );
-}
-
-export function isOverdue(record: ScheduleRecord, now: number): boolean {
-  if (record.running.length > 0) return hasOverdueRun(record, now);
-  return !isPaused(record) && record.nextAt !== null && now >= record.nextAt + unclaimedMsMax;
+  return Math.min(...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + patienceOf(startedAt, nextAt)));
 }
 
 function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {
@@ -47,7 +43,8 @@ export function resultOf(run: EndedRun): RunResult {
 export function statusOf(name: string, record: ScheduleRecord, now: number): ScheduleStatus {
   const { expression, timeZone, running, last, counts } = record;
   const nextAt = isPaused(record) ? null : record.nextAt;
-  const isHeldUp = nextAt !== null && hasOverdueRun(record, now);
+  const isOverdue = now >= overdueFrom(record);
+  const isHeldUp = nextAt !== null && running.length > 0 && isOverdue;
   return {
     name,
     expression,
@@ -57,7 +54,7 @@ export function statusOf(name: string, record: ScheduleRecord, now: number): Sch
     last: last && resultOf(last),
     counts,
     isPaused: isPaused(record),
-    isOverdue: isOverdue(record, now),
+    isOverdue,
     blockedTicks: (isHeldUp && storedTimetable(record)?.count(nextAt - 1, now)) || 0,
   };
 }

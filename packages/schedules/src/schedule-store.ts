@@ -1,4 +1,10 @@
-import { type RecipeData, reservedNames, type TransactionMap } from '@paxakos/coordination';
+import {
+  type KeyValue,
+  type ListingRange,
+  type RecipeData,
+  reservedNames,
+  type TransactionMap,
+} from '@paxakos/coordination';
 import { type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { ScheduleFeed } from './schedule-feed.ts';
 import { endedKeptMs, hasEnded, isRecord, type ScheduleRecord } from './schedule-record.ts';
@@ -27,6 +33,12 @@ export interface Changed extends Change {
   readonly before: ScheduleRecord | undefined;
 }
 
+type Named = readonly [name: string, record: ScheduleRecord];
+type Items = readonly KeyValue<unknown>[];
+
+const recordsIn = (items: Items): readonly Named[] =>
+  items.flatMap(({ key, value }) => (key.endsWith('\n') && isRecord(value) ? [[key.slice(0, -1), value]] : []));
+
 const plainAttemptsMax = 12;
 
 const lifetimeOf = (record: ScheduleRecord | undefined): { readonly ttlMs?: number } =>
@@ -36,7 +48,6 @@ const lifetimeOf = (record: ScheduleRecord | undefined): { readonly ttlMs?: numb
 export class ScheduleStore {
   readonly #data: RecipeData;
   readonly #feed: ScheduleFeed;
-  #reading: Promise<readonly (readonly [string, ScheduleRecord])[] | undefined> | undefined;
 
   static readonly #stores = new WeakMap<RecipeData, ScheduleStore>();
 
@@ -119,39 +130,19 @@ export class ScheduleStore {
   }
 
   /** Resolves to the name and the record of each schedule that this release can read. */
-  async all(
-    signal: AbortSignal | undefined,
-    consistency: Consistency = 'linearizable',
-  ): Promise<readonly (readonly [string, ScheduleRecord])[]> {
-    const items = await this.#data.map.entries({ consistency, ...(signal && { signal }) });
-    return items.flatMap(({ key, value }) =>
-      key.endsWith('\n') && isRecord(value) ? [[key.slice(0, -1), value]] : [],
-    );
+  async all(signal: AbortSignal | undefined): Promise<readonly Named[]> {
+    return recordsIn(await this.#data.map.entries(signal && { signal }));
   }
 
-  /** Sums up a figure of all schedules, for a metric. Resolves to `undefined` while the node has no state. */
-  async sum(figureOf: (record: ScheduleRecord) => number): Promise<number | undefined> {
-    // The gauges of one scrape share a read.
-    this.#reading ??= this.all(undefined, 'stale')
-      .catch(() => undefined)
-      .finally(() => {
-        this.#reading = undefined;
-      });
-    return (await this.#reading)?.reduce((sum, [, record]) => sum + figureOf(record), 0);
-  }
-
-  /** Calls `onCount` with the number of schedules, and again after each change, until `signal` is aborted. */
-  async count(signal: AbortSignal, onCount: (count: number) => void): Promise<void> {
-    let keys = new Set<string>();
-    const onReset = (items: readonly { readonly key: string }[]): void => {
-      keys = new Set(items.map(({ key }) => key));
-      onCount(keys.size);
-    };
-    for await (const { key, value } of this.#data.map.watch({ prefix: '' }, { signal, onReset })) {
-      if (value === undefined) keys.delete(key);
-      else keys.add(key);
-      onCount(keys.size);
+  /** Resolves to the first `limit` schedules whose names come after `after`, in their order. It reads no others. */
+  async page({ after, limit, signal }: ListingRange, consistency: Consistency): Promise<readonly Named[]> {
+    const page: Named[] = [];
+    for (let last: string | undefined = triggerKeyOf(after); last !== undefined && page.length < limit; ) {
+      const items: Items = await this.#data.map.entries({ after: last, limit, consistency, signal });
+      page.push(...recordsIn(items));
+      last = items[limit - 1]?.key;
     }
+    return page.slice(0, limit);
   }
 
   async trigger(name: string, signal: AbortSignal | undefined): Promise<void> {

@@ -129,6 +129,23 @@ export interface ScheduleStatus {
   readonly blockedTicks?: number;
 }
 
+/** The result of `overview`. */
+export interface ScheduleOverview {
+  readonly schedules: readonly ScheduleStatus[];
+  /** The runs of each schedule, in the same order. */
+  readonly histories: readonly (readonly RunResult[])[];
+  readonly hasMore: boolean;
+}
+
+/** The part of `node.schedules` that the status page uses. Applications use `list`. */
+export interface OverviewSource {
+  /**
+   * Resolves to the first 100 schedules with their histories, the overdue ones first. Unlike `list`, it costs the same with any number of
+   * schedules. Rejects with the errors of `node.read`.
+   */
+  overview(options?: SignalOptions): Promise<ScheduleOverview>;
+}
+
 /** The basic calls of schedules. Calls reject with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
 export interface Schedules {
   /**

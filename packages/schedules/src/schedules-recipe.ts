@@ -15,9 +15,9 @@ import { checkNames } from '@paxakos/core/plugin-kit';
 import type { ClusterTime } from './cluster-clock.ts';
 import { checkName } from './run-arguments.ts';
 import { ScheduleCalls } from './schedule-calls.ts';
-import { isPaused } from './schedule-record.ts';
-import { isOverdue, statusOf } from './schedule-status.ts';
+import { statusOf } from './schedule-status.ts';
 import { ScheduleStore } from './schedule-store.ts';
+import { ScheduleTotals } from './schedule-totals.ts';
 import type { ManagedSchedules } from './schedules-api.ts';
 
 /** The options of `schedules`. */
@@ -52,45 +52,45 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', M
   return defineRecipe({
     name: 'schedules',
     ...reservedNames.schedules,
-    create: (context): ManagedSchedules => new ScheduleCalls(context),
+    create: (context): ManagedSchedules =>
+      new ScheduleCalls(context, 'host' in context ? ScheduleTotals.of(context as MemberContext) : undefined),
     services: (context) => servicesOf(context, () => nowOf(context)),
     metrics: {
       schedule_runs_total: {
         type: 'counter',
-        help: 'The scheduled runs in this process, by outcome',
+        help: 'The scheduled runs of this member, its replicas and its clients, by outcome',
         label: { name: 'outcome', values: ['succeeded', 'failed', 'interrupted'] },
       },
-      schedule_run_duration_seconds: { type: 'histogram', help: 'The duration of the scheduled runs in this process' },
+      schedule_run_duration_seconds: {
+        type: 'histogram',
+        help: 'The duration of the scheduled runs of this member, its replicas and its clients',
+      },
       schedule_missed_ticks: {
         type: 'gauge',
         help: 'The ticks that got no run, in all schedules of the cluster',
-        read: ({ data }) => ScheduleStore.of(data).sum(({ counts }) => counts.missed),
+        read: async (context) => (await ScheduleTotals.of(context).read())?.missed,
       },
       schedule_failed_runs: {
         type: 'gauge',
         help: 'The runs that have failed, in all schedules of the cluster',
-        read: ({ data }) => ScheduleStore.of(data).sum(({ counts }) => counts.failed),
+        read: async (context) => (await ScheduleTotals.of(context).read())?.failed,
       },
       schedules_overdue: {
         type: 'gauge',
         help: 'The schedules of the cluster whose run does not end, or whose tick no process takes',
-        read: (context) => ScheduleStore.of(context.data).sum((record) => Number(isOverdue(record, nowOf(context)))),
+        read: async (context) => (await ScheduleTotals.of(context).read())?.overdueAt(nowOf(context)).size,
       },
       schedules_paused: {
         type: 'gauge',
         help: 'The schedules of the cluster that are paused',
-        read: ({ data }) => ScheduleStore.of(data).sum((record) => Number(isPaused(record))),
+        read: async (context) => (await ScheduleTotals.of(context).read())?.paused,
       },
     },
-    async list(context, { after, limit, signal }) {
-      const all = (await ScheduleStore.of(context.data).all(signal, 'stale')).filter(([name]) => name > after);
-      return all
-        .sort(([one], [other]) => (one < other ? -1 : 1))
-        .slice(0, limit)
-        .map(([name, record]) => {
-          const { expression, nextAt, counts, last } = statusOf(name, record, nowOf(context));
-          return { name, summary: { expression, nextAt, ...counts }, value: last };
-        });
+    async list(context, range) {
+      return (await ScheduleStore.of(context.data).page(range, 'stale')).map(([name, record]) => {
+        const { expression, nextAt, counts, last } = statusOf(name, record, nowOf(context));
+        return { name, summary: { expression, nextAt, ...counts }, value: last };
+      });
     },
   });
 }
@@ -100,27 +100,13 @@ export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): 
   return schedules().onClient({ link, locks, maps, stopping: link.signal, beforeStop: () => {} });
 }
 
-function servicesOf({ host, data, stopping }: MemberContext, wallClock: () => number): Record<string, AsyncService> {
+function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService> {
+  const { host, data } = context;
   // The time is known only once all members can apply the entries of schedules, and nothing is appended before that.
   const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
   const store = ScheduleStore.of(data);
-  let scheduleCount = 0;
-  let isCounting = false;
-  const count = async (): Promise<void> => {
-    isCounting = true;
-    const onCount = (count: number): void => {
-      scheduleCount = count;
-    };
-    // After an error, the next request begins again.
-    await store.count(stopping, onCount).catch(() => {});
-    isCounting = false;
-  };
-  const time = async (): Promise<ClusterTime> => {
-    const now = await clocks.read();
-    // On demand, so that unused schedules cost nothing.
-    if (!isCounting) void count();
-    return { ...now, scheduleCount };
-  };
+  const totals = ScheduleTotals.of(context);
+  const time = async (): Promise<ClusterTime> => ({ ...(await clocks.read()), scheduleCount: totals.count });
   const nameIn = (request: unknown): string => {
     checkName('trigger', request);
     return request;

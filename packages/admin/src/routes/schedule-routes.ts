@@ -1,5 +1,5 @@
 import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
-import type { ManagedSchedules } from '@paxakos/schedules';
+import type { ManagedSchedules, OverviewSource } from '@paxakos/schedules';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -23,6 +23,13 @@ async function runsOf(call: Call, name: string, signal: AbortSignal): Promise<Hi
 }
 
 export async function scheduleOverview(call: Call, limit: number, signal: AbortSignal): Promise<Overview['schedules']> {
+  const first = await (call.node.use('schedules') as Partial<OverviewSource>).overview?.({ signal });
+  if (first !== undefined && call.hasToken) return { ...first, isStale: false };
+  if (first !== undefined) {
+    const histories = first.histories.map((runs) => runs.map(plainRun));
+    return { schedules: first.schedules.map(plainSchedule), histories, hasMore: first.hasMore, isStale: false };
+  }
+  // An older @paxakos/schedules can only list all.
   const { schedules: all } = await schedulesOf(call, signal);
   const schedules = all.toSorted((one, other) => Number(other.isOverdue) - Number(one.isOverdue)).slice(0, limit);
   // A schedule may have been removed meanwhile.

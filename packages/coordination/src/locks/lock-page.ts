@@ -1,7 +1,7 @@
 import type { Clock } from '@paxakos/core/contracts';
 import type { LeaseTable } from '@paxakos/leaser';
 import { combinedState } from '../state/coordinated.ts';
-import { groupOf } from '../state/reserved-names.ts';
+import { groupOf, reservedNames } from '../state/reserved-names.ts';
 import { SortedKeys } from '../state/sorted-keys.ts';
 import { lockStatus } from './lock-status.ts';
 import type { LockStatus } from './locks-api.ts';
@@ -25,6 +25,8 @@ const spareChanges = 1_024;
 
 interface NameIndex {
   readonly names: SortedKeys;
+  /** The locks that stand for groups of presence. No list of locks shows them. */
+  readonly groups: SortedKeys;
   /** The number of changes since the last page. */
   changes: number;
 }
@@ -33,11 +35,9 @@ const indexes = new WeakMap<LeaseTable, NameIndex>();
 
 /** Returns the first locks that a request selects, in the order of their names. */
 export function lockPage(table: LeaseTable, { prefix, after, limit }: PageRequest, clock: Clock): LockPage {
-  const index = indexes.get(table) ?? newIndex(table);
-  index.changes = 0;
   const locks: LockStatus[] = [];
   let claims = 0;
-  for (const name of index.names.from(after < prefix ? prefix : `${after}\0`)) {
+  for (const name of indexOf(table).names.from(after < prefix ? prefix : `${after}\0`)) {
     if (!name.startsWith(prefix)) break;
     if (locks.length >= limit || claims >= claimsMax) return { locks, hasMore: true };
     const status = lockStatus(table, name, clock);
@@ -47,14 +47,24 @@ export function lockPage(table: LeaseTable, { prefix, after, limit }: PageReques
   return { locks, hasMore: false };
 }
 
+/** Yields the locks of the groups whose names come after `after`, in their order. */
+export function groupLocksAfter(table: LeaseTable, after: string): Iterable<string> {
+  return indexOf(table).groups.from(`${reservedNames.presence.locks.prefix}${after}\0`);
+}
+
+function indexOf(table: LeaseTable): NameIndex {
+  const index = indexes.get(table) ?? newIndex(table);
+  index.changes = 0;
+  return index;
+}
+
 /** Sorts the names of a table. The index ends once its upkeep has cost as much as a new one, so locks pay for it only while it is read. */
 function newIndex(table: LeaseTable): NameIndex {
-  const index = { names: new SortedKeys(), changes: 0 };
+  const index = { names: new SortedKeys(), groups: new SortedKeys(), changes: 0 };
   const note = (name: string, isUsed: boolean): void => {
-    // A group of presence is a lock only in the table.
-    if (groupOf(name) !== undefined) return;
-    if (isUsed) index.names.add(name);
-    else index.names.delete(name);
+    const keys = groupOf(name) === undefined ? index.names : index.groups;
+    if (isUsed) keys.add(name);
+    else keys.delete(name);
   };
   for (const name of table.names()) note(name, true);
   indexes.set(table, index);

@@ -1,6 +1,6 @@
 // For plugins that show a node's state. Call these functions inside `node.read`, which also works without a majority if the read is stale.
 import type { LeaseTable } from '@paxakos/leaser';
-import { groupOf, type LockHolder, leasesIn } from '../recipe/index.ts';
+import { groupLocksAfter, groupOf, type LockHolder, leasesIn } from '../recipe/index.ts';
 import type { PresenceEntry } from './presence-api.ts';
 import { Roster } from './roster.ts';
 
@@ -10,7 +10,7 @@ export interface PresenceGroup {
   readonly entries: readonly PresenceEntry[];
 }
 
-/** Returns the first `limit` groups after the name `after` in a coordinated state. The cost grows with the number of locks. */
+/** Returns the first `limit` groups after the name `after` in a coordinated state. */
 export function groupsIn(state: unknown, after: string, limit: number): readonly PresenceGroup[] {
   const groups: PresenceGroup[] = [];
   for (const group of eachGroupIn(state, after)) {
@@ -23,9 +23,7 @@ export function groupsIn(state: unknown, after: string, limit: number): readonly
 /** Yields the groups after the name `after`, and builds each only when it is taken. */
 export function* eachGroupIn(state: unknown, after: string): Iterable<PresenceGroup> {
   const leases = leasesIn(state);
-  const locks: string[] = [];
-  for (const lock of leases.names()) if ((groupOf(lock) ?? '') > after) locks.push(lock);
-  for (const lock of locks.sort()) {
+  for (const lock of groupLocksAfter(leases, after)) {
     const roster = new Roster();
     roster.apply({ claims: holdersIn(leases, lock) });
     yield { name: groupOf(lock) as string, entries: roster.entries };

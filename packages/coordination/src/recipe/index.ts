@@ -8,7 +8,7 @@ export {
   type RecipeMetric,
 } from '@paxakos/link';
 export { checkedSignal, checkReentrant, jobGraceMs, type SignalOptions } from '../locks/lock-options.ts';
-export { locksIn } from '../locks/lock-page.ts';
+export { groupLocksAfter, locksIn } from '../locks/lock-page.ts';
 export { watchHolder } from '../locks/lock-reads.ts';
 export type { Lock, LockHolder, Locks } from '../locks/locks-api.ts';
 export type { RecipeData } from '../maps/plugin-map.ts';
