@@ -47,7 +47,7 @@ export const queues: Recipe<'queues', Queues, RecipeNeeds> = defineRecipe({
     },
   }),
   metrics: {
-    queue_pushes_total: { type: 'counter', help: 'The jobs that this member has pushed' },
+    queue_pushes_total: { type: 'counter', help: 'The jobs that were pushed through this member' },
     queue_jobs: {
       type: 'gauge',
       help: 'The jobs in all queues',

@@ -9,7 +9,9 @@ import { RemoteMapStore } from '../maps/remote-map-store.ts';
 import { queryCalls } from '../own/query-calls.ts';
 import { defineRecipe } from '../recipe/define-recipe.ts';
 import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../recipe/recipe.ts';
+import { RecordSender } from '../recipe/record-sender.ts';
 import { disabledCall } from '../shared/disabled-watch.ts';
+import { recordLocks } from './record-locks.ts';
 /** The options of a client with locks, maps and recipes. */
 export interface CoordinatedClientOptions<Values = object, Inputs = object> extends LinkOptions {
   /** The options of this client's locks and elections. */
@@ -31,6 +33,9 @@ export interface CoordinatedClient<Values = object, E extends AnyLogEntry = AnyL
   readonly maps: ClusterMaps<Values>;
 }
 
+/** A stop waits this many milliseconds for the member to take the last records. */
+const flushMsMax = 250;
+
 /**
  * Connects a client that has the recipes in `builtIn`, unless `decorations` has one of the same name. Applications use `connect` from
  * `@paxakos/client`, which lists the errors.
@@ -48,12 +53,18 @@ export async function connectCoordinated<Values extends object, const D extends 
     );
   const added = switched(decorations, flags);
   const recipes = [...builtIn.filter(({ name }) => !added.some((each) => each.name === name)), ...added];
+  let replicaRecords: RecordSender | undefined;
   const equip = (link: ClusterLink): ClientFeatures<object> => {
     const { apis, handOver } = clientFeatures(link, { locks, maps, lifeMark: others.localMember?.lifeMark }, recipes);
+    if (others.localMember !== undefined) replicaRecords = recordLocks(link, (apis as CoordinatedClient<Values>).locks);
     // A recipe may have the name `query` or `watch`.
     return { apis: { ...queryCalls(link, []), ...apis }, handOver };
   };
-  return (await connectLink(others, equip)) as never;
+  const client = await connectLink(others, equip);
+  client.on('trouble', ({ trouble }) => {
+    if (trouble.type === 'lost') replicaRecords?.add('counter', 'locks_lost_total', trouble.count ?? 1);
+  });
+  return client as never;
 }
 
 /** Builds the locks, the maps and the recipes of a client. */
@@ -72,7 +83,8 @@ export function clientFeatures(
     apis: { locks, maps, ...Object.fromEntries(recipes.map((recipe) => [recipe.name, recipe.onClient(base)])) },
     async handOver() {
       for (const end of endings) await end();
-      await close();
+      const records = RecordSender.of(link);
+      await Promise.all([close(), records.isDue && endWithin(link, () => records.flush(), flushMsMax)]);
     },
   };
 }
@@ -97,7 +109,9 @@ function switched(recipes: readonly ClientRecipe[], typed: Readonly<Record<strin
   if (!Array.isArray(recipes as unknown)) throw new InvalidError('decorations', recipes, 'pass an array of recipes');
   if (typeof typed !== 'object' || typed === null) throw new InvalidError('flags', typed, 'pass an object of booleans');
   for (const [at, recipe] of recipes.entries())
-    if (typeof recipe?.onClient !== 'function')
+    if (typeof recipe === 'function')
+      throw new InvalidError(`decorations[${at}]`, undefined, 'call it, and pass its result', 'is a function');
+    else if (typeof recipe?.onClient !== 'function')
       throw new InvalidError(
         `decorations[${at}]`,
         recipe,

@@ -16,6 +16,7 @@ import { askClusterTime, serveClusterTime } from './cluster-time.ts';
 import { memberClocksOf } from './member-clocks.ts';
 import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds, WithClusterTime } from './recipe.ts';
 import { recipeOf } from './recipe-of.ts';
+import { RecordSender } from './record-sender.ts';
 
 /**
  * Defines a feature that is built on locks and maps. `startNode` and `connect` both accept the result in `decorations`.
@@ -43,7 +44,7 @@ export function defineRecipe<
 ): Recipe<Name, Api, RecipeNeeds<L, M>> {
   return recipeOf(definition, {
     install: (host) => install(definition, host as never),
-    onClient: (base) => definition.create(contextOf(definition, base, [])),
+    onClient: (base) => definition.create(contextOf(definition, base, [recorderOf(definition, base)])),
   }) as never;
 }
 
@@ -85,6 +86,12 @@ function install<Api extends object>(
     list: definition.list?.bind(definition, context),
   });
   return api;
+}
+
+/** On a client, the records go to its member. */
+function recorderOf({ metrics }: RecipeDefinition, { link }: RecipeBase): InstalledRecipe['recorders'][number] {
+  return (metric, amount, label) =>
+    RecordSender.of(link).add(metrics?.[metric]?.type === 'histogram' ? 'histogram' : 'counter', metric, amount, label);
 }
 
 function contextOf(

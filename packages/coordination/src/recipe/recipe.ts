@@ -38,7 +38,7 @@ export interface RecipeContext {
   readonly stopping: AbortSignal;
   /** Lets a stop wait for `fn`, for up to `msMax` milliseconds, while locks and maps still work. Call it within `create`. */
   beforeStop(this: void, fn: () => Promise<void>, msMax: number): void;
-  /** Adds to a counter or a histogram of the recipe. It has an effect only on a member with metrics. */
+  /** Adds to a counter or a histogram of the recipe. A client or a replica sends the sums to its member, which needs metrics. */
   record(this: void, metric: string, amount: number, label?: string): void;
   reportTrouble(this: void, trouble: CommunicatorTrouble): void;
 }

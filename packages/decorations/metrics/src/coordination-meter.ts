@@ -1,5 +1,6 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import type { InstalledRecipe, Probe, ProbeReading } from '@paxakos/link';
+import type { ClientServices, InstalledRecipe, Probe, ProbeReading } from '@paxakos/link';
+import { type Recorder, recordService } from './client-records.ts';
 import { Durations, longBounds } from './durations.ts';
 import { type Samples, single } from './families.ts';
 import { meterRecipe } from './recipe-meter.ts';
@@ -14,18 +15,21 @@ export class CoordinationMeter {
   readonly #apis: unknown[];
   readonly #locks: (() => Samples) | undefined;
   readonly #recipes: (() => Promise<Samples>)[] = [];
+  /** By the name of their metric. */
+  readonly #recorders = new Map<string, Recorder>();
 
   constructor(host: DecorationHost) {
-    const { locks, maps } = host.uses;
+    const { clients, locks, maps } = host.uses;
     const probe = probeOf(locks);
     this.#host = host;
     this.#apis = [locks, maps];
-    this.#locks = probe && meterLocks(host, probe);
+    this.#locks = probe && meterLocks(host, probe, this.#recorders);
+    (clients as ClientServices | undefined)?.serve('metrics/record', recordService(this.#recorders));
   }
 
   addRecipe(recipe: InstalledRecipe): void {
     this.#apis.push(recipe.api);
-    this.#recipes.push(meterRecipe(this.#host, recipe));
+    this.#recipes.push(meterRecipe(this.#host, recipe, this.#recorders));
   }
 
   async read(): Promise<{ readonly samples: Samples; readonly limits: ProbeReading['limits'] }> {
@@ -37,11 +41,16 @@ export class CoordinationMeter {
   }
 }
 
-function meterLocks({ clock, onEvent }: DecorationHost, probe: Probe): () => Samples {
+function meterLocks({ clock, onEvent }: DecorationHost, probe: Probe, recorders: Map<string, Recorder>): () => Samples {
   const waits = new Durations(longBounds);
   const failures = new Tally('code', ['PAXAKOS_ABORTED', 'PAXAKOS_LEASE_TABLE_FULL', 'PAXAKOS_LEASE_TIMEOUT']);
   let lost = 0;
   let expired = 0;
+  recorders.set('lock_wait_duration_seconds', (sum, _, count) => waits.add(sum / count, count));
+  recorders.set('lock_failures_total', (sum, code) => failures.add(code, sum));
+  recorders.set('locks_lost_total', (sum) => {
+    lost += sum;
+  });
   onEvent('trouble', ({ trouble }) => {
     if (trouble.type === 'lost') lost += trouble.count ?? 1;
   });

@@ -15,11 +15,11 @@ export class Durations {
     this.#counts = new Float64Array(this.#bounds.length);
   }
 
-  add(ms: number): void {
+  add(ms: number, count = 1): void {
     let bucket = 0;
     while (ms > (this.#bounds[bucket] as number)) bucket += 1;
-    this.#counts[bucket] = (this.#counts[bucket] as number) + 1;
-    this.#sumMs += ms;
+    this.#counts[bucket] = (this.#counts[bucket] as number) + count;
+    this.#sumMs += ms * count;
   }
 
   samples(labels: Labels = {}): readonly Sample[] {

@@ -20,9 +20,12 @@ export const families = {
   troubles_total: ['counter', 'The trouble events of the node, by type'],
   limit_used: ['gauge', 'The used part of each limit'],
   limit_max: ['gauge', 'The size of each limit'],
-  lock_wait_duration_seconds: ['histogram', 'The time until a call of this process gets its lock'],
-  lock_failures_total: ['counter', 'The calls of this process that did not get their lock, by error code'],
-  locks_lost_total: ['counter', 'The locks and terms that this process has lost against its will'],
+  lock_wait_duration_seconds: ['histogram', 'The time until a call of this member or its replicas gets its lock'],
+  lock_failures_total: [
+    'counter',
+    'The calls of this member and its replicas that did not get their lock, by error code',
+  ],
+  locks_lost_total: ['counter', 'The locks and terms that this member and its replicas have lost against their will'],
   lock_holders_expired_total: [
     'counter',
     'The members and clients whose locks the cluster has freed for their silence',

@@ -1,6 +1,7 @@
 import { type DecorationHost, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { WorkPauses } from '@paxakos/core/plugin-kit';
 import type { InstalledRecipe, MemberLink, RecipeMetric } from '@paxakos/link';
+import type { Recorder } from './client-records.ts';
 import { Durations, longBounds } from './durations.ts';
 import { type Family, families, type Sample, type Samples, single } from './families.ts';
 import { Tally } from './tally.ts';
@@ -22,26 +23,35 @@ export function familiesOf({ name, metrics }: InstalledRecipe): Readonly<Record<
 }
 
 interface Instrument {
-  add?(amount: number, label?: string): void;
+  readonly add?: Recorder;
   samples(): readonly Sample[] | Promise<readonly Sample[]>;
 }
 
-/** Returns the function that reads the metrics which a recipe declares. */
-export function meterRecipe(host: DecorationHost, recipe: InstalledRecipe): () => Promise<Samples> {
+/** Returns the function that reads the metrics which a recipe declares. Adds its counters and histograms to `recorders`. */
+export function meterRecipe(
+  host: DecorationHost,
+  recipe: InstalledRecipe,
+  recorders: Map<string, Recorder>,
+): () => Promise<Samples> {
   const instrumentOf = (name: string, metric: RecipeMetric): Instrument => {
     if (metric.type === 'gauge') return { samples: () => gaugeOf(host, recipe, name) };
-    if (metric.type === 'histogram') return new Durations(longBounds);
+    if (metric.type === 'histogram') {
+      const durations = new Durations(longBounds);
+      return { add: (sum, _, count) => durations.add(sum / count, count), samples: () => durations.samples() };
+    }
     const { label } = metric;
-    const tally = new Tally(label?.name ?? '', label?.values ?? ['']);
+    const values = label?.values ?? [''];
+    const tally = new Tally(label?.name ?? '', values);
     return {
-      add: (amount, value = '') => tally.add(value, amount),
+      add: (sum, value) => values.includes(value) && tally.add(value, sum),
       samples: () => (label === undefined ? single(tally.samples()[0]?.value) : tally.samples()),
     };
   };
   const instruments = new Map(
     Object.entries(recipe.metrics).map(([name, metric]) => [name, instrumentOf(name, metric)]),
   );
-  recipe.recorders.push((name, amount, label) => instruments.get(name)?.add?.(amount, label));
+  for (const [name, { add }] of instruments) if (add !== undefined) recorders.set(name, add);
+  recipe.recorders.push((name, amount, label = '') => instruments.get(name)?.add?.(amount, label, 1));
   return async () =>
     Object.fromEntries(
       await Promise.all(Array.from(instruments, async ([name, each]) => [name, await each.samples()])),

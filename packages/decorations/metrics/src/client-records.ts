@@ -1,0 +1,42 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import type { AsyncService, RecordBatch, Recorded } from '@paxakos/link';
+
+/** Adds `count` records, whose amounts add up to `sum`, to one metric. `label` is empty if the metric has none. */
+export type Recorder = (sum: number, label: string, count: number) => void;
+
+/** Twice the number of clients that a member serves. It forgets the one that has been silent longest. */
+const sendersMax = 8_192;
+const batchLengthMax = 1_024;
+
+const isAmount = (value: unknown): boolean =>
+  typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER;
+
+const isRecorded = (record: Recorded): boolean =>
+  Array.isArray(record) &&
+  typeof record[1] === 'string' &&
+  isAmount(record[2]) &&
+  Number.isSafeInteger(record[3]) &&
+  record[3] > 0;
+
+/** Returns the service through which clients and replicas add to the metrics of their member. They can add no metric. */
+export function recordService(recorders: ReadonlyMap<string, Recorder>): AsyncService {
+  const lastNumbers = new Map<string, number>();
+  return {
+    // Otherwise, rules that were written without a thought of metrics would leave them at 0.
+    authorize: async (request) => request,
+    async answer(request) {
+      const { sender, number, records } = (request ?? {}) as RecordBatch;
+      const isList = Array.isArray(records) && records.length <= batchLengthMax;
+      if (typeof sender !== 'string' || sender.length > 64 || !Number.isSafeInteger(number) || !isList)
+        throw new InvalidError('request', request, 'run the same release on clients and members', 'is malformed');
+      // A query may arrive twice.
+      if (number <= (lastNumbers.get(sender) ?? 0)) return null;
+      lastNumbers.delete(sender);
+      lastNumbers.set(sender, number);
+      if (lastNumbers.size > sendersMax) lastNumbers.delete(lastNumbers.keys().next().value as string);
+      // Another version of a recipe may have other metrics.
+      for (const [metric, label, sum, count] of records.filter(isRecorded)) recorders.get(metric)?.(sum, label, count);
+      return null;
+    },
+  };
+}

@@ -1,0 +1,33 @@
+// Goal: the metrics of a member show what its replicas do. Method: a real directory, socket and thread.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { freePort } from '@paxakos/servers';
+import { dataFolder, livenessMs } from '@paxakos/testing';
+import test from 'ava';
+import { startReplica } from '../../src/index.ts';
+
+test('startReplica: /metrics counts the scheduled runs and the lock calls of the host and of another replica', async (t) => {
+  const port = await freePort();
+  const options = { storage: dataFolder(t), schedules: true, admin: { port }, logger: false } as const;
+  await using host = await startReplica(options);
+  await using other = await startReplica({ ...options, canHost: false });
+  const runFive = async ({ schedules }: typeof host, name: string): Promise<void> => {
+    const ending = new AbortController();
+    let runs = 0;
+    await schedules.run(name, 100, () => ++runs === 5 && ending.abort(), { signal: ending.signal });
+  };
+  await Promise.all([runFive(host, 'a'), runFive(other, 'b')]);
+  await host.locks.take('x');
+  await t.throwsAsync(other.locks.take('x', { waitMs: 0 }));
+  const expected = [
+    /^paxakos_schedule_runs_total{.*"succeeded".*} 10$/m,
+    /^paxakos_schedule_run_duration_seconds_count{.*} 10$/m,
+    /^paxakos_lock_failures_total{.*LEASE_TIMEOUT.*} 1$/m,
+    /^paxakos_lock_wait_duration_seconds_count{.*} 1$/m,
+  ];
+  let text = '';
+  for (const end = performance.now() + livenessMs; performance.now() < end; await sleep(50)) {
+    text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    if (expected.every((series) => series.test(text))) break;
+  }
+  for (const series of expected) t.regex(text, series);
+});
