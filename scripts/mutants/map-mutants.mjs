@@ -252,10 +252,37 @@ const ofExpiry = [
   ...mutantsOf(
     `${state}/key-lifetimes.ts`,
     [
-      ['H24 a key gets the time before its change', 'page.setDeadlines(to)', 'page.setDeadlines(from)'],
+      ['H24 a key gets the time before its change', 'page.setDeadlines(to, ', 'page.setDeadlines(from, '],
       ['H12 two ticks for one period both count', 'from !== this.elapsedMs || ', ''],
     ],
     table,
+  ),
+];
+
+const ofLargeMaps = [
+  ...mutantsOf(
+    `${state}/map-table.ts`,
+    [
+      ['H89 the pages of format 4 depend on when a member has restored a snapshot', 'items.repack();', 'void items;'],
+      ['H89 an entry of format 1 keeps a deadline, unlike on older members', 'isBatch && operation', 'operation'],
+      ['H89 a snapshot loses the limits of the maps', 'new MapRoom(frozen.limits)', 'new MapRoom(undefined)'],
+    ],
+    ['coordination', 'map-pages'],
+  ),
+  ...mutantsOf(
+    `${state}/key-page.ts`,
+    [['P12 a tick changes a frozen table', 'if (this.#isShared) this.splice(this.count, 0);', '']],
+    ['coordination', 'map-pages'],
+  ),
+  ...mutantsOf(
+    `${state}/map-room.ts`,
+    [['P16 the application crowds out schedules', 'if (this.limits === undefined) return {', 'if (true) return {']],
+    ['coordination', 'map-pages'],
+  ),
+  ...mutantsOf(
+    `${maps}/change-writer.ts`,
+    [['H41 keepTtl is written although a member is too old', 'needed <= Math.max(format, batchVersion)', 'needed > 0']],
+    ['coordination', 'keep-ttl'],
   ),
 ];
 
@@ -311,4 +338,4 @@ const ofRestores = [
   ),
 ];
 
-export const mapMutants = [...ofChanges, ...ofWatches, ...ofExpiry, ...ofRestores];
+export const mapMutants = [...ofChanges, ...ofWatches, ...ofExpiry, ...ofLargeMaps, ...ofRestores];

@@ -4,10 +4,17 @@ import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
 /**
- * A node with these problems stays ready. Their texts contain nothing but durations, ids and rounds. Different states concern all members at
+ * A node with these problems stays ready. Their texts contain nothing but durations, limits, ids and rounds. Different states concern all members at
  * once, so a failed probe would end the service, and stall the restarts that repair them.
  */
-const warned: ReadonlySet<string> = new Set(['slowDisk', 'slowNetwork', 'blockedLoop', 'busyPool', 'statesDiffer']);
+const warned: ReadonlySet<string> = new Set([
+  'slowDisk',
+  'slowNetwork',
+  'blockedLoop',
+  'busyPool',
+  'statesDiffer',
+  'mapsNearlyFull',
+]);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 
 /** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */

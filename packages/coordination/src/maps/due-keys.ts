@@ -1,10 +1,14 @@
 import { DueQueue } from '@paxakos/core/plugin-kit';
+import type { PageNews } from '../state/key-lifetimes.ts';
 import type { KeyPage } from '../state/key-page.ts';
 import type { MapCondition } from '../state/map-entry.ts';
 import type { MapTable } from '../state/map-table.ts';
 import { VersionTimes } from './version-times.ts';
 
-/** The earliest deadlines of a page: on this node's majority clock, and on the clock of the log. */
+/** One `take` reads at most this many pages, so that it stays short if many of them turn out to have no expired key. */
+const takenPagesMax = 1_024;
+
+/** No key of the page has earlier deadlines than these: on this node's majority clock, and on the clock of the log. */
 interface PageDue {
   readonly page: KeyPage;
   readonly here: number;
@@ -15,6 +19,8 @@ interface PageDue {
 export class DueKeys {
   /** No key has a shorter time to live, nor this node a shorter life, than the time since this moment suggests. */
   calmSince = 0;
+  /** True if the last `take` has ended at one of its limits. */
+  hasMore = false;
   #table: MapTable | undefined;
   /** The times outlast a table, because an installed snapshot has the same versions. */
   readonly #seen = new VersionTimes();
@@ -29,10 +35,10 @@ export class DueKeys {
     this.#table = table;
     if (isOther) for (const queue of [this.#dueHere, this.#dueInLog]) queue.clear();
     const seenBefore = this.#seen.last;
-    const { changed, size } = table.lifetimes;
+    const { news, size } = table.lifetimes;
     if (size > 0) this.#seen.note(table.version, now);
-    for (const page of changed) this.#queue(page, seenBefore, now);
-    changed.clear();
+    for (const [page, each] of news) this.#note(page, each, seenBefore, now);
+    news.clear();
     return isOther;
   }
 
@@ -42,11 +48,12 @@ export class DueKeys {
    */
   take(here: number, inLog: number, countMax: number): readonly MapCondition[] {
     const keys: MapCondition[] = [];
-    while (keys.length < countMax) {
+    for (let pages = 0; pages < takenPagesMax && keys.length < countMax; pages += 1) {
       const page = (this.#dueHere.take(here) ?? this.#dueInLog.take(inLog))?.page;
+      this.hasMore = page !== undefined;
       if (page === undefined) break;
       this.#dues.delete(page);
-      this.#table?.lifetimes.changed.add(page);
+      this.#table?.lifetimes.news.set(page, 'all');
       for (let place = 0; place < page.count && keys.length < countMax; place += 1) {
         const { lifetime } = page.recordAt(place);
         if (lifetime === undefined) continue;
@@ -58,7 +65,15 @@ export class DueKeys {
     return keys.sort((one, other) => one.version - other.version);
   }
 
-  #queue(page: KeyPage, seenBefore: number, now: number): void {
+  /** A key that is deleted or renewed leaves its page due too early. That costs one reading of the page, but none for each change. */
+  #note(page: KeyPage, news: PageNews, seenBefore: number, now: number): void {
+    if (news === 'all') return this.#read(page, seenBefore, now);
+    const { here = Number.POSITIVE_INFINITY, inLog = Number.POSITIVE_INFINITY } = this.#dues.get(page) ?? {};
+    this.calmSince = Math.max(this.calmSince, now - news.ttlMs);
+    this.#queue(page, Math.min(here, now + news.ttlMs), Math.min(inLog, news.deadline));
+  }
+
+  #read(page: KeyPage, seenBefore: number, now: number): void {
     let here = Number.POSITIVE_INFINITY;
     let inLog = Number.POSITIVE_INFINITY;
     let earliest = { since: Number.POSITIVE_INFINITY, ttlMs: Number.POSITIVE_INFINITY };
@@ -73,6 +88,10 @@ export class DueKeys {
       const dueAt = this.#seen.timeOf(since) + ttlMs;
       if (dueAt < here) [here, earliest] = [dueAt, lifetime];
     }
+    this.#queue(page, here, inLog);
+  }
+
+  #queue(page: KeyPage, here: number, inLog: number): void {
     const former = this.#dues.get(page);
     if (former?.here === here && former.inLog === inLog) return;
     const due = { page, here, inLog };

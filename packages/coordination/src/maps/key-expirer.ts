@@ -58,12 +58,13 @@ export class KeyExpirer {
     this.#clock.confirm();
     const now = this.#clock.now();
     const delayMs = this.#delayMs();
-    const keys = now - this.#deletedAt < delayMs || now < this.#expiryRetryAt ? [] : this.#expired(now - delayMs);
+    const isWaiting = now - this.#deletedAt < delayMs || now < this.#expiryRetryAt;
+    const keys = isWaiting ? [] : this.#expired(now - delayMs);
     const ticking = this.#tickIfDue(now, delayMs);
     if (keys.length > 0 && !(await this.#append({ type: 'map/expire', keys })))
       this.#expiryRetryAt = this.#clock.now() + staggerMs;
     await ticking;
-    return keys.length < entryChangesMax ? checkMs : busyCheckMs;
+    return !isWaiting && this.#due.hasMore ? busyCheckMs : checkMs;
   }
 
   /** Notes the changes and ticks since the last call. Returns the table, if the node has one. */

@@ -23,6 +23,7 @@ import { limitCalls, type MapLimitCalls } from './map-limits.ts';
 import type { MapStore } from './map-store.ts';
 import type { Omissible } from './omissible.ts';
 import { ReplicatedMap } from './replicated-map.ts';
+import { watchRoom } from './room-watch.ts';
 import { serveMaps } from './serve-maps.ts';
 import { type TransactionFunction, type TransactionOptions, TransactionRunner } from './transaction-runner.ts';
 import type { InputOf, InputSchema, ValueSchema } from './value-schema.ts';
@@ -94,6 +95,7 @@ export function maps<Values extends object, Inputs = object>(
       });
       const store = new LocalMapStore(host);
       new KeyExpirer(host, store);
+      watchRoom(host);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
       guardMaps(host, store);
       const probe = new Probe(async () => ({ limits: currentState(host)?.maps.limits ?? {} }));

@@ -1,3 +1,4 @@
+import { idOf } from './key-selection.ts';
 import type { MapChange, MapOperation } from './map-entry.ts';
 
 /** The limits of the history, and of the unread changes of a watch: a number of changes, and their size in bytes. */
@@ -21,14 +22,20 @@ export function excessOf(operations: readonly MapOperation[]): string | undefine
 
 /** The latest changes of a table, in the order of their versions. */
 export class ChangeHistory {
-  readonly #changes: MapChange[];
-  readonly #onDrop: (change: MapChange) => void;
+  /** The changes before the index `#first` are dropped. They leave the array together, because `shift` would move all others each time. */
+  readonly #changes: (MapChange | undefined)[];
+  #first = 0;
+  /** The version of the last change of each key in the history. */
+  readonly #lastVersions: Map<string, number>;
+  readonly #onDrop: (change: MapChange, isLast: boolean) => void;
   #bytes: number;
   /** The history contains exactly the changes after this version. */
   base: number;
 
-  constructor(changes: readonly MapChange[], base: number, onDrop: (change: MapChange) => void) {
+  /** `isLast` tells `onDrop` that the key has not changed since. */
+  constructor(changes: readonly MapChange[], base: number, onDrop: (change: MapChange, isLast: boolean) => void) {
     this.#changes = [...changes];
+    this.#lastVersions = new Map(changes.map((change) => [idOf(change), change.version]));
     this.#bytes = changes.reduce((sum, change) => sum + bytesOf(change), 0);
     this.#onDrop = onDrop;
     this.base = base;
@@ -37,19 +44,25 @@ export class ChangeHistory {
   /** Adds a change. Drops the oldest ones if the history is too long. */
   add(change: MapChange): void {
     this.#changes.push(change);
+    this.#lastVersions.set(idOf(change), change.version);
     this.#bytes += bytesOf(change);
-    while (this.#changes.length > changesMax || this.#bytes > changeBytesMax) {
-      const oldest = this.#changes.shift() as MapChange;
+    while (this.#changes.length - this.#first > changesMax || this.#bytes > changeBytesMax) {
+      const oldest = this.#changes[this.#first] as MapChange;
+      this.#changes[this.#first++] = undefined;
       this.#bytes -= bytesOf(oldest);
       this.base = oldest.version;
-      this.#onDrop(oldest);
+      const id = idOf(oldest);
+      this.#onDrop(oldest, this.#lastVersions.get(id) === oldest.version && this.#lastVersions.delete(id));
     }
+    if (this.#first < changesMax) return;
+    this.#changes.splice(0, this.#first);
+    this.#first = 0;
   }
 
   /** Returns those changes after a version that the history still contains. */
   after(version: number): readonly MapChange[] {
     let from = this.#changes.length;
-    while (from > 0 && (this.#changes[from - 1] as MapChange).version > version) from -= 1;
-    return this.#changes.slice(from);
+    while (from > this.#first && (this.#changes[from - 1] as MapChange).version > version) from -= 1;
+    return this.#changes.slice(from) as MapChange[];
   }
 }

@@ -98,17 +98,18 @@ export class KeyPage {
     return page;
   }
 
-  /** Gives each record that lacks a deadline one that counts from `time`. Returns true if there was such a record. */
-  setDeadlines(time: number): boolean {
-    let isChanged = false;
-    for (const at of this.#starts) {
-      const { lifetime } = recordAt(this.#bytes, at);
+  /** Gives each of these keys that lacks a deadline one that counts from `time`. Returns the earliest of these, or infinity. */
+  setDeadlines(time: number, keys: readonly string[] | 'all'): number {
+    let earliest = Number.POSITIVE_INFINITY;
+    const places = keys === 'all' ? this.#starts.keys() : keys.map((key) => this.search(key));
+    for (const place of places) {
+      const lifetime = place < 0 ? undefined : this.recordAt(place).lifetime;
       if (lifetime === undefined || lifetime.deadline !== undefined) continue;
       if (this.#isShared) this.splice(this.count, 0);
-      putDeadlineAt(this.#bytes, at, time + lifetime.ttlMs);
-      isChanged = true;
+      putDeadlineAt(this.#bytes, this.#startOf(place), time + lifetime.ttlMs);
+      earliest = Math.min(earliest, time + lifetime.ttlMs);
     }
-    return isChanged;
+    return earliest;
   }
 
   /** Returns the records as bytes that never change. */

@@ -66,6 +66,7 @@ export class MapItems {
       this.#add(page);
     } else if (place < 0) page.splice(~place, 0, record);
     else page.splice(place, 1, record);
+    if (lifetime?.since === version) this.#lifetimes.begin(page, key, lifetime.ttlMs);
     this.#balance(page);
     return former;
   }
@@ -174,7 +175,6 @@ export class MapItems {
       other !== undefined && page.length + other.length <= mergedBytesMax;
     if (fits(page.next)) this.#merge(page, page.next);
     else if (fits(page.previous)) this.#merge(page.previous, page);
-    else this.#touch(page);
   }
 
   #split(page: KeyPage): void {

@@ -93,7 +93,7 @@ export class MapTable {
     this.#gaps = gaps;
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
-    this.#history = new ChangeHistory(history, base, (change) => this.#onDrop(change));
+    this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
     this.lifetimes = new KeyLifetimes(elapsedMs);
     this.room = new MapRoom(frozen.limits);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
@@ -363,8 +363,8 @@ export class MapTable {
     );
   }
 
-  #onDrop(change: MapChange): void {
-    if (this.#recordOf(change)?.version === change.version) this.#forgotten?.delete(change);
+  #onDrop(change: MapChange, isLast: boolean): void {
+    if (isLast && change.value !== undefined) this.#forgotten?.delete(change);
     else this.#forgotten?.add(change);
   }
 

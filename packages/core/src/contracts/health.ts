@@ -32,8 +32,11 @@ export interface RecentError {
   readonly agoMs: number;
 }
 
-/** The problems that decorations find. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right. */
-export type DecorationProblemCode = 'statesDiffer';
+/**
+ * The problems that decorations find. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right.
+ * `'mapsNearlyFull'`: the maps use 80 % of a limit.
+ */
+export type DecorationProblemCode = 'mapsNearlyFull' | 'statesDiffer';
 
 /** The kind of a problem. With `'memberDown'` and the codes after it, the node still serves all calls. */
 export type HealthProblemCode =
