@@ -65,6 +65,11 @@ export const replicaMutants = [
     ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(
+    'packages/paxakos/src/replica/member-thread.ts',
+    [['H100 a reserve founds a cluster in an emptied directory', 'if (connected.aborted) onConnected();', '']],
+    ['paxakos', 'faults/replica-heirs'],
+  ),
+  ...mutantsOf(
     'packages/storage-fs/src/file-calls.ts',
     [
       [

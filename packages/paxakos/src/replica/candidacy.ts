@@ -1,5 +1,8 @@
+import { fileURLToPath } from 'node:url';
+import { isPaxakosError } from '@paxakos/core';
 import { fakeTime, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
+import { files } from '@paxakos/storage-fs/shared';
 import { ofProcess } from '../preset/of-process.ts';
 import { HeirLine } from './heir-line.ts';
 import { type HostContext, type HostState, type HostTask, hostMember } from './host-member.ts';
@@ -95,7 +98,7 @@ export class Candidacy {
       },
     };
     if (this.#key === undefined) return await host(task, forThread, context);
-    const line = new HeirLine(task.directory, this.#key);
+    const line = new HeirLine(task.directory, this.#key + (await versionOf(task.moduleUrl)));
     while (!context.signal.aborted) {
       if (await this.#standBy(line, context, (inner) => host(task, forThread, inner))) return;
       await pause(reloadMs, context.signal);
@@ -113,7 +116,7 @@ export class Candidacy {
     let isFinal = true;
     const onState = (state: HostState): void => {
       line.tell(state);
-      if (state.type === 'failed' && isLoadingLate) isFinal = false;
+      if (state.type === 'failed' && isLoadingLate && !isOfDirectory(state.error)) isFinal = false;
       isLoadingLate = false;
       report(state.type === 'failed' && !isFinal ? { type: 'retrying', error: state.error } : state);
     };
@@ -126,6 +129,15 @@ export class Candidacy {
       line.leave();
     }
   }
+}
+
+const isOfDirectory = (error: Error): boolean => isPaxakosError(error) && error.code.startsWith('PAXAKOS_STORAGE_');
+
+/** After a deployment, the processes with the new member module need heirs of their own, because the old ones may not read the log. */
+async function versionOf(moduleUrl: string | undefined): Promise<string> {
+  if (!moduleUrl?.startsWith('file:')) return '';
+  const stats = await files.stat(fileURLToPath(moduleUrl)).catch(() => undefined);
+  return `${stats?.size} ${stats?.mtimeNs}`;
 }
 
 async function host(task: HostTask, forThread: ThreadTask | string, context: HostContext): Promise<void> {

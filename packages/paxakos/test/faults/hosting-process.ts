@@ -9,6 +9,7 @@ import { type Replica, type ReplicaOptions, startReplica } from '../../src/index
 const durationMs = 600_000;
 let replica: Replica<{ m: number }>;
 let threads = 0;
+let failure: unknown;
 process.on('worker', (worker) => {
   threads += 1;
   worker.on('exit', () => (threads -= 1));
@@ -19,8 +20,9 @@ const calls = {
     const locks = { durationMs, ...(options.locks as object) };
     const all = { logger: false, ...options, locks, maps: { m: true }, schedules: true, stopOnSignals: true } as const;
     replica = await startReplica<{ m: number }>(all);
+    replica.on('failure', ({ error }) => (failure = (error as { code?: string }).code));
   },
-  status: (): { threads: number; isHost: boolean } => ({ threads, isHost: replica.isHost }),
+  status: (): { threads: number; isHost: boolean; failure: unknown } => ({ threads, isHost: replica.isHost, failure }),
   count: (): Promise<number> => replica.maps.m.increment('count'),
   take: async (name: string, options: object = {}): Promise<number> => (await replica.locks.take(name, options)).token,
   isHeld: async (name: string): Promise<boolean> => (await replica.locks.holdersOf(name)).length > 0,

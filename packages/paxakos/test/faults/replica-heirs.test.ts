@@ -33,6 +33,20 @@ test.serial(
   },
 );
 
+test.serial('H100 startReplica: a reserve fails rather than found a new cluster in an emptied directory', async (t) => {
+  const storage = dataFolder(t);
+  const start = () => SteeredReplica.start(t, { storage });
+  const loaded = [await start(), ...(await Promise.all([start(), start()]))];
+  const reserve = await start();
+  for (const { child } of [reserve, ...loaded]) child.kill('SIGSTOP');
+  await Promise.all(loaded.map((each) => each.end('SIGKILL')));
+  for (const name of readdirSync(storage)) rmSync(join(storage, name), { recursive: true });
+  reserve.child.kill('SIGCONT');
+  await eventually('the failure', async () => (await reserve.call('status')).failure !== undefined);
+  t.like(await reserve.call('status'), { failure: 'PAXAKOS_STORAGE_POISONED' });
+  t.false(readdirSync(storage).some((name) => name.endsWith('.seg')));
+});
+
 test.serial(
   "startReplica: an heir takes over while libuv's pool is blocked, also after a cleaner has deleted the sockets",
   async (t) => {

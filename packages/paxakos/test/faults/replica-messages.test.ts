@@ -68,7 +68,7 @@ test('startReplica: names the founders that are missing, and a member that was r
     id: 'b',
     storage: join(folder, 'b'),
     locks: true,
-    maps: {},
+    maps: { m: true },
     logger: false,
   });
   await Promise.all([starting, script]);

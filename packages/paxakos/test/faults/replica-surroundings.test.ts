@@ -28,6 +28,11 @@ test.serial('startReplica: names --permission if that flag forbids the syncs', a
   });
 });
 
+test.serial('startReplica: names ulimit -f if the log cannot be created', async (t) => {
+  const replica = new SteeredReplica(t, [], '-f 100');
+  await t.throwsAsync(replica.call('start', { storage: dataFolder(t) }), { message: /ulimit -f/ });
+});
+
 /** Starts a replica as this user and group. Its member runs on the main thread. */
 async function startAs(t: ExecutionContext, storage: string, uid: number, gid: number): Promise<SteeredReplica> {
   const replica = new SteeredReplica(t);

@@ -1,4 +1,4 @@
-import { type ChildProcess, fork } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { livenessMs } from '@paxakos/testing';
@@ -12,8 +12,14 @@ const program = fileURLToPath(new URL('./hosting-process.js', import.meta.url));
 export class SteeredReplica {
   readonly child: ChildProcess;
 
-  constructor(t: ExecutionContext, execArgv: readonly string[] = []) {
-    this.child = fork(program, { execArgv: [...execArgv], env: { PATH: process.env['PATH'] } });
+  /** `limit`: the arguments of `ulimit`. */
+  constructor(t: ExecutionContext, flags: readonly string[] = [], limit?: string) {
+    const script = `${limit === undefined ? '' : `ulimit ${limit} && `}exec "$@"`;
+    const args = ['-c', script, 'sh', process.execPath, ...flags, program];
+    this.child = spawn('sh', args, {
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+      env: { PATH: process.env['PATH'] },
+    });
     t.teardown(() => this.end('SIGKILL'));
   }
 
