@@ -9,7 +9,7 @@ import { stopOnSignals } from '../preset/stop-on-signals.ts';
 import type { ReplicaHost } from './host-watch.ts';
 import { platformWarning } from './platform-warning.ts';
 import { directoryOf, type ReplicaOptions, replicaParts } from './replica-options.ts';
-import { ReplicaRun } from './replica-run.ts';
+import type { ReplicaRun } from './replica-run.ts';
 
 /** The condition of a replica. `members` lists only the member of this machine. */
 export interface ReplicaHealth extends ClientHealth {
@@ -90,8 +90,9 @@ export async function startReplica(options: ReplicaOptions): Promise<object> {
   const { locate } = directoryLocator(directoryOf(options));
   return await stopOnSignals('startReplica', options.stopOnSignals, async (signalled) => {
     const parts = replicaParts(options, options.member === undefined ? undefined : await loadMember(options.member));
-    const { directory, trouble } = await locate();
-    const run = new ReplicaRun({ ...parts, directory });
+    // Loaded on demand, so that a program without replicas imports paxakos sooner.
+    const [{ directory, trouble }, loaded] = await Promise.all([locate(), import('./replica-run.ts')]);
+    const run = new loaded.ReplicaRun({ ...parts, directory });
     if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });
     const warning = parts.canHost && options.members === undefined ? platformWarning(directory) : undefined;
     if (warning !== undefined) run.log.always('warn', warning, { code: 'separateClusters' });
