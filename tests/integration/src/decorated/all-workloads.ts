@@ -3,6 +3,7 @@ import type { Workload } from './workload.ts';
 import { clientAppends } from './workloads/client-appends.ts';
 import { counters } from './workloads/counters.ts';
 import { gaps } from './workloads/gaps.ts';
+import { graces } from './workloads/graces.ts';
 import { keyExpiry } from './workloads/key-expiry.ts';
 import { leases } from './workloads/leases.ts';
 import { mapChanges } from './workloads/map-changes.ts';
@@ -31,6 +32,7 @@ export const allWorkloads: readonly Workload[] = [
   presenceGroups,
   counters,
   ranges,
+  graces,
   mapLimits,
   queries,
 ];

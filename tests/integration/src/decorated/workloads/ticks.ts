@@ -3,6 +3,7 @@
 // The history tells the truth, and a success in it ends the attempts. One member has a wrong clock, and in some runs all clocks step back.
 import { type ManagedSchedules, type ScheduledRun, type ScheduleOptions, schedules } from '@paxakos/schedules';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
+import { DateWatch } from './date-watch.ts';
 import { HolderWatch } from './holder-watch.ts';
 import { fenceOf, PauseWatch } from './pause-watch.ts';
 import { outcomeOf, pass, repeat } from './steps.ts';
@@ -19,6 +20,8 @@ const fates = ['usual', 'usual', 'throws', 'never ends', 'succeeds late'] as con
 class Ticks implements WorkloadRun<Apis> {
   /** A lock trusts the clock of its holder to within 1 %. */
   readonly #holders = new HolderWatch(0.99);
+  /** It shares the wrong clocks of this workload. */
+  readonly #dates = new DateWatch();
   readonly #attempts = new Set<string>();
   readonly #started = new Set<number>();
   readonly #ended = new Set<number>();
@@ -46,7 +49,11 @@ class Ticks implements WorkloadRun<Apis> {
     return worldMs() + (id === wrongId ? wrongMs : 0) - (worldMs() >= stepAt ? stepMs : 0);
   }
 
-  run(participant: Participant<Apis>): Promise<void> {
+  async run(participant: Participant<Apis>): Promise<void> {
+    await Promise.all([this.#repeat(participant), this.#dates.run(participant)]);
+  }
+
+  #repeat(participant: Participant<Apis>): Promise<void> {
     const { apis, context } = participant;
     const { isHealed, random, signal, worldMs } = context;
     this.#options ??= this.#choose(participant);
@@ -177,7 +184,7 @@ class Ticks implements WorkloadRun<Apis> {
     const last = this.#healedTick;
     if (last === undefined) return;
     const listed = await outcomeOf(participant.apis.schedules.list());
-    const counts = 'value' in listed ? listed.value[0]?.counts : undefined;
+    const counts = 'value' in listed ? listed.value.find((each) => each.name === name)?.counts : undefined;
     if (counts === undefined || this.#problem === undefined) return;
     const isRetried = this.#options?.interrupted === 'retry';
     const done = [...(isRetried ? this.#ended : this.#started)].filter((tick) => tick <= last);
@@ -220,7 +227,7 @@ const decoration: ReturnType<typeof schedules> = {
 export const ticks: Workload<Apis> = {
   name: 'ticks',
   decorations: [decoration],
-  branches: ['a member runs a tick', 'a client runs a tick'],
+  branches: ['a member runs a tick', 'a client runs a tick', 'a date runs'],
   create: () => {
     current = new Ticks();
     return current;
