@@ -104,3 +104,16 @@ for (const [name, start] of Object.entries(starts))
     t.is(withoutSlowness(lines.join('\n')), '');
     await Promise.all([...all.map((each) => each.stop()), ...calls]);
   });
+
+test.serial('fake timers: an advance ends although the majority is gone, and no tick runs', async (t) => {
+  const clock = fakeTimers(t);
+  const start = ({ id }: { id: string }) => startNode({ ...options, id, transport: 'memory:outage', schedules: true });
+  const [a, ...others] = await Promise.all(members.map(start));
+  await using node = a as NonNullable<typeof a>;
+  let runs = 0;
+  void node.schedules.run('hourly', hourMs, () => (runs += 1));
+  await clock.tickAsync(hourMs);
+  await Promise.all(others.map((other) => other.stop()));
+  await clock.tickAsync(3 * hourMs);
+  t.is(runs, 1);
+});

@@ -17,15 +17,18 @@ const leapsFromMs = 300_000;
 /** The nodes work as usual for this many milliseconds on both sides of a leap, to notice new keys and to delete expired ones. */
 const edgeMs = 1_000;
 /**
- * The real milliseconds for which an advance waits: for the cluster, which may have no majority; for a job, which may hang; and for a job
- * that probably waits for the advance, because it has set a fake timer or has outlasted an earlier wait.
+ * The number of real timers of 1 ms for which an advance waits, so that a slow machine gets more time: for the members' time, which shows
+ * that a majority runs; for their work; for a job, which may hang; and for a job that probably waits for the advance, because it has set a
+ * fake timer or has outlasted an earlier wait.
  */
-const patienceMs = { cluster: 4_000, job: 1_000, sleepingJob: 25 };
+const patience = { time: 1_000, work: 30_000, job: 1_000, sleepingJob: 25 };
 
 const sleepers = new Set<Sleeper>();
 const adapted = new WeakSet<FakeClock>();
 /** The sleepers and jobs for which an advance has waited in vain. */
 const stuck = new WeakSet<object>();
+/** The sleepers whose question for the time is still open. In an outage, an advance does not wait for them. */
+const unheard = new WeakSet<Sleeper>();
 
 /** If the timers are fake, lets their advances wait for `sleeper`. Returns a function that ends this. */
 export function followFakeTime(sleeper: Sleeper): () => void {
@@ -54,9 +57,10 @@ function adapt(clock: FakeClock): void {
 
 async function advance(clock: FakeClock, tick: FakeClock['tickAsync'], ms: number): Promise<void> {
   const mayLeap = ms > leapsFromMs;
-  await settle(clock, mayLeap);
+  await settle(clock, fakeTime.foreignTimers());
   // A test that has timed out may have removed its fake timers.
-  for (let leftMs = ms; leftMs > 0 && fakeTime.clock() === clock; await settle(clock, mayLeap)) {
+  for (let leftMs = ms; leftMs > 0 && fakeTime.clock() === clock; ) {
+    const timers = fakeTime.foreignTimers();
     const waits = Array.from(sleepers, ({ wakeAt = 0 }) => Math.ceil(wakeAt - clock.now)).filter((each) => each > 0);
     const stepMs = waits.reduce((one, other) => Math.min(one, other), leftMs);
     leftMs -= stepMs;
@@ -64,57 +68,58 @@ async function advance(clock: FakeClock, tick: FakeClock['tickAsync'], ms: numbe
       await tick(edgeMs);
       await fakeTime.leap(() => tick(stepMs - 2 * edgeMs));
       await tick(edgeMs);
+      await until(() => jobs().length === 0, patience.sleepingJob);
     } else await tick(stepMs);
+    await settle(clock, timers);
   }
 }
 
-/** Resolves once each schedule has done what is due. The fake time stands still meanwhile. */
-async function settle(clock: FakeClock, awaitsStuckJobs: boolean): Promise<void> {
+const heard = (): Sleeper[] => [...sleepers].filter((sleeper) => !unheard.has(sleeper));
+const busy = (): Sleeper[] => heard().filter((sleeper) => sleeper.wakeAt === undefined && !stuck.has(sleeper));
+const jobs = (): object[] => [...sleepers].flatMap((sleeper) => [...sleeper.jobs]);
+const newJobs = (): object[] => jobs().filter((job) => !stuck.has(job));
+const hasWork = (): boolean => busy().length + newJobs().length > 0;
+
+/** Resolves once each schedule has done what is due. `timers` is the number of foreign fake timers before any job began. */
+async function settle(clock: FakeClock, timers: number): Promise<void> {
+  for (const sleeper of sleepers) if (sleeper.wakeAt !== undefined) stuck.delete(sleeper);
   const woken = new Map<Sleeper, number | undefined>();
-  const isDue = (each: Sleeper): boolean => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt;
-  const timers = fakeTime.foreignTimers();
-  for (let isFirst = true; ; isFirst = false) {
-    const hasWorked = await untilIdle(timers, isFirst && awaitsStuckJobs);
-    if (!hasWorked && ![...sleepers].some(isDue)) return;
-    // The news of the last change arrives meanwhile. The first reading may have begun before the time has moved.
-    const reading = Promise.allSettled(Array.from(sleepers, (each) => each.readTime().then(() => each.readTime())));
-    let isRead = false;
-    void reading.then(() => {
-      isRead = true;
-    });
-    if (!(await until(() => isRead, patienceMs.cluster))) return;
-    for (const sleeper of [...sleepers].filter(isDue)) {
+  const due = (): Sleeper[] =>
+    heard().filter((each) => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt);
+  for (let isUnsettled = hasWork(); isUnsettled || due().length > 0; ) {
+    // The news of the last change arrives meanwhile.
+    await readTime();
+    for (const sleeper of due()) {
       woken.set(sleeper, sleeper.wakeAt);
       sleeper.wake();
     }
-  }
-}
-
-/** Resolves to true if it had to wait for work that has ended. `timers` is the number of foreign fake timers before any job began. */
-async function untilIdle(timers: number, awaitsStuckJobs: boolean): Promise<boolean> {
-  const jobs = (): object[] => [...sleepers].flatMap((sleeper) => [...sleeper.jobs]);
-  const newJobs = (): object[] => jobs().filter((job) => !stuck.has(job));
-  for (const sleeper of sleepers) if (sleeper.wakeAt !== undefined) stuck.delete(sleeper);
-  const busy = (): Sleeper[] => [...sleepers].filter((each) => each.wakeAt === undefined && !stuck.has(each));
-  if (awaitsStuckJobs) await until(() => jobs().length === 0, patienceMs.sleepingJob);
-  let hasWorked = false;
-  while (busy().length + newJobs().length > 0) {
-    hasWorked = await until(() => busy().length === 0, patienceMs.cluster);
+    isUnsettled = hasWork();
+    await until(() => busy().length === 0, patience.work);
     for (const sleeper of busy()) stuck.add(sleeper);
-    const started = newJobs();
-    const haveEnded = (): boolean => !jobs().some((job) => started.includes(job));
-    await until(() => haveEnded() || fakeTime.foreignTimers() > timers, patienceMs.job);
-    await until(haveEnded, patienceMs.sleepingJob);
-    for (const job of started) stuck.add(job);
+    await outwait(newJobs(), timers);
   }
-  return hasWorked;
 }
 
-/** Resolves to true once `isSo` returns true, or to false after `ms` milliseconds of real time. */
-async function until(isSo: () => boolean, ms: number): Promise<boolean> {
-  for (const endsAt = realTime.now() + ms; !isSo(); ) {
-    if (realTime.now() >= endsAt) return false;
-    await new Promise<void>((resolve) => void realTime.setTimeout(resolve, 1));
+async function readTime(): Promise<void> {
+  const asked = heard();
+  for (const sleeper of asked) {
+    unheard.add(sleeper);
+    // The first reading may have begun before the time has moved.
+    const reading = sleeper.readTime().then(() => sleeper.readTime());
+    void Promise.allSettled([reading]).then(() => unheard.delete(sleeper));
   }
-  return true;
+  await until(() => !asked.some((sleeper) => unheard.has(sleeper)), patience.time);
+}
+
+async function outwait(started: readonly object[], timers: number): Promise<void> {
+  const haveEnded = (): boolean => !jobs().some((job) => started.includes(job));
+  await until(() => haveEnded() || fakeTime.foreignTimers() > timers, patience.job);
+  await until(haveEnded, patience.sleepingJob);
+  for (const job of started) stuck.add(job);
+}
+
+/** Resolves once `isSo` returns true, or after this number of real timers. */
+async function until(isSo: () => boolean, timersMax: number): Promise<void> {
+  for (let timers = 0; timers < timersMax && !isSo(); timers += 1)
+    await new Promise<void>((resolve) => void realTime.setTimeout(resolve, 1));
 }

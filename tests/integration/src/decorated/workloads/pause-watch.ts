@@ -52,7 +52,7 @@ export class PauseWatch {
     const { apis, context } = process;
     const listed = await outcomeOf(apis.schedules.list());
     if (!('value' in listed)) return false;
-    this.isOpen = listed.value[0]?.isPaused === true;
+    this.isOpen = listed.value.some(({ isPaused }) => isPaused);
     if (!this.isOpen) return true;
     if (!Number.isFinite(this.#resumedAt)) await pass(process, calmMs);
     this.#resumedAt = Math.min(this.#resumedAt, context.worldMs());
