@@ -1,7 +1,7 @@
 // Goal: nodes and clients work while a test fakes the timers, and advancing the timers moves their clock. Method: install the fake timers
 // that Jest and Vitest use. The installation test of `scripts` runs both test runners themselves.
 import { freePort } from '@paxakos/servers';
-import { dataFolder, withoutSlowness } from '@paxakos/testing';
+import { dataFolder } from '@paxakos/testing';
 import { install } from '@sinonjs/fake-timers';
 import test, { type ExecutionContext } from 'ava';
 import { connect, startNode, startReplica } from '../src/index.ts';
@@ -101,7 +101,7 @@ for (const [name, start] of Object.entries(starts))
     calls.push(schedules.run('minutely', minuteMs, () => stamp('minutely')));
     await clock.tickAsync(2 * minuteMs);
     t.deepEqual(runs.slice(4), ['minutely 04T03:01', 'minutely 04T03:02']);
-    t.is(withoutSlowness(lines.join('\n')), '');
+    t.deepEqual(lines, []);
     await Promise.all([...all.map((each) => each.stop()), ...calls]);
   });
 
