@@ -9,6 +9,7 @@ import { leaderMutants } from './leader-mutants.mjs';
 import { livenessMutants } from './liveness-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
+import { memberMutants } from './member-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
 import { recipeMutants } from './recipe-mutants.mjs';
@@ -44,6 +45,7 @@ export const allMutants = [
   ...presenceMutants,
   ...recipeMutants,
   ...replicaMutants,
+  ...memberMutants,
   ...scheduleMutants,
   ...adminMutants,
   ...storageMutants,

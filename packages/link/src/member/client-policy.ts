@@ -24,7 +24,7 @@ export interface ClientRequest extends ClientAccess {
   readonly client: NodeId;
   /** True if the bus has checked that the client owns the key or certificate of this id. Otherwise, anyone on the bus can use any id. */
   readonly isProven: boolean;
-  /** True for a replica that shares the directory of this member. It is also proven, because only the member's user can reach that socket. */
+  /** True for a replica that shares the directory of this member. It is also proven, because only its users can reach that socket. */
   readonly isLocal?: boolean;
 }
 

@@ -4,7 +4,7 @@ import type { MemberOptions } from './replica-options.ts';
 
 /**
  * Returns the features of a member whose `authorize` sees the replicas of its machine as proven; `undefined` if it has no `authorize`. Only
- * the member's user can reach their socket, and the `MachineBus` must keep their ids off the other bus.
+ * the users of the directory can reach their socket, and the `MachineBus` must keep their ids off the other bus.
  */
 export function withLocalProof(features: MemberOptions['features']): MemberOptions['features'] {
   const clients = typeof features?.clients === 'object' ? features.clients : undefined;
