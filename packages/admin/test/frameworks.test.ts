@@ -72,6 +72,14 @@ test('handler: names the basePath that is missing, and refuses arguments that it
   t.throws(() => admin.handler({ url: '/livez' }, () => {}), { code: 'PAXAKOS_INVALID', message: /node:http/ });
 });
 
+test('errors: an answer has the option and the reason of the error as fields', async (t) => {
+  const node = await startAlone(t, { port: 0, token });
+  t.like((await ask(node, '/api/locks?other=1')).json, { code: 'PAXAKOS_INVALID', option: 'request.other' });
+  await node.locks.take('job');
+  const { text } = await ask(node, '/api/locks/hold', { name: 'job', waitMs: 0 });
+  t.like(JSON.parse(text.trim().split('\n').at(-1) ?? ''), { code: 'PAXAKOS_LEASE_TIMEOUT', reason: 'held' });
+});
+
 test('handler: over HTTP/2, the authority counts as the Host', async (t) => {
   const { admin } = await startAlone(t, { token });
   const app = Fastify({ http2: true }).all('/*', admin.handler);
