@@ -64,7 +64,7 @@ export const revocationMutants = [
   ),
   ...mutantsOf(
     `${coordination}/locks/lock-page.ts`,
-    [['H90 a list for a revocation keeps a lock that is free', 'else index.names.delete(name);', '']],
+    [['H90 a list for a revocation keeps a lock that is free', 'else keys.delete(name);', '']],
     status,
   ),
 ];
