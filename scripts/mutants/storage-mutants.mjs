@@ -4,6 +4,11 @@ import { mutantsOf } from './mutants-of.mjs';
 const src = 'packages/storage-fs/src';
 
 export const storageMutants = [
+  ...mutantsOf(
+    `${src}/directory-setting.ts`,
+    [['H72 a node begins empty above the data of a node', 'if (below.length > 0) {', 'if (below.length < 0) {']],
+    ['storage-fs', 'nested-nodes'],
+  ),
   ...mutantsOf(`${src}/write-all.ts`, [['H3 records are not synced', '  await file.sync();\n', '']]),
   ...mutantsOf(`${src}/file-thread.ts`, [
     ['H3 a thread does not sync its write', 'if (syncs && value === length) fs.fdatasyncSync(args[0]);', ''],

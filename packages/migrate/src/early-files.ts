@@ -38,7 +38,7 @@ const padded = (number: number): string => String(number).padStart(16, '0');
 /** Returns the error for a file that cannot be read. */
 export function unreadable(path: string, what: string, cause?: unknown): StorageError {
   const remedy =
-    'it is damaged, or does not have the early format; leave this directory out, and pass those of the other nodes';
+    'it is damaged, or does not have the early format; keep it, but leave this directory out if other nodes have one, and pass theirs';
   return new StorageError(
     'PAXAKOS_STORAGE_CORRUPT',
     `${path}: ${what}: ${remedy}`,
