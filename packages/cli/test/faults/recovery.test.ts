@@ -124,6 +124,7 @@ test('one of two members: the remedy for damage includes the forced vote, and lo
   const b = await start(t, join(folder, 'new'), 'b', ids, old);
   await until('b has the log', () => b.round >= first.round);
   t.false((await first.health()).hasQuorum);
+  t.regex((await b.health()).details.find(({ code }) => code === 'notVoting')?.remedy ?? '', /forceActive/);
   await b.forceActive();
   await b.maps.config.set('more', 1);
   t.is((await b.maps.config.get('kept'))?.value, 7);

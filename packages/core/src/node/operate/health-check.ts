@@ -257,7 +257,15 @@ export class HealthCheck {
     if (this.#core.driver.halted || isMember !== true || isDisplaced || isLearner) return undefined;
     const because = (cause: string): HealthProblem =>
       problem('notVoting', `this node does not vote yet, because ${cause}`);
-    if (participation.type !== 'active') return because('it is new or has lost its disk');
+    if (participation.type !== 'active') {
+      const found = because('it is new or has lost its disk');
+      const { incarnations } = this.#epoch;
+      if (incarnations.size !== 2 || !incarnations.has(self.id)) return found;
+      // One of two voters cannot commit the entry with which the other one rejoins.
+      const remedy =
+        'if its disk is lost, and the other voter runs with its data, call forceActive() or paxakos force-active';
+      return { ...found, remedy };
+    }
     if (!isConfirmed) return because('the other members have not confirmed its start');
     return this.#isBehind(self.id) ? because(`it is ${this.#lagOf(self.id)} rounds behind`) : undefined;
   }
