@@ -129,9 +129,10 @@ async function examineRest(
   const begin = segment.endOffset;
   let tornEnd = begin;
   let later: LaterFrame | undefined;
+  const buffer = new Uint8Array(Math.min(chunkBytes + frameHeaderBytes, Math.max(0, length - begin)));
   for (let at = begin; at < length; at += chunkBytes) {
     // The chunks overlap, so that a header at their boundary is found.
-    const bytes = await readFully(file, at, Math.min(chunkBytes + frameHeaderBytes, length - at));
+    const bytes = await readFully(file, at, Math.min(chunkBytes + frameHeaderBytes, length - at), buffer);
     const end = endOfNonZero(bytes);
     if (end > 0) tornEnd = Math.max(tornEnd, at + end);
     for (let offset = indexOf(bytes, 0); offset >= 0; offset = indexOf(bytes, offset + 1)) {

@@ -70,11 +70,12 @@ async function firstFrameAfter(
 
 /** Follows the lengths of the frames, without checking a checksum. Returns the offset of the last frame that begins before `position`. */
 async function lastCoveredOffset(file: OpenFile, length: number, position: number): Promise<number> {
+  const buffer = new Uint8Array(Math.min(chunkBytes, length));
   let last = 0;
   let offset = segmentHeaderBytes;
   while (offset + frameHeaderBytes <= length) {
     const start = offset;
-    const view = viewOf(await readFully(file, start, Math.min(chunkBytes, length - start)));
+    const view = viewOf(await readFully(file, start, Math.min(chunkBytes, length - start), buffer));
     if (view.byteLength < frameHeaderBytes) break;
     for (let at = 0; at + frameHeaderBytes <= view.byteLength; at = offset - start) {
       if (view.getUint32(at, true) !== magic || getInteger(view, at + 40) >= position) return last;

@@ -8,8 +8,28 @@ const codes: Uint8Array = Uint8Array.from(alphabet, (character) => character.cha
 const values: Int8Array = new Int8Array(256).fill(-1);
 for (let value = 0; value < 64; value++) values[codes[value] as number] = value;
 
+/** The part of Node.js's `Buffer` that is used here. */
+interface NativeBytes {
+  from(
+    buffer: ArrayBufferLike,
+    offset: number,
+    length: number,
+  ): { toString(as: 'base64'): string; write(text: string, as: 'base64'): number };
+}
+
+/** A new process needs ten times as long for megabytes with the loops below, which a start would notice. Browsers have no `Buffer`. */
+const native = Reflect.get(globalThis, 'Buffer') as NativeBytes | undefined;
+/** For fewer bytes, a loop is faster than a call into the platform. */
+const nativeBytesMin = 128;
+
+function nativeViewOf(bytes: Uint8Array): ReturnType<NativeBytes['from']> | undefined {
+  return bytes.length < nativeBytesMin ? undefined : native?.from(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
 /** Encodes bytes in base64, padded (RFC 4648, section 4). */
 export function toBase64(bytes: Uint8Array): string {
+  const view = nativeViewOf(bytes);
+  if (view !== undefined) return view.toString('base64');
   const text = new Uint8Array(Math.ceil(bytes.length / 3) * 4);
   let at = 0;
   for (let from = 0; from < bytes.length; from += 3) {
@@ -30,6 +50,10 @@ export function fromBase64(text: string): Uint8Array {
   const padded = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   if (text.length % 4 !== 0) throw malformed(text);
   const bytes = new Uint8Array((text.length / 4) * 3 - padded);
+  const view = nativeViewOf(bytes);
+  view?.write(text, 'base64');
+  // `Buffer` tolerates malformed text. The loop below then refuses it.
+  if (view?.toString('base64') === text) return bytes;
   let at = 0;
   for (let from = 0; from < text.length; from += 4) {
     const missing = from + 4 === text.length ? padded : 0;

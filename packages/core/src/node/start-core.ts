@@ -99,7 +99,8 @@ async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCo
   if (stored !== undefined) {
     const snapshot = await openSnapshot(stored.read(), ({ cluster, node }) => checkOwner(options, cluster, node));
     const { image } = snapshot;
-    beginning = { ...identityIn(image), names: namesIn(image, image.node), restored: await thawed(options, snapshot) };
+    const restored = { image, state: await thawState(options, snapshot.parts) };
+    beginning = { ...identityIn(image), names: namesIn(image, image.node), restored };
     await stored.close();
   } else {
     const backup = starting.as === 'founder' ? await givenSnapshot(options) : undefined;
@@ -165,7 +166,7 @@ interface Identity {
 interface Beginning extends Identity {
   readonly names: KnownNames;
   /** A snapshot of this cluster. */
-  readonly restored?: RestoredState | undefined;
+  readonly restored?: Omit<RestoredState, 'checksum'> | undefined;
   /** The snapshot with which a founder restores a whole cluster. */
   readonly backup?: RestoredState | undefined;
 }

@@ -145,3 +145,13 @@ test('jsonCodec: does not change the value that it encodes', (t) => {
   jsonCodec.encode(value);
   t.deepEqual(value, before);
 });
+
+test('jsonCodec: long bytes, which the platform converts, round-trip, and are refused in the same cases as short ones', (t) => {
+  const all = Uint8Array.from({ length: 400 }, (_, index) => (index * 37) & 255);
+  for (const bytes of [297, 298, 299].map((end) => all.subarray(3, end))) {
+    t.is(textOf(bytes), `{"$bytes":"${Buffer.from(bytes).toString('base64')}"}`);
+    t.deepEqual(again(bytes), bytes);
+  }
+  for (const end of ['AB==', 'A===', '=AAA', 'A=AA', 'AA\\n=', 'ŁAAA', 'AA-_', 'AA A'])
+    t.throws(() => jsonCodec.decode(encodeUtf8(`{"$bytes":"${'A'.repeat(400)}${end}"}`)), undefined, end);
+});

@@ -1,5 +1,5 @@
 // Replay: the log that a start replays does not grow with the age of a node. A life that has replayed twice the log after which a snapshot is
-// due, and twice the size of its snapshot, begins to store a snapshot before it applies a further entry. This also holds if every life is too
+// due, and three times the size of its snapshot, begins to store a snapshot before it applies a further entry. This also holds if every life is too
 // short for a snapshot of its own.
 import type { DurableRecord } from '@paxakos/core/protocol';
 import type { Life } from '../engine/life.ts';
@@ -41,7 +41,7 @@ export class ReplayChecker implements Checker {
 
   #judge(life: Life, { entryBytes, snapshotBytes }: Start): void {
     this.#starts.delete(life);
-    const most = 2 * Math.max(this.#snapshotEveryBytes, snapshotBytes);
+    const most = Math.max(2 * this.#snapshotEveryBytes, 3 * snapshotBytes);
     if (entryBytes <= most) return;
     this.#reportViolation(
       `${life.node} has replayed ${entryBytes} bytes, and stores no snapshot, but one is due after ${most}`,

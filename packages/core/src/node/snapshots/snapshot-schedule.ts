@@ -43,9 +43,12 @@ export class SnapshotSchedule {
     return share >= this.#dueShare * laggingFactor || !isLagging();
   }
 
-  /** Returns true if earlier lives have missed a snapshot, and replaying their log costs more than storing one. */
+  /**
+   * Returns true if earlier lives have missed a snapshot, and replaying their log costs far more than storing one. A node that was killed
+   * while it stored a large snapshot has not missed it, and must start without delay.
+   */
   isMissed(growth: LogGrowth): boolean {
-    return this.#shareOf(growth) >= 2 && growth.bytes >= this.#storedBytes;
+    return this.#shareOf(growth) >= 2 && growth.bytes >= 3 * this.#storedBytes;
   }
 
   /** Records the size of the snapshot with which the node has started. */
