@@ -19,6 +19,8 @@ export interface BenchOptions {
   readonly handOver: boolean;
   /** If true, measures the pause when the host of replicas ends, and their memory. */
   readonly replicas: boolean;
+  /** If true, measures how the age of a directory affects a takeover after SIGKILL. */
+  readonly takeover: boolean;
   /** If true, measures maps of 100,000 and 1,000,000 keys. */
   readonly maps: boolean;
   /** If true, measures linearizable reads while the leader appends. */
@@ -33,7 +35,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, ' +
-  '--replicas, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
@@ -49,6 +51,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         'hand-over': { type: 'boolean', default: false },
         replicas: { type: 'boolean', default: false },
         maps: { type: 'boolean', default: false },
+        takeover: { type: 'boolean', default: false },
         raw: { type: 'boolean', default: false },
         all: { type: 'boolean', default: false },
         idle: { type: 'boolean', default: false },
@@ -60,7 +63,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    for (const kind of ['replicas', 'maps'] as const)
+    for (const kind of ['replicas', 'takeover', 'maps'] as const)
       if (values[kind] && given.some((name) => name !== kind && name !== 'scale'))
         throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
     const peers = compareOptionsOf(values, given);
@@ -96,6 +99,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       idle,
       handOver,
       replicas: values.replicas,
+      takeover: values.takeover,
       maps: values.maps,
       reads,
       metrics: values.metrics,

@@ -8,6 +8,7 @@ import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
 import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
+import { printTakeover } from './print-takeover.ts';
 import { rawRate } from './raw-rate.ts';
 import type { Load, LoadResult } from './run-load.ts';
 import type { NodeUsage } from './usage-meter.ts';
@@ -85,6 +86,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.idle) await printIdle(options);
   else if (options.replicas) await printReplicas(options);
   else if (options.maps) await printMaps(options);
+  else if (options.takeover) await printTakeover(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));
   else if (options.reads) await printReads(options, 3_000 * options.scale);

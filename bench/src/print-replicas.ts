@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { type Replica, type ReplicaOptions, startReplica } from 'paxakos';
+import { type ReplicaOptions, startReplica } from 'paxakos';
 import type { BenchOptions } from './bench-options.ts';
 import { Scope } from './scope.ts';
 
@@ -15,7 +15,7 @@ const crowdSize = 30;
 /** The time that each process has needed to import `paxakos`, in milliseconds. */
 const importTimes: number[] = [];
 
-type Writer = Replica<{ m: number }>;
+type Writer = { readonly maps: { readonly m: { set(key: string, value: number): Promise<unknown> } } };
 
 /** Prints the costs of replicas. `PAXAKOS_MODULE` may name the `index.js` of another release, which their processes then use. */
 export async function printReplicas({ scale }: BenchOptions): Promise<void> {
