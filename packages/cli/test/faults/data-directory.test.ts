@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ReplicaOptions, startReplica } from 'paxakos';
@@ -24,7 +25,7 @@ test('--data: the commands work on a path that is too long for a socket, and fol
   const env = { PAXAKOS_URL: 'http://127.0.0.1:1', PAXAKOS_TOKEN: 'other' };
   const cli = (...args: string[]) => ran(t, [...args, '--data', data], { env });
   void second.schedules.run('report', '0 3 * * *', () => {});
-  await until('the schedule exists', async () => (await second.schedules.list()).length > 0);
+  while ((await second.schedules.list()).length === 0) await sleep(10);
 
   t.regex((await cli('status')).out, /^ID +ROLE.*\na +leader/);
   t.like(await cli('status', '--can-stop', 'a'), { code: 1 });
