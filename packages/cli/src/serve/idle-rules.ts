@@ -4,7 +4,7 @@ import { covers, hasOperation, type Range, type Rule, withImplied } from './clie
 /** One value of a field of a rule, and a test for whether another rule matches that value too. */
 interface Value {
   readonly text: string;
-  isIn(rule: Rule): boolean;
+  isIn(this: void, rule: Rule): boolean;
 }
 
 /** A member translates the locks and the map of these recipes before it asks the rules, so their raw names are never matched. */

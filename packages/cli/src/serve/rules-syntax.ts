@@ -7,7 +7,7 @@ export const example = '[{ "deny": "revoke" }, { "allow": "*" }]';
 /** The tree of a file. */
 export interface Parsed {
   readonly root: Node | undefined;
-  lineOf(node: Node): number;
+  lineOf(this: void, node: Node): number;
 }
 
 /** The remedies for the characters at which other formats and word processors fail. */

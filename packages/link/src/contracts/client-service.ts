@@ -70,12 +70,13 @@ export interface QueryWait {
 export interface AnswerScreen {
   /** Resolves to the items that the caller may see. `listing` is the access that was allowed for all of them. */
   shown<Item>(
+    this: void,
     listing: ClientAccess,
     items: readonly Item[],
     accessesOf: (item: Item) => readonly ClientAccess[],
   ): Promise<readonly Item[]>;
   /** Resolves to the unscreened answer to a further request, such as that for the next page. */
-  ask(request: unknown): Promise<unknown>;
+  ask(this: void, request: unknown): Promise<unknown>;
 }
 
 /** Answers one kind of query from clients. Requests and answers are values that `jsonCodec` can encode. */
