@@ -13,7 +13,7 @@ const shop = defineRecipe({
     sales_total: { type: 'counter', help: 'Sales', label: { name: 'kind', values: ['book', 'pen'] } },
     sale_seconds: { type: 'histogram', help: 'The time of a sale' },
   },
-  create: (context): { readonly context: RecipeContext } => ({ context }),
+  create: (context) => ({ context: async (): Promise<RecipeContext> => context }),
 });
 
 async function started(flags = {}) {
@@ -31,7 +31,7 @@ async function started(flags = {}) {
     .with(metrics());
   const node = await clock.run(builder.start());
   const client = await clock.run(connectCoordinated(common('w'), [shop]));
-  const { link, record } = client.shop.context;
+  const { link, record } = await client.shop.context();
   const query = link.query.bind(link);
   const sent: unknown[] = [];
   link.query = (service, request, options) => {
