@@ -211,7 +211,11 @@ test('H102: no entry counts twice after a crash, if entries change shared object
 
 test('H102: a decoration gets the parts of the round in which it has frozen the state', async (t) => {
   const { builder, clock, entry } = soleMember(plain(20_000));
-  const freezer = defineDecoration()({ name: 'freezer', install: ({ freezeState }) => ({ freezeState }) });
+  const freezer = defineDecoration()({
+    name: 'freezer',
+    inert: { freezeState: () => undefined },
+    install: ({ freezeState }) => ({ freezeState }),
+  });
   const node = await clock.run(builder().with(freezer).start());
   const expected = [...(node.freezer.freezeState() ?? [])];
   const [frozen, discarded] = [node.freezer.freezeState(), node.freezer.freezeState()];

@@ -157,6 +157,7 @@ for (const [what, everyBytes, storedBytes, below, above] of [
   test(`H103: a snapshot is due for ${what}`, (t) => {
     const schedule = new SnapshotSchedule({ random: () => 0.5, snapshotEveryBytes: everyBytes });
     schedule.stored(storedBytes);
-    const isDue = (growth: { bytes: number }) => schedule.isDue({ rounds: 1, applyMs: 0, ...growth }, () => false);
+    const isDue = (growth: { bytes: number; applyMs?: number; rounds?: number }) =>
+      schedule.isDue({ rounds: 1, applyMs: 0, ...growth }, () => false);
     t.deepEqual([isDue(below), isDue(above)], [false, true]);
   });
