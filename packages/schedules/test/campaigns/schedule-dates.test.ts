@@ -91,9 +91,11 @@ test('date: missed decides about one in the past, and one that may have been for
 test('date: may be years ahead, and only a record that has ended expires', async (t) => {
   const cluster = await scheduleCluster('members');
   const lifetime = (): Promise<unknown> =>
-    cluster.node('a').read(({ maps }) => maps.get(reservedNames.schedules.map.name, 'report\n')?.ttlMs, {
-      consistency: 'linearizable',
-    });
+    cluster
+      .node('a')
+      .read((state) => Reflect.get(state, 'maps').get(reservedNames.schedules.map.name, 'report\n')?.ttlMs, {
+        consistency: 'linearizable',
+      });
   const all = joinAll(cluster, { expression: dateAt(3_650 * day) });
   await cluster.passTo(2);
   t.is(await cluster.clock.run(lifetime()), undefined);
