@@ -31,7 +31,7 @@ async function clusterWith(keys: number, ids: string[], optionsOfB: Partial<Node
 }
 
 const warningsOf = (cluster: ClientCluster): string[] =>
-  cluster.events('c', 'trouble').flatMap(({ trouble }) => (trouble.type === 'warning' ? [trouble.reason] : []));
+  cluster.events('c', 'trouble').flatMap(({ trouble }) => (trouble.type === 'warning' ? [trouble.reason ?? ''] : []));
 
 test('limits: at 80 %, a member warns once and names the largest maps, and health() says so until the limit rises', async (t) => {
   const cluster = await clusterWith(52_428, ['c']);

@@ -26,7 +26,7 @@ const awkward: Readonly<Record<string, unknown>> = {
   symbol: [Symbol('s')],
   symbolKey: { [Symbol('s')]: 1 },
   undefinedItem: [undefined],
-  hole: new Array(1),
+  hole: Object.assign([], { length: 1 }),
   extraProperty: Object.assign([1], { extra: 2 }),
   protoKey: JSON.parse('{"__proto__":{"a":1}}'),
   circular,
