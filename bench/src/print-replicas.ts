@@ -8,8 +8,8 @@ import type { BenchOptions } from './bench-options.ts';
 import { Scope } from './scope.ts';
 
 const program = fileURLToPath(new URL('./replica-process.js', import.meta.url));
-/** The threads for files of an idle process have ended after this many milliseconds. */
-const idleMs = 25_000;
+/** V8 has returned the garbage of a start after this many milliseconds. */
+const idleMs = 125_000;
 const crowdSize = 30;
 
 /** The time that each process has needed to import `paxakos`, in milliseconds. */
@@ -60,13 +60,11 @@ async function printCrowd(): Promise<void> {
   const crowd: ChildProcess[] = [];
   while (crowd.length < crowdSize) crowd.push(await start(scope, { storage }));
   const kinds = { host: crowd[0], heir: crowd[1], 'last standby': crowd.at(-1) };
+  printPrivate(crowd, 'after their start');
   await sleep(idleMs);
+  printPrivate(crowd, 'idle');
   for (const [kind, child] of Object.entries(kinds))
     console.log(`${kind}: ${megabytes(await ask(child as ChildProcess, 'memory'))} resident`);
-  if (process.platform === 'linux')
-    console.log(
-      `${crowdSize} processes: ${megabytes(crowd.reduce((sum, child) => sum + privateBytes(child), 0))} private`,
-    );
   await using writer = await startReplica<{ m: number }>({ storage, canHost: false, maps: { m: true }, logger: false });
   const times: number[] = [];
   while (times.length < 5) {
@@ -77,6 +75,12 @@ async function printCrowd(): Promise<void> {
 }
 
 export const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(0)} MB`;
+
+function printPrivate(crowd: readonly ChildProcess[], when: string): void {
+  if (process.platform !== 'linux') return;
+  const bytes = crowd.reduce((sum, child) => sum + privateBytes(child), 0);
+  console.log(`${crowd.length} processes, ${when}: ${megabytes(bytes)} private`);
+}
 
 function privateBytes({ pid }: ChildProcess): number {
   const sizes = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8').matchAll(/^Private_(?:Clean|Dirty): +(\d+) kB/gm);

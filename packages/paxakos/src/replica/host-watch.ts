@@ -79,8 +79,10 @@ export class HostWatch {
       };
     if (state?.type === 'waiting' && state.reason === 'mayBeInUse')
       return { message: 'this process cannot take the member over', remedy: state.refusal };
-    if (host === undefined)
-      return { message: `no process hosts the member in ${directory}`, remedy: 'start one without canHost: false' };
+    if (host === undefined) {
+      const remedy = state === undefined ? 'start one without canHost: false' : 'wait until a standby has taken over';
+      return { message: `no process hosts the member in ${directory}`, remedy };
+    }
     const who = `process ${host.pid} on ${host.hostname}`;
     if (this.isStarting)
       return { message: `${who} is starting the member in ${directory}`, remedy: 'wait until it has read its log' };

@@ -71,7 +71,7 @@ if (process.getuid?.() === 0) {
   test.serial('startReplica: the users of a group share a volume, also one that got its group later', async (t) => {
     const storage = volume(t, 0, 0, 0o755);
     await (await SteeredReplica.start(t, { storage })).end('SIGKILL');
-    execFileSync('chgrp', ['-R', '5000', storage]);
+    execFileSync('chown', ['-R', ':5000', storage]);
     execFileSync('chmod', ['-R', 'g+rwX', storage]);
     await (await startAs(t, storage, 4_001, 5_000)).end('SIGKILL');
 
