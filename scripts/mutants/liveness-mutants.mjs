@@ -46,6 +46,7 @@ export const livenessMutants = [
       ['H56 a node that alone misses the leader bids', 'missing.length * 2 > voters.length', 'missing.length > 0'],
       ['H56 a voter of unknown formats counts as having no leader', "? 'vacant' : 'free'", "? 'vacant' : 'vacant'"],
       ['H18 a node waits for a candidate that has given up', 'if (answer.misses > questions)', 'if (false)'],
+      ['H18 two nodes wait for the failed bid of each other', 'member === this.#signs.candidate', 'false'],
       ['H56 a pause of this process counts as silence of the leader', 'inquiry.resumedAt = this.#now;', ''],
     ],
     transcripts,

@@ -27,15 +27,14 @@ export interface DetectorDriverParts extends GivenTimes {
 const sentMax = 128;
 const applied: DetectorInput = { type: 'applied' };
 
-/** Feeds the failure detector with the events, messages and timers of a node, and carries out its effects. It decides nothing. */
+/** Feeds the failure detector with the events, messages and timer of a node, and carries out its effects. It decides nothing. */
 export class DetectorDriver {
   readonly #host: DecorationHost;
   readonly #entry: DetectorDriverParts['entry'];
   readonly #detector: FailureDetector;
   readonly #bids: GuardedBids;
   readonly #feed: LogFeed;
-  readonly #questionTimer: DueTimer;
-  readonly #turnTimer: DueTimer;
+  readonly #timer: DueTimer;
   /** Carries requests for a heartbeat, which every release understands. */
   readonly #heartbeats: Channel;
   readonly #canvass: Channel;
@@ -51,13 +50,9 @@ export class DetectorDriver {
     this.#detector = new FailureDetector(viewOf(host, format, parts), host.random());
     this.#bids = host.guardBids((since, hasAnswered) => this.#guard(since, hasAnswered));
     this.#feed = new LogFeed(host, this.#bids);
-    this.#questionTimer = host.dueTimer(
-      () => this.#detector.questionDueAt,
-      () => this.#step({ type: 'questionDue', dueAt: this.#questionTimer.armedFor }),
-    );
-    this.#turnTimer = host.dueTimer(
-      () => this.#detector.turnDueAt,
-      () => this.#step({ type: 'turnDue' }),
+    this.#timer = host.dueTimer(
+      () => this.#detector.dueAt,
+      () => this.#step({ type: 'time', armedFor: this.#timer.armedFor }),
     );
     this.#heartbeats = host.channel('leader');
     this.#heartbeats.onMessage((sender, bytes) => {
@@ -91,14 +86,14 @@ export class DetectorDriver {
     onEvent('apply', () => {
       this.#feed.sendSoon();
       this.#step(applied);
-      if (dependsOnState) this.#turnTimer.armSoon();
+      if (dependsOnState) this.#timer.armSoon();
     });
     for (const type of ['init', 'install'] as const)
       onEvent(type, () => this.#step({ type: 'started', draw: random() }));
     // The turns depend on the voters, which are unknown before the founding.
-    onEvent('activate', () => this.#turnTimer.arm());
+    onEvent('activate', () => this.#timer.arm());
     onEvent('statusChange', ({ from }) => {
-      if (from === 'leading') this.#turnTimer.arm();
+      if (from === 'leading') this.#timer.arm();
     });
   }
 
@@ -140,8 +135,7 @@ export class DetectorDriver {
       case 'reconsider':
         return this.#bids.reconsider();
       case 'wake':
-        if (effect.timer === 'turnSoon') return this.#turnTimer.armSoon();
-        return (effect.timer === 'turn' ? this.#turnTimer : this.#questionTimer).arm();
+        return effect.isLazy ? this.#timer.armSoon() : this.#timer.arm();
       case 'verdict':
         return;
     }

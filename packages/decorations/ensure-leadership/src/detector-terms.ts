@@ -44,9 +44,8 @@ export type DetectorInput =
   | { readonly type: 'applied' }
   /** This node has won an election. */
   | { readonly type: 'elected' }
-  /** The timer for `questionDueAt` has fired. It was set for the time `dueAt`. */
-  | { readonly type: 'questionDue'; readonly dueAt: number }
-  | { readonly type: 'turnDue' }
+  /** The detector's `dueAt` has come. The timer was set for the time `armedFor`. */
+  | { readonly type: 'time'; readonly armedFor: number }
   /** A leader or a candidate has sent a message. */
   | Directive
   | { readonly type: 'question'; readonly from: NodeInfo; readonly question: Question }
@@ -69,5 +68,5 @@ export type DetectorEffect =
   /** Makes core ask again, if a bid waits. */
   | { readonly type: 'reconsider' }
   | { readonly type: 'verdict'; readonly verdict: BidVerdict }
-  /** A due time may have moved earlier. */
-  | { readonly type: 'wake'; readonly timer: 'question' | 'turn' | 'turnSoon' };
+  /** `dueAt` may have moved earlier. With `isLazy`, the timer is set only after the entries that are being applied. */
+  | { readonly type: 'wake'; readonly isLazy?: true };

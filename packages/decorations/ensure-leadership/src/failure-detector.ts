@@ -60,12 +60,17 @@ export class FailureDetector {
     return effects;
   }
 
-  get questionDueAt(): number {
+  /** The time at which the detector needs the input `time`. */
+  get dueAt(): number {
+    return Math.min(this.#questionDueAt, this.#turnDueAt);
+  }
+
+  get #questionDueAt(): number {
     const { inquiry } = this.contact;
     return inquiry === undefined ? never : this.#askedAt + gapMs(this.#node, inquiry.since, this.#askedAt);
   }
 
-  get turnDueAt(): number {
+  get #turnDueAt(): number {
     const { turn } = this;
     const node = this.#node;
     if (turn.name === 'unstarted' || turn.name === 'appending' || node.isLeading) return never;
@@ -86,10 +91,8 @@ export class FailureDetector {
       case 'elected':
         this.#signs.noteAlive(this.#now);
         return this.#follow();
-      case 'questionDue':
-        return this.#askAgain(input.dueAt);
-      case 'turnDue':
-        return this.#takeTurn();
+      case 'time':
+        return this.#onTime(input.armedFor);
       case 'directive':
         return this.#onDirective(input);
       case 'question':
@@ -101,6 +104,13 @@ export class FailureDetector {
     }
   }
 
+  /** The question comes first, because it notices a pause of this process, which postpones the end of a turn. */
+  #onTime(armedFor: number): void {
+    const questionDueAt = this.#questionDueAt;
+    if (this.#now >= questionDueAt) this.#askAgain(Math.max(questionDueAt, armedFor));
+    if (this.#now >= this.#turnDueAt) this.#takeTurn();
+  }
+
   #emit(effect: DetectorEffect): void {
     this.#effects ??= [];
     this.#effects.push(effect);
@@ -108,12 +118,16 @@ export class FailureDetector {
 
   // What follows from the state. Nothing in this part changes it.
 
-  /** The time from which the silence of the leader counts; infinite if no question is open. */
-  get #silentSince(): number {
+  /** The time by which the leader should have answered; infinite if no question is open. */
+  get #overdueAt(): number {
     const { inquiry } = this.contact;
     if (inquiry === undefined) return never;
-    const { aliveAt, electingUntil } = this.#signs;
-    return Math.max(Math.max(inquiry.since, aliveAt, inquiry.resumedAt) + this.#node.answerMs, electingUntil);
+    return Math.max(inquiry.since, this.#signs.aliveAt, inquiry.resumedAt) + this.#node.answerMs;
+  }
+
+  /** The time from which the silence counts. It does not count while a candidate may still win. */
+  get #silentSince(): number {
+    return Math.max(this.#overdueAt, this.#signs.electingUntil);
   }
 
   /** The number of questions since the last sign of a working leader. */
@@ -149,12 +163,15 @@ export class FailureDetector {
     return isAlone || (missing.length * 2 > voters.length && this.#misses >= needed);
   }
 
-  /** The `misses` of this node's answers. */
-  get #reportedMisses(): number {
+  /** Returns the `misses` of an answer to a member. */
+  #missesFor(member: NodeId): number {
     const misses = this.#misses;
     // A candidate that a majority wanted is about to lead.
     if (this.#node.isBidding) return this.contact.name === 'vacant' ? 0 : misses;
-    return misses < questions ? misses : questions + 1;
+    // The candidate need not be protected from itself. It may be waiting for an earlier bid of this node, and must learn that there is none.
+    const isCandidate = member === this.#signs.candidate;
+    const isIdle = (isCandidate ? missesIn(this.#node, this.#now - this.#overdueAt) : misses) === questions;
+    return isIdle ? questions + 1 : misses;
   }
 
   // The transitions of `turn`.
@@ -163,7 +180,7 @@ export class FailureDetector {
     if (type === 'appended' || this.turn.name !== 'appending')
       this.turn = { name: 'waiting', quiet: { since: this.#now, turnAt: longAgo } };
     this.#draw = draw;
-    this.#emit({ type: 'wake', timer: 'turn' });
+    this.#emit({ type: 'wake' });
   }
 
   /** Starts a new quiet period, and with it a new schedule of this node's turns. */
@@ -204,7 +221,7 @@ export class FailureDetector {
     };
     this.contact = { name: 'asking', inquiry };
     this.#ask('first');
-    this.#emit({ type: 'wake', timer: 'question' });
+    this.#emit({ type: 'wake' });
   }
 
   #ask(urgency: Question['urgency']): void {
@@ -280,8 +297,7 @@ export class FailureDetector {
     const now = this.#now;
     if (turn.name === 'unstarted') return;
     // While the log is idle, this node's turns are far apart. After an entry, the next one is due earlier.
-    if (turn.name !== 'appending' && turn.quiet.turnAt > turn.quiet.since)
-      this.#emit({ type: 'wake', timer: 'turnSoon' });
+    if (turn.name !== 'appending' && turn.quiet.turnAt > turn.quiet.since) this.#emit({ type: 'wake', isLazy: true });
     this.#rest();
     if (this.contact.name !== 'following' || now < this.#askedAt + cycleMs(node)) return;
     this.#askedAt = now;
@@ -299,7 +315,7 @@ export class FailureDetector {
     }
     if (turn.name !== 'checking' || this.#signs.aliveAt < turn.quiet.turnAt) return;
     this.turn = { name: 'waiting', quiet: turn.quiet };
-    this.#emit({ type: 'wake', timer: 'turn' });
+    this.#emit({ type: 'wake' });
   }
 
   #onQuestion({ from, question: { committed, id, urgency, via } }: InputOf<'question'>): void {
@@ -319,7 +335,7 @@ export class FailureDetector {
     // The sender could not use an older leader, and a node that cannot ask knows of none.
     if ((isReached && reached.isOlder) || !this.#mayAsk) return answer(questions, []);
     const rest = isReached ? [reached.leader] : this.contact.path;
-    answer(this.#reportedMisses, rest && rest.length < hopsMax ? [node.id, ...rest] : []);
+    answer(this.#missesFor(from.id), rest && rest.length < hopsMax ? [node.id, ...rest] : []);
   }
 
   #onAnswer({ answer, askedAt, from }: InputOf<'answer'>): void {

@@ -23,6 +23,11 @@ export class LeaderSigns {
     this.#node = node;
   }
 
+  /** The other node that has bid last. */
+  get candidate(): NodeId | undefined {
+    return this.#bid?.node;
+  }
+
   /** The time until which the last candidate may still win. */
   get electingUntil(): number {
     return this.#hasBidFailed ? longAgo : this.#bidAt + electionMs(this.#node);

@@ -56,14 +56,13 @@ class Player {
   /** The bid that core holds back, and the last verdict on it. */
   #wanted: { readonly since: number; verdict?: BidVerdict } | undefined;
 
-  /** Fires the timers that are due until a time. Those of a paused process fire only at that time. */
+  /** Fires the timer whenever it is due until a time. That of a paused process fires only at that time. */
   runUntil(at: number, isPaused: boolean): void {
     for (;;) {
-      const { questionDueAt, turnDueAt } = this.#detector;
-      const dueAt = Math.min(questionDueAt, turnDueAt);
+      const { dueAt } = this.#detector;
       if (dueAt > at) break;
       this.#now = isPaused ? at : Math.max(this.#now, dueAt);
-      this.#step(dueAt === questionDueAt ? { type: 'questionDue', dueAt } : { type: 'turnDue' });
+      this.#step({ type: 'time', armedFor: dueAt });
     }
     this.#now = at;
   }

@@ -109,6 +109,40 @@ test('ensureLeadership: a node with one slow write does not wait for a candidate
   await nodes.stopAll();
 });
 
+test('ensureLeadership: two nodes whose bids have failed at the same time do not wait for each other', async (t) => {
+  const nodes = cluster({ intervalMs }, { tuning: { attemptMs: 500 } });
+  const slow = new Set<string>();
+  let abstains = false;
+  const voter = { contemplateCandidate: () => ({ vote: abstains ? 'abstain' : 'yea' }) as const };
+  for (const id of nodes.ids) {
+    const storage = volatileStorage();
+    const append = storage.append.bind(storage);
+    const sync = () => new Promise<void>((end) => nodes.clock.view().after(slow.has(id) ? 4_000 : 0, end));
+    storage.append = (records) => Promise.all([append(records), sync()]).then();
+    await nodes.clock.run(nodes.start(id, { storage, voter }));
+  }
+  nodes.network.setAll({ delayMs: 1 });
+  await nodes.append('a', add());
+  await nodes.clock.pass(intervalMs * 2);
+  // After its slow write, each of the two gives a candidate 12 s to win.
+  for (const id of ['b', 'c']) {
+    slow.add(id);
+    await nodes.append('a', add());
+    await nodes.clock.pass(10);
+    slow.clear();
+    await nodes.clock.pass(4_000);
+  }
+  abstains = true;
+  nodes.kill('a');
+  const failures = ['b', 'c'].map((id) => nodes.node(id).append(add(), { retry: () => undefined }));
+  await nodes.clock.run(Promise.allSettled(failures));
+  t.is(leaderOf(nodes), undefined);
+  abstains = false;
+  await nodes.clock.pass(intervalMs * 3);
+  t.not(leaderOf(nodes), undefined);
+  await nodes.stopAll();
+});
+
 test('ensureLeadership: a candidate that cannot win delays the election only for a while', async (t) => {
   const tuning = { retransmitMsMax: 150 };
   const nodes = await cluster({ intervalMs }, { ids: ['a', 'b', 'c', 'd', 'e'], tuning }).startAll();
