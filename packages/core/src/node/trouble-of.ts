@@ -42,9 +42,15 @@ function diskTrouble({ isSlow, bytes, ms }: DiskReport, parts: TroubleParts): Co
   const { name } = parts.options.storage;
   const storage = name === undefined ? 'the storage' : `the storage ${name}`;
   const time = `${Math.round(ms)} ms`;
-  if (!isSlow) return { type: 'recovered', reason: `${storage} has recovered. It was slow for ${time}` };
-  const reason = `${storage} cannot keep up: ${bytes} bytes are waiting to be written, the first of them for ${time}`;
-  return { type: 'slow', reason: `${reason}: ${parts.health.noteSlowStorage()}` };
+  const remedy = isSlow ? parts.health.noteSlowStorage() : undefined;
+  const isBlocked = parts.health.writeDelay === 'blockedLoop';
+  if (remedy === undefined) {
+    const end = isBlocked ? 'the writes are on time again. They were late' : `${storage} has recovered. It was slow`;
+    return { type: 'recovered', reason: `${end} for ${time}` };
+  }
+  const cause = isBlocked ? 'the blocked event loop of this node delays its writes' : `${storage} cannot keep up`;
+  const reason = `${cause}: ${bytes} bytes are waiting to be written, the first of them for ${time}`;
+  return { type: 'slow', reason: `${reason}: ${remedy}` };
 }
 
 function textOf(value: unknown): string {

@@ -62,11 +62,34 @@ for (const blockMs of [2_000, 8_000]) {
       await cluster.clock.pass(4_000);
       said.push((await healthOf(cluster, 'a')).details);
     }
-    t.notRegex(JSON.stringify([said, cluster.events('a', 'trouble')]), /faster disk|network/);
+    t.notRegex(
+      JSON.stringify([said, cluster.events('a', 'trouble')]),
+      /faster disk|network|(is|was) slow|cannot keep up/,
+    );
     t.deepEqual(said.at(-1), []);
     await cluster.stopAll();
   });
 }
+
+test('health: names a disk that hangs, although a block was the cause at first', async (t) => {
+  const { cluster, disk } = await timedCluster();
+  disk.writeMs = 60_000;
+  cluster
+    .node('a')
+    .append(add())
+    .catch(() => {});
+  await cluster.clock.pass(0);
+  cluster.clock.stall(6_000);
+  const messageOf = async () =>
+    (await healthOf(cluster, 'a')).details.find(({ code }) => code === 'slowStorage')?.message;
+  await cluster.clock.pass(0);
+  t.is(await messageOf(), 'the writes of this node are late, because its event loop is blocked');
+  await cluster.clock.pass(20_000);
+  t.is(await messageOf(), 'the storage of this node is slow');
+  disk.writeMs = 1;
+  await cluster.clock.pass(60_000);
+  await cluster.stopAll();
+});
 
 test('health: names a voter that is too far behind, if the majority needs it', async (t) => {
   const cluster = await startedCluster({ disks: true, retain: 0, tuning: { acceptAheadMax: 16 } });

@@ -22,7 +22,7 @@ import { earlyFailureOf } from '../early/early-api.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
 import { problem, remedies, seconds, tolerated } from './health-problem.ts';
-import { type SlownessParts, slownessOf, writeDelayOf } from './slowness.ts';
+import { type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
 export interface HealthCheckParts extends SlownessParts {
@@ -58,7 +58,8 @@ export class HealthCheck {
   #unvoted:
     | { readonly ids: readonly NodeId[]; readonly round: RoundNum; readonly since: number; readonly at: number }
     | undefined;
-  #storageRemedy = remedies.slowStorage;
+  /** What the writes were waiting for when the storage was last found slow. */
+  writeDelay: WriteDelay = 'slowDisk';
 
   constructor(core: HealthCheckParts) {
     this.#core = core;
@@ -233,7 +234,7 @@ export class HealthCheck {
   }
 
   #nodeProblem(): HealthProblem | undefined {
-    const { applier, failure, replica, status } = this.#core;
+    const { applier, failure, options, pace, replica, status } = this.#core;
     const { isMember, writes } = replica.view;
     if (status === 'failed') return problem(status, `this node has failed: ${String(failure)}`);
     if (status === 'stopped') return problem(status, 'this node has stopped');
@@ -242,13 +243,20 @@ export class HealthCheck {
       return problem(status, applier.outdatedError('none')?.message ?? 'this node is outdated');
     if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
-    return { ...problem('slowStorage', 'the storage of this node is slow'), remedy: this.#storageRemedy };
+    // A disk may hang after a block has ended.
+    const { from, to } = pace.latestWrite;
+    if (to - from >= options.tuning.persistMsMax) this.noteSlowStorage();
+    const message =
+      this.writeDelay === 'blockedLoop'
+        ? 'the writes of this node are late, because its event loop is blocked'
+        : 'the storage of this node is slow';
+    return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay] };
   }
 
   /** Records that the storage has become slow, and returns the remedy. Later writes no longer show the cause. */
   noteSlowStorage(): string {
-    this.#storageRemedy = remedies[writeDelayOf(this.#core)];
-    return this.#storageRemedy;
+    this.writeDelay = writeDelayOf(this.#core);
+    return remedies[this.writeDelay];
   }
 
   #votingProblem(): HealthProblem | undefined {

@@ -21,10 +21,16 @@ const blockShownMs = 30_000;
 /** Short blocks are a problem if they fill most of this many milliseconds. */
 const busyMs = 5_000;
 
+export type WriteDelay = 'blockedLoop' | 'busyPool' | 'slowDisk';
+
+/** Returns true if the event loop was blocked for most of the `busyMs` before a time, as in a process that gets too little processor time. */
+const isStarved = (loop: LoopWatch, at: number): boolean => loop.explains({ from: at - busyMs, to: at });
+
 /** Returns what the latest write has mostly waited for. */
-export function writeDelayOf({ loop, options, pace }: SlownessParts): 'blockedLoop' | 'busyPool' | 'slowDisk' {
+export function writeDelayOf({ loop, options, pace }: SlownessParts): WriteDelay {
   const { from, to } = pace.latestWrite;
-  if (loop.explains({ from, to })) return 'blockedLoop';
+  // Only a timer reveals a block, and a short write may overlap none.
+  if (loop.explains({ from, to }) || (to - from < busyMs && isStarved(loop, to))) return 'blockedLoop';
   // A write passes through the pool up to six times.
   return (options.storage.poolWaitMs ?? 0) * 12 > to - from ? 'busyPool' : 'slowDisk';
 }
@@ -43,7 +49,7 @@ function loopProblem({ loop }: SlownessParts, now: number): HealthProblem | unde
   const longestMs = Math.max(0, ...loop.since(now - blockShownMs).map(({ from, to }) => to - from));
   const blocked = 'the event loop of this node was blocked';
   if (longestMs >= longBlockMs) return problem('blockedLoop', `${blocked} for ${seconds(longestMs)}`);
-  if (!loop.explains({ from: now - busyMs, to: now })) return undefined;
+  if (!isStarved(loop, now)) return undefined;
   return problem('blockedLoop', `${blocked} most of the time, for up to ${seconds(longestMs)} at once`);
 }
 
@@ -56,7 +62,7 @@ function writeProblem(parts: SlownessParts): HealthProblem | undefined {
 }
 
 function networkProblem({ loop, pace: { roundTripMs } }: SlownessParts, now: number): HealthProblem | undefined {
-  if (roundTripMs < slowTripMs || loop.since(now - busyMs).some(({ from, to }) => 3 * (to - from) > roundTripMs))
-    return undefined;
+  if (roundTripMs < slowTripMs || isStarved(loop, now)) return undefined;
+  if (loop.since(now - busyMs).some(({ from, to }) => 3 * (to - from) > roundTripMs)) return undefined;
   return problem('slowNetwork', `the network is slow: a round trip takes ${seconds(roundTripMs)}`);
 }
