@@ -4,6 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 const core = 'packages/core/src';
 const monitor = 'packages/decorations/ensure-leadership/src';
 const transcripts = ['decorations/ensure-leadership', 'transcripts'];
+const surveys = ['decorations/ensure-leadership', 'link-survey'];
 const strained = ['paxakos', 'campaigns/strains'];
 
 export const livenessMutants = [
@@ -47,6 +48,8 @@ export const livenessMutants = [
       ['H56 a voter of unknown formats counts as having no leader', "? 'vacant' : 'free'", "? 'vacant' : 'vacant'"],
       ['H18 a node waits for a candidate that has given up', 'if (answer.misses > questions)', 'if (false)'],
       ['H18 two nodes wait for the failed bid of each other', 'member === this.#signs.candidate', 'false'],
+      ['H56 a leader that has yielded bids again', ' && !this.#findings.isStandingAside(this.#now)', ''],
+      ['H56 equal losses on all links cause elections', ' + this.#findings.lossMs(this.#now);', ';'],
       ['H56 a pause of this process counts as silence of the leader', 'inquiry.resumedAt = this.#now;', ''],
     ],
     transcripts,
@@ -55,6 +58,20 @@ export const livenessMutants = [
     `${monitor}/detector-times.ts`,
     [['H18 a failed bid counts for a sixth of any interval', 'electionMsMax = 500', 'electionMsMax = 1e9']],
     transcripts,
+  ),
+  ...mutantsOf(
+    `${monitor}/link-survey.ts`,
+    [
+      ['H56 a leader yields to a node with equally bad links', 'const muchWorse = 3;', 'const muchWorse = 0;'],
+      ['H56 one short outage makes a leader yield', 'probing.worseMs += probeMs;', 'probing.worseMs += 1e9;'],
+      ['H47 a node stands aside for nodes that cannot lead', ' && now < this.#yields.at + holdMsMax', ''],
+    ],
+    surveys,
+  ),
+  ...mutantsOf(
+    `${monitor}/link-losses.ts`,
+    [['H56 a leader yields because its probes are late', 'linksOf(self, worst)', 'linksOf(self, unknown)']],
+    surveys,
   ),
   ...mutantsOf(
     `${monitor}/read-proxy.ts`,

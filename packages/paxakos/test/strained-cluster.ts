@@ -25,7 +25,7 @@ function slowStorage(storage: Storage, clock: NodeClock, syncMs: () => number): 
 export async function strainedCluster(
   size: number,
   seed = 1,
-  features: Pick<Features<never>, 'ensureLeadership'> = {},
+  features: Pick<Features<never>, 'ensureLeadership' | 'leadership' | 'masterLeases'> = {},
 ) {
   const clock = new TestClock();
   const random = seeded(seed);
@@ -87,6 +87,10 @@ export async function strainedCluster(
     cut(this: void, links: readonly string[]): void {
       for (const link of links)
         network.link(ids[Number(link[0])] ?? '', ids[Number(link[1])] ?? '').set({ isCut: true });
+    },
+    /** Makes links lose this share of their frames. They are named as for `cut`. */
+    lose(this: void, links: readonly string[], loss: number): void {
+      for (const link of links) network.link(ids[Number(link[0])] ?? '', ids[Number(link[1])] ?? '').set({ loss });
     },
     /** Cuts and restores the links of a node, each for `ms`. */
     flap(this: void, id: string, ms: number): void {

@@ -5,7 +5,7 @@ import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit
 export const canvassVersion = 2;
 /** The maximum number of members on a path to the leader. */
 export const hopsMax = 8;
-const idBytesMax = 1_024;
+export const idBytesMax = 1_024;
 
 /** Asks the voters for the leader. */
 export interface Question {

@@ -10,15 +10,20 @@ import type {
 } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { isEntryRefusal, markedVersionOf } from '@paxakos/core/plugin-kit';
-import { type Answer, canvassVersion, decodeCanvass, encodeCanvass, type Question } from './canvass-message.ts';
-import type { DetectorEffect, DetectorInput } from './detector-terms.ts';
+import { type Answer, decodeCanvass, encodeCanvass, type Question } from './canvass-message.ts';
+import type { DetectorEffect, DetectorInput, Findings } from './detector-terms.ts';
 import { FailureDetector } from './failure-detector.ts';
+import { LinkSurvey } from './link-survey.ts';
 import { LogFeed } from './log-feed.ts';
 import { type GivenTimes, viewOf } from './node-view.ts';
+import { probeVersion } from './probe-message.ts';
 import { ReadProxy } from './read-proxy.ts';
+import { SurveyDriver } from './survey-driver.ts';
 
 /** What a driver needs of the options. */
 export interface DetectorDriverParts extends GivenTimes {
+  /** An interval that the user has set bounds the time until a bid, whatever the links lose. */
+  readonly isIntervalGiven: boolean;
   readonly dependsOnState: boolean;
   readonly entry: (() => AnyLogEntry) | undefined;
 }
@@ -32,6 +37,8 @@ export class DetectorDriver {
   readonly #host: DecorationHost;
   readonly #entry: DetectorDriverParts['entry'];
   readonly #detector: FailureDetector;
+  readonly #survey: LinkSurvey;
+  readonly #surveyDriver: SurveyDriver;
   readonly #bids: GuardedBids;
   readonly #feed: LogFeed;
   readonly #timer: DueTimer;
@@ -44,10 +51,17 @@ export class DetectorDriver {
   #lastError: unknown;
 
   constructor(host: DecorationHost, parts: DetectorDriverParts) {
-    const format = host.format('ensureLeadership', canvassVersion);
+    const format = host.format('ensureLeadership', probeVersion);
+    const view = viewOf(host, format, parts);
     this.#host = host;
     this.#entry = parts.entry;
-    this.#detector = new FailureDetector(viewOf(host, format, parts), host.random());
+    this.#survey = new LinkSurvey(view);
+    this.#surveyDriver = new SurveyDriver(host, format, this.#survey);
+    const findings: Findings = {
+      isStandingAside: (now) => this.#survey.isStandingAside(now),
+      lossMs: (now) => (parts.isIntervalGiven ? 0 : this.#survey.lossMs(now)),
+    };
+    this.#detector = new FailureDetector(view, findings, host.random());
     this.#bids = host.guardBids((since, hasAnswered) => this.#guard(since, hasAnswered));
     this.#feed = new LogFeed(host, this.#bids);
     this.#timer = host.dueTimer(
@@ -75,6 +89,10 @@ export class DetectorDriver {
 
   get lastError(): unknown {
     return this.#lastError;
+  }
+
+  get hasLossyLinks(): boolean {
+    return this.#survey.standing !== 'sound';
   }
 
   #listen(dependsOnState: boolean): void {
@@ -132,6 +150,8 @@ export class DetectorDriver {
         return this.#warn(effect.path);
       case 'append':
         return this.#attempt();
+      case 'survey':
+        return this.#surveyDriver.step({ type: 'suspicion' });
       case 'reconsider':
         return this.#bids.reconsider();
       case 'wake':

@@ -6,6 +6,8 @@ import type { Answer } from './canvass-message.ts';
 export interface Inquiry {
   /** The time of the first question. */
   readonly since: number;
+  /** The node that had last led at that time. */
+  readonly leader: NodeId | undefined;
   /** The last answer of each other voter, and the time at which it arrived. */
   readonly answers: Map<NodeId, Answer & { readonly at: number }>;
   /** How often this process was paused, and when the last pause ended. The leader's silence counts only from then on. */

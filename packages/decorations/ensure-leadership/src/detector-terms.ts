@@ -32,6 +32,15 @@ export interface NodeView extends Timing {
   readonly latestVoters: readonly NodeInfo[];
   /** Returns true if a member is not known to answer questions. A leader of such a release answers only with a heartbeat. */
   isOlder(member: NodeId): boolean;
+  readsProbes(member: NodeId): boolean;
+}
+
+/** What the failure detector reads of the survey of the links. */
+export interface Findings {
+  /** Returns true while this node must not bid, because it has given up the leadership for a node with better links. */
+  isStandingAside(now: number): boolean;
+  /** Returns the silence that lost messages explain, in milliseconds. */
+  lossMs(now: number): number;
 }
 
 export type Directive = EventOfType<PaxakosEvent, 'directive'>;
@@ -65,6 +74,8 @@ export type DetectorEffect =
   | { readonly type: 'warn'; readonly path: readonly NodeId[] }
   /** Appends an entry, so that core wants to bid. */
   | { readonly type: 'append' }
+  /** Starts a survey of the links, because messages seem to get lost. */
+  | { readonly type: 'survey' }
   /** Makes core ask again, if a bid waits. */
   | { readonly type: 'reconsider' }
   | { readonly type: 'verdict'; readonly verdict: BidVerdict }

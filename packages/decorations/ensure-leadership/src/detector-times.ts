@@ -1,4 +1,4 @@
-// Every time limit of the failure detector, with its reason. All times are in milliseconds.
+// Every time limit of the failure detector and of the survey of the links, with its reason. All times are in milliseconds.
 import type { NodeInfo, PaxakosNode } from '@paxakos/core/contracts';
 import type { Timing } from './detector-terms.ts';
 
@@ -54,6 +54,36 @@ export const cycleMs = ({ intervalMs }: Pick<Timing, 'intervalMs'>): number => i
 /** The time that a candidate gets to win: for its promise, that of its voters, and its first entry. Another bid would only depose it. */
 export const electionMs = ({ commitMs, intervalMs }: Timing): number =>
   Math.max(Math.min(intervalMs / 6, electionMsMax), commitMs * 3);
+
+/** The time between two probes. The probes that are counted then cover 1.3 s. */
+export const probeMs = 40;
+/** The time for which a node sends probes after an invitation. It is enough to replace all the probes that were counted before. */
+export const invitedMs = 1_500;
+/** The time for which a node invites the others, so that a lost probe does not matter. */
+export const invitingMs = 200;
+/** The time for which a probe describes a link. Even one that loses 90 % of its messages rarely stays silent for longer. */
+export const heardMs = 2_000;
+/** The time after a survey in which a sign of loss starts no other one, so that a network with a few losses is not flooded. */
+export const restMs = 3_000;
+/** The time between two surveys of a node with lossy links. */
+export const recheckMs = 10_000;
+/** The longest time for which a node that has yielded leaves the election to the others. Their master leases must end within it. */
+export const holdMsMax = 30_000;
+/** After this long, an earlier yield of a node no longer delays the next one. */
+export const yieldsKeptMs = 600_000;
+/** The longest silence that losses excuse, so that a dead leader is replaced on any network. */
+const lossMsMax = 8_000;
+
+/**
+ * Returns the time for which a node's links must be much worse. It is longer than the counted probes cover, so one short outage proves
+ * nothing. It doubles with each recent yield, up to five times: if the load of a leader causes the losses, each successor would yield too.
+ */
+export const proofMs = ({ answerMs }: Timing, yields: number): number =>
+  (invitedMs + answerMs * 2) * 2 ** Math.min(yields, 5);
+
+/** Returns the silence that a living leader exceeds once in 10,000 times, if each link loses this share of its messages. */
+export const lossMs = (timing: Timing, share: number): number =>
+  Math.min((stepMs(timing) * Math.log(1e-4)) / Math.log(1 - (1 - share) ** 2), lossMsMax);
 
 /** The inputs that determine when a node's turns occur. */
 interface TurnParts {

@@ -8,7 +8,7 @@ export interface EnsureLeadershipOptions<S = unknown, E extends AnyLogEntry = ne
   /**
    * The interval at which the nodes check whether there is a leader, in milliseconds. If the leader dies, another node takes over within
    * two intervals. Can be a function of the state.
-   * @defaultValue 500, plus the time that answers need on a slow network
+   * @defaultValue 500, plus the time that answers need on a slow or lossy network
    */
   readonly intervalMs?: OfState<S>;
   /**
@@ -24,6 +24,8 @@ export interface EnsureLeadership {
   readonly attempts: number;
   /** The error of the last of these appends; `undefined` if it succeeded, or if there has been none yet. */
   readonly lastError: unknown;
+  /** True from when this node finds that its links lose far more messages than those of another voter, until they are good again. */
+  readonly hasLossyLinks?: boolean;
 }
 
 const intervalMsDefault = 500;
@@ -48,18 +50,16 @@ export function ensureLeadership<S = unknown, const E extends AnyLogEntry = neve
     name: 'ensureLeadership',
     stability: 'stable',
     needs: { delegation: later() },
-    inert: { attempts: 0, lastError: undefined },
+    inert: { attempts: 0, lastError: undefined, hasLossyLinks: false },
     install(host): EnsureLeadership {
       const check = (value: unknown): number => checkedMs('ensureLeadership.intervalMs', value);
       const interval = host.setting('intervalMs', intervalMs, intervalMsDefault, check);
+      const isIntervalGiven = options.intervalMs !== undefined;
       // An interval that the user has set bounds the time until a bid.
       const answerMs = (): number =>
-        Math.min(
-          host.pace.roundTripMs * 1.25,
-          options.intervalMs === undefined ? Number.POSITIVE_INFINITY : interval() / 4,
-        );
+        Math.min(host.pace.roundTripMs * 1.25, isIntervalGiven ? interval() / 4 : Number.POSITIVE_INFINITY);
       const dependsOnState = typeof intervalMs === 'function';
-      return new DetectorDriver(host, { intervalMs: interval, answerMs, dependsOnState, entry });
+      return new DetectorDriver(host, { intervalMs: interval, answerMs, isIntervalGiven, dependsOnState, entry });
     },
   });
 }

@@ -1,7 +1,7 @@
 import type { BidVerdict, NodeId } from '@paxakos/core/contracts';
 import { hopsMax, type Question } from './canvass-message.ts';
 import { type Contact, following, type Inquiry, inquiring, type Turn } from './detector-state.ts';
-import type { DetectorEffect, DetectorInput, Directive, NodeView } from './detector-terms.ts';
+import type { DetectorEffect, DetectorInput, Directive, Findings, NodeView } from './detector-terms.ts';
 import {
   checkMs,
   cycleMs,
@@ -33,6 +33,7 @@ export class FailureDetector {
   contact: Contact = following;
   turn: Turn = { name: 'unstarted' };
   readonly #node: NodeView;
+  readonly #findings: Findings;
   readonly #signs: LeaderSigns;
   /** A random number from 0 to 1, which chooses the moment of this node's turn. */
   #draw: number;
@@ -46,8 +47,9 @@ export class FailureDetector {
   #now = longAgo;
   #effects: DetectorEffect[] | undefined;
 
-  constructor(node: NodeView, draw: number) {
+  constructor(node: NodeView, findings: Findings, draw: number) {
     this.#node = node;
+    this.#findings = findings;
     this.#signs = new LeaderSigns(node);
     this.#draw = draw;
   }
@@ -122,7 +124,8 @@ export class FailureDetector {
   get #overdueAt(): number {
     const { inquiry } = this.contact;
     if (inquiry === undefined) return never;
-    return Math.max(inquiry.since, this.#signs.aliveAt, inquiry.resumedAt) + this.#node.answerMs;
+    const from = Math.max(inquiry.since, this.#signs.aliveAt, inquiry.resumedAt);
+    return from + this.#node.answerMs + this.#findings.lossMs(this.#now);
   }
 
   /** The time from which the silence counts. It does not count while a candidate may still win. */
@@ -213,6 +216,7 @@ export class FailureDetector {
     if (this.contact.name !== 'following' || !this.#mayAsk) return;
     const inquiry: Inquiry = {
       since: this.#now,
+      leader: this.#node.leader,
       answers: new Map(),
       pauses: 0,
       resumedAt: longAgo,
@@ -239,6 +243,10 @@ export class FailureDetector {
     }
     this.#chooseDetour(inquiry);
     this.#ask(this.#unanswered > 0 ? 'overdue' : 'again');
+    // The leader is heard, but three questions have failed, and no voter does better. Or the losses that excuse it may have ended.
+    const isHeard = this.#signs.heardAt > inquiry.since && this.#node.leader === inquiry.leader;
+    const isLossy = isHeard && this.#unanswered === questions && this.contact.path === undefined;
+    if (isLossy || this.#findings.lossMs(this.#now) > 0) this.#emit({ type: 'survey' });
     this.#emit({ type: 'reconsider' });
   }
 
@@ -280,7 +288,7 @@ export class FailureDetector {
     // A new cluster has no leader to protect.
     if (node.isNew) return 'free';
     const { inquiry, path } = this.contact;
-    const isVacant = this.#isVacant(hasAnswered);
+    const isVacant = this.#isVacant(hasAnswered) && !this.#findings.isStandingAside(this.#now);
     if (inquiry !== undefined) this.#enter(inquiring(inquiry, path, isVacant));
     // A voter that cannot answer questions may well have a leader, which this node must not come to refuse (H56).
     if (isVacant) return this.#isVacant(nobody) ? 'vacant' : 'free';
@@ -340,7 +348,12 @@ export class FailureDetector {
 
   #onAnswer({ answer, askedAt, from }: InputOf<'answer'>): void {
     if (answer.misses > questions) this.#signs.noteIdle(from, askedAt);
-    if (answer.path.length === 1 && from === this.#node.leader) this.#onReached(from, false);
+    if (answer.path.length === 1 && from === this.#node.leader) {
+      // The leader answers every question, so the first one or its answer was lost.
+      const open = this.contact.inquiry;
+      if (open?.leader === from && askedAt > open.since) this.#emit({ type: 'survey' });
+      this.#onReached(from, false);
+    }
     const { inquiry } = this.contact;
     if (inquiry === undefined || answer.id < (inquiry.answers.get(from)?.id ?? 0)) return;
     inquiry.answers.set(from, { ...answer, at: this.#now });

@@ -8,6 +8,8 @@ const isSame = (a: CoordNum, b: CoordNum | undefined): boolean => a.counter === 
 export class LeaderSigns {
   /** The time of the last commit, or of the last heartbeat of a leader that is not stuck. */
   aliveAt: number = longAgo;
+  /** The time of the leader's last message. Even one that shows no progress renews a master lease. */
+  heardAt: number = longAgo;
   readonly #node: NodeView;
   /** The first proposal since the last commit. */
   #open: { readonly number: CoordNum; readonly round: RoundNum; readonly at: number } | undefined;
@@ -42,6 +44,7 @@ export class LeaderSigns {
     }
     // A leader that hears only a minority may not know of its successor.
     if (number.node !== node.leader) return;
+    this.heardAt = at;
     const open = this.#open;
     if (open !== undefined) {
       const isCommitted = kind === 'commit' || node.committed >= open.round;

@@ -1,6 +1,7 @@
 import type { DecorationHost, Format, Status } from '@paxakos/core/contracts';
 import { canvassVersion } from './canvass-message.ts';
 import type { NodeView } from './detector-terms.ts';
+import { probeVersion } from './probe-message.ts';
 
 /** The times that depend on the options, in milliseconds. */
 export interface GivenTimes {
@@ -58,5 +59,6 @@ export function viewOf(host: DecorationHost, format: Format, times: GivenTimes):
       return openRounds().clusters.at(-1)?.members ?? [];
     },
     isOlder: (member) => format.readBy(member) < canvassVersion,
+    readsProbes: (member) => format.readBy(member) >= probeVersion,
   };
 }

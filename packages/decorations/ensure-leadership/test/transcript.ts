@@ -23,6 +23,7 @@ function textOf(effect: DetectorEffect): string | undefined {
   }
   if (effect.type === 'feed') return `pass the entries on to ${effect.to.id}`;
   if (effect.type === 'detour') return effect.path ? `send calls along ${effect.path.join(' ')}` : 'end the detour';
+  if (effect.type === 'survey') return 'survey the links';
   if (effect.type === 'warn') return 'warn of the detour';
   return effect.type === 'append' ? 'append a no-op' : undefined;
 }
@@ -47,8 +48,14 @@ class Player {
     voters,
     latestVoters: voters,
     isOlder: (member) => this.#older.has(member),
+    readsProbes: (member) => !this.#older.has(member),
   };
-  readonly #detector = new FailureDetector(this.#node, 0.5);
+  readonly #findings = { isStandingAside: false, lossMs: 0 };
+  readonly #detector = new FailureDetector(
+    this.#node,
+    { isStandingAside: () => this.#findings.isStandingAside, lossMs: () => this.#findings.lossMs },
+    0.5,
+  );
   #now = 0;
   #state = '';
   #counter = 1;
@@ -80,7 +87,8 @@ class Player {
       const question = { type: 'question', id: 1, urgency, via: rest[3] ?? '', committed: 1 } as const;
       return this.#step({ type: 'question', from: { id: from }, question });
     }
-    if (verb === 'set') return void Object.assign(this.#node, { [second]: JSON.parse(from) });
+    if (verb === 'set')
+      return void Object.assign(second in this.#node ? this.#node : this.#findings, { [second]: JSON.parse(from) });
     if (text.endsWith('runs an older release')) return void this.#older.add(verb);
     if (text === 'the node starts') return this.#step({ type: 'started', draw: 0.5 });
     if (text === 'an entry is applied') return this.#step({ type: 'applied' });

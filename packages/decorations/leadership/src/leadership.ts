@@ -38,6 +38,11 @@ interface Leases {
   readonly leaseMs: number;
 }
 
+/** The part of `ensureLeadership` that says whether this node would give up the leadership again. */
+interface Links {
+  readonly hasLossyLinks?: boolean;
+}
+
 /** The time that a stopping leader waits for a successor to answer, in milliseconds. The other nodes may have stopped, too. */
 const stopAnswerMs = 250;
 /** The interval at which a leader looks for the preferred node, and the pause after a transfer to that node has failed, in milliseconds. */
@@ -61,14 +66,15 @@ export function leadership<S = unknown>(
   checkNames('leadership', options, ['preferred', 'stepMs']);
   const givenMs = checkedMs('leadership.stepMs', options.stepMs ?? 1_000);
   if (typeof options.preferred !== 'function') checkedId(options.preferred);
-  return defineDecoration()({
+  const decoration = defineDecoration()({
     name: 'leadership',
-    needs: { delegation: later(), masterLeases: optional<Leases>() },
+    needs: { delegation: later(), masterLeases: optional<Leases>(), ensureLeadership: optional<Links>() },
     install(host): Leadership {
       const preferred = host.setting('preferred', options.preferred, undefined, checkedId);
       const stepMs = (): number => (options.stepMs === undefined ? Math.max(givenMs, host.pace.roundMs * 4) : givenMs);
       const leaseMs = (): number => host.uses.masterLeases?.leaseMs ?? 0;
-      const successors = new Successors(host, preferred, stepMs, leaseMs);
+      const isPreferred = (): boolean => preferred() === host.node.id && !host.uses.ensureLeadership?.hasLossyLinks;
+      const successors = new Successors(host, isPreferred, stepMs, leaseMs);
       const handOver = new HandOver(host, successors, stepMs, leaseMs);
       if (host.uses.masterLeases !== undefined) successors.reserveVotes();
       host.beforeStop(async () => {
@@ -84,6 +90,8 @@ export function leadership<S = unknown>(
       return { transfer: (to) => handOver.transfer(to, stepMs()) };
     },
   });
+  // The released type does not list `ensureLeadership`, and no type that lists it could be assigned to that one.
+  return decoration as unknown as ReturnType<typeof leadership>;
 }
 
 /** Hands the leadership over to the preferred node if that node is ready. Resolves to the delay until the next try. */

@@ -11,7 +11,7 @@ const messages = { ask: 1, ready: 2, preferred: 3, takeOver: 4 } as const;
 /** Exchanges the messages between a leader and its possible successors, on both sides. */
 export class Successors {
   readonly #host: DecorationHost;
-  readonly #preferred: () => NodeId | undefined;
+  readonly #isPreferred: () => boolean;
   readonly #channel: Channel;
   readonly #leaseMs: () => number;
   readonly #retry: RetryPolicy;
@@ -21,10 +21,10 @@ export class Successors {
   /** The node that should win the current election, while this node hands over or takes over. */
   appointed: NodeId | undefined;
 
-  constructor(host: DecorationHost, preferred: () => NodeId | undefined, stepMs: () => number, leaseMs: () => number) {
+  constructor(host: DecorationHost, isPreferred: () => boolean, stepMs: () => number, leaseMs: () => number) {
     this.#leaseMs = leaseMs;
     this.#host = host;
-    this.#preferred = preferred;
+    this.#isPreferred = isPreferred;
     this.#retry = (context) => backoff({ maxMs: stepMs() / 20, elapsedMsMax: stepMs() })(context);
     this.#channel = host.channel('transfer');
     const format = host.format('leadership');
@@ -103,14 +103,14 @@ export class Successors {
   }
 
   #receive(sender: NodeInfo, code: number | undefined): void {
-    const { id, leader, participation, status } = this.#host.node;
+    const { leader, participation, status } = this.#host.node;
     if (code === messages.ready || code === messages.preferred)
       for (const listener of this.#listeners) listener(sender.id, code === messages.preferred);
     // Only the leader may appoint its successor.
     if (sender.id !== leader || this.isStopping || participation.type !== 'active') return;
     if (code === messages.takeOver) void this.#takeOver(sender.id);
     else if (code === messages.ask && status === 'following')
-      this.#send([sender], this.#preferred() === id ? messages.preferred : messages.ready);
+      this.#send([sender], this.#isPreferred() ? messages.preferred : messages.ready);
   }
 
   async #takeOver(former: NodeId): Promise<void> {

@@ -1,0 +1,167 @@
+import type { NodeId, NodeInfo } from '@paxakos/core/contracts';
+import type { NodeView } from './detector-terms.ts';
+import {
+  heardMs,
+  holdMsMax,
+  invitedMs,
+  invitingMs,
+  longAgo,
+  lossMs,
+  never,
+  probeMs,
+  proofMs,
+  recheckMs,
+  restMs,
+  yieldsKeptMs,
+} from './detector-times.ts';
+import { type Comparison, LinkLosses } from './link-losses.ts';
+import { type Probe, probesCounted } from './probe-message.ts';
+
+/** What a survey reads of its node. */
+export type SurveyView = Pick<
+  NodeView,
+  'id' | 'leader' | 'hasMandate' | 'mayAppend' | 'voters' | 'answerMs' | 'intervalMs' | 'commitMs' | 'readsProbes'
+>;
+
+export type SurveyInput =
+  /** The failure detector has found a sign that messages get lost. */
+  | { readonly type: 'suspicion' }
+  | { readonly type: 'probe'; readonly from: NodeId; readonly probe: Probe }
+  /** The survey's `dueAt` has come. */
+  | { readonly type: 'time' };
+
+export type SurveyEffect =
+  | { readonly type: 'probe'; readonly to: readonly NodeInfo[]; readonly probe: Probe }
+  /** Ends this node's leadership. The shares of lost messages are from 0 to 1. */
+  | { readonly type: 'yield'; readonly share: number; readonly better: NodeId; readonly betterShare: number };
+
+interface Probing {
+  readonly name: 'probing';
+  dueAt: number;
+  until: number;
+  invitesUntil: number;
+  /** For how long this node's links have been much worse. It grows with each probe, so a pause of the process adds nothing. */
+  worseMs: number;
+}
+
+type Activity = { readonly name: 'resting'; readonly since: number } | Probing;
+
+/** `lossy`: another voter has much better links. `yielded`: so this node has given up the leadership, and no other node has led since. */
+type Standing = 'sound' | 'lossy' | 'yielded';
+
+/** A link with this loss fails a quarter of its round trips, and is bad. Below half of it, a link is good. */
+const badLoss = probesCounted / 4;
+/** The factor by which a node must lose more than another one, beyond `badLoss`. Chance does not make equal links differ so much. */
+const muchWorse = 3;
+
+const shareOf = (loss: number): number => loss / (probesCounted * 2);
+
+/**
+ * Finds out whether a leader loses far more messages than another voter would. The failure detector cannot tell, because each message that
+ * gets through ends a silence. After a sign of loss, all voters exchange probes for a while, and a much worse leader steps down by itself.
+ * So no voter has to break the promise of a master lease. The survey is pure: it takes an input and returns effects.
+ */
+export class LinkSurvey {
+  standing: Standing = 'sound';
+  readonly #node: SurveyView;
+  readonly #losses = new LinkLosses();
+  #activity: Activity = { name: 'resting', since: longAgo };
+  #number = 0;
+  /** The time at which another voter last had much better links. */
+  #outdoneAt = longAgo;
+  /** How often this node has yielded recently, and when it last did. */
+  #yields = { count: 0, at: longAgo };
+  /** The loss of the best link in the cluster, and the time at which it was measured. */
+  #least = { loss: 0, at: longAgo };
+
+  constructor(node: SurveyView) {
+    this.#node = node;
+  }
+
+  /** The time at which the survey needs the input `time`. A lossy node probes again and again, to notice its repair. */
+  get dueAt(): number {
+    const activity = this.#activity;
+    if (activity.name === 'probing') return activity.dueAt;
+    return this.standing === 'sound' ? never : activity.since + recheckMs;
+  }
+
+  /** Returns true while this node leaves the election to a better one. That node may be unable to lead, so the time is limited. */
+  isStandingAside(now: number): boolean {
+    const hasYielded = this.standing === 'yielded' && this.#node.leader === this.#node.id;
+    return hasYielded && now < this.#yields.at + holdMsMax && now <= this.#outdoneAt + heardMs;
+  }
+
+  /** Returns the silence that losses explain if all links are bad. Another leader would be no better then. */
+  lossMs(now: number): number {
+    const { at, loss } = this.#least;
+    return loss < badLoss / 2 || now > at + restMs + heardMs ? 0 : lossMs(this.#node, shareOf(loss));
+  }
+
+  step(input: SurveyInput, now: number): readonly SurveyEffect[] {
+    const activity = this.#activity;
+    const node = this.#node;
+    if (input.type === 'probe') {
+      if (!node.voters.some(({ id }) => id === input.from)) return [];
+      this.#losses.note(input.from, input.probe, now);
+      // Few invitations reach a bad leader, and few of its own reach the others. So it needs none, and the others repeat its own.
+      const { isInviting } = input.probe;
+      if (isInviting && input.from === node.leader) this.#invite(now);
+      else if (isInviting || node.hasMandate) this.#join(now);
+    } else if (input.type === 'suspicion') {
+      // A figure that delays elections must be checked at once, because the losses may have ended.
+      const isRested = activity.name === 'resting' && now >= activity.since + restMs;
+      if (isRested || this.lossMs(now) > 0) this.#invite(now);
+    } else if (activity.name === 'resting') this.#invite(now);
+    else if (now < activity.until && node.mayAppend) return this.#probe(activity, now);
+    else this.#activity = { name: 'resting', since: now };
+    return [];
+  }
+
+  #join(now: number): Probing {
+    if (this.#activity.name === 'resting')
+      this.#activity = { name: 'probing', dueAt: now, until: now, invitesUntil: longAgo, worseMs: 0 };
+    this.#activity.until = now + invitedMs;
+    return this.#activity;
+  }
+
+  #invite(now: number): void {
+    this.#join(now).invitesUntil = now + invitingMs;
+  }
+
+  #probe(probing: Probing, now: number): readonly SurveyEffect[] {
+    const node = this.#node;
+    const ids = node.voters.map(({ id }) => id);
+    const lost = this.#losses.count(ids, now);
+    const verdict = this.#judge(probing, this.#losses.compare(node.id, ids, lost), now);
+    probing.dueAt = now + probeMs;
+    this.#number += 1;
+    const to = node.voters.filter(({ id }) => id !== node.id && (node.readsProbes(id) || this.#losses.has(id)));
+    const probe = { number: this.#number, isInviting: now < probing.invitesUntil, lost };
+    return [{ type: 'probe', to, probe }, ...verdict];
+  }
+
+  /** Changes the standing. */
+  #judge(probing: Probing, { best, least, own, ownMax }: Comparison, now: number): readonly SurveyEffect[] {
+    const node = this.#node;
+    const wasLastLeader = node.leader === node.id;
+    if (least !== undefined) this.#least = { loss: least, at: now };
+    if (this.standing === 'yielded' && !wasLastLeader) this.standing = 'lossy';
+    if (own === undefined || best === undefined || own < badLoss + best.loss * muchWorse) {
+      if (ownMax < badLoss / 2) this.standing = 'sound';
+      probing.worseMs = 0;
+      return [];
+    }
+    this.#outdoneAt = now;
+    probing.worseMs += probeMs;
+    // The survey must go on until it has a result. A node that has yielded and leads again is the only one that can, and stays.
+    const mayYield = wasLastLeader && this.standing !== 'yielded';
+    if (this.standing === 'sound' || mayYield || this.isStandingAside(now)) this.#invite(now);
+    const count = now < this.#yields.at + yieldsKeptMs ? this.#yields.count : 0;
+    if (probing.worseMs < proofMs(node, mayYield ? count : 0) || this.standing === 'yielded') return [];
+    this.standing = mayYield ? 'yielded' : 'lossy';
+    if (!mayYield) return [];
+    probing.worseMs = 0;
+    this.#yields = { count: count + 1, at: now };
+    return [{ type: 'yield', share: shareOf(own), better: best.id, betterShare: shareOf(best.loss) }];
+  }
+}

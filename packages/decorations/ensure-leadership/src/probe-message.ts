@@ -1,0 +1,49 @@
+import type { NodeId } from '@paxakos/core/contracts';
+import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { idBytesMax } from './canvass-message.ts';
+
+/** The version of the format `ensureLeadership` that adds probes. The messages of the canvass keep their version. */
+export const probeVersion = 3;
+/** The number of a sender's last probes from which its losses are counted. They are the bits of one integer. */
+export const probesCounted = 32;
+
+/** Measures the link from its sender, by the gaps between the numbers that arrive. Unlike a time limit, a gap cannot be a delay. */
+export interface Probe {
+  /** Counts the probes of the sender's process. */
+  readonly number: number;
+  /** True if the receivers should send probes too. */
+  readonly isInviting: boolean;
+  /** For each voter that the sender hears, how many of its last `probesCounted` probes have not arrived. */
+  readonly lost: ReadonlyMap<NodeId, number>;
+}
+
+export function encodeProbe({ isInviting, lost, number }: Probe): Uint8Array {
+  const writer = new ByteWriter();
+  writer.u8(probeVersion);
+  writer.u8(isInviting ? 1 : 0);
+  writer.varint(number);
+  for (const [id, count] of lost) {
+    writer.text(id, idBytesMax);
+    writer.u8(count);
+  }
+  return writer.view();
+}
+
+const reader: ByteReader = /* @__PURE__ */ new ByteReader();
+/** A probe that names more voters is malformed. */
+const votersMax = 256;
+
+/** Returns `undefined` if the bytes are malformed. */
+export function decodeProbe(bytes: Uint8Array): Probe | undefined {
+  try {
+    reader.open(bytes);
+    const [version, flag, number] = [reader.u8(), reader.u8(), reader.varint()];
+    const lost = new Map<NodeId, number>();
+    while (reader.remaining > 0 && lost.size < votersMax) lost.set(reader.text(idBytesMax), reader.u8());
+    const isValid = version === probeVersion && flag <= 1 && [...lost.values()].every((count) => count < probesCounted);
+    return isValid && reader.remaining === 0 ? { number, isInviting: flag === 1, lost } : undefined;
+  } catch (error) {
+    if (error instanceof MalformedError) return undefined;
+    throw error;
+  }
+}
