@@ -13,14 +13,19 @@ interface Script {
   readonly appendsUntil?: number;
   /** Returns the candidate of the bid in this second, and then the nodes that promise. */
   readonly bid?: (second: number) => string;
+  /** Returns true if c, whose links are lossy, leads in this second. */
+  readonly leads?: (second: number) => boolean;
 }
 
 /** Returns the verdict on the majority of a and b. */
-function verdictOf({ appendsUntil = Number.POSITIVE_INFINITY, bid = () => '', roundMs = 0 }: Script): string {
+function verdictOf({ appendsUntil = Number.POSITIVE_INFINITY, bid = () => '', leads, roundMs = 0 }: Script): string {
   const [a, b, scheduler] = [hostOf('a'), hostOf('b', { isStranded: true }), { now: 0 }];
-  const watch = new MajorityWatch({ scheduler, memberHosts: [a, b, hostOf('c')] } as never, [a, b], roundMs);
+  const lossy = { status: 'following' };
+  const c = hostOf('c', { node: lossy });
+  const watch = new MajorityWatch({ scheduler, memberHosts: [a, b, c] } as never, [a, b], roundMs, c);
   for (let second = 1; ; second += 1) {
     scheduler.now = second * 1_000;
+    lossy.status = leads?.(second) ? 'leading' : 'following';
     for (const host of second > appendsUntil ? [a] : [a, b]) watch.appended(host);
     const [node, ...voters] = bid(second);
     const message = { type: 'promise', number: { counter: second, node, life: 'life' } };
@@ -45,6 +50,12 @@ test('MajorityWatch: allows 4 elections in the judged minute, and any number bef
   for (const nodes of ['ab', 'ac', 'ca']) t.regex(verdictOf(every(12, nodes)), /^66 s: 5 elections in the last minute/);
   t.is(verdictOf(every(1, 'cd')), '66 s: passed');
   t.is(verdictOf({ bid: (second) => (second <= 6 ? 'ab' : '') }), '66 s: passed');
+});
+
+test('MajorityWatch: names a leader with lossy links that stays, or returns', (t) => {
+  t.is(verdictOf({ leads: (second) => second <= 11 }), '66 s: passed');
+  t.regex(verdictOf({ leads: () => true }), /^12 s: c leads after 12000 ms, although its links are lossy$/);
+  t.regex(verdictOf({ leads: (second) => second === 40 }), /^40 s: c leads/);
 });
 
 test('canCommit: needs a majority of intact voters in each round that the nodes have not stored as committed', (t) => {

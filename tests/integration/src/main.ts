@@ -1,5 +1,5 @@
 // `npm run simulate` runs `paxakos simulate`. With `--decorated`, it uses the testbed, and each node has all decorations.
-// With `--decorated --majority`, each node has the defaults of `startNode`.
+// With `--decorated --majority`, each node has the defaults of `startNode`. `--master-leases` adds master leases to them.
 // With `--workload NAME`, three decorated nodes run only this workload.
 // `npm run soak` measures a cluster with a large state. `npm run drill` measures failovers and rolling restarts.
 import { relative } from 'node:path';
@@ -23,6 +23,17 @@ const isMajority = args.some((arg) => /^--majority(=(true|yes|y|on|1))?$/i.test(
 let file = isMajority
   ? new URL('./decorated/majority-simulation.js', import.meta.url)
   : new URL('./decorated/simulation.js', import.meta.url);
+
+if (args.includes('--master-leases')) {
+  if (!isMajority) {
+    console.error(
+      '--master-leases needs --decorated --majority. With --decorated alone, the nodes always have master leases',
+    );
+    process.exit(2);
+  }
+  args = args.filter((arg) => arg !== '--master-leases');
+  file = new URL('./decorated/leased-majority-simulation.js', import.meta.url);
+}
 
 if (args.includes('--workload')) {
   const { workloadNames, writeWorkloadModule } = await import('./decorated/workload-module.ts');

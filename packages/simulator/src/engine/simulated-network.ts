@@ -50,6 +50,8 @@ export class SimulatedNetwork {
   /** The processes that receive frames for each id. There can be several if another process runs under the same id. */
   readonly #receivers = new Map<string, readonly Receiver[]>();
   readonly #cuts = new Map<string, number>();
+  /** The shares of frames that individual link directions lose, instead of the weather's. */
+  readonly #losses = new Map<string, number>();
   readonly #kept: Flight[] = [];
   /** One queue per link direction, for links whose bandwidth has ever been limited. */
   readonly #links = new Map<string, SimulatedLink>();
@@ -91,7 +93,7 @@ export class SimulatedNetwork {
 
   /** True if no frame is lost. */
   get isReliable(): boolean {
-    return this.#cuts.size === 0 && this.#otherFormat.size === 0 && this.weather.loss === 0;
+    return this.#cuts.size + this.#losses.size + this.#otherFormat.size === 0 && this.weather.loss === 0;
   }
 
   /** Cuts one direction of a link. `mend` must be called once for each cut. */
@@ -105,6 +107,11 @@ export class SimulatedNetwork {
     const cuts = (this.#cuts.get(way) ?? 0) - 1;
     if (cuts > 0) this.#cuts.set(way, cuts);
     else this.#cuts.delete(way);
+  }
+
+  /** Makes one direction of a link lose this share of its frames, until `mendAll` is called. */
+  lose(from: string, to: string, share: number): void {
+    this.#losses.set(`${from}>${to}`, share);
   }
 
   /** Limits one direction of a link to this many bytes per ms, until `mendAll` is called. */
@@ -121,9 +128,10 @@ export class SimulatedNetwork {
     return this.#otherFormat.has(from) === this.#otherFormat.has(to);
   }
 
-  /** Removes all cuts, per-link limits and format mismatches. */
+  /** Removes all cuts, per-link losses and limits, and format mismatches. */
   mendAll(): void {
     this.#cuts.clear();
+    this.#losses.clear();
     this.#bandwidths.clear();
     this.#otherFormat.clear();
   }
@@ -131,7 +139,12 @@ export class SimulatedNetwork {
   /** Returns true if frames can pass from one node to the other, with at least this bandwidth. */
   carries(from: string, to: string, bytesPerMs: number): boolean {
     const way = `${from}>${to}`;
-    return this.#shareFormat(from, to) && !this.#cuts.has(way) && this.#bandwidthOf(way) >= bytesPerMs;
+    return (
+      this.#shareFormat(from, to) &&
+      !this.#cuts.has(way) &&
+      !this.#losses.has(way) &&
+      this.#bandwidthOf(way) >= bytesPerMs
+    );
   }
 
   /** Returns how many bytes a node still has queued on its links. */
@@ -175,7 +188,8 @@ export class SimulatedNetwork {
     if (this.#kept.length < keptFrames) this.#kept.push(flight);
     else if (random.chance(0.02)) this.#kept[random.below(keptFrames)] = flight;
     const way = `${life.node}>${to}`;
-    const takesMs = this.#cuts.has(way) || random.chance(loss) ? undefined : this.#transmit(life, way, frame);
+    const isLost = this.#cuts.has(way) || random.chance(this.#losses.get(way) ?? loss);
+    const takesMs = isLost ? undefined : this.#transmit(life, way, frame);
     if (takesMs === undefined) return onCarry?.(life, to, undefined);
     const copies = duplication > 0 && random.chance(duplication) ? 2 : 1;
     for (let copy = 0; copy < copies; copy += 1) {

@@ -4,14 +4,26 @@ import type { SeededRandom } from '../engine/seeded-random.ts';
 
 type Way = readonly [from: string, to: string];
 
-const fates = ['is dead', 'flaps', 'hears nobody', 'reaches nobody', 'has cut links'] as const;
+const fates = ['is dead', 'flaps', 'hears nobody', 'reaches nobody', 'has cut links', 'has lossy links'] as const;
 type Fate = (typeof fates)[number];
 
-/** Consecutive seeds take turns in both lists. Any 70 of them have each combination, with an odd and with an even seed. */
+/** Consecutive seeds take turns in both lists. Any 90 of them have each combination, with an odd and with an even seed. */
 const slowParts = ['nothing', 'nothing', 'links', 'disks', 'both'] as const;
-const settings = ['leader link', 'is dead', 'mixed', 'is dead', 'flaps', 'leader link', 'mixed'] as const;
+const settings = [
+  'leader link',
+  'is dead',
+  'mixed',
+  'is dead',
+  'flaps',
+  'leader link',
+  'mixed',
+  'lossy leader',
+  'lossy network',
+] as const;
+/** The share of their frames that all links of a lossy network lose. */
+const networkLoss = 0.05;
 
-/** The faults that stay for good: slow disks and links everywhere, and dead nodes and broken links outside a majority. */
+/** The faults that stay for good: slow disks and slow or lossy links everywhere, and dead nodes and broken links outside a majority. */
 export class Hardship {
   readonly #world: World;
   readonly #random: SeededRandom;
@@ -22,6 +34,8 @@ export class Hardship {
   readonly #flapping = new Map<Host, () => void>();
   /** True if the faults must strike a cluster that has a leader. */
   readonly needsLeader: boolean;
+  /** The node whose links lose most of their frames, while all other nodes and links are intact. It must not stay the leader. */
+  lossyLeader: Host | undefined;
 
   constructor(world: World, seed: number) {
     const random = world.random.fork('hardship');
@@ -31,7 +45,12 @@ export class Hardship {
     const slow = slowParts[seed % slowParts.length];
     this.#syncMs = slow === 'disks' || slow === 'both' ? random.pick([400, 1_500, 3_000]) : 0;
     this.#roundTripMs = slow === 'links' || slow === 'both' ? random.pick([500, 1_000, 1_500]) : 0;
-    this.needsLeader = this.#setting === 'leader link' || random.chance(0.25);
+    this.needsLeader = this.#setting === 'leader link' || this.strikesLeader || random.chance(0.25);
+  }
+
+  /** True if the majority should do without the leader. */
+  get strikesLeader(): boolean {
+    return this.#setting === 'lossy leader';
   }
 
   /** The time that the slowness adds to one round. */
@@ -47,6 +66,8 @@ export class Hardship {
     const others = this.#world.hosts.filter((host) => host.hasStarted && !majority.includes(host));
     this.#slowDown();
     if (this.#setting === 'leader link') return this.#cutLeaderLink(majority);
+    if (this.#setting === 'lossy leader') return this.#spoilLeaderLinks(others);
+    if (this.#setting === 'lossy network') return this.#spoilAllLinks();
     for (const host of others) this.#strike(host, this.#setting === 'mixed' ? this.#random.pick(fates) : this.#setting);
     // A restart erases all that the nodes have learned about each other.
     if (!this.#random.chance(0.25)) return;
@@ -59,6 +80,7 @@ export class Hardship {
     for (const cancel of this.#flapping.values()) cancel();
     for (const host of this.#world.hosts) host.isDead = false;
     this.#texts = [];
+    this.lossyLeader = undefined;
   }
 
   #note(branch: string, text = branch): void {
@@ -99,6 +121,20 @@ export class Hardship {
     this.#note('one link of the leader is cut', `one link of the leader ${leader.id} is cut: ${textOf(ways)}`);
   }
 
+  #spoilLeaderLinks(others: readonly Host[]): void {
+    const { leader } = this.#world;
+    if (leader === undefined || !others.includes(leader)) return;
+    this.#strike(leader, 'has lossy links');
+    this.#world.count('majority: the leader has lossy links');
+    this.lossyLeader = leader;
+  }
+
+  #spoilAllLinks(): void {
+    const { network } = this.#world;
+    network.weather = { ...network.weather, loss: networkLoss };
+    this.#note('all links are lossy', `all links lose ${networkLoss * 100} %`);
+  }
+
   #strike(host: Host, fate: Fate): void {
     const { hosts, network } = this.#world;
     const outward = hosts.filter((other) => other !== host).map(({ id }): Way => [host.id, id]);
@@ -115,6 +151,11 @@ export class Hardship {
       const everyMs = this.#random.pick([300, 1_000, 1_000, 4_000]);
       this.#flap(host, all, everyMs, 'cut');
       return note(` every ${everyMs} ms`);
+    }
+    if (fate === 'has lossy links') {
+      const [percent, lossy] = [this.#random.pick([50, 70, 90]), this.#random.pick([inward, outward, all])];
+      for (const way of lossy) network.lose(...way, percent / 100);
+      return note(`: ${textOf(lossy)} lose ${percent} %`);
     }
     const some = this.#random.sample(all, 1 + this.#random.below(all.length));
     const ways = { 'hears nobody': inward, 'reaches nobody': outward, 'has cut links': some }[fate];

@@ -62,10 +62,11 @@ export class MajorityPhase {
 
   /** Returns random nodes that can commit, and that cannot spare any of them. */
   #choose(): readonly Host[] {
-    const { hosts, incarnations } = this.#world;
+    const { hosts, incarnations, leader } = this.#world;
     const order = [...this.#random.sample(hosts, hosts.length)];
     // The last nodes stay. A majority has the most work if it needs those that are furthest behind.
     if (this.#random.chance(0.5)) order.sort((a, b) => b.safelyCommitted - a.safelyCommitted);
+    if (this.#hardship.strikesLeader) order.sort((a, b) => Number(b === leader) - Number(a === leader));
     return order.reduce((chosen, host) => {
       const fewer = chosen.filter((other) => other !== host);
       return incarnations.canCommit(fewer) ? fewer : chosen;
@@ -79,7 +80,7 @@ export class MajorityPhase {
     this.#startProcesses();
     const setting = `the majority is ${majority.map(({ id }) => id).join(', ')}; ${this.#hardship.description}`;
     world.note(`from now on, ${setting}`);
-    const watch = new MajorityWatch(world, majority, this.#hardship.roundMs);
+    const watch = new MajorityWatch(world, majority, this.#hardship.roundMs, this.#hardship.lossyLeader);
     world.onObservation = (observation) => watch.see(observation);
     for (let checks = 1; (await this.#pass()) && world.incarnations.canCommit(majority); checks += 1) {
       const problem = watch.look();

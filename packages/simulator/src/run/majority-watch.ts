@@ -1,4 +1,5 @@
 // A connected majority commits: each of its members appends again and again. Once it has settled, it has at most 4 elections a minute.
+// A leader with lossy links gives way to it.
 import type { Host } from '../cluster/host.ts';
 import type { World } from '../cluster/world.ts';
 import { describeNumber } from '../observe/describe.ts';
@@ -8,13 +9,17 @@ const judgedMs = 60_000;
 const electionsMax = 4;
 
 /** Returns the limits for a cluster in which a sync and a round trip together take `roundMs`. */
-function limitsFor(roundMs: number): Readonly<Record<'firstAppendMs' | 'nextAppendMs' | 'settleMs', number>> {
+function limitsFor(
+  roundMs: number,
+): Readonly<Record<'firstAppendMs' | 'nextAppendMs' | 'settleMs' | 'yieldMs', number>> {
   return {
     // This may need a start, an election and a snapshot.
     firstAppendMs: 60_000 + 30 * roundMs,
     nextAppendMs: 15_000 + 10 * roundMs,
     // The time between the first appends and the minute that is judged.
     settleMs: 5_000 + 5 * roundMs,
+    // The time from the first appends until a leader with lossy links is gone for good.
+    yieldMs: 10_000 + 10 * roundMs,
   };
 }
 
@@ -24,14 +29,16 @@ export class MajorityWatch {
   readonly #majority: readonly Host[];
   readonly #limits: ReturnType<typeof limitsFor>;
   readonly #from: number;
+  readonly #lossyLeader: Host | undefined;
   readonly #appendedAt = new Map<Host, number>();
   /** The time of each election, by its coordination number. */
   readonly #elections = new Map<string, number>();
   /** The time until each member of the majority had appended. */
   levelAfterMs: number | undefined;
 
-  constructor(world: World, majority: readonly Host[], roundMs: number) {
+  constructor(world: World, majority: readonly Host[], roundMs: number, lossyLeader?: Host) {
     this.#world = world;
+    this.#lossyLeader = lossyLeader;
     this.#majority = majority;
     this.#limits = limitsFor(roundMs);
     this.#from = world.scheduler.now;
@@ -74,6 +81,8 @@ export class MajorityWatch {
       const states = this.#majority.map(stateOf).join(', ');
       return `no append has succeeded on ${idle.map(({ id }) => id).join(', ')} for ${limitMs} ms, with ${elections}: ${states}`;
     }
+    if (this.#lossyLeader?.node?.status === 'leading' && now > (this.levelAfterMs ?? now) + this.#limits.yieldMs)
+      return `${this.#lossyLeader.id} leads after ${Math.round(now)} ms, although its links are lossy`;
     return this.isOver && count > electionsMax ? `${elections}, but at most ${electionsMax} may happen` : undefined;
   }
 }

@@ -5,7 +5,13 @@ import { decoratedTestbed, withDecorations } from './decorated-testbed.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';
 import { StateWatch } from './state-watch.ts';
 
-const decorations = [...(await loadFeatures({})), locks({ label: 'simulated' }), elections(), maps({})];
+/** Returns the `decorate` option for the features of `startNode`. */
+export async function decorateWith(features: {
+  readonly masterLeases?: true;
+}): Promise<NonNullable<CampaignOptions['decorate']>> {
+  const decorations = [...(await loadFeatures(features)), locks({ label: 'simulated' }), elections(), maps({})];
+  return (builder) => withDecorations(builder, decorations);
+}
 
 /**
  * The export that `paxakos simulate --majority --state` reads. The nodes have the defaults of `startNode`. The short time limits of
@@ -13,7 +19,7 @@ const decorations = [...(await loadFeatures({})), locks({ label: 'simulated' }),
  */
 export const simulation: CampaignOptions = {
   ...decoratedTestbed,
-  decorate: (builder) => withDecorations(builder, decorations),
+  decorate: await decorateWith({}),
   drive: (node, context) => new StateWatch().begin({ node: node as unknown as FullyDecoratedNode, context }),
   requires: [
     'slow syncs',
@@ -25,5 +31,8 @@ export const simulation: CampaignOptions = {
     'another node hears nobody',
     'another node reaches nobody',
     'another node has cut links',
+    'another node has lossy links',
+    'the leader has lossy links',
+    'all links are lossy',
   ].map((branch) => `majority: ${branch}`),
 };

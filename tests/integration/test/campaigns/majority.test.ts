@@ -2,6 +2,7 @@
 // majority heals. Its seeds have slow disks and links, cut links of the leader, and majorities that need a snapshot.
 import { campaign } from '@paxakos/simulator';
 import test from 'ava';
+import { simulation as leased } from '../../src/decorated/leased-majority-simulation.ts';
 import { simulation } from '../../src/decorated/majority-simulation.ts';
 
 test('a connected majority commits, with at most 4 elections a minute', async (t) => {
@@ -20,3 +21,18 @@ test('a connected majority commits, with at most 4 elections a minute', async (t
   );
   t.deepEqual({ beyondHealing, unmet }, { beyondHealing: 0, unmet: [] });
 });
+
+for (const [name, options] of Object.entries({ without: simulation, with: leased }))
+  test(`a leader with lossy links gives way, and a lossy network commits, ${name} master leases`, async (t) => {
+    t.timeout(600_000);
+    const requires = ['majority: the leader has lossy links', 'majority: all links are lossy'];
+    const { failures, unmet } = await campaign({
+      ...options,
+      heals: 'majority',
+      profile: 'none',
+      from: 25,
+      seeds: 2,
+      requires,
+    });
+    t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+  });
