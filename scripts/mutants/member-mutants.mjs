@@ -28,7 +28,7 @@ export const memberMutants = [
     ['H85 an entry overtakes one that waits for its type', "'admitted' && last === undefined", "'admitted'"],
   ]),
   ...of('peer-types', 'new-entry-types', [
-    ['H85 a new type passes while an older member restarts', 'this.#heard.has(id) || runs(id)', 'runs(id)'],
+    ['H85 a new type passes a member that is known to lack it', '?.includes(type) === false', '?.length === -1'],
   ]),
   ...mutantsOf(
     'packages/paxakos/src/member/define-member.ts',

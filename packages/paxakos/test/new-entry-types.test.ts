@@ -17,10 +17,13 @@ test('a new type waits for the last member, also while that one restarts, and th
   const refusal = await clock.failure(a.append(fee('ada')));
   t.like(refusal, { code: 'PAXAKOS_UPGRADE', effect: 'none', entryType: 'fee' });
   t.regex(String(refusal), /the code of "c" does not handle them: reload/);
-  await clock.run(a.append(pay('ada', 5)));
+  const startedAt = clock.now;
+  await clock.run(Promise.allSettled([a.append(fee('ada')), a.append(pay('ada', 5))]));
+  t.true(clock.now - startedAt < 100, 'a refusal does not delay the next entry');
   await cluster.stop('c');
   t.like(await clock.failure(a.append(fee('ada'))), { code: 'PAXAKOS_UPGRADE' });
   await cluster.start('c', newer);
+  await clock.pass(500);
   await clock.run(a.append(fee('ada')));
   t.deepEqual(await balances(cluster), [4, 4, 4]);
 });

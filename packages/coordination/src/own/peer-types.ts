@@ -1,4 +1,4 @@
-import type { Channel, DecorationHost, NodeId } from '@paxakos/core/contracts';
+import type { Channel, DecorationHost, NodeId, NodeInfo } from '@paxakos/core/contracts';
 import {
   ByteReader,
   ByteWriter,
@@ -69,7 +69,7 @@ export class PeerTypes {
     host.poll(async () => {
       // A node drops these messages until it belongs to a cluster.
       if (host.node.clusterId === undefined) return pauseMs;
-      await this.#ask((id) => !this.#heard.has(id));
+      await this.#askUnheard();
       return undefined;
     });
   }
@@ -80,23 +80,32 @@ export class PeerTypes {
    * `needsDefinition` is true.
    */
   async lacking(type: string, needsDefinition: boolean): Promise<readonly NodeId[]> {
-    const isUnconfirmed = (id: NodeId): boolean =>
-      !this.#heard.has(id) || this.#heard.get(id)?.includes(type) === false;
     const { node } = this.#host;
+    const older = (): NodeInfo[] => node.members.all.filter(({ id }) => this.#heard.get(id)?.includes(type) === false);
+    const known = older();
+    // The application's later entries wait behind this one, so a refusal must be quick. The answers serve the next attempt.
+    if (known.length > 0) {
+      this.#question(known);
+      return known.map(({ id }) => id);
+    }
     const hasUnheard = node.members.all.some(({ id }) => id !== node.id && !this.#heard.has(id));
     const checking = needsDefinition && hasUnheard ? node.health() : undefined;
-    const [unconfirmed, health] = await Promise.all([this.#ask(isUnconfirmed), checking]);
+    const [unheard, health] = await Promise.all([this.#askUnheard(), checking]);
     const runs = (id: NodeId): boolean => health?.members.some((each) => each.id === id && each.hasAnswered) === true;
-    return unconfirmed.filter((id) => this.#heard.has(id) || runs(id));
+    return [...older().map(({ id }) => id), ...unheard.filter(runs)];
   }
 
-  /** Asks the members for which `isOpen` is true, and resolves to those for which it stays true. */
-  async #ask(isOpen: (id: NodeId) => boolean): Promise<readonly NodeId[]> {
+  #question(members: readonly NodeInfo[]): void {
+    this.#channel.send(members, encodeTypesMessage({ isQuestion: true, types: this.#own }));
+  }
+
+  /** Asks the members that have never answered, and resolves to those that stay silent. */
+  async #askUnheard(): Promise<readonly NodeId[]> {
     const { node } = this.#host;
     for (let questions = 0; ; questions += 1) {
-      const open = node.members.all.filter(({ id }) => id !== node.id && isOpen(id));
-      if (open.length === 0 || questions === questionsMax) return open.map(({ id }) => id);
-      this.#channel.send(open, encodeTypesMessage({ isQuestion: true, types: this.#own }));
+      const unheard = node.members.all.filter(({ id }) => id !== node.id && !this.#heard.has(id));
+      if (unheard.length === 0 || questions === questionsMax) return unheard.map(({ id }) => id);
+      this.#question(unheard);
       await this.#pauses.pause(pauseMs);
     }
   }
