@@ -3,7 +3,7 @@ import type { MapSummaries, MapSummary } from '../answers.ts';
 import type { Call } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
-import { isLibraryMap, mapNamed, namesOf } from './usable-maps.ts';
+import { isLibraryMap, mapNamed, namesOf, servesOthers } from './usable-maps.ts';
 
 const keysMax = 5;
 /** The page asks every second, so it gets only the size of a larger value. */
@@ -41,10 +41,12 @@ async function withValues(call: Call, { first, keyCount, name }: MapOutline): Pr
 /** Summarises the first of the maps that the routes can use. Keys and values need the token, as they do there. */
 export async function mapSummaries(call: Call, limit: number, isStale: boolean): Promise<MapSummaries> {
   const own = namesOf(call);
+  function* namesIn(state: unknown): Iterable<string> {
+    yield* own;
+    if (servesOthers(call)) for (const name of mapNamesIn(state)) if (!own.includes(name)) yield name;
+  }
   const look = (state: unknown): MapOutline[] =>
-    firstNames(own.length > 0 ? own : mapNamesIn(state), limit + 1).map((name) =>
-      mapOutlineIn(state, name, call.hasToken ? keysMax : 0),
-    );
+    firstNames(namesIn(state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
   const outlines = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
   const all = await Promise.all(outlines.map((outline) => withValues(call, outline)));
   const { items, hasMore } = boundedPage(all, limit, (summary) => summary);
