@@ -136,6 +136,13 @@ test('H103: a node tells its storage whether it has peers', async (t) => {
 for (const [what, everyBytes, storedBytes, below, above] of [
   ['a small state, after 2 MiB', undefined, 1_000, { bytes: 1.9 * mebibyte }, { bytes: 2 * mebibyte }],
   ['a small state, after slow entries', undefined, 1_000, { bytes: 500, applyMs: 60 }, { bytes: 500, applyMs: 64 }],
+  [
+    'many entries, but at most once a second',
+    undefined,
+    1_000,
+    { bytes: 500, rounds: 20_000, ageMs: 999 },
+    { bytes: 500, rounds: 20_000 },
+  ],
   ['a medium state, after its size', undefined, 20 * mebibyte, { bytes: 19 * mebibyte }, { bytes: 20 * mebibyte }],
   ['a large state, after 64 MiB', undefined, 200 * mebibyte, { bytes: 63 * mebibyte }, { bytes: 64 * mebibyte }],
   [
@@ -157,7 +164,7 @@ for (const [what, everyBytes, storedBytes, below, above] of [
   test(`H103: a snapshot is due for ${what}`, (t) => {
     const schedule = new SnapshotSchedule({ random: () => 0.5, snapshotEveryBytes: everyBytes });
     schedule.stored(storedBytes);
-    const isDue = (growth: { bytes: number; applyMs?: number; rounds?: number }) =>
-      schedule.isDue({ rounds: 1, applyMs: 0, ...growth }, () => false);
+    const isDue = (growth: { bytes: number; applyMs?: number; rounds?: number; ageMs?: number }) =>
+      schedule.isDue({ rounds: 1, applyMs: 0, ageMs: 1_000, ...growth }, () => false);
     t.deepEqual([isDue(below), isDue(above)], [false, true]);
   });

@@ -8,6 +8,8 @@ const defaultBytesMax = 64 * 1_024 * 1_024;
 /** A replay needs as long for one small entry, or for one millisecond in `apply`, as for this many bytes of large entries. */
 const bytesPerRound = 128;
 const bytesPerApplyMs = 32_768;
+/** This soon after a snapshot, only bytes count. Under full load, the other measures would cause ten snapshots a second. */
+const recentMs = 1_000;
 
 /** The log after the last snapshot, which the next start would have to replay. Earlier lives of the node have written a part of it. */
 export interface LogGrowth {
@@ -16,6 +18,8 @@ export interface LogGrowth {
   readonly rounds: number;
   /** The time that applying these rounds has taken, in milliseconds. */
   readonly applyMs: number;
+  /** The time since the last snapshot was taken, in milliseconds. Infinity if an earlier life has taken it. */
+  readonly ageMs: number;
 }
 
 /** Decides how much the log may grow before the next snapshot is due. */
@@ -72,12 +76,12 @@ export class SnapshotSchedule {
   }
 
   /** Returns the growth as a multiple of the average growth between two snapshots. */
-  #shareOf({ bytes, rounds, applyMs }: LogGrowth): number {
+  #shareOf({ bytes, rounds, applyMs, ageMs }: LogGrowth): number {
     if (bytes === Number.POSITIVE_INFINITY) return bytes;
     // A large state is stored less often, so that, on average, the snapshots take at most four times as many bytes as the log.
     const most = bytes / Math.max(this.#storedBytes / 4, 1);
     if (this.#everyBytes !== undefined) return Math.min(bytes / this.#everyBytes, most);
-    const replayBytes = Math.max(bytes, rounds * bytesPerRound, applyMs * bytesPerApplyMs);
+    const replayBytes = ageMs < recentMs ? bytes : Math.max(bytes, rounds * bytesPerRound, applyMs * bytesPerApplyMs);
     return Math.min(replayBytes / Math.min(Math.max(this.#storedBytes, defaultBytesMin), defaultBytesMax), most);
   }
 

@@ -35,8 +35,8 @@ export class Snapshots {
   readonly #parts: SnapshotsParts;
   readonly #schedule: SnapshotSchedule;
   #pauses: WorkPauses;
-  /** The round of the last snapshot, and the applier's `workMs` at that time. */
-  #last = { round: 0, workMs: 0 };
+  /** The round of the last snapshot, the time at which it was taken, and the applier's `workMs` at that time. */
+  #last = { round: 0, at: Number.NEGATIVE_INFINITY, workMs: 0 };
   #saving: Saving | undefined;
   #isStoring = false;
   /** True if a snapshot was due and could not be taken, for example because the state was behind the log. */
@@ -102,7 +102,7 @@ export class Snapshots {
   async store(final = false): Promise<Snapshot | undefined> {
     const { applier, driver, replica } = this.#parts;
     driver.bytesWritten = 0;
-    this.#last = { round: applier.round, workMs: applier.workMs };
+    this.#last = { round: applier.round, at: this.#parts.options.clock.now(), workMs: applier.workMs };
     const { state } = applier;
     const snapshot = state === undefined || replica.isProvisional ? undefined : this.#take(state, final);
     this.#isOverdue = snapshot === undefined;
@@ -161,9 +161,10 @@ export class Snapshots {
   }
 
   get #growth(): LogGrowth {
-    const { applier, driver } = this.#parts;
-    const { round, workMs } = this.#last;
-    return { bytes: driver.bytesWritten, rounds: applier.round - round, applyMs: applier.workMs - workMs };
+    const { applier, driver, options } = this.#parts;
+    const { round, at, workMs } = this.#last;
+    const ageMs = options.clock.now() - at;
+    return { bytes: driver.bytesWritten, rounds: applier.round - round, applyMs: applier.workMs - workMs, ageMs };
   }
 
   /** Records the snapshot that the node has found in its storage. Must be called before the replay. */
