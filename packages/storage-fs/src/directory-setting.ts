@@ -5,8 +5,7 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { hasInvisible, showText } from '@paxakos/settings';
 import { isAbsence } from './claim-file.ts';
 import { readdir, stat } from './file-calls.ts';
-import { probeSocket } from './holder-socket.ts';
-import { isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
+import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
 import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
 import type { Located } from './stable-storage.ts';
 import { codeOf } from './storage-errors.ts';
@@ -59,7 +58,7 @@ export class DirectorySetting {
     return { directory: literal, trouble: { type: 'misspelled', reason } };
   }
 
-  /** Refuses an empty directory if the data that was probably meant lies below or above it. */
+  /** Refuses an empty directory if the data that was probably meant lies below it, or was restored above it. */
   async #locateEmpty(directory: string): Promise<Located> {
     const below = await nodesBelow(directory);
     if (below.length > 0) {
@@ -74,8 +73,8 @@ export class DirectorySetting {
     if (above === undefined) return { directory };
     const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
     const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
-    // A program may keep a second node inside the directory of its first one, which then runs.
-    if ((await probeSocket(above)) !== 'answers') throw this.#refusal(problem, remedy);
+    // A program may keep further nodes inside the directory of its first one, and start them in any order.
+    if (await holdsBackup(above)) throw this.#refusal(problem, remedy);
     return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
   }
 

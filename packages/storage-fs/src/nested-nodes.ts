@@ -37,3 +37,8 @@ export async function nodeAbove(directory: string): Promise<string | undefined> 
   const parent = dirname(directory);
   return !isIgnored(basename(directory)) && (await namesIn(parent)).some(isData) ? parent : undefined;
 }
+
+/** Resolves to true if a backup in `directory` waits for its node. */
+export async function holdsBackup(directory: string): Promise<boolean> {
+  return (await namesIn(directory)).includes(placedBackup.name);
+}
