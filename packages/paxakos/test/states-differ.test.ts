@@ -1,9 +1,10 @@
 // Goal: a difference that only an operator can resolve shows at each place where operators look. Method: two members whose `apply` is not
-// deterministic, with a client, the probe and the metrics. A replica is such a client of its member.
+// deterministic, with a client, the probe and the metrics; and two replicas.
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '@paxakos/core';
-import { until } from '@paxakos/testing';
+import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
-import { connect, startNode } from '../src/index.ts';
+import { connect, defineMember, startNode, startReplica } from '../src/index.ts';
 
 test('different states show in the health of members and clients, in the probe, in the metrics and in the log', async (t) => {
   const common = { members: ['a', 'b'], transport: 'memory:states-differ' };
@@ -41,4 +42,24 @@ test('different states show in the health of members and clients, in the probe, 
   t.regex(await read('/api/status'), /differs from that of b/);
   t.regex(await read('/metrics'), /^paxakos_problem\{.*code="statesDiffer".*\} 1$/m);
   t.regex(lines.join('\n'), /differs from that of b.*usual causes/);
+});
+
+test('different states show in the health of replicas', async (t) => {
+  const common = { members: ['a', 'b'], transport: 'memory:replicas-differ', logger: false } as const;
+  const start = async (id: string) => {
+    const create = () => ({ apply(_entry: LogEntry<'any'>) {}, freeze: () => id });
+    const member = defineMember({ state: { create, thaw: create } });
+    const features = { verify: { intervalMs: 100 } };
+    const replica = await startReplica({ ...common, id, member, features, storage: dataFolder(t) });
+    t.teardown(() => replica.stop());
+    return replica;
+  };
+  const replicas = await Promise.all([start('a'), start('b')]);
+  await replicas[0].append({ id: 'first', type: 'any' });
+  for (const replica of replicas) {
+    let health = await replica.health();
+    for (; !health.details.some(({ code }) => code === 'statesDiffer'); health = await replica.health())
+      await sleep(50);
+    t.false(health.isHealthy);
+  }
 });
