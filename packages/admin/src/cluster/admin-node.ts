@@ -22,7 +22,7 @@ export type AdminNeeds = {
   readonly presence: Need<object, true>;
   readonly schedules: Need<Schedules, true>;
   /** Exists on the member of replicas. */
-  readonly sharedMember: Need<object, true>;
+  readonly sharedMember: Need<{ readonly hasBus?: boolean }, true>;
 };
 
 type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;

@@ -88,9 +88,18 @@ function changeRoute(
   };
 }
 
+/** Replicas without a bus refuse to host a cluster that has other members, so they could not start again after this change. */
+function demandBus({ node: { host } }: Call, member: Member | undefined, { force }: ForcibleChangeOptions): void {
+  if (force || member === undefined || member.id === host.node.id || host.uses.sharedMember?.hasBus !== false) return;
+  const problem = `the replicas of ${host.node.id} have no bus on which ${showText(member.id)} could reach them`;
+  const remedy = 'first restart all of them with the options id, members and transport';
+  throw new Refusal('PAXAKOS_MEMBERS', problem, remedy, 'none');
+}
+
 async function add(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
   const { host } = call.node;
   const member = newMemberIn(call);
+  demandBus(call, member, options);
   if (member !== undefined) refuseOtherMember(host, member);
   await unlessTaken(host, { node: member, ...options }, () =>
     members.add(call.fields.any('member') as Member, options),
@@ -101,6 +110,7 @@ async function add(members: Members, call: Call, options: ForcibleChangeOptions)
 
 function replace(members: Members, call: Call, options: ForcibleChangeOptions): Promise<void> {
   const [{ id }, member] = [memberIn(call), newMemberIn(call)];
+  demandBus(call, member, options);
   const change = (): Promise<void> => members.replace(id, call.fields.any('member') as Member, options);
   return unlessTaken(call.node.host, { node: member, changed: id, ...options }, change);
 }

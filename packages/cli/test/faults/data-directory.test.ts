@@ -72,6 +72,16 @@ test('--data: each mistake names its remedy', async (t) => {
   t.false(existsSync(join(folder, 'missing')));
 });
 
+test('--data: replicas without a bus refuse a further member, and so can start again', async (t) => {
+  const data = dataFolder(t);
+  const first = await start(t, data);
+  const { code, err } = await ran(t, ['members', 'add', 'b', '--data', data]);
+  t.is(code, 6);
+  t.regex(err, /have no bus .*restart all of them with .*transport/);
+  await first.stop();
+  t.true((await start(t, data)).isHost);
+});
+
 test('--data: reaches the other machines through their members', async (t) => {
   const folder = dataFolder(t);
   const members = ['a', 'b', 'c'];

@@ -134,8 +134,9 @@ async function outdatedError(node: PaxakosNode): Promise<Error | undefined> {
   return await node.read(() => undefined, { consistency: 'stale' }).catch((error: Error) => error);
 }
 
-/** Tells the admin endpoint that the other programs of this machine may have further maps. */
-const sharedMember = defineDecoration()({ name: 'sharedMember', install: () => ({}) });
+/** Tells the admin endpoint that the other programs of this machine may have further maps, and whether other machines can reach it. */
+const sharedMember = (hasBus: boolean) =>
+  defineDecoration()({ name: 'sharedMember', inert: { hasBus }, install: () => ({ hasBus }) });
 
 function loggerOver(log: HostContext['log']): Logger {
   const method =
@@ -165,7 +166,7 @@ async function start(
     await announceStart(directory).catch(() => {});
   };
   const wait = { signal, onWait, onLock };
-  const decorations = [...(member.decorations ?? []), sharedMember];
+  const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined)];
   const options = {
     ...member,
     ...(features && { features }),
