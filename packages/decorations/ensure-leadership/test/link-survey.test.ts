@@ -14,7 +14,7 @@ const ofLeader =
 
 function network(size: number, seed: number, older = '') {
   const random = seeded(seed);
-  const voters = [...'abcde'.slice(0, size)].map((id) => ({ id }));
+  const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, size).map((id) => ({ id }));
   const world = { leader: 'a', now: 0, yields: [] as number[], probes: 0, delayMs: (_from: string): number => 10 };
   const viewOf = (id: string) => ({
     id,
