@@ -74,21 +74,30 @@ export function keyLengthAt(bytes: Uint8Array, at: number): number {
  */
 export function searchKey(bytes: Uint8Array, starts: readonly number[], key: string): number {
   let low = 0;
+  // The keys between two others share the beginning that both of them share with `key`. These counts include only ASCII characters.
+  let sharedBelow = 0;
+  let sharedAbove = 0;
   for (let high = starts.length; low < high; ) {
     const middle = (low + high) >>> 1;
     const at = starts[middle] as number;
     const length = bytes[at] as number;
-    const shared = Math.min(length, key.length);
-    let byte = length;
-    let order = 0;
-    for (let index = 0; order === 0 && index < shared && byte < 0x80; index += 1) {
-      byte = bytes[at + 1 + index] as number;
-      order = byte - key.charCodeAt(index);
+    const end = length < 0x80 ? Math.min(length, key.length) : 0;
+    let shared = Math.min(sharedBelow, sharedAbove, end);
+    for (; shared < end; shared += 1) {
+      const unit = key.charCodeAt(shared);
+      if (unit >= 0x80 || unit !== bytes[at + 1 + shared]) break;
     }
-    order = byte < 0x80 ? order || length - key.length : compareKeyAt(bytes, at, key);
+    const byte = shared < end ? (bytes[at + 1 + shared] as number) : length;
+    const order =
+      byte >= 0x80 ? compareKeyAt(bytes, at, key) : shared < end ? byte - key.charCodeAt(shared) : length - key.length;
     if (order === 0) return middle;
-    if (order < 0) low = middle + 1;
-    else high = middle;
+    if (order < 0) {
+      low = middle + 1;
+      sharedBelow = shared;
+    } else {
+      high = middle;
+      sharedAbove = shared;
+    }
   }
   return ~low;
 }

@@ -15,6 +15,13 @@ const mergedBytesMax = pageBytesMax / 2;
 /** The records of a page from the place `from` up to, but not including, `to`. */
 type Span = readonly [page: KeyPage, from: number, to: number];
 
+/** The page on which a key belongs, and the result of `KeyPage.search`. */
+interface Found {
+  readonly key: string;
+  readonly page: KeyPage | undefined;
+  readonly place: number;
+}
+
 const firstKeyOf = (page: KeyPage): string => page.firstKey;
 
 /** The items of one map, in the order of their keys. */
@@ -27,6 +34,8 @@ export class MapItems {
   readonly #pages = new SortedKeys(firstKeyOf);
   /** The number of keys with a time to live. */
   #timed = 0;
+  /** The last search, until a record moves. A condition or an increment looks its key up several times. */
+  #found: Found | undefined;
 
   /** Creates an empty map, or restores one from the result of `freeze`. */
   constructor(map: string, lifetimes: KeyLifetimes, frozen: readonly Uint8Array[] = []) {
@@ -41,21 +50,21 @@ export class MapItems {
   }
 
   get(key: string): MapItem | undefined {
-    const page = this.#pageOf(key);
-    const place = page?.search(key) ?? ~0;
+    const { page, place } = this.#find(key);
     return place < 0 ? undefined : page?.itemAt(place, key);
   }
 
   recordOf(key: string): KeyRecord | undefined {
-    const page = this.#pageOf(key);
-    const place = page?.search(key) ?? ~0;
+    const { page, place } = this.#find(key);
     return place < 0 ? undefined : page?.recordAt(place);
   }
 
   /** Sets a key. Returns its former record. */
   set(key: string, version: number, lifetime: Lifetime | undefined, value: Uint8Array): KeyRecord | undefined {
-    let page = this.#pageOf(key);
-    const place = page?.search(key) ?? ~0;
+    const found = this.#find(key);
+    const { place } = found;
+    let { page } = found;
+    if (place < 0) this.#found = undefined;
     const former = place < 0 ? undefined : page?.recordAt(place);
     if (former !== undefined) this.#count(key.length, former, -1);
     this.#count(key.length, { lifetime, valueBytes: value.length }, 1);
@@ -73,11 +82,11 @@ export class MapItems {
 
   /** Deletes a key. Returns its former record. */
   delete(key: string): KeyRecord | undefined {
-    const page = this.#pageOf(key);
-    const place = page?.search(key) ?? ~0;
+    const { page, place } = this.#find(key);
     if (page === undefined || place < 0) return undefined;
     const former = page.recordAt(place);
     this.#count(key.length, former, -1);
+    this.#found = undefined;
     page.splice(place, 1);
     if (page.count === 0) this.#drop(page);
     else this.#balance(page);
@@ -155,6 +164,13 @@ export class MapItems {
       }
   }
 
+  #find(key: string): Found {
+    if (this.#found?.key === key) return this.#found;
+    const page = this.#pageOf(key);
+    this.#found = { key, page, place: page?.search(key) ?? ~0 };
+    return this.#found;
+  }
+
   /** Returns the page on which a key belongs. */
   #pageOf(key: string): KeyPage | undefined {
     return this.#pages.atOrBefore(key) ?? this.#pages.first;
@@ -191,6 +207,7 @@ export class MapItems {
   }
 
   #add(page: KeyPage): void {
+    this.#found = undefined;
     page.previous = this.#pages.atOrBefore(page.firstKey);
     page.next = page.previous === undefined ? this.#pages.first : page.previous.next;
     if (page.previous !== undefined) page.previous.next = page;
@@ -204,6 +221,7 @@ export class MapItems {
   }
 
   #drop(page: KeyPage): void {
+    this.#found = undefined;
     this.#pages.delete(page);
     if (page.previous !== undefined) page.previous.next = page.next;
     if (page.next !== undefined) page.next.previous = page.previous;
