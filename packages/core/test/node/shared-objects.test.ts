@@ -78,7 +78,7 @@ function inBytesMap(frozen = new BytesMap(keysOf(2_000).map((key) => [key, new U
 
 function inBytes(bytes: Uint8Array = new Uint8Array(2_000)): Counters {
   return {
-    apply: ({ key }) => void bytes.set([(bytes[Number(key)] as number) + 1], Number(key)),
+    apply: ({ key }) => bytes.set([(bytes[Number(key)] as number) + 1], Number(key)),
     freeze: () => bytes,
     sum: () => sumOf([...bytes]),
   };
@@ -148,11 +148,11 @@ function soleMember<S extends AnyState>(make: (frozen?: never) => S, codec: Code
     disk,
     builder,
     start: (snapshot?: AsyncIterable<Uint8Array>) => clock.run(builder(snapshot).start()),
-    entry(key: number, item: unknown = null): Add {
+    entry: (key: number, item: unknown = null): Add => {
       appended += 1;
       return { id: `${appended}`, type: 'add', key: `${key}`, item };
     },
-    kill() {
+    kill: () => {
       view.kill();
       disk.crash();
       view = clock.view();

@@ -20,7 +20,7 @@ function machine(padding: unknown = '') {
   let appended = 0;
   const counter = (from = 0) => {
     let count = from;
-    const apply = (_: Put): void => {
+    const apply: State<Put>['apply'] = () => {
       count += 1;
     };
     return { apply, freeze: () => ({ count, padding }) };
@@ -56,7 +56,7 @@ function machine(padding: unknown = '') {
     append,
     kill,
     /** Lives once. Resolves to the bytes that the next start replays. */
-    async live(count: number, bytes: number, options?: Options): Promise<number> {
+    live: async (count: number, bytes: number, options?: Options): Promise<number> => {
       await append(await start(options), count, bytes);
       kill();
       return disk.newRecords.reduce((sum, { length }) => sum + length, 0);

@@ -12,7 +12,7 @@ const padding = 'x'.repeat(20_000);
 const consistency = 'linearizable';
 const tally = (index: number): Tally => ({ id: randomUUID(), type: 'tally', key: keys - 1 - (index % 100), padding });
 
-async function enter(): Promise<{ readonly found: object; write(index: number): Promise<unknown> }> {
+async function enter(): Promise<{ readonly found: object; readonly write: (index: number) => Promise<unknown> }> {
   if (entrance === 'startReplica') {
     const { maps } = await startReplica<{ m: string; n: number }>({
       storage,
