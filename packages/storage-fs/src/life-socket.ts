@@ -42,7 +42,10 @@ export async function openLifeSocket(directory: string): Promise<LifeSocket | un
   try {
     const pid = isMainThread && process.platform === 'linux' ? 0 : process.pid;
     const digest = await digestOf(directory, draft, pid);
-    if (digest === undefined) return void (await server.close());
+    if (digest === undefined) {
+      await server.close();
+      return undefined;
+    }
     const name = `life-${pid}-${digest}.sock`;
     await rename(join(directory, draft), join(directory, name));
     // If the file remains, the socket must stay open.
