@@ -16,6 +16,11 @@ export const replicaMutants = [
     ['H100 an older process fails although a newer one can host', 'isOlder || ', ''],
   ),
   ...mutantsOf(
+    'packages/paxakos/src/replica/host-member.ts',
+    [['H100 a reserve fails at its first takeover', 'hasWaited || context.connected.aborted', 'hasWaited']],
+    ['paxakos', 'faults/replica-heirs'],
+  ),
+  ...mutantsOf(
     'packages/storage-fs/src/life-socket.ts',
     [
       ['H26 the copy of a life socket proves a death', 'const parts = [file, ...place];', 'const parts = [...place];'],

@@ -82,7 +82,9 @@ export async function hostMember(given: HostTask, context: HostContext): Promise
     if (!('error' in started)) return await run(task.directory, started, context);
     const { error } = started;
     if (signal.aborted) return;
-    const mayRetry = hasWaited && mayPass(error) && (spare !== undefined || template === undefined);
+    // A reserve may find the directory free at its first attempt, although its application has long been running.
+    const isTakeover = hasWaited || context.connected.aborted;
+    const mayRetry = isTakeover && mayPass(error) && (spare !== undefined || template === undefined);
     refusals = isRefusal(error) ? refusals + 1 : 0;
     if (!mayRetry || refusals >= refusalsMax)
       return report(template === undefined && isAbout(error, 'transport') ? { type: 'unfit', error } : endWith(error));

@@ -22,7 +22,7 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
   const deaths = new DeathWatch(directory, node, signal);
   let published = notice.problem?.message;
   const look = async (): Promise<void> => {
-    const names = await files.readdir(folderOf(directory)).catch((): string[] => []);
+    const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
     deaths.look(names);
     const problem = await problemOf(node);
     if (signal.aborted) return;
@@ -35,6 +35,12 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
     await look().catch(() => {});
     await pause(lookMs, signal);
   }
+}
+
+/** After another error, such as a lack of descriptors, the sockets still work. Opening them anew would disconnect every replica. */
+function noneIfMissing(error: NodeJS.ErrnoException): string[] {
+  if (error.code !== 'ENOENT') throw error;
+  return [];
 }
 
 /** Resolves to the reason why the member serves nobody, if its replicas would otherwise blame the member itself, or a majority. */

@@ -1,8 +1,12 @@
 // Goal: few processes load the member, and a takeover still succeeds if those few fail. Method: real processes and signals.
-import { readdirSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { readdirSync, rmSync, statSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import { files } from '@paxakos/storage-fs/shared';
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
+import { startReplica } from '../../src/index.ts';
 import { eventually } from './eventually.ts';
 import { SteeredReplica } from './steered-replica.ts';
 
@@ -66,3 +70,48 @@ test.serial(
     t.is(await heir.call('count'), 3);
   },
 );
+
+test.serial('H100 startReplica: a reserve that finds the directory free outlasts a port that is taken', async (t) => {
+  const storage = dataFolder(t);
+  const rival = createServer().listen(0, '127.0.0.1');
+  t.teardown(() => void rival.close());
+  await once(rival, 'listening');
+  const { port } = rival.address() as AddressInfo;
+  await once(rival.close(), 'close');
+  const start = () => SteeredReplica.start(t, { storage, id: 'a', members: ['a'], admin: { port } });
+  const loaded = [await start(), ...(await Promise.all([start(), start()]))];
+  const reserve = await start();
+  for (const { child } of [reserve, ...loaded]) child.kill('SIGSTOP');
+  await Promise.all(loaded.map((each) => each.end('SIGKILL')));
+  await once(rival.listen(port, '127.0.0.1'), 'listening');
+  reserve.child.kill('SIGCONT');
+  // Each attempt writes this file, and a second lies between two attempts.
+  const triedAt = () => statSync(join(storage, 'replicas', 'starting.pid'), { throwIfNoEntry: false })?.mtimeMs;
+  await until('the first attempt', () => triedAt() !== undefined);
+  const first = Number(triedAt());
+  const failure = async () => (await reserve.call('status')).failure;
+  await eventually('another attempt', async () => Number(triedAt()) > first + 500 || (await failure()) !== undefined);
+  t.is(await failure(), undefined);
+  await once(rival.close(), 'close');
+  t.is(await reserve.call('count'), 1);
+});
+
+test.serial('startReplica: a host keeps its socket if it lacks a descriptor to list the folder', async (t) => {
+  const storage = dataFolder(t);
+  // With this bus, the member runs on this thread.
+  const replica = await startReplica({ storage, id: 'a', members: ['a'], transport: 'memory:', logger: false });
+  const { readdir } = files;
+  const socket = () => statSync(join(storage, 'replicas', 'member.sock'), { bigint: true }).ctimeNs;
+  const before = socket();
+  let looks = 0;
+  // A real limit cannot refuse just one call.
+  files.readdir = (path) =>
+    ++looks === 1 ? Promise.reject(Object.assign(new Error('no descriptor'), { code: 'EMFILE' })) : readdir(path);
+  try {
+    await until('the next look', () => looks > 1);
+    t.is(socket(), before);
+  } finally {
+    files.readdir = readdir;
+    await replica.stop();
+  }
+});
