@@ -113,3 +113,26 @@ for (const [user, mapsOf] of Object.entries(mapUsers))
     cluster.resume('b');
     t.is(await clock.run(sum), 2);
   });
+
+test('keepTtl: keeps what an earlier change of the same transaction has left', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const { maps } = cluster.node('a');
+  const [short, long] = [{ ttlMs: 1_000 }, { ttlMs: 60_000 }];
+  await clock.run(Promise.all(['deleted', 'lasting', 'renewed', 'kept'].map((key) => maps.stock.set(key, 0, short))));
+  await clock.run(
+    maps.transaction(({ stock }) => {
+      stock.delete('deleted');
+      stock.set('lasting', 1);
+      stock.set('renewed', 1, long);
+      stock.set('kept', 1, { ...long, keepTtl: true });
+      stock.set('new', 1, short);
+      stock.set('newKept', 1, { ...short, keepTtl: true });
+      for (const key of ['deleted', 'lasting', 'renewed', 'kept', 'new']) stock.set(key, 2, { keepTtl: true });
+      stock.set('newKept', 2, { ...long, keepTtl: true });
+    }),
+  );
+  await clock.pass(2_000);
+  const left = (await clock.run(maps.stock.entries({ prefix: '' }))).map(({ key, value }) => `${key}=${value}`);
+  t.deepEqual(left, ['deleted=2', 'lasting=2', 'renewed=2']);
+});

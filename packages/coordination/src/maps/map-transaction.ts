@@ -2,7 +2,7 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { MapConflictError } from '@paxakos/errors';
 import { idOf } from '../state/key-selection.ts';
-import type { MapCondition, MapOperation } from '../state/map-entry.ts';
+import type { CallOperation, MapCondition, MapOperation } from '../state/map-entry.ts';
 import { checkedExpiry, type MapFormat } from './map-format.ts';
 import type { ItemSource } from './map-store.ts';
 import type { DeleteOptions, SetOptions } from './versioned-map.ts';
@@ -25,7 +25,7 @@ export interface TransactionMap<Value = unknown, Input = Value> {
 export class MapTransaction {
   /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
   readonly #conditions = new Map<string, MapCondition>();
-  readonly #operations = new Map<string, MapOperation>();
+  readonly #operations = new Map<string, CallOperation>();
   readonly #table: ItemSource;
 
   constructor(table: ItemSource) {
@@ -86,7 +86,7 @@ export class MapTransaction {
     };
   }
 
-  #change(operation: MapOperation, condition: MapCondition | undefined): void {
+  #change(operation: CallOperation, condition: MapCondition | undefined): void {
     const { map, key } = operation;
     if (condition !== undefined) {
       const current = this.#table.get(map, key)?.version;
@@ -94,6 +94,13 @@ export class MapTransaction {
       this.#conditions.set(idOf(operation), { map, key, version: current ?? 0 });
       if (condition.version !== (current ?? 0)) throw new MapConflictError(map, key, current);
     }
-    this.#operations.set(idOf(operation), operation);
+    const id = idOf(operation);
+    this.#operations.set(id, merged(this.#operations.get(id), operation));
   }
+}
+
+/** The state sees only one change for each key. So `keepTtl` must keep the lifetime that the earlier change would have left. */
+function merged(earlier: CallOperation | undefined, later: CallOperation): CallOperation {
+  const { keepTtl, value, ...rest } = later;
+  return earlier !== undefined && keepTtl && value !== undefined ? { ...rest, ...earlier, value } : later;
 }
