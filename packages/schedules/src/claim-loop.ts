@@ -222,7 +222,7 @@ export class ClaimLoop implements Sleeper {
     if (!this.hasDate) return newsMs;
     if (wasNew && record?.expression !== this.#schedule.timetable.expression)
       this.#parts.reports.dateIgnored(this.#schedule, record);
-    if (isOver(record, hasTrigger)) this.cancel();
+    if (this.#isOtherKind(record) || isOver(record, hasTrigger)) this.cancel();
     return newsMs;
   }
 
@@ -368,7 +368,11 @@ export class ClaimLoop implements Sleeper {
     const { clock, reports } = this.#parts;
     const readAt = clock.now();
     const change = (stored: Stored): Change => {
-      if (this.#isOtherKind(stored.record)) throw otherKind(this.#schedule.name, this.hasDate);
+      if (this.#isOtherKind(stored.record)) {
+        // The date was removed, and the name has got another schedule before this process has noticed.
+        if (this.hasDate && !this.#isNew) return { record: stored.record };
+        throw otherKind(this.#schedule.name, this.hasDate);
+      }
       const record = this.hasDate && this.#isNew ? dated(stored.record, this.#schedule, time) : stored.record;
       // A process that has missed the run of a date and the removal of its record must not repeat that run.
       if (this.hasDate && record === undefined) return { record };

@@ -76,6 +76,22 @@ for (const kind of kinds) {
     t.deepEqual(cluster.ticks, [5]);
     t.deepEqual(await cluster.list(), []);
   });
+
+  test(`date on ${kind}: a call resolves if its process has missed the removal, and the name now repeats`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const [x, , z] = cluster.workers;
+    let isResolved = false;
+    void cluster.join(z, { expression: dateAt(60) }).then(() => (isResolved = true));
+    await cluster.passTo(2);
+    cluster.pause(z);
+    t.true(await cluster.clock.run(cluster.worker(x).schedules.remove('report')));
+    void cluster.join(x);
+    await cluster.passTo(5);
+    cluster.resume(z);
+    await cluster.passTo(9);
+    t.true(isResolved);
+    t.true(cluster.calls.length > 0 && cluster.calls.every(({ id }) => id === x));
+  });
 }
 
 test('date: missed decides about one in the past, and one that may have been forgotten does not run', async (t) => {
