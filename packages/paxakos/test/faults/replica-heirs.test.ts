@@ -105,13 +105,14 @@ test.serial('startReplica: a host keeps its socket if it lacks a descriptor to l
   const before = socket();
   let looks = 0;
   // A real limit cannot refuse just one call.
-  files.readdir = (path) =>
+  const failingOnce: typeof readdir = (path) =>
     ++looks === 1 ? Promise.reject(Object.assign(new Error('no descriptor'), { code: 'EMFILE' })) : readdir(path);
+  Object.assign(files, { readdir: failingOnce });
   try {
     await until('the next look', () => looks > 1);
     t.is(socket(), before);
   } finally {
-    files.readdir = readdir;
+    Object.assign(files, { readdir });
     await replica.stop();
   }
 });
