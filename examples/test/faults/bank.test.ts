@@ -23,7 +23,10 @@ function started(t: ExecutionContext, cwd: string, args: readonly string[]) {
     await exited;
     t.notRegex(output, /main thread|Error/);
   };
-  t.teardown(() => void (t.passed || t.log(output), child.kill('SIGTERM')));
+  t.teardown(() => {
+    if (!t.passed) t.log(output);
+    child.kill('SIGTERM');
+  });
   return {
     stop,
     prints: (line: string) =>

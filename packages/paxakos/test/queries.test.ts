@@ -101,7 +101,7 @@ test('watch: slow queries take a fifth of the time, and each gets its turn', asy
   });
   const cluster = new MemberCluster(['a']);
   const view = cluster.clock.view();
-  await cluster.startAll(slow, { clock: { after: view.after, now: () => view.now() + spentMs } });
+  await cluster.startAll(slow, { clock: { ...view, now: () => view.now() + spentMs } });
   const [{ clock }, a] = [cluster, cluster.node('a')];
   const watches = Array.from({ length: 20 }, (_, at) => collect(a.watch('balance', `${at}`)));
   await clock.pass(1_000);
@@ -130,11 +130,16 @@ test('watch: a member refuses the different watch after 10,000, until one ends',
 
 test('query: a large state is frozen once for a trial, and never copied', async (t) => {
   const calls = { freeze: 0, thaw: 0 };
-  const large = () => ({ entryTypes: ['pay'], apply() {}, freeze: () => (calls.freeze++, 'x'.repeat(200_000)) });
-  const definition = defineMember({
-    state: { create: large, thaw: () => (calls.thaw++, large()) },
-    queries: { one: () => 1 },
-  });
+  const freeze = (): string => {
+    calls.freeze += 1;
+    return 'x'.repeat(200_000);
+  };
+  const create = () => ({ entryTypes: ['pay'], apply() {}, freeze });
+  const thaw = () => {
+    calls.thaw += 1;
+    return create();
+  };
+  const definition = defineMember({ state: { create, thaw }, queries: { one: () => 1 } });
   const cluster = await new MemberCluster(['a']).startAll(definition);
   for (let times = 0; times < 3; times += 1) await cluster.clock.run(cluster.node('a').query('one'));
   t.deepEqual(calls, { freeze: 1, thaw: 0 });

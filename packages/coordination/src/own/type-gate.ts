@@ -45,7 +45,7 @@ export function typeGate(types: HandledTypes): TypeGate {
       const peers = new PeerTypes(host, types);
       const admit = (type: string): Promise<void> => admitType(host, peers, type, record);
       if (types !== undefined && types.length > 0) host.aroundAppend((next) => holding(types, admit, next));
-      if (types === undefined) host.poll(() => void host.reportTrouble({ type: 'warning', reason: unlisted }));
+      if (types === undefined) host.onEvent('init', () => host.reportTrouble({ type: 'warning', reason: unlisted }));
       return {};
     },
   });

@@ -175,7 +175,9 @@ test('P13 startReplica: authorize sees its own processes as proven, and nobody o
   let receive: (frame: Uint8Array) => void = () => {};
   const outer = {
     frameBytesMax: 2 ** 20,
-    open: async (_: unknown, deliver: typeof receive) => void (receive = deliver),
+    open: async (_: unknown, deliver: typeof receive) => {
+      receive = deliver;
+    },
     send() {},
     async close() {},
   };
