@@ -274,7 +274,7 @@ test('startReplica: refuses bad options by their names', async (t) => {
   const storage = dataFolder(t);
   for (const [options, message] of [
     [{ storage: undefined }, /^storage is undefined/],
-    [{ state: {} }, /^state .* use startNode/],
+    [{ state: {} }, /^state .* defineMember/],
     [{ canHost: 'no' }, /^canHost/],
     [{ stroage: 'x' }, /^startReplica\.stroage/],
     [{ members: ['a', 'b'] }, /^transport is missing/],

@@ -1,9 +1,9 @@
 // This file is only compiled. It checks that a member definition types each entrance.
 import { defineRecipe } from '@paxakos/coordination';
-import { connect, defineMember, type ManagedClient, type Replica, startNode, startReplica } from '../src/index.ts';
-import { fee, member, pay, state } from './bank.ts';
+import { connect, defineMember, type ManagedClient, type Replica, startNode, startReplica } from '../../src/index.ts';
+import { fee, member, pay, state } from '../bank.ts';
 
-const url = new URL('./bank.js', import.meta.url);
+const url = new URL('../bank.js', import.meta.url);
 const common = { members: ['a'], transport: 'memory:' };
 declare function show(balance: number): void;
 
