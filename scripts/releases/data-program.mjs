@@ -198,4 +198,4 @@ const replica =
     ? undefined
     : await startReplica({ ...features, storage: 'machine', locks: { durationMs: 1_000 } });
 await (['stop', 'kill'].includes(mode) ? write : check)(nodes, replica);
-await Promise.all([...nodes, replica].map((each) => each?.stop()));
+await Promise.all([...nodes, replica].map(async (each) => await each?.stop()));

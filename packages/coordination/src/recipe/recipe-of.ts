@@ -13,6 +13,6 @@ export function recipeOf(
   checkDefinition(definition);
   const { name, stability = 'stable', inert = {}, locks, map } = definition;
   const needs = { clients: optional(), ...(locks && { locks: required() }), ...(map && { maps: required() }) };
-  const hasMemberPart = (definition.services ?? definition.metrics ?? definition.list) !== undefined;
+  const hasMemberPart = (['services', 'metrics', 'list'] as const).some((part) => definition[part] !== undefined);
   return { hasMemberPart, contract: 1, name, stability, needs: needs as never, inert: inert as never, ...ways };
 }
