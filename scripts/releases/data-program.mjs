@@ -98,7 +98,7 @@ async function contentsOf({ drafts, maps, schedules }) {
     keys: await maps.config.entries(linearizable),
     counters: await maps.visits.entries(linearizable),
     drafts: await drafts.all(),
-    schedules: statuses.map(({ isOverdue: _, ...status }) => status),
+    schedules: statuses.map((status) => ({ ...status, isOverdue: null })),
     histories: await Promise.all(statuses.map(({ name }) => schedules.history(name))),
   };
 }

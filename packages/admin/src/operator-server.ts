@@ -16,7 +16,7 @@ export function operatorServer(node: AdminNode): (socket: Socket) => void {
   const server = httpServer((request, response) => endpoint.handle(request, response));
   return (socket) => {
     // In the turn of the stop, the streams still send their last lines.
-    const end = (): void => void realTime.setImmediate(() => socket.destroy());
+    const end = (): void => realTime.setImmediate(() => socket.destroy());
     if (node.host.signal.aborted || socket.destroyed) return end();
     socket.once('close', whenAborted(node.host.signal, end));
     server.emit('connection', socket);

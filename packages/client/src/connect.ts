@@ -11,7 +11,6 @@ import type {
   Presence,
   QueryCalls,
   RecipeApis,
-  UnknownQueries,
 } from '@paxakos/coordination';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
@@ -40,14 +39,9 @@ export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLog
   readonly schedules: Schedules;
 }
 
-/** The result of `connect`. It adds the calls that a test double of `ConnectedClient` need not have. `Q` is the type of the queries. */
-export interface ManagedClient<
-  Values = object,
-  E extends AnyLogEntry = AnyLogEntry,
-  Inputs = object,
-  Q = UnknownQueries,
-> extends ConnectedClient<Values, E, Inputs>,
-    QueryCalls<Q> {
+/** The result of `connect`. It adds the calls that a test double of `ConnectedClient` need not have. */
+export interface ManagedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
+  extends ConnectedClient<Values, E, Inputs> {
   readonly schedules: ManagedSchedules;
 }
 
@@ -83,7 +77,7 @@ export async function connect<
   const D extends readonly ClientRecipe[] = readonly [],
 >(
   options: ConnectOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<ManagedClient<Values, E, Inputs> & RecipeApis<D>>;
+): Promise<ManagedClient<Values, E, Inputs> & QueryCalls & RecipeApis<D>>;
 /** Connects a client whose recipes the compiler does not know. */
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ConnectOptions<Values, Inputs>,

@@ -1,4 +1,6 @@
 // Goal: nodes from `startNode` elect a leader, all accept appends, and load only the packages of features that are on.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { locks, maps } from '@paxakos/coordination';
 import {
   applyWith,
@@ -190,7 +192,7 @@ test('startNode: a start that fails leaves no signal listener behind', async (t)
 });
 
 test('startNode: does not load the package of a decoration that is off', (t) => {
-  const application = new ApplicationFolder(t);
+  const application = new ApplicationFolder(t, ['.', '../coordination']);
   const off: Features = {
     trackLeadership: false,
     heartbeats: false,
@@ -207,9 +209,11 @@ test('startNode: does not load the package of a decoration that is off', (t) => 
     'catch-up',
     'verify',
     'delegation',
-    'coordination',
   ])
     application.unlink(`@paxakos/${name}`);
+  // Of coordination, only the few lines behind `defineRecipe` stay.
+  for (const part of ['index.js', 'locks', 'maps'])
+    rmSync(join(application.path, 'node_modules/@paxakos/coordination/dist', part), { recursive: true });
   const program = (features: Features, more: object = {}): string => `
     import { startNode } from 'paxakos';
     const state = { apply: () => {}, freeze: () => null };
@@ -221,7 +225,7 @@ test('startNode: does not load the package of a decoration that is off', (t) => 
     await node.stop();`;
   t.is(application.run(program(off)), 'leading');
   t.regex(application.run(program({ ...off, verify: true })), /Cannot find package '@paxakos\/verify'/);
-  t.regex(application.run(program(off, { locks: true })), /Cannot find package '@paxakos\/coordination'/);
+  t.regex(application.run(program(off, { locks: true })), /Cannot find module .*coordination.dist.index/);
 });
 
 test("startNode: accepts a transport object, and rejects with createNode's error if no transport is given", async (t) => {

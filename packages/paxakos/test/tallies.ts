@@ -13,7 +13,7 @@ const blank = (): Frozen['counters'] =>
   Object.fromEntries(Array.from({ length: keys }, (_, key) => [key, { count: 0, note: 'x'.repeat(200) }]));
 
 /** A state of 400 kB whose `freeze` shares its counters with it. The counters must add up to `entries`. */
-export function tallies(frozen: Frozen = { entries: 0, counters: blank() }) {
+function tallies(frozen: Frozen = { entries: 0, counters: blank() }) {
   const counters = new Map(Object.entries(frozen.counters));
   let { entries } = frozen;
   return {

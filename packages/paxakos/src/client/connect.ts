@@ -1,5 +1,5 @@
 import type { ConnectOptions, ManagedClient } from '@paxakos/client';
-import type { ClientRecipe, RecipeApis } from '@paxakos/coordination';
+import type { ClientRecipe, QueryCalls, RecipeApis } from '@paxakos/coordination';
 import { type AnyLogEntry, flagsFromEnvironment, InvalidError, systemClock, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/plugin-kit';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
@@ -49,9 +49,9 @@ export interface ClientOptions<Values = object, Inputs = object>
 export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object> = ManagedClient<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['entry'],
-  TypesOf<M>['mapInputs'] & Inputs,
-  TypesOf<M>['queries']
+  TypesOf<M>['mapInputs'] & Inputs
 > &
+  QueryCalls<TypesOf<M>['queries']> &
   RecipeApis<TypesOf<M>['recipes']>;
 
 /** Connects a client that is typed by a member definition. With the URL of its module, write `connect<typeof member>`. */
@@ -82,7 +82,7 @@ export async function connect<
   const D extends readonly ClientRecipe[] = readonly [],
 >(
   options: ClientOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<ManagedClient<Values, E, Inputs> & RecipeApis<D>>;
+): Promise<ManagedClient<Values, E, Inputs> & QueryCalls & RecipeApis<D>>;
 /** Connects a client whose recipes the compiler does not know. */
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ClientOptions<Values, Inputs>,

@@ -1,6 +1,6 @@
 import { getEnvironmentData } from 'node:worker_threads';
 import type { ClientHealth, ManagedClient } from '@paxakos/client';
-import type { ClientRecipe, RecipeApis, UnknownQueries } from '@paxakos/coordination';
+import type { ClientRecipe, QueryCalls, RecipeApis } from '@paxakos/coordination';
 import { type AnyLogEntry, InvalidError } from '@paxakos/core';
 import { directoryLocator } from '@paxakos/storage-fs/shared';
 import { loadMember } from '../member/load-member.ts';
@@ -19,8 +19,8 @@ export interface ReplicaHealth extends ClientHealth {
 }
 
 /** The result of `startReplica`. `stop` also hands the member over to another process. */
-export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry, Q = UnknownQueries>
-  extends ManagedClient<Values, E, Inputs, Q> {
+export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry>
+  extends ManagedClient<Values, E, Inputs> {
   /** True while this process hosts the member of its machine. This is no election: each machine has a host. */
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
@@ -32,9 +32,9 @@ export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry
 export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = object> = Replica<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['mapInputs'] & Inputs,
-  TypesOf<M>['entry'],
-  TypesOf<M>['queries']
+  TypesOf<M>['entry']
 > &
+  QueryCalls<TypesOf<M>['queries']> &
   RecipeApis<TypesOf<M>['recipes']>;
 
 /**
@@ -76,7 +76,7 @@ export async function startReplica<
   const D extends readonly ClientRecipe[] = readonly [],
 >(
   options: ReplicaOptions<Values, Inputs> & { readonly decorations?: D },
-): Promise<Replica<Values, Inputs> & RecipeApis<D>>;
+): Promise<Replica<Values, Inputs> & QueryCalls & RecipeApis<D>>;
 /** Starts a replica whose recipes the compiler does not know. */
 export async function startReplica<Values extends object = object, Inputs = object>(
   options: ReplicaOptions<Values, Inputs>,
