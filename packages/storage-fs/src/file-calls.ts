@@ -53,7 +53,7 @@ export const writeFile = (path: string, text: string, options?: { readonly flag:
  */
 const openOrClose = isMainThread || getEnvironmentData('paxakos.untracked') === true ? withDescriptor : pooled;
 
-export const open = (path: string, flags: string): Promise<number> => openOrClose('open', path, flags, 0o600);
+export const open = (path: string, flags: string | number): Promise<number> => openOrClose('open', path, flags, 0o600);
 export const close = (descriptor: number): Promise<void> => openOrClose('close', descriptor);
 export const fdatasync = (descriptor: number): Promise<void> => withDescriptor('fdatasync', descriptor);
 export const fstat = (descriptor: number): Promise<FileStats> => withDescriptor('fstat', descriptor, exact);

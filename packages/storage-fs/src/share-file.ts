@@ -1,5 +1,6 @@
+import { constants } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { chmod, type FileStats, lchown, lstat, readdir, stat } from './file-calls.ts';
+import { chmod, close, type FileStats, fstat, lchown, lstat, open, readdir, stat } from './file-calls.ts';
 import { segmentNumber } from './segment.ts';
 
 /** Set-group-id, and write access for the group. Kubernetes gives a volume with `fsGroup` these bits. */
@@ -19,11 +20,27 @@ export async function isOfGroup(directory: string): Promise<boolean> {
 export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'): Promise<void> {
   const directory = dirname(path);
   try {
-    if (await isOfGroup(directory)) await chmod(path, kind === 'folder' ? 0o2770 : 0o660);
-    const owner = process.geteuid?.() === 0 ? await ownerOf(directory) : undefined;
+    const isRoot = process.geteuid?.() === 0;
+    if (await isOfGroup(directory)) await (isRoot ? chmodUnlessLink : chmod)(path, kind === 'folder' ? 0o2770 : 0o660);
+    const owner = isRoot ? await ownerOf(directory) : undefined;
     if (owner !== undefined) await lchown(path, Number(owner.uid), Number(owner.gid));
   } catch {
     // The file keeps its owner and its mode.
+  }
+}
+
+/** `O_PATH` of Linux, which Node.js does not name. Unlike other flags, it also opens a socket. */
+const pathOnly = 0o10000000;
+
+/** Any user of the group can replace the new file by a link, and root must not open the target of that link to the group. */
+async function chmodUnlessLink(path: string, mode: number): Promise<void> {
+  if (process.platform !== 'linux') return;
+  const descriptor = await open(path, pathOnly | constants.O_NOFOLLOW);
+  try {
+    const isLink = (Number((await fstat(descriptor)).mode) & constants.S_IFMT) === constants.S_IFLNK;
+    if (!isLink) await chmod(`/proc/self/fd/${descriptor}`, mode);
+  } finally {
+    await close(descriptor);
   }
 }
 
