@@ -82,9 +82,10 @@ function recorderOf(host: DecorationHost, maps: object): (type: string) => Promi
     // A member without locks and maps would not handle the record itself.
     if (refusal()?.isRetryable === false) return;
     await map.set(type, true).catch((error: unknown) => {
-      if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) return;
       // Whatever has become of the record, the application's entry was not appended.
-      throw isAppendError(error) ? Object.assign(error, { effect: 'none' }) : error;
+      throw isAppendError(error) || isPaxakosError(error, 'PAXAKOS_MAP_FULL')
+        ? Object.assign(error, { effect: 'none' })
+        : error;
     });
   };
 }
