@@ -92,7 +92,7 @@ export interface ReplicaOptions<Values = object, Inputs = object>
   readonly locks?: true | NonNullable<ClientOptions['locks']>;
   /** Has no effect, because every replica has elections. */
   readonly elections?: boolean;
-  /** Makes the host serve probes, metrics, backups and the routes of the command line. Needs `@paxakos/admin`. */
+  /** Makes the host serve probes, metrics, a status page and `paxakos … --url` at a port. `--data` needs no option. */
   readonly admin?: (AdminOptions & { readonly port: number }) | false | undefined;
   /** The decorations of the member, as in `startNode`. */
   readonly features?: Features;
