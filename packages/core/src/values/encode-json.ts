@@ -23,6 +23,26 @@ const likeEscapedKey = /^\$\$+(bytes|map|bytesMap)$/;
 const negativeZero = { [bytesKey]: 0 };
 const negativeZeroText = JSON.stringify(negativeZero);
 
+/** Stands for long bytes in the same way. `JSON.stringify` would spend most of its time looking for escapes in their base64. */
+const longBytes = { [bytesKey]: 1 };
+const longBytesText = JSON.stringify(longBytes);
+const longBytesMin = 512;
+/** The base64 of each `longBytes` in the text that `textOf` is building, in order. */
+const omitted: string[] = [];
+
+class LongBytes {
+  readonly #base64: string;
+
+  constructor(bytes: Uint8Array) {
+    this.#base64 = toBase64(bytes);
+  }
+
+  toJSON(): unknown {
+    omitted.push(this.#base64);
+    return longBytes;
+  }
+}
+
 /** The greatest length of an array that is checked for extra properties. The check visits all items in one step, and blocks other work. */
 const checkedItemsMax = 100_000;
 
@@ -48,8 +68,17 @@ export function stringified(plain: unknown): Uint8Array {
 }
 
 function textOf(plain: unknown): string {
-  const text = JSON.stringify(plain);
-  return text.includes(bytesKey) ? text.replaceAll(negativeZeroText, '-0') : text;
+  // A getter of the value may encode another value meanwhile, or throw.
+  const first = omitted.length;
+  try {
+    const text = JSON.stringify(plain);
+    const signed = text.includes(bytesKey) ? text.replaceAll(negativeZeroText, '-0') : text;
+    if (omitted.length === first) return signed;
+    let next = first;
+    return signed.replaceAll(longBytesText, () => `{"${bytesKey}":"${omitted[next++]}"}`);
+  } finally {
+    if (omitted.length > first) omitted.length = first;
+  }
 }
 
 /** Decodes JSON. `depth` is the nesting level of the value itself. */
@@ -85,7 +114,7 @@ export function escaped(value: unknown, path: Path): unknown {
       if (Array.isArray(value)) return escapedArray(value, path);
       // Most objects are literals, which need none of the slower checks below.
       if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path);
-      if (isBytes(value)) return { [bytesKey]: toBase64(value) };
+      if (isBytes(value)) return value.length < longBytesMin ? { [bytesKey]: toBase64(value) } : new LongBytes(value);
       if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path) };
       if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path) };
       if (isPlain(value)) return escapedObject(value, path);

@@ -155,3 +155,19 @@ test('jsonCodec: long bytes, which the platform converts, round-trip, and are re
   for (const end of ['AB==', 'A===', '=AAA', 'A=AA', 'AA\\n=', 'ŁAAA', 'AA-_', 'AA A'])
     t.throws(() => jsonCodec.decode(encodeUtf8(`{"$bytes":"${'A'.repeat(400)}${end}"}`)), undefined, end);
 });
+
+test('jsonCodec: puts each of several long byte arrays in its place, beside look-alikes and a getter that encodes', (t) => {
+  const [one, two, three] = [511, 512, 40_000].map((length) => new Uint8Array(length).fill(length % 251));
+  const json = (bytes?: Uint8Array): string => `{"$bytes":"${Buffer.from(bytes ?? []).toString('base64')}"}`;
+  const encoding = {
+    get length(): number {
+      return textOf(new Uint8Array(600)).length;
+    },
+  };
+  const value = { z: three, 1: [two, { $bytes: 1 }, -0, '{"$bytes":1}', encoding, one], y: two };
+  t.is(
+    textOf(value),
+    `{"1":[${json(two)},{"$$bytes":1},-0,"{\\"$bytes\\":1}",{"length":813},${json(one)}],"z":${json(three)},"y":${json(two)}}`,
+  );
+  t.deepEqual(again(value), value);
+});
