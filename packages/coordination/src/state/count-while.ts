@@ -1,5 +1,5 @@
 /** A binary search. All items for which `isBefore` is true must come first. */
-export function countWhile<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
+export function countWhile<Item>(items: ArrayLike<Item>, isBefore: (item: Item) => boolean): number {
   let low = 0;
   for (let high = items.length; low < high; ) {
     const middle = (low + high) >>> 1;

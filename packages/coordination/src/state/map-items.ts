@@ -1,4 +1,5 @@
 import { bytesOf } from './change-history.ts';
+import { countWhile } from './count-while.ts';
 import type { KeyLifetimes } from './key-lifetimes.ts';
 import { KeyPage } from './key-page.ts';
 import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
@@ -131,20 +132,25 @@ export class MapItems {
     return pages;
   }
 
-  /** Returns the items in the order of their versions, and the deadline of each version that has one, for a format without pages. */
-  freezeItems(): { readonly items: readonly MapItem[]; readonly deadlines: readonly (readonly [number, number])[] } {
-    const items: MapItem[] = [];
-    const deadlines: (readonly [number, number])[] = [];
+  /** Appends the items in the order of their versions, and the deadline of each version that has one, for a format without pages. */
+  freezeItems(items: MapItem[], deadlines: (readonly [version: number, deadline: number])[]): void {
+    const byKey: MapItem[] = [];
+    const deadlinesByKey: (number | undefined)[] = [];
     for (let page = this.#pages.first; page !== undefined; page = page.next) {
       // The values of a frozen page need no copy.
       page.freeze();
       for (let place = 0; place < page.count; place += 1) {
         const record = page.recordAt(place);
-        items.push(page.itemAt(place, undefined, record));
-        if (record.lifetime?.deadline !== undefined) deadlines.push([record.version, record.lifetime.deadline]);
+        byKey.push(page.itemAt(place, undefined, record));
+        deadlinesByKey.push(record.lifetime?.deadline);
       }
     }
-    return { items: inOrder(items, ({ version }) => version), deadlines: inOrder(deadlines, ([version]) => version) };
+    for (const index of orderOf(byKey.map(({ version }) => version))) {
+      const item = byKey[index] as MapItem;
+      const deadline = deadlinesByKey[index];
+      items.push(item);
+      if (deadline !== undefined) deadlines.push([item.version, deadline]);
+    }
   }
 
   /** Divides the records into pages anew, in a way that depends only on the records. */
@@ -233,9 +239,12 @@ export class MapItems {
   }
 }
 
-/** Sorts by distinct numbers. For a full table, this takes a fraction of the time that a sort with a function takes. */
-function inOrder<Item>(items: readonly Item[], numberOf: (item: Item) => number): Item[] {
-  const byNumber = new Map<number, Item>();
-  for (const item of items) byNumber.set(numberOf(item), item);
-  return Array.from(Float64Array.from(byNumber.keys()).sort(), (number) => byNumber.get(number) as Item);
+/** Returns the indexes of distinct numbers, from the least number to the greatest. A sort with a function takes longer. */
+function orderOf(numbers: readonly number[]): Uint32Array {
+  const sorted = new Float64Array(numbers).sort();
+  const order = new Uint32Array(numbers.length);
+  numbers.forEach((number, index) => {
+    order[countWhile(sorted, (other) => other < number)] = index;
+  });
+  return order;
 }

@@ -219,11 +219,11 @@ export class MapTable {
   /** Returns the content of the table as a value that does not change afterwards. */
   freeze(): FrozenMaps {
     const { limits } = this.room;
-    const itemised = limits ? [] : Array.from(this.#maps.values(), (map) => map.freezeItems());
-    const items = itemised.flatMap((map) => map.items);
+    const items: MapItem[] = [];
+    const deadlines: (readonly [number, number])[] = [];
+    if (limits === undefined) for (const map of this.#maps.values()) map.freezeItems(items, deadlines);
     const frozen = { format: this.format, version: this.#version, items, history: this.#history.after(0) };
     if (this.#forgotten === undefined) return markImmutable(frozen);
-    const deadlines = itemised.flatMap((map) => map.deadlines);
     const pages = limits && Array.from(this.#maps, ([name, map]) => [name, map.freeze()] as const);
     const { elapsedMs } = this.lifetimes;
     const forgotten = this.#forgotten.freeze();
