@@ -23,15 +23,15 @@ interface Takeover {
 
 /**
  * Prints what a takeover after SIGKILL costs in a new directory, and in one whose hosts have all been killed after many writes.
- * `PAXAKOS_MODULE` selects another release, as for `printReplicas`.
+ * Three members take minutes, so a scale below 1 leaves them out. `PAXAKOS_MODULE` selects another release, as for `printReplicas`.
  */
 export async function printTakeover({ scale }: BenchOptions): Promise<void> {
   console.log('| members | each life writes | longest write: median | worst | processor time: median | worst | disk |');
   console.log('| --- | --- | --- | --- | --- | --- | --- |');
-  for (const members of [['a'], ['a', 'b', 'c']]) {
+  for (const members of scale < 1 ? [['a']] : [['a'], ['a', 'b', 'c']]) {
     let fresh: readonly Takeover[] | undefined;
     for (const load of loads) {
-      const { takeovers, diskBytes } = await live(members, load, Math.ceil((load.writes === 0 ? 5 : 12) * scale));
+      const { takeovers, diskBytes } = await live(members, load, Math.ceil(12 * scale));
       const first = fresh ?? takeovers;
       fresh = first;
       const cells = (['waitMs', 'cpuMs'] as const).flatMap((figure) => {
