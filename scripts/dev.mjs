@@ -10,7 +10,6 @@ import { ensureBrowser } from './ensure-browser.mjs';
 import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
 import { runForeground } from './foreground.mjs';
 import { updateRootManifest } from './pack/root-manifest.mjs';
-import { addCarriersChangeset, raisePeerRanges, versionsOfPackages } from './versions.mjs';
 
 /** Runs a tool, and resolves to its exit code. Signals to this process are passed to the tool. */
 const run = (command, args, { stdio = 'inherit', cwd = root, env = environment() } = {}) =>
@@ -198,6 +197,7 @@ function plannedReleases() {
 
 /** Runs changesets. If it raises versions, also raises the tarballs that carry these packages, and updates the manifests. */
 async function changeset(args) {
+  const { addCarriersChangeset, raisePeerRanges, versionsOfPackages } = await import('./versions.mjs');
   const before = versionsOfPackages();
   // A raised carrier may be carried too.
   for (let isOpen = args[0] === 'version'; isOpen; ) isOpen = addCarriersChangeset(plannedReleases());
