@@ -1,4 +1,5 @@
 import type { Storage } from '@paxakos/core/contracts';
+import { useNativeBytes } from '@paxakos/core/plugin-kit';
 import { checkWait, type DirectoryWait } from './directory-wait.ts';
 import { fileThreads } from './file-threads.ts';
 import { nodeFileSystem } from './node-file-system.ts';
@@ -35,6 +36,7 @@ export function fsStorage(
   const { directory, wait } = options;
   const checked = checkedOptions({ ...options, directory: directory instanceof URL ? directory.href : directory });
   if (wait !== undefined) checkWait(wait);
+  useNativeBytes(Buffer);
   const { expected, locate: find } = directoryLocator(checked.directory);
   const locate: typeof find = () => {
     fileThreads.isSparing = false;

@@ -9,7 +9,7 @@ const values: Int8Array = new Int8Array(256).fill(-1);
 for (let value = 0; value < 64; value++) values[codes[value] as number] = value;
 
 /** The part of Node.js's `Buffer` that is used here. */
-interface NativeBytes {
+export interface NativeBytes {
   from(
     buffer: ArrayBufferLike,
     offset: number,
@@ -17,8 +17,16 @@ interface NativeBytes {
   ): { toString(as: 'base64'): string; write(text: string, as: 'base64'): number };
 }
 
-/** A new process needs ten times as long for megabytes with the loops below, which a start would notice. Browsers have no `Buffer`. */
-const native = Reflect.get(globalThis, 'Buffer') as NativeBytes | undefined;
+let native: NativeBytes | undefined;
+
+/**
+ * Lets the default codec convert long byte arrays with the platform's own code, which core cannot name. The results are the same, but a new
+ * process is ten times as fast with megabytes. A storage for Node.js passes that class, to shorten the start.
+ */
+export function useNativeBytes(bytes: NativeBytes): void {
+  native = bytes;
+}
+
 /** For fewer bytes, a loop is faster than a call into the platform. */
 const nativeBytesMin = 128;
 
@@ -52,7 +60,7 @@ export function fromBase64(text: string): Uint8Array {
   const bytes = new Uint8Array((text.length / 4) * 3 - padded);
   const view = nativeViewOf(bytes);
   view?.write(text, 'base64');
-  // `Buffer` tolerates malformed text. The loop below then refuses it.
+  // The platform tolerates malformed text. The loop below then refuses it.
   if (view?.toString('base64') === text) return bytes;
   let at = 0;
   for (let from = 0; from < text.length; from += 4) {

@@ -1,5 +1,6 @@
 /** The code that plugins share. */
 
+export { type NativeBytes, useNativeBytes } from '../bytes/base64.ts';
 export { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 export { ByteWriter } from '../bytes/byte-writer.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';

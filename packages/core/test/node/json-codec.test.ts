@@ -2,6 +2,7 @@
 // names the place of the problem in the value.
 import test from 'ava';
 import fc from 'fast-check';
+import { useNativeBytes } from '../../src/bytes/base64.ts';
 import { decodeUtf8, encodeUtf8 } from '../../src/bytes/utf8.ts';
 import { jsonCodec } from '../../src/values/json-codec.ts';
 
@@ -147,6 +148,7 @@ test('jsonCodec: does not change the value that it encodes', (t) => {
 });
 
 test('jsonCodec: long bytes, which the platform converts, round-trip, and are refused in the same cases as short ones', (t) => {
+  useNativeBytes(Buffer);
   const all = Uint8Array.from({ length: 400 }, (_, index) => (index * 37) & 255);
   for (const bytes of [297, 298, 299].map((end) => all.subarray(3, end))) {
     t.is(textOf(bytes), `{"$bytes":"${Buffer.from(bytes).toString('base64')}"}`);
