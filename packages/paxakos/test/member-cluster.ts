@@ -5,7 +5,8 @@ import { connect, type MemberDefinition, type QueryCalls, type StartedNode, star
 export type MemberNode = StartedNode<{ locks: true }> & QueryCalls & { append(entry: object): Promise<unknown> };
 
 // A virtual clock would run on while a module loads.
-await Promise.all([import('@paxakos/client'), import('@paxakos/coordination')]);
+import '@paxakos/client';
+import '@paxakos/coordination';
 
 /** Nodes of `startNode` with locks, and their clients, on a virtual clock. Each node can have another definition in each life. */
 export class MemberCluster {

@@ -44,7 +44,8 @@ export function typeGate(types: HandledTypes): TypeGate {
     install(host): object {
       const peers = new PeerTypes(host, types);
       const admit = (type: string): Promise<void> => admitType(host, peers, type, record);
-      if (types !== undefined && types.length > 0) host.aroundAppend((next) => holding(types, admit, next));
+      if (types !== undefined && types.length > 0)
+        host.aroundAppend((next) => holding(types, admit, next), { mayWait: true });
       if (types === undefined) host.onEvent('init', () => host.reportTrouble({ type: 'warning', reason: unlisted }));
       return {};
     },

@@ -242,8 +242,15 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /**
    * Wraps every append from the application and from the layers above. The wrapper that was added last runs first. Must be called before
    * `install` ends. If the wrapper need not change the entry, `aroundRoute` is faster.
+   *
+   * Pass `mayWait: true` if the wrapper can wait before it calls `next`. It then gets a copy of each entry, because the caller may meanwhile
+   * fill its object for the next append.
    */
-  aroundAppend(this: void, wrap: (next: AppendFunction) => AppendFunction): void;
+  aroundAppend(
+    this: void,
+    wrap: (next: AppendFunction) => AppendFunction,
+    options?: { readonly mayWait?: boolean },
+  ): void;
   /**
    * Wraps each attempt of an append from the application and from the layers above, and of a change of the members. The entry is already
    * checked and encoded. Must be called before `install` ends.

@@ -97,9 +97,10 @@ export async function installDecorations(
     const checkTime = (what: string): void => {
       if (!isInstalling) throw new InvalidError(what, undefined, 'call it while install() runs', 'was called too late');
     };
-    const aroundAppend = (wrap: (next: AppendFunction) => AppendFunction): void => {
+    const aroundAppend = (wrap: (next: AppendFunction) => AppendFunction, { mayWait = false } = {}): void => {
       checkTime('aroundAppend()');
-      append = wrapped(wrap(append), core);
+      const wrapper = wrap(append);
+      append = wrapped(mayWait ? (entry, options) => wrapper(copyForCaller(entry), options) : wrapper, core);
       wrappers = append;
       appends.outermost = wrapperRoute(append, appends.outermost);
     };
@@ -122,9 +123,7 @@ export async function installDecorations(
       throw new DecorationError('PAXAKOS_DECORATION_FAILED', `decoration "${name}" could not be installed`, { cause });
     }
   }
-  // A wrapper may wait before it encodes the entry, and the caller may meanwhile fill its object for the next append.
-  const withCopy: AppendFunction = (entry, options) => append(copyForCaller(entry), options);
-  return { append: wrappers === undefined ? append : withCopy, read, apis };
+  return { append, read, apis };
 }
 
 /**

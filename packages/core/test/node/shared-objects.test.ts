@@ -339,7 +339,7 @@ test('H102: an append takes the entry as it is at the call, also if a decoration
   const waiting = defineDecoration()({
     name: 'waiting',
     install({ aroundAppend }) {
-      aroundAppend((next) => (given, options) => Promise.resolve().then(() => next(given, options)));
+      aroundAppend((next) => (given, options) => Promise.resolve().then(() => next(given, options)), { mayWait: true });
       return {};
     },
   });

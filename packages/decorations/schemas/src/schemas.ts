@@ -26,7 +26,7 @@ export function schemas<E extends AnyLogEntry = AnyLogEntry>(
     name: 'schemas',
     needs: { clients: later() },
     install({ aroundAppend }): object {
-      aroundAppend((next) => checking(checked, next));
+      aroundAppend((next) => checking(checked, next), { mayWait: true });
       return {};
     },
   });
