@@ -19,7 +19,11 @@ const briefly = ['--peers', '--seconds', '0.05', '--repeats', '1', '--warm-up', 
 test('bench: --only measures a target with its reference, and writes the report, the profiles and the page', async (t) => {
   await using scope = new Scope();
   const [json, profiles] = [join(scope.directory, 'report.json'), scope.newDirectory()];
-  const { stdout } = await bench(...briefly, '--only', 'append-1', '--json', json, '--profile', profiles);
+  const rest = ['--only', 'append-1', '--json', json, '--profile', profiles];
+  let stdout = '';
+  // On a slow machine, a short profile has only a few samples, and none of them may be in core.
+  for (const seconds of ['0.05', '1', '10'])
+    if (!/µs .* core\//.test(stdout)) ({ stdout } = await bench(...briefly.with(2, seconds), ...rest));
   t.regex(stdout, /^\| append-1 .* floor-1: [\d,.]+ ms .* (yes|NO) /m);
   t.regex(stdout, /µs .* core\//);
   const { samples } = JSON.parse(await readFile(json, 'utf8')) as Report;
