@@ -24,17 +24,11 @@ async function runAll(...commands) {
 
 const turbo = (args, options) => run(turboPath(), ['run', ...args], options);
 const quiet = { stdio: ['ignore', 2, 2] };
-/** `.ci/run` sets this while several commands run at once. */
-const isBuilt = process.env.PAXAKOS_IS_BUILT === 'true';
-// A test may run these commands in another clone.
-delete process.env.PAXAKOS_IS_BUILT;
-const build = async (...filters) =>
-  isBuilt
-    ? 0
-    : turbo(
-        ['build', '--output-logs=new-only', '--log-order=grouped', ...filters.map((each) => `--filter=${each}`)],
-        quiet,
-      );
+const build = (...filters) =>
+  turbo(
+    ['build', '--output-logs=new-only', '--log-order=grouped', ...filters.map((each) => `--filter=${each}`)],
+    quiet,
+  );
 
 async function foreground(target, script, args) {
   const code = await build(target);
@@ -59,7 +53,7 @@ async function test(task, args) {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
     process.once(signal, () => interruption.abort(128 + constants.signals[signal]));
   const flags = ['--continue=dependencies-successful', ...args];
-  const built = isBuilt ? 0 : await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
+  const built = await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
   if (interruption.signal.aborted) return interruption.signal.reason;
   const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
   // turbo starts the packages in any order. Core has the longest first tier, and would keep only one processor busy if it came last.
@@ -169,13 +163,7 @@ const lint = async () =>
     [binPath('oxlint'), '--type-aware', '--deny-warnings'],
     [join(root, 'scripts/node_modules/.bin/knip'), '--no-config-hints'],
   );
-const types = () =>
-  turbo([
-    'types',
-    '--output-logs=new-only',
-    '--continue=dependencies-successful',
-    ...(isBuilt ? ['--only', '--force'] : []),
-  ]);
+const types = () => turbo(['types', '--output-logs=new-only', '--continue=dependencies-successful']);
 
 /**
  * Checks that each package that changed since the last release has a changeset. Before the first release, only checks the form of the
