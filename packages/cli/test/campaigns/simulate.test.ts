@@ -265,5 +265,7 @@ test.serial('simulate: runs in an application with only the package and its depe
   const app = new ApplicationFolder(t);
   const { status, stderr } = app.cli('simulate', '--seeds', '2', '--nodes', '1', '--horizon-ms', '200');
   t.is(status, 0, stderr);
-  t.regex(stderr, /^simulating the testbed, profile rough: from seed 0, at most 2 seeds; jobs: \d\n$/);
+  // A slow machine also prints its progress.
+  const lines = stderr.replace(/^\d of 2 seeds .*\n/gm, '');
+  t.regex(lines, /^simulating the testbed, profile rough: from seed 0, at most 2 seeds; jobs: \d\n$/);
 });
