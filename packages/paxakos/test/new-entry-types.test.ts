@@ -114,7 +114,7 @@ test('a type that finds no room for its record is refused, because older code wo
   // Before version 4 of the maps, the library has no room of its own.
   const cluster = await new MemberCluster(['a']).startAll(newer, { maps: { filler: true }, formatVersionMax: 3 });
   const a = cluster.node('a');
-  const { filler } = a.maps as unknown as ClusterMaps<{ filler: string }>;
+  const { filler } = Reflect.get(a, 'maps') as ClusterMaps<{ filler: string }>;
   const sizes = [500_000, 10_000, 100, 0];
   for (const [at, size] of sizes.entries())
     for (let key = 0; await cluster.clock.run(filler.set(`${at}${key}`, 'x'.repeat(size)).catch(() => false)); )

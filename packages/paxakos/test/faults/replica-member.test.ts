@@ -5,7 +5,14 @@ import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { type ClientRequest, connect, type Replica, type ReplicaOptions, startReplica } from '../../src/index.ts';
+import {
+  type ClientRequest,
+  connect,
+  type QueryCalls,
+  type Replica,
+  type ReplicaOptions,
+  startReplica,
+} from '../../src/index.ts';
 import { MachineBus, newReplicaId } from '../../src/replica/machine-bus.ts';
 import { fee, member, pay, schemaOf } from '../bank.ts';
 
@@ -18,7 +25,7 @@ async function start(t: ExecutionContext, storage: string, more: Partial<Replica
   const note = (_: object, line: string): void => void lines.push(line);
   const own = { snapshotEveryBytes: 2 ** 26 + starts++, logger: { warn: note, error: note } };
   const started: object = await startReplica({ storage, ...own, ...more });
-  const replica = started as Replica<Record<string, unknown>>;
+  const replica = started as Replica<Record<string, unknown>> & QueryCalls;
   t.teardown(() => replica.stop());
   return Object.assign(replica, { says: (text: string) => lines.some((line) => line.includes(text)) });
 }
