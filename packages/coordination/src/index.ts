@@ -11,7 +11,15 @@ export type {
   QueryOptions,
   QueryWait,
 } from '@paxakos/link';
-export { type LimitUse, type ObservedOperation, type Observer, Probe, type ProbeReading } from '@paxakos/link';
+export {
+  type AccessMeanings,
+  type AnswerScreen,
+  type LimitUse,
+  type ObservedOperation,
+  type Observer,
+  Probe,
+  type ProbeReading,
+} from '@paxakos/link';
 export { type ClientCoordination, clientCoordination } from './connect/client-coordination.ts';
 export {
   type CoordinatedClient,
@@ -48,6 +56,7 @@ export {
   type MapTransactions,
   maps,
 } from './maps/maps.ts';
+export type { Omissible } from './maps/omissible.ts';
 export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
 export { deferredMap } from './maps/replicated-map.ts';
 export type { TransactionFunction, TransactionOptions } from './maps/transaction-runner.ts';
@@ -65,6 +74,7 @@ export type {
   WatchOptions,
 } from './maps/versioned-map.ts';
 export * from './own/index.ts';
+export type { TypeGate } from './own/type-gate.ts';
 export { eachGroupIn, groupsIn, type PresenceGroup } from './presence/group-listing.ts';
 export { type PresenceNeeds, presence } from './presence/presence.ts';
 export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-api.ts';

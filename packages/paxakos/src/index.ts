@@ -17,7 +17,13 @@ export type {
 export type * from '@paxakos/coordination';
 export { defineRecipe } from '@paxakos/coordination/lazy';
 export * from '@paxakos/core';
-export type { ChangeRefusal, DueTimer, ReplacedEntry } from '@paxakos/core/contracts';
+export type {
+  ChangeRefusal,
+  DecorationProblem,
+  DecorationProblemCode,
+  DueTimer,
+  ReplacedEntry,
+} from '@paxakos/core/contracts';
 export type { DelegateeContext, Delegation, DelegationOptions } from '@paxakos/delegation';
 export type { EnsureLeadership, EnsureLeadershipOptions } from '@paxakos/ensure-leadership';
 export {
