@@ -31,7 +31,8 @@ test('paxakos: exports the type of each value that a program can reach', (t) => 
 test('paxakos: exports each of its error classes under the name of the class, also to Jest', (t) => {
   const require = createRequire(join(project, 'program.js'));
   const code = filesIn(installed)
-    .filter((path) => path.endsWith('.js'))
+    // The command line is a program, whose errors no application can catch.
+    .filter((path) => path.endsWith('.js') && !/inlined.cli\b/.test(path))
     .map((path) => readFileSync(path, 'utf8'));
   const names = code.join().match(/\b[A-Z]\w+(?=( = class( \w+)?)? extends \w+Error\b)/g);
   t.true(names.includes('LeaseTimeoutError') && names.includes('NoQuorumError'));

@@ -199,7 +199,8 @@ async function runTests(t, command, count, fake = 'never') {
 
 test.serial('Jest and Vitest: run the samples of the guide without a configuration', async (t) => {
   await runners.run(t, init, `pnpm add --ignore-scripts ${runnerVersions}`);
-  cpSync(join(application, 'node_modules/paxakos'), join(runners.folder, 'node_modules/paxakos'), { recursive: true });
+  for (const name of ['paxakos', 'croner'])
+    cpSync(join(application, 'node_modules', name), join(runners.folder, 'node_modules', name), { recursive: true });
   cpSync(join(root, 'scripts/test/faults/runners'), runners.folder, { recursive: true });
   const [forVitest, forJest, app, nightly] = readFileSync(join(root, 'docs/guides/testing.md'), 'utf8').match(
     /(?<=```js\n).*?(?=```)/gs,

@@ -132,7 +132,7 @@ test.serial(
     t.deepEqual(seen, {
       calls: ['done', 'done', 'done', 'done', 'PAXAKOS_FORBIDDEN', 'failed', 1, 2, 1, 1],
       operations: ['queues.push', 'queues.take', 'queues.size'],
-      metrics: ['paxakos_queue_pushes_total 2', 'paxakos_queue_jobs 2'],
+      metrics: ['paxakos_queue_pushes_total 4', 'paxakos_queue_jobs 2'],
       plain: { items: [{ name: 'mail', summary: { jobs: 1 } }], hasMore: true, isStale: false },
       withToken: { items: [{ name: 'secret', summary: { jobs: 1 }, value: 4 }], hasMore: false, isStale: false },
       firstItems: { elections: 'cron', schedules: 'report', presence: 'api', queues: 'mail' },

@@ -1,5 +1,6 @@
 // Uses the example recipe as a stranger's package, and prints what a client, `authorize` and an operator see.
 import { execFile } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 // biome-ignore lint/correctness/noUndeclaredDependencies: the test installs this package
 import { queues } from 'acme-queues';
@@ -37,7 +38,12 @@ for (const call of [
 ])
   seen.calls.push((await call().catch(({ code }) => code)) ?? 'done');
 seen.operations = [...operations];
-const scrape = await (await get('/metrics')).text();
+let scrape = '';
+// The two pushes of the client reach the member a moment later.
+for (const end = Date.now() + 60_000; Date.now() < end; await sleep(20)) {
+  scrape = await (await get('/metrics')).text();
+  if (!/^paxakos_queue_pushes_total\S* [23]$/m.test(scrape)) break;
+}
 seen.metrics = Array.from(scrape.matchAll(/^(paxakos_queue_\w+)\S* (.*)/gm), ([, name, value]) => `${name} ${value}`);
 seen.plain = await list('queues&limit=1');
 seen.withToken = await list('queues&after=mail', { authorization: `Bearer ${token}` });
