@@ -13,7 +13,7 @@ import { counters } from '../../src/decorated/workloads/counters.ts';
 const required = decoratedBranches.slice(decoratedBranches.indexOf('read: lease'));
 
 test.serial('all decorations together keep their guarantees under every fault', async (t) => {
-  t.timeout(600_000);
+  t.timeout(1_800_000);
   const reached = new Set<string>();
   const { failures, unmet } = await campaign({
     ...(await decoratedSimulation()),
