@@ -11,7 +11,7 @@ import { commandsOf } from '../stock-folder.ts';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const section = async (heading: string): Promise<string> =>
-  (await commandsOf('docs/guides/grow.md', heading)).map(({ line }) => line).join('\n');
+  (await commandsOf('docs/guides/set-ups.md', heading)).map(({ line }) => line).join('\n');
 
 /** Prints the answer of the service, once it listens. */
 const visitor = `
