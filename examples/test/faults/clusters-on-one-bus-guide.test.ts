@@ -1,33 +1,38 @@
-// Goal: the commands in the guide to clusters on one bus do what the guide says. Method: run two clusters in real processes on one NATS
-// server.
+// Goal: with the call in the guide to buses, several clusters share one bus. Method: run that call for two clusters on one NATS server.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { natsServer } from '@paxakos/servers';
+import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { changedProgram, commandsOf, StockFolder } from '../stock-folder.ts';
+import { type Replica, startReplica } from 'paxakos';
 
-const guide = 'docs/guides/clusters-on-one-bus.md';
-const heading = 'Start two clusters';
+const guide = readFileSync(new URL('../../../../docs/guides/choose-a-bus.md', import.meta.url), 'utf8');
+const [, call = ''] = /^## Several clusters on one bus$.*?= await (.*?)^```/ms.exec(guide) ?? [];
 
 test('clusters guide: two clusters with the same node ids share a bus, and a directory remembers its cluster name', async (t) => {
   await using nats = await natsServer();
-  const program = (await changedProgram(t, guide, heading)).replace('nats://127.0.0.1:4222', nats.url);
-  const commands = await commandsOf(guide, heading);
-  const [put = '', showId = ''] = commands.filter(({ kind }) => kind === 'js').map(({ line }) => line);
+  const start = async (name: string, id: string, folder: string): Promise<Replica<{ stock: number }>> => {
+    const text = call.replace('north', name).replace('nats://127.0.0.1:4222', nats.url);
+    const replica = await new Function('startReplica', 'id', 'storage', `return ${text}`)(
+      startReplica,
+      id,
+      join(folder, id),
+    );
+    t.teardown(() => replica.stop());
+    return replica;
+  };
   const startCluster = async (name: string) => {
-    const folder = await StockFolder.create(t);
-    await folder.edit(() => program.replace('north', name));
-    const nodes = await folder.run(commands.filter(({ kind }) => kind === 'sh'));
-    const [a] = nodes;
-    if (a === undefined) return t.fail('the guide starts no node');
-    await a.appends();
-    t.regex(await a.type(put), /^3$/m, name);
-    return { folder, nodes, a, id: /[0-9a-f]{32}/.exec(await a.type(showId))?.[0] };
+    const folder = dataFolder(t);
+    const replicas = await Promise.all([start(name, 'a', folder), start(name, 'b', folder), start(name, 'c', folder)]);
+    t.is(await replicas[0].maps.stock.increment('apple', 3), 3, name);
+    return { folder, replicas, a: replicas[0] };
   };
   const north = await startCluster('north');
   const south = await startCluster('south');
-  t.not(north.id, south.id);
-  t.is(await north.a.putApples(1), 4, 'north has not applied the entry of south');
-  for (const node of [...north.nodes, ...south.nodes]) t.is(await node.end(), 0);
+  t.regex(north.a.clusterId ?? '', /^[0-9a-f]{32}$/);
+  t.not(north.a.clusterId, south.a.clusterId);
+  t.is(await north.a.maps.stock.increment('apple'), 4, 'north has not applied the entry of south');
+  await Promise.all([...north.replicas, ...south.replicas].map((replica) => replica.stop()));
 
-  await north.folder.edit(() => program.replace('north', 'west'));
-  await t.throwsAsync(north.folder.start('node stock.ts a 7101'), { message: /PAXAKOS_STORAGE_FOREIGN/ });
+  await t.throwsAsync(start('west', 'a', north.folder), { code: 'PAXAKOS_STORAGE_FOREIGN' });
 });

@@ -43,8 +43,8 @@ function outputOf(t, project, program) {
   return project.run(t, 'node program.js');
 }
 
-test.serial('README: one program with core, storage and transports runs over each bus', async (t) => {
-  const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs'));
+test.serial('docs/packages.md: one program with core, storage and transports runs over each bus', async (t) => {
+  const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs', 'docs/packages.md'));
   const connects = `import { connectTransport } from '@paxakos/core/connect';
     for (const bus of ['nats://127.0.0.1:1', 'natz://127.0.0.1:1']) await connectTransport(bus).catch((error) => console.log(error.message));`;
   t.regex(await outputOf(t, project, connects), /tarball of @paxakos\/transport-nats\n.*unknown scheme "natz"/);
@@ -71,7 +71,7 @@ for (const manager of ['npm', 'pnpm'])
       install('coordination', 'client', 'leaser'),
     );
     for (const from of ['@paxakos/core/connect', 'paxakos']) {
-      if (from === 'paxakos') await project.run(t, readmeCommands('run pack').at(-1));
+      if (from === 'paxakos') await project.run(t, readmeCommands('run pack', 'docs/packages.md').at(-1));
       const names = JSON.stringify([
         from,
         '@paxakos/core',

@@ -1,5 +1,5 @@
 // Goal: a running cluster can change its bus, one node after another, without losing an acknowledged operation. Method: follow
-// the steps of docs/guides/change-the-bus.md under load: stop each node with SIGTERM, and start it on the same disk with the new
+// the steps of docs/guides/choose-a-bus.md under load: stop each node with SIGTERM, and start it on the same disk with the new
 // address.
 import test from 'ava';
 import { brokers } from './fault-brokers.ts';
