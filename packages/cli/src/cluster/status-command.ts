@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CanStopAnswer, ClusterStatus, ProbeAnswer } from '@paxakos/admin';
+import { showPath } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { addSwitch, addText } from '../cli/options.ts';
 import { millisecondsOf, settingOf } from '../cli/settings.ts';
@@ -97,9 +98,12 @@ async function watchStatus(given: ConnectionArguments): Promise<never> {
 }
 
 async function printReady(given: ConnectionArguments & { readonly wait?: string }): Promise<void> {
-  const clients = clientsOf(given);
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? 5_000;
   const end = performance.now() + (millisecondsOf('--wait', given.wait, 0) ?? 0);
+  const { data, url } = given;
+  if (data !== undefined && url === undefined)
+    await withProgress(() => `waiting for a replica to use ${showPath(data)}`, untilOfReplicas(data, end));
+  const clients = clientsOf(given);
   let members: Awaited<ReturnType<typeof readinessOf>>[] = [];
   const problems = (): string[] => members.flatMap(({ url, problems }) => problems.map((each) => `${url}: ${each}`));
   const ask = async (): Promise<void> => {
@@ -113,6 +117,11 @@ async function printReady(given: ConnectionArguments & { readonly wait?: string 
   print(given, { isReady, members }, [isReady ? 'ready' : 'not ready']);
   for (const problem of problems()) say(problem);
   process.exitCode = isReady ? 0 : exitCodes.failed;
+}
+
+/** A script that has just started the first replica of a directory asks before that process has created it. */
+async function untilOfReplicas(directory: string, end: number): Promise<void> {
+  while (!isOfReplicas(directory) && performance.now() < end) await sleep(readyPollMs);
 }
 
 async function readinessOf(

@@ -72,6 +72,15 @@ test('--data: each mistake names its remedy', async (t) => {
   t.false(existsSync(join(folder, 'missing')));
 });
 
+test('--data: ready --wait waits for the first replica of a directory', async (t) => {
+  const data = join(dataFolder(t), 'new');
+  t.like(await ran(t, ['ready', '--wait', '100ms', '--data', data]), { code: 2 });
+  const run = new DemoRun(t, ['ready', '--wait', '2m', '--data', data]);
+  await run.says(/waiting for a replica to use/);
+  await start(t, data);
+  t.is(await run.ended(), 0);
+});
+
 test('--data: replicas without a bus refuse a further member, and so can start again', async (t) => {
   const data = dataFolder(t);
   const first = await start(t, data);
