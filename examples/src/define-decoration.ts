@@ -1,5 +1,4 @@
-import { defineDecoration, flagsFromEnvironment } from '@paxakos/core';
-import { sumNode } from './sum-node.ts';
+import { applyWith, defineDecoration, type LogEntry, startNode } from 'paxakos';
 
 /** A plugin that counts the appends of this node and measures their duration. */
 const appendStats = () =>
@@ -18,12 +17,18 @@ const appendStats = () =>
     },
   });
 
-const node = await sumNode('a', {
-  members: [{ id: 'a' }],
-  flags: flagsFromEnvironment(process.env), // PAXAKOS_FLAGS="appendStats=off" makes calls to node.appendStats reject
-})
-  .with(appendStats())
-  .start();
+const sum = (total = 0) => ({
+  apply: applyWith<LogEntry<'add', { value: number }, number>>({ add: ({ value }) => (total += value) }),
+  freeze: () => total,
+});
+
+const node = await startNode({
+  id: 'a',
+  members: ['a'],
+  transport: 'memory:',
+  state: { create: () => sum(), thaw: sum },
+  decorations: [appendStats()], // PAXAKOS_FLAGS="appendStats=off" makes calls to node.appendStats reject
+});
 
 await node.append({ id: '1', type: 'add', value: 1 });
 console.log((await node.appendStats.read()).count);

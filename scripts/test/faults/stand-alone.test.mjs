@@ -112,15 +112,15 @@ test.serial(
       sources.filter((path) => /acme.queue|['"]queues\b|queue_/.test(textOf(path))),
       [],
     );
-    const guide = 'docs/guides/write-a-recipe.md';
+    const guide = 'docs/guides/publish-a-plugin.md';
     const project = await projectWith(t, 'npm', 'mkdir package');
-    project.write('package/package.json', /```json\n(.*?)```/s.exec(textOf(guide))[1]);
+    project.write('package/package.json', /## A recipe.*?```json\n(.*?)```/s.exec(textOf(guide))[1]);
     project.write('queues.ts', textOf('examples/src/queues.ts'));
     project.write('use.ts', textOf('examples/src/use-queues.ts').replace('./queues.ts', 'acme-queues'));
     await project.run(
       t,
       `${compile} --noCheck --outDir package queues.ts && tar czf acme-queues-1.0.0.tgz package`,
-      ...readmeCommands('npm install', guide),
+      ...readmeCommands('acme-queues', guide),
       install('admin', 'cli'),
       `${compile} --noEmit use.ts queues.ts`,
     );

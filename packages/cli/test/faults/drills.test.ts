@@ -6,9 +6,9 @@ import { ClientLoad, notRising } from './client-load.ts';
 import { GuideShell } from './guide-shell.ts';
 
 test('drill: a dead node is replaced, and then a node loses its disk', async (t) => {
-  const shell = await GuideShell.start(t);
+  const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
-  await shell.run('until paxakos leader transfer b; do sleep 1; done');
+  await shell.run('until paxakos leader transfer b --data data/a; do sleep 1; done');
   await shell.lose('b');
   await shell.follow('members', 'Replace a dead node');
   await load.continues();
@@ -21,13 +21,13 @@ test('drill: a dead node is replaced, and then a node loses its disk', async (t)
 });
 
 test('drill: two of three disks are lost, and all that had reached the survivor is kept', async (t) => {
-  const shell = await GuideShell.start(t);
+  const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
-  await shell.run('until paxakos leader transfer b; do sleep 1; done');
+  await shell.run('until paxakos leader transfer b --data data/a; do sleep 1; done');
   await load.continues();
   await shell.lose('b', 'c');
   const { items } = JSON.parse(
-    await shell.run('paxakos map list orders --stale --json --url http://127.0.0.1:7401'),
+    await shell.run('paxakos map list orders --stale --json --data data/a'),
   ) as MapListAnswer;
   const reached = Math.max(...items.map(({ version }) => version));
   const uncertain = load.writes.filter(({ version }) => version > reached);
@@ -41,7 +41,7 @@ test('drill: two of three disks are lost, and all that had reached the survivor 
 });
 
 test('drill: all disks are lost, and only the writes after the backup are gone', async (t) => {
-  const shell = await GuideShell.start(t);
+  const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
   const backedUp = load.writes.length;
   await shell.follow('lost-disks', 'Make backups');
@@ -56,7 +56,7 @@ test('drill: all disks are lost, and only the writes after the backup are gone',
 });
 
 test('drill: all nodes restart in turn, gated by /readyz and --can-stop, and no call of the client fails', async (t) => {
-  const shell = await GuideShell.start(t);
+  const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
   const pids = async (): Promise<string[]> => (await shell.run('echo $a $b $c')).trim().split(' ');
   const before = await pids();
@@ -68,28 +68,28 @@ test('drill: all nodes restart in turn, gated by /readyz and --can-stop, and no 
 });
 
 test('members guide: nodes can be added, removed, promoted and moved while the others run', async (t) => {
-  const shell = await GuideShell.start(t);
+  const shell = await GuideShell.startReplicas(t);
   await shell.follow('members', 'Add a node');
   await shell.kill('b');
-  await shell.commits(7401);
-  await shell.run('paxakos members remove b --yes');
+  await shell.commits('data/a');
+  await shell.run('paxakos members remove b --yes --data data/a');
   await shell.follow('members', 'Remove a node');
   await shell.follow('members', 'Add a learner');
   await shell.follow('members', 'Move a node');
   await shell.kill('a');
   // Of the members a, c and f, both the promoted and the moved one must vote.
-  await shell.commits(7406);
-  const { members } = JSON.parse(await shell.run('paxakos status --json || true')) as ClusterStatus;
+  await shell.commits('data/f');
+  const { members } = JSON.parse(await shell.run('paxakos status --json --data data/f || true')) as ClusterStatus;
   t.deepEqual(members.map(({ id }) => id).sort(), ['a', 'c', 'f']);
 });
 
 test('members guide: all nodes can move to new addresses at once', async (t) => {
-  const shell = await GuideShell.start(t);
-  await shell.run('paxakos map set config kept 7');
+  const shell = await GuideShell.startReplicas(t);
+  await shell.run('paxakos map set config kept 7 --data data/a');
   await shell.follow('members', 'Move all nodes at once');
-  t.is(await shell.run('paxakos map get config kept'), '7\n');
+  t.is(await shell.run('paxakos map get config kept --data data/b'), '7\n');
   t.regex(
-    await shell.run('paxakos members list'),
+    await shell.run('paxakos members list --data data/a'),
     new RegExp(await shell.withPorts('a .*:7121\nb .*:7122\nc .*:7123\n$')),
   );
 });
