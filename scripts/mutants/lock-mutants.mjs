@@ -16,7 +16,7 @@ export const lockMutants = [
     ofLeaser('portable-leases'),
   ),
   ...mutantsOf(
-    `${leaser}/former-sessions.ts`,
+    `${leaser}/clearing/former-sessions.ts`,
     [
       [
         'H26 a restarted node frees the locks of any former holder of its storage',
@@ -38,12 +38,12 @@ export const lockMutants = [
     ofLeaser('former-sessions'),
   ),
   ...mutantsOf(
-    `${leaser}/session-keeper.ts`,
+    `${leaser}/session/session-keeper.ts`,
     [['H90 a full queue of appends keeps a released lock held', "code === 'PAXAKOS_OVERLOADED'", 'false']],
     ofLeaser('batching'),
   ),
   ...mutantsOf(
-    `${leaser}/session-keeper.ts`,
+    `${leaser}/session/session-keeper.ts`,
     [
       [
         'H90 a restarted node is refused the lock of its former run',
@@ -54,7 +54,7 @@ export const lockMutants = [
     ofLeaser('former-sessions'),
   ),
   ...mutantsOf(
-    `${leaser}/lease-table.ts`,
+    `${leaser}/table/lease-table.ts`,
     [
       ['H26 raised tokens of a lock can fall', 'Math.max(this.#last, min)', 'min'],
       [
@@ -73,7 +73,7 @@ export const lockMutants = [
     ofLeaser('lease-{batch,table}'),
   ),
   ...mutantsOf(
-    `${leaser}/lease-format.ts`,
+    `${leaser}/table/lease-format.ts`,
     [
       [
         'H26 a node appends a batch of locks that a member cannot read',
@@ -84,7 +84,7 @@ export const lockMutants = [
     ofLeaser('batching'),
   ),
   ...mutantsOf(
-    `${leaser}/release-queue.ts`,
+    `${leaser}/session/release-queue.ts`,
     [
       [
         'H90 the release of a lock is dropped with a refused batch',
@@ -95,7 +95,7 @@ export const lockMutants = [
     ofLeaser('batching'),
   ),
   ...mutantsOf(
-    `${leaser}/session-mirror.ts`,
+    `${leaser}/remote/session-mirror.ts`,
     [
       ['H26 a client overlooks that its locks were cleared and taken again', ' || previous !== this.#renewal', ''],
       [
@@ -108,7 +108,7 @@ export const lockMutants = [
     ofLeaser('session-feeds'),
   ),
   ...mutantsOf(
-    `${leaser}/session-feeds.ts`,
+    `${leaser}/remote/session-feeds.ts`,
     [
       [
         'H26 a member reports changes of locks since the cursor of another feed',
@@ -120,7 +120,7 @@ export const lockMutants = [
     ofLeaser('session-feeds'),
   ),
   ...mutantsOf(
-    `${leaser}/lease-handle.ts`,
+    `${leaser}/session/lease-handle.ts`,
     [['H26 a lock is handed over before its job has ended', 'clock.after(this.#call.graceMs, ', 'clock.after(0, ']],
     ['coordination', 'lock-endings'],
   ),

@@ -21,7 +21,7 @@ export const replicaMutants = [
     ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(
-    'packages/storage-fs/src/life-socket.ts',
+    'packages/storage-fs/src/lock/life-socket.ts',
     [
       ['H26 the copy of a life socket proves a death', 'const parts = [file, ...place];', 'const parts = [...place];'],
       [
@@ -43,7 +43,7 @@ export const replicaMutants = [
     ['storage-fs', 'life-socket'],
   ),
   ...mutantsOf(
-    'packages/decorations/leaser/src/remote-leaser.ts',
+    'packages/decorations/leaser/src/remote/remote-leaser.ts',
     [
       [
         'H26 a death frees a lock that outlives its process',
@@ -75,7 +75,7 @@ export const replicaMutants = [
     ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(
-    'packages/storage-fs/src/file-calls.ts',
+    'packages/storage-fs/src/files/file-calls.ts',
     [
       [
         'H101 an idle thread closes the open files of a worker',

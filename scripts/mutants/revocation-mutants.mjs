@@ -8,7 +8,7 @@ const status = ['coordination', 'lock-status'];
 
 export const revocationMutants = [
   ...mutantsOf(
-    `${leaser}/lease-table.ts`,
+    `${leaser}/table/lease-table.ts`,
     [
       ['H26 a revocation frees the lock at once', 'this.#keep(revoked);', 'this.#remove([claim.claim]);'],
       [
@@ -22,17 +22,17 @@ export const revocationMutants = [
     ['decorations/leaser', 'revocation'],
   ),
   ...mutantsOf(
-    `${leaser}/session-clearer.ts`,
+    `${leaser}/clearing/session-clearer.ts`,
     [['H90 a revocation never frees the lock of a process that renews others', 'expiring()', 'sessions()']],
     revocation,
   ),
   ...mutantsOf(
-    `${leaser}/session-keeper.ts`,
+    `${leaser}/session/session-keeper.ts`,
     [['H26 a revocation does not abort the holder', 'this.cutShort(handle, leaseEnds.revoked);', '']],
     revocation,
   ),
   ...mutantsOf(
-    `${leaser}/lease-handle.ts`,
+    `${leaser}/session/lease-handle.ts`,
     [['H90 holdMsMax causes no revocation', 'this.#session.cutShort(this, leaseEnds.overdue)', '{}']],
     revocation,
   ),
@@ -50,7 +50,7 @@ export const revocationMutants = [
     revocation,
   ),
   ...mutantsOf(
-    `${leaser}/lease-format.ts`,
+    `${leaser}/table/lease-format.ts`,
     [
       ['H41 an old member gets a revocation', "refusalOf(revokeVersion, 'revoking", "refusalOf(1, 'revoking"],
       ['H41 an old member gets the times of the revocation format', 'readByAll < revokeVersion', 'readByAll < 1'],

@@ -37,7 +37,7 @@ export const scheduleMutants = [
     '',
   ]),
   ...mutantsOf(
-    'packages/decorations/leaser/src/stop-grace.ts',
+    'packages/decorations/leaser/src/session/stop-grace.ts',
     [
       [
         'H26 a stop takes the lock of an inner function without a grace',

@@ -50,7 +50,7 @@ export const snapshotMutants = [
     ['core', 'node/short-lives'],
   ),
   ...mutantsOf(
-    'packages/storage-fs/src/skip-covered.ts',
+    'packages/storage-fs/src/log/skip-covered.ts',
     [
       [
         'H43 a read leaves out skipped records that are damaged',

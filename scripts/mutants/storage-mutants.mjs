@@ -5,19 +5,19 @@ const src = 'packages/storage-fs/src';
 
 export const storageMutants = [
   ...mutantsOf(
-    `${src}/directory-setting.ts`,
+    `${src}/directory/directory-setting.ts`,
     [['H72 a node begins empty above the data of a node', 'if (below.length > 0) {', 'if (below.length < 0) {']],
     ['storage-fs', 'nested-nodes'],
   ),
-  ...mutantsOf(`${src}/write-all.ts`, [['H3 records are not synced', '  await file.sync();\n', '']]),
-  ...mutantsOf(`${src}/file-thread.ts`, [
+  ...mutantsOf(`${src}/files/write-all.ts`, [['H3 records are not synced', '  await file.sync();\n', '']]),
+  ...mutantsOf(`${src}/files/file-thread.ts`, [
     ['H3 a thread does not sync its write', 'if (syncs && value === length) fs.fdatasyncSync(args[0]);', ''],
     ['H8 a thread that ends closes the files of the log', 'trackUnmanagedFds: false', 'trackUnmanagedFds: true'],
   ]),
-  ...mutantsOf(`${src}/file-calls.ts`, [
+  ...mutantsOf(`${src}/files/file-calls.ts`, [
     ['H3 a write in the pool is not synced', 'if (syncs && written === length) await fdatasync(descriptor);', ''],
   ]),
-  ...mutantsOf(`${src}/log-writer.ts`, [
+  ...mutantsOf(`${src}/log/log-writer.ts`, [
     ['H43 a finished segment has no mark at its end', 'await this.#writeFrame([], frameKinds.seal);', ''],
     [
       'H45 the log accepts records after a failed sync',
@@ -30,7 +30,7 @@ export const storageMutants = [
       'for (const group of this.#groups.splice(0)) group.resolve();',
     ],
   ]),
-  ...mutantsOf(`${src}/recover-log.ts`, [
+  ...mutantsOf(`${src}/log/recover-log.ts`, [
     ['H48 the parent directories of a new log are not synced', '  await syncPath(files, directory);\n', ''],
     [
       'H44 an incomplete record at the end of the log is not erased',
@@ -43,7 +43,7 @@ export const storageMutants = [
       '',
     ],
   ]),
-  ...mutantsOf(`${src}/scan-log.ts`, [
+  ...mutantsOf(`${src}/log/scan-log.ts`, [
     ['H43 a missing last segment goes unnoticed', 'if (end.isSealed) throw this.#missing(end.number + 1);', ''],
     ['H43 a log with a zeroed end is accepted', 'end.endSequence <= markedRecords', 'markedRecords < 0'],
     ['H44 a truncated segment is accepted', 'if (length < header.capacityBytes)', 'if (length < 0)'],
@@ -63,7 +63,7 @@ export const storageMutants = [
       'if (this.#position > 0) return;',
     ],
   ]),
-  ...mutantsOf(`${src}/scan-segment.ts`, [
+  ...mutantsOf(`${src}/log/scan-segment.ts`, [
     [
       'H43 a log opens without records that the node needs',
       'if (!isLater || header.sequence > position)',
@@ -85,7 +85,7 @@ export const storageMutants = [
       'return header.number >= 0;',
     ],
   ]),
-  ...mutantsOf(`${src}/format.ts`, [
+  ...mutantsOf(`${src}/log/format.ts`, [
     ['H50 a frame of another segment is accepted', '  putInteger(viewOf(bytes), 16, number);\n', ''],
     [
       "H43 the checksum of a frame's header is not checked",
@@ -93,11 +93,11 @@ export const storageMutants = [
       '',
     ],
   ]),
-  ...mutantsOf(`${src}/snapshot-file.ts`, [
+  ...mutantsOf(`${src}/snapshots/snapshot-file.ts`, [
     ['H39 a snapshot gets its name before it is durable', '    await file.sync();\n', ''],
     ['H48 the name of a snapshot is not synced', '  await files.syncDirectory(directory);\n', ''],
   ]),
-  ...mutantsOf(`${src}/make-segment.ts`, [
+  ...mutantsOf(`${src}/log/make-segment.ts`, [
     ['H48 the name of a segment is not synced', '      await files.syncDirectory(directory);\n', ''],
     ['H48 a segment gets its name before it is durable', '      await file.sync();\n', ''],
   ]),
@@ -109,14 +109,14 @@ export const storageMutants = [
       'const position = log.writer.nextSequence + 1;',
     ],
   ]),
-  ...mutantsOf(`${src}/read-records.ts`, [
+  ...mutantsOf(`${src}/log/read-records.ts`, [
     [
       'H42 the first record after a snapshot is skipped',
       '? header.sequence + index >= selection.position',
       '? header.sequence + index > selection.position',
     ],
   ]),
-  ...mutantsOf(`${src}/retention.ts`, [
+  ...mutantsOf(`${src}/log/retention.ts`, [
     [
       'H37 a segment with records after the snapshot is deleted',
       'segment.isSealed && segment.endSequence <= position',
@@ -124,7 +124,7 @@ export const storageMutants = [
     ],
     ['H37 a snapshot drops the last segment as soon as it is sealed', 'segments.slice(0, -1)', 'segments'],
   ]),
-  ...mutantsOf(`${src}/directory-lock.ts`, [
+  ...mutantsOf(`${src}/lock/directory-lock.ts`, [
     [
       'H49 a node uses a directory that another process has locked',
       "if (liveness !== 'gone') return { claim, liveness };",
@@ -136,17 +136,17 @@ export const storageMutants = [
       'false',
     ],
   ]),
-  ...mutantsOf(`${src}/liveness-of.ts`, [
+  ...mutantsOf(`${src}/lock/liveness-of.ts`, [
     ['H97 a shared volume is treated as a local disk', 'if (holder.isLocal && self.isLocal)', 'if (self.isLocal)'],
   ]),
-  ...mutantsOf(`${src}/guarded-files.ts`, [
+  ...mutantsOf(`${src}/lock/guarded-files.ts`, [
     [
       'H98 a file is created in the directory of another holder',
       'lock.check().then(() => files.open(path, how))',
       'files.open(path, how)',
     ],
   ]),
-  ...mutantsOf(`${src}/held-lock.ts`, [
+  ...mutantsOf(`${src}/lock/held-lock.ts`, [
     [
       'H98 a write relies on an old check of the directory',
       'now - this.#checkedAt < checkValidMs',

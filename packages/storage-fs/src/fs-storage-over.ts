@@ -1,9 +1,9 @@
 import type { Storage } from '@paxakos/core/contracts';
-import type { FileSystem } from './file-system.ts';
+import type { FileSystem } from './files/file-system.ts';
 import { StableStorage } from './stable-storage.ts';
 import { checkedOptions, type FsStorageOptions } from './storage-options.ts';
 
-export type { DirectoryLock, FileSystem, OpenFile } from './file-system.ts';
+export type { DirectoryLock, FileSystem, OpenFile } from './files/file-system.ts';
 export type { FsStorageOptions } from './storage-options.ts';
 
 /**

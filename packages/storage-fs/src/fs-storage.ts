@@ -1,8 +1,8 @@
 import type { Storage } from '@paxakos/core/contracts';
 import { useNativeBytes } from '@paxakos/core/plugin-kit';
-import { checkWait, type DirectoryWait } from './directory-wait.ts';
-import { fileThreads } from './file-threads.ts';
-import { nodeFileSystem } from './node-file-system.ts';
+import { fileThreads } from './files/file-threads.ts';
+import { nodeFileSystem } from './files/node-file-system.ts';
+import { checkWait, type DirectoryWait } from './lock/directory-wait.ts';
 import { directoryLocator } from './shared-directory.ts';
 import { StableStorage } from './stable-storage.ts';
 import { checkedOptions, type FsStorageOptions } from './storage-options.ts';

@@ -1,3 +1,3 @@
-export type { DirectoryWait } from './directory-wait.ts';
 export { fsStorage } from './fs-storage.ts';
+export type { DirectoryWait } from './lock/directory-wait.ts';
 export type { FsStorageOptions } from './storage-options.ts';

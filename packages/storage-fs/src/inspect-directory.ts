@@ -1,11 +1,11 @@
 import { StorageError } from '@paxakos/core/contracts';
-import { refuseEarlyFormat } from './early-format.ts';
-import { probeSocket } from './holder-socket.ts';
-import { nodeFileSystem } from './node-file-system.ts';
-import { readPlacedBackup } from './placed-backup.ts';
-import { readRecords } from './read-records.ts';
-import { recoverLog } from './recover-log.ts';
-import { SnapshotStore } from './snapshot-store.ts';
+import { refuseEarlyFormat } from './directory/early-format.ts';
+import { nodeFileSystem } from './files/node-file-system.ts';
+import { probeSocket } from './lock/holder-socket.ts';
+import { readRecords } from './log/read-records.ts';
+import { recoverLog } from './log/recover-log.ts';
+import { readPlacedBackup } from './snapshots/placed-backup.ts';
+import { SnapshotStore } from './snapshots/snapshot-store.ts';
 
 /** The content of a node's directory. Reading it throws a `StorageError` if a file is damaged. */
 export interface InspectedDirectory {

@@ -1,18 +1,18 @@
 // What the processes that share one member, and the command line, need to know about its directory. Applications use `startReplica`.
-import { DirectorySetting } from './directory-setting.ts';
-import { refuseEarlyFormat } from './early-format.ts';
-import type * as calls from './file-calls.ts';
-import { chmod, lstat, mkdir, readdir, readText, rename, stat, unlink, writeFile } from './file-calls.ts';
-import { makeDirectories } from './make-directories.ts';
-import { nodeFileSystem } from './node-file-system.ts';
+import { DirectorySetting } from './directory/directory-setting.ts';
+import { refuseEarlyFormat } from './directory/early-format.ts';
+import type * as calls from './files/file-calls.ts';
+import { chmod, lstat, mkdir, readdir, readText, rename, stat, unlink, writeFile } from './files/file-calls.ts';
+import { makeDirectories } from './files/make-directories.ts';
+import { nodeFileSystem } from './files/node-file-system.ts';
 import type { Located } from './stable-storage.ts';
 
-export { holderOf } from './directory-lock.ts';
-export { isLifeSocket, type LifeSocket, lifeStateOf, openLifeSocket } from './life-socket.ts';
-export { placedBackup } from './placed-backup.ts';
-export { isOfGroup, shareFile } from './share-file.ts';
-export { listenIn, type SocketServer, stateOf, watchSocket } from './socket-file.ts';
-export { withShortPath } from './with-short-path.ts';
+export { isOfGroup, shareFile } from './files/share-file.ts';
+export { holderOf } from './lock/directory-lock.ts';
+export { isLifeSocket, type LifeSocket, lifeStateOf, openLifeSocket } from './lock/life-socket.ts';
+export { listenIn, type SocketServer, stateOf, watchSocket } from './lock/socket-file.ts';
+export { withShortPath } from './lock/with-short-path.ts';
+export { placedBackup } from './snapshots/placed-backup.ts';
 
 /** The calls of `node:fs` that do not wait for libuv's pool once a storage has opened. */
 export const files: Pick<

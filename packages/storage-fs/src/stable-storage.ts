@@ -10,20 +10,20 @@ import type {
   StoredSnapshot,
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
-import { type DirectoryWait, waitForLock } from './directory-wait.ts';
-import type { DirectoryLock, FileSystem } from './file-system.ts';
-import { guardedFiles, withChecks } from './guarded-files.ts';
-import { LogWriter } from './log-writer.ts';
-import { makeDirectories } from './make-directories.ts';
-import { placedBackup, readPlacedBackup } from './placed-backup.ts';
-import { type RecordSelection, readRecords, type SegmentBlocks } from './read-records.ts';
-import { type RecoveredLog, recoverLog } from './recover-log.ts';
-import { countDropped, type RetentionLimits } from './retention.ts';
-import type { Block, Segment } from './segment.ts';
+import type { DirectoryLock, FileSystem } from './files/file-system.ts';
+import { makeDirectories } from './files/make-directories.ts';
+import { type DirectoryWait, waitForLock } from './lock/directory-wait.ts';
+import { guardedFiles, withChecks } from './lock/guarded-files.ts';
+import { LogWriter } from './log/log-writer.ts';
+import { type RecordSelection, readRecords, type SegmentBlocks } from './log/read-records.ts';
+import { type RecoveredLog, recoverLog } from './log/recover-log.ts';
+import { countDropped, type RetentionLimits } from './log/retention.ts';
+import type { Block, Segment } from './log/segment.ts';
+import { scanSkipped } from './log/skip-covered.ts';
 import { Setbacks } from './setbacks.ts';
-import { scanSkipped } from './skip-covered.ts';
-import { writeSnapshot } from './snapshot-file.ts';
-import { SnapshotStore } from './snapshot-store.ts';
+import { placedBackup, readPlacedBackup } from './snapshots/placed-backup.ts';
+import { writeSnapshot } from './snapshots/snapshot-file.ts';
+import { SnapshotStore } from './snapshots/snapshot-store.ts';
 import { codeOf, storageErrors } from './storage-errors.ts';
 
 /** The options of a `StableStorage`. `checkedOptions` has checked them, and filled in the defaults. */

@@ -5,9 +5,9 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Storage, StorageTrouble } from '@paxakos/core/contracts';
 import test, { type ExecutionContext } from 'ava';
+import { nodeFileSystem } from '../src/files/node-file-system.ts';
 import { fsStorageOver } from '../src/fs-storage-over.ts';
 import { fsStorage } from '../src/index.ts';
-import { nodeFileSystem } from '../src/node-file-system.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 const segmentBytes = 4_096;

@@ -1,7 +1,7 @@
 // Goal: a file system of the early release, whose locks have only `release`, still carries a storage.
 import test from 'ava';
+import { nodeFileSystem } from '../src/files/node-file-system.ts';
 import { fsStorageOver } from '../src/fs-storage-over.ts';
-import { nodeFileSystem } from '../src/node-file-system.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 test('fsStorageOver: works with a lock that has no checks, and releases it', async (t) => {

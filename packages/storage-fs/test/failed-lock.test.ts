@@ -2,7 +2,7 @@
 // then lock the directory again. The tests are serial, because they replace these functions for the whole thread.
 import fs from 'node:fs';
 import test from 'ava';
-import { lockDirectory } from '../src/directory-lock.ts';
+import { lockDirectory } from '../src/lock/directory-lock.ts';
 import { lock } from './kept-lock.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 import { withFaults } from './with-faults.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { inflateSync } from 'node:zlib';
 import test from 'ava';
-import { placedBackup } from '../src/placed-backup.ts';
+import { placedBackup } from '../src/snapshots/placed-backup.ts';
 import { bytesOf, directory, numberOf, openedLog, storageOver } from './model.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
 

@@ -1,5 +1,5 @@
-import { lockDirectory } from '../src/directory-lock.ts';
-import type { DirectoryLock } from '../src/file-system.ts';
+import type { DirectoryLock } from '../src/files/file-system.ts';
+import { lockDirectory } from '../src/lock/directory-lock.ts';
 
 /** Locks a directory as a storage does that goes on to write. */
 export async function lock(directory: string): Promise<DirectoryLock> {

@@ -5,7 +5,7 @@ import { readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import test, { type ExecutionContext } from 'ava';
-import { lifeStateOf, openLifeSocket } from '../src/life-socket.ts';
+import { lifeStateOf, openLifeSocket } from '../src/lock/life-socket.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 async function living(t: ExecutionContext, directory: string, place = 'main') {

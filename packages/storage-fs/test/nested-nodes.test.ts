@@ -4,7 +4,7 @@ import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
-import { placedBackup } from '../src/placed-backup.ts';
+import { placedBackup } from '../src/snapshots/placed-backup.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 const storageIn = (directory: string) => fsStorage({ directory, segmentBytes: 4_096 });

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { Server } from 'node:net';
-import { fileThreads } from '../src/file-threads.ts';
+import { fileThreads } from '../src/files/file-threads.ts';
 
 /** Makes every hard link and every socket of this process fail with `code`. Returns a function that undoes this. */
 export function refuseLinksAndSockets(code: string): () => void {

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import type { FileSystem, OpenFile } from '../src/file-system.ts';
-import { nodeFileSystem } from '../src/node-file-system.ts';
+import type { FileSystem, OpenFile } from '../src/files/file-system.ts';
+import { nodeFileSystem } from '../src/files/node-file-system.ts';
 
 const sectorBytes = 512;
 

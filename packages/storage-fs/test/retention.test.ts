@@ -1,5 +1,5 @@
 import test from 'ava';
-import { countDropped } from '../src/retention.ts';
+import { countDropped } from '../src/log/retention.ts';
 import { bytesOf, openedLog, storageOver } from './model.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
 

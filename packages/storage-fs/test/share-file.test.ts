@@ -2,7 +2,7 @@
 import { chmodSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { shareFile } from '../src/share-file.ts';
+import { shareFile } from '../src/files/share-file.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 test('shareFile: opens a file to the group, and root leaves the target of a link alone', async (t) => {

@@ -1,5 +1,5 @@
 import { StorageError } from '@paxakos/core/contracts';
-import type { DirectoryLock, FileSystem, OpenFile } from '../src/file-system.ts';
+import type { DirectoryLock, FileSystem, OpenFile } from '../src/files/file-system.ts';
 
 const sectorBytes = 512;
 

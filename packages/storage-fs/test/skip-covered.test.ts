@@ -2,7 +2,7 @@
 // log with segments that are large enough to be skipped, on a disk that counts the bytes that are read.
 import test from 'ava';
 import { fsStorageOver } from '../src/fs-storage-over.ts';
-import { segmentPath } from '../src/segment.ts';
+import { segmentPath } from '../src/log/segment.ts';
 import type { FsStorageOptions } from '../src/storage-options.ts';
 import { bytesOf, directory, numberOf, snapshotOf } from './model.ts';
 import { SimulatedDisk } from './simulated-disk.ts';

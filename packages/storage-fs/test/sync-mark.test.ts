@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Storage } from '@paxakos/core/contracts';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
-import { readSyncMark } from '../src/sync-mark.ts';
+import { readSyncMark } from '../src/log/sync-mark.ts';
 import { bytesOf, directory, randomOf, storageOver } from './model.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
 import { temporaryDirectory } from './temporary-directory.ts';

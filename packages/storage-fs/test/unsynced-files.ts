@@ -1,5 +1,5 @@
-import type { FileSystem } from '../src/file-system.ts';
-import { nodeFileSystem } from '../src/node-file-system.ts';
+import type { FileSystem } from '../src/files/file-system.ts';
+import { nodeFileSystem } from '../src/files/node-file-system.ts';
 
 /**
  * Real files, without two slow parts: the lock, and the wait for the disk. Tests that open thousands of

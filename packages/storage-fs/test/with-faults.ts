@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { fileThreads } from '../src/file-threads.ts';
+import { fileThreads } from '../src/files/file-threads.ts';
 
 /** Runs `action` while the given functions replace those of `node:fs` and `node:fs/promises`. */
 export async function withFaults(callbacks: object, promises: object, action: () => Promise<unknown>): Promise<void> {

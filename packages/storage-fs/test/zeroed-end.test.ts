@@ -2,8 +2,8 @@
 // random logs from a random byte onwards, and open them. PAXAKOS_LOGS=<n> sets the number of logs.
 import { isPaxakosError } from '@paxakos/core/contracts';
 import test from 'ava';
-import { segmentHeaderBytes } from '../src/format.ts';
-import { segmentPath } from '../src/segment.ts';
+import { segmentHeaderBytes } from '../src/log/format.ts';
+import { segmentPath } from '../src/log/segment.ts';
 import { bytesOf, directory, randomOf, storageOver } from './model.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
 

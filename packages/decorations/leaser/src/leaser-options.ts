@@ -1,9 +1,9 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
 import { checkedMs, checkedMsSetting, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
-import { checkedLabel } from './claim-notes.ts';
-import { isLimit, isNames, isPublishable } from './is-claim-request.ts';
-import type { LeaseTable } from './lease-table.ts';
-import { isKeptWhole } from './plain-copy.ts';
+import { checkedLabel } from './table/claim-notes.ts';
+import { isLimit, isNames, isPublishable } from './table/is-claim-request.ts';
+import type { LeaseTable } from './table/lease-table.ts';
+import { isKeptWhole } from './table/plain-copy.ts';
 
 /** The options of `leaser`. */
 export interface LeaserOptions<S> {

@@ -9,17 +9,11 @@ import {
   StoppedError,
 } from '@paxakos/core/contracts';
 import { checkedMs } from '@paxakos/core/plugin-kit';
-import { checkedTable, checkState, withState } from './checked-table.ts';
-import { labelNote, sessionNote } from './claim-notes.ts';
-import { claimRequest } from './claim-request.ts';
-import { checkedClearer } from './clearer-options.ts';
-import { FormerSessions } from './former-sessions.ts';
+import { checkedClearer } from './clearing/clearer-options.ts';
+import { FormerSessions } from './clearing/former-sessions.ts';
+import { releasersTables, SessionClearer } from './clearing/session-clearer.ts';
+import { SessionHandOver } from './clearing/session-hand-over.ts';
 import type { Lease } from './lease.ts';
-import { type LeaseEnd, leaseEnds } from './lease-end.ts';
-import type { LeaseEntry } from './lease-entry.ts';
-import { LeaseFormat } from './lease-format.ts';
-import type { LeaseCaller } from './lease-handle.ts';
-import type { LeaseTable } from './lease-table.ts';
 import {
   type CheckedLeaserOptions,
   checkedLeaseNames,
@@ -29,14 +23,20 @@ import {
   type LeaserOptions,
   type TakeLeaseOptions,
 } from './leaser-options.ts';
-import { MajorityWatch } from './majority-watch.ts';
-import { ownEntryOf } from './own-entry.ts';
-import { PlaceWatch } from './place-watch.ts';
 import { type PortableLeases, portableLeases } from './portable-leases.ts';
-import { releasersTables, SessionClearer } from './session-clearer.ts';
-import { SessionHandOver } from './session-hand-over.ts';
-import { SessionKeeper, type SessionKeeperParts } from './session-keeper.ts';
-import { StopGrace } from './stop-grace.ts';
+import { claimRequest } from './session/claim-request.ts';
+import { type LeaseEnd, leaseEnds } from './session/lease-end.ts';
+import type { LeaseCaller } from './session/lease-handle.ts';
+import { MajorityWatch } from './session/majority-watch.ts';
+import { ownEntryOf } from './session/own-entry.ts';
+import { PlaceWatch } from './session/place-watch.ts';
+import { SessionKeeper, type SessionKeeperParts } from './session/session-keeper.ts';
+import { StopGrace } from './session/stop-grace.ts';
+import { checkedTable, checkState, withState } from './table/checked-table.ts';
+import { labelNote, sessionNote } from './table/claim-notes.ts';
+import type { LeaseEntry } from './table/lease-entry.ts';
+import { LeaseFormat } from './table/lease-format.ts';
+import type { LeaseTable } from './table/lease-table.ts';
 
 /** The API of this decoration: `node.leaser`. */
 export interface LeaserApi {

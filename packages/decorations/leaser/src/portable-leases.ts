@@ -1,9 +1,9 @@
 import { AbortedError, type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError } from '@paxakos/errors';
-import { lifeNote } from './claim-notes.ts';
-import type { LeaseTable } from './lease-table.ts';
 import type { TakeLeaseOptions } from './leaser-options.ts';
+import { lifeNote } from './table/claim-notes.ts';
+import type { LeaseTable } from './table/lease-table.ts';
 
 /**
  * Leases for a holder outside the cluster. No node renews such a lease, or frees it when it stops. The holder renews it through any member,

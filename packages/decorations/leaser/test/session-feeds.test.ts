@@ -4,9 +4,9 @@ import type { DecorationHost } from '@paxakos/core/contracts';
 import { seeded } from '@paxakos/testing';
 import test from 'ava';
 import { type BatchOutcome, type LeaseBatch, LeaseTable, SessionFeeds } from '../src/index.ts';
-import { batchEntry } from '../src/lease-batch.ts';
-import { PlaceWatch } from '../src/place-watch.ts';
-import { SessionMirror } from '../src/session-mirror.ts';
+import { SessionMirror } from '../src/remote/session-mirror.ts';
+import { PlaceWatch } from '../src/session/place-watch.ts';
+import { batchEntry } from '../src/table/lease-batch.ts';
 import { entryOf, release } from './lease-entries.ts';
 
 /** A table to which two sessions, s and t, send random entries. */

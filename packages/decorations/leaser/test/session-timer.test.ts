@@ -1,8 +1,8 @@
 // Goal: no lease session becomes overdue too early, whatever the clock does. Method: a session timer without a node. The test sets
 // the time and the sessions.
 import test from 'ava';
+import { SessionTimer } from '../src/clearing/session-timer.ts';
 import type { LeaseSession } from '../src/index.ts';
-import { SessionTimer } from '../src/session-timer.ts';
 
 const sessionOf = (session: string, renewal = 1): LeaseSession => ({
   session,

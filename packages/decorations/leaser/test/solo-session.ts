@@ -1,8 +1,8 @@
 import type { Lease, LeaseEntry } from '../src/index.ts';
 import { LeaseTable } from '../src/index.ts';
-import { MajorityWatch } from '../src/majority-watch.ts';
-import { ownEntryOf } from '../src/own-entry.ts';
-import { SessionKeeper } from '../src/session-keeper.ts';
+import { MajorityWatch } from '../src/session/majority-watch.ts';
+import { ownEntryOf } from '../src/session/own-entry.ts';
+import { SessionKeeper } from '../src/session/session-keeper.ts';
 
 interface Timer {
   readonly at: number;

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type StorageFixture, storageCases } from '@paxakos/conformance/storage';
 import test from 'ava';
-import { frameHeaderBytes, segmentHeaderBytes } from '../../src/format.ts';
 import { type FsStorageOptions, fsStorage } from '../../src/index.ts';
+import { frameHeaderBytes, segmentHeaderBytes } from '../../src/log/format.ts';
 
 /** Changes a byte of the first record in a directory. */
 async function damage(directory: string): Promise<void> {

@@ -2,8 +2,8 @@
 // needs. Method: damage a log in every way, open it, and read what it retains.
 import { isPaxakosError } from '@paxakos/core/contracts';
 import test, { type ExecutionContext } from 'ava';
-import { segmentHeaderBytes } from '../../src/format.ts';
-import { segmentPath } from '../../src/segment.ts';
+import { segmentHeaderBytes } from '../../src/log/format.ts';
+import { segmentPath } from '../../src/log/segment.ts';
 import type { StableStorage } from '../../src/stable-storage.ts';
 import { bytesOf, directory, numberOf, snapshotOf, storageOver } from '../model.ts';
 import { SimulatedDisk } from '../simulated-disk.ts';

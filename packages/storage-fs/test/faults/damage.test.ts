@@ -9,7 +9,7 @@ import {
   frameHeaderBytes,
   seedOf,
   segmentHeaderBytes,
-} from '../../src/format.ts';
+} from '../../src/log/format.ts';
 import { bytesOf, directory, numberOf, openedLog, snapshotOf, storageOver } from '../model.ts';
 import { SimulatedDisk } from '../simulated-disk.ts';
 

@@ -5,7 +5,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import test from 'ava';
-import type { FileSystem } from '../../src/file-system.ts';
+import type { FileSystem } from '../../src/files/file-system.ts';
 import { StableStorage } from '../../src/stable-storage.ts';
 import { Model, randomOf } from '../model.ts';
 import { leftAfter, RecordedFiles } from '../recorded-files.ts';

@@ -1,0 +1,67 @@
+import type { DecorationHost } from '@paxakos/core/contracts';
+import { backoff } from '@paxakos/core/plugin-kit';
+import type { EndEntry, LeaseSession } from '../table/lease-entry.ts';
+import type { LeaseTable } from '../table/lease-table.ts';
+
+const lookEveryMs = 200;
+/** The number of looks while the node is up to date. A session that reaches the table even later expires like any other. */
+const looksMax = 300;
+/** The maximum length of a storage holder's id that fits into the id of a session. */
+const holderIdLengthMax = 256;
+const retry = backoff({ elapsedMsMax: 1_000 });
+
+/**
+ * Ends the lease sessions of this node's former run without waiting for their expiry (H26).
+ *
+ * The id of each session names the storage holder under which it began. A session is ended only if the storage proves that this very holder
+ * has ended. The node's id proves nothing: a process on a copy of the storage has the same id as the original, which may still run.
+ */
+export class FormerSessions {
+  /** The end of the id of each session of this run. */
+  readonly suffix: string;
+  readonly #host: DecorationHost;
+  readonly #nextId: () => string;
+  /** The suffix of the run that has provably ended. */
+  readonly #ended: string | undefined;
+  readonly #ending = new Set<string>();
+
+  constructor(host: DecorationHost, table: () => LeaseTable | undefined, nextId: () => string) {
+    const { current, ended } = host.storageHolders ?? {};
+    this.#host = host;
+    this.#nextId = nextId;
+    this.suffix = suffixOf(current) ?? '';
+    this.#ended = suffixOf(ended);
+    if (this.#ended === undefined) return;
+    let looks = 0;
+    // The node may learn of the last entries of its former run only after it has caught up.
+    host.poll(() => {
+      for (const session of table()?.sessions() ?? []) this.endIfFormer(session);
+      if (host.node.status === 'leading' || host.node.status === 'following') looks += 1;
+      return looks < looksMax ? lookEveryMs : undefined;
+    });
+  }
+
+  /** Returns true if the session belongs to the former run, and begins to end it. */
+  endIfFormer({ session, holder }: Pick<LeaseSession, 'session' | 'holder'>): boolean {
+    if (this.#ended === undefined || holder !== this.#host.node.id || !session.endsWith(this.#ended)) return false;
+    if (!this.#ending.has(session)) void this.#end(session);
+    return true;
+  }
+
+  async #end(session: string): Promise<void> {
+    const entry: EndEntry = { id: this.#nextId(), type: 'lease/end', version: 1, session };
+    this.#ending.add(session);
+    try {
+      const commit = await this.#host.node.append(entry, { retry });
+      await commit.applied();
+    } catch {
+      // The next look tries again.
+    }
+    this.#ending.delete(session);
+  }
+}
+
+/** The length keeps one id from being the end of another. */
+function suffixOf(holder: string | undefined): string | undefined {
+  return holder === undefined || holder.length > holderIdLengthMax ? undefined : `@${holder.length}:${holder}`;
+}

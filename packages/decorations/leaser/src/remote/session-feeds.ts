@@ -1,0 +1,148 @@
+import type { DecorationHost } from '@paxakos/core/contracts';
+import { randomId } from '@paxakos/core/plugin-kit';
+import { PlaceWatch } from '../session/place-watch.ts';
+import { checkedTable, withState } from '../table/checked-table.ts';
+import { LeaseFormat } from '../table/lease-format.ts';
+import type { LeaseTable } from '../table/lease-table.ts';
+import { placeMark, reportedClaim, type SessionReport, type SessionRequest } from './session-report.ts';
+
+/** A feed ends once it has this many changes more than its session has claims. A report of all claims is then shorter. */
+const spareChanges = 2_048;
+
+/** The changes of one session, numbered from 1. */
+interface Feed {
+  /** No other feed of any member has this id. */
+  readonly id: string;
+  last: number;
+  /** The changes up to this number are forgotten. */
+  forgotten: number;
+  /** The number of the last change of each claim, in ascending order. */
+  readonly changes: Map<string, number>;
+  /** The claims whose places are watched. */
+  readonly placed: Set<string>;
+}
+
+/**
+ * Reports the claims of sessions to processes that have no table. It remembers which claims have changed, so that the size of a report
+ * follows the changes, and not the claims. This memory is no part of the state: without it, the next report lists all claims.
+ */
+export class SessionFeeds {
+  readonly format: LeaseFormat;
+  readonly #host: DecorationHost;
+  readonly #tableOf: (state: unknown) => LeaseTable;
+  /** Only sessions in the table have a feed. */
+  readonly #feeds = new Map<string, Feed>();
+  readonly #listeners = new Map<string, Set<() => void>>();
+  readonly #places = new PlaceWatch();
+  #unlisten: (() => void) | undefined;
+
+  /** Must be called while a decoration is installed. */
+  constructor(host: DecorationHost, table: (state: unknown) => LeaseTable) {
+    this.format = new LeaseFormat(host);
+    this.#host = host;
+    this.#tableOf = table;
+    for (const type of ['install', 'eject'] as const)
+      host.onEvent(type, () => {
+        for (const session of this.#feeds.keys()) this.#end(session);
+      });
+  }
+
+  /** Calls `listener` if a request for the session may no longer have to wait. Returns a function that removes the listener. */
+  onChange(session: string, listener: () => void): () => void {
+    const listeners = this.#listeners.get(session) ?? new Set();
+    this.#listeners.set(session, listeners.add(listener));
+    return () => {
+      if (listeners.delete(listener) && listeners.size === 0) this.#listeners.delete(session);
+    };
+  }
+
+  /** Returns the report for a request that has `since`, or `undefined` if the request must wait. `table` must be the current one. */
+  report(table: LeaseTable, { session, seen, since = '' }: SessionRequest): SessionReport | undefined {
+    const renewal = table.session(session)?.renewal ?? 0;
+    const revoked = table.revokedOf(session);
+    const allowsBatches = this.format.allowsBatches(table);
+    const head = { summary: '', renewal, allowsBatches, ...(revoked && { revoked: [...revoked] }) };
+    if (renewal === 0) return { ...head, claims: [] };
+    const feed = this.#feeds.get(session) ?? this.#begin(table, session);
+    const cursor = `${feed.id}/${feed.last}`;
+    const reported = (claim: string): SessionReport['claims'][number] =>
+      reportedClaim(table, claim, claim.endsWith(placeMark));
+    const after = since.startsWith(`${feed.id}/`) ? Number(since.slice(feed.id.length + 1)) : Number.NaN;
+    if (!(after >= feed.forgotten && after <= feed.last))
+      return { ...head, cursor, claims: Array.from(table.claimsOf(session), reported) };
+    feed.forgotten = after;
+    for (const [claim, number] of feed.changes) {
+      if (number > after) break;
+      feed.changes.delete(claim);
+    }
+    if (feed.changes.size === 0 && seen !== undefined) return undefined;
+    const changed = [...feed.changes.keys()];
+    const isPresent = (claim: string): boolean => table.claimsOf(session).has(claim);
+    return {
+      ...head,
+      cursor,
+      claims: changed.filter(isPresent).map(reported),
+      removed: changed.filter((claim) => !isPresent(claim)),
+    };
+  }
+
+  #begin(table: LeaseTable, session: string): Feed {
+    const feed: Feed = {
+      id: randomId(this.#host.random),
+      last: 0,
+      forgotten: 0,
+      changes: new Map(),
+      placed: new Set(),
+    };
+    this.#feeds.set(session, feed);
+    const marked = [...table.claimsOf(session)].filter((claim) => claim.endsWith(placeMark));
+    for (const claim of marked) this.#watchPlace(table, session, feed, claim);
+    this.#places.look(
+      table,
+      marked.flatMap((claim) => table.find(claim) ?? []),
+    );
+    this.#unlisten ??= this.#host.node.on('apply', ({ entry }) => {
+      if (entry?.type.startsWith('lease/'))
+        withState(this.#host, (state) => this.#onEntry(checkedTable('leaser', this.#tableOf, state)));
+    });
+    return feed;
+  }
+
+  #onEntry(table: LeaseTable): void {
+    for (const { session, claim } of table.changed) {
+      const feed = this.#feeds.get(session);
+      if (feed === undefined) continue;
+      this.#note(session, feed, claim);
+      if (claim.endsWith(placeMark)) this.#watchPlace(table, session, feed, claim);
+      const { size } = table.claimsOf(session);
+      if (size === 0 || feed.changes.size > size + spareChanges) this.#end(session);
+    }
+    this.#places.look(table, table.changed);
+  }
+
+  /** Watches the place of a claim if it waits, and ends the watch otherwise. */
+  #watchPlace(table: LeaseTable, session: string, feed: Feed, claim: string): void {
+    const found = table.find(claim);
+    if (found === undefined || found.token !== undefined) {
+      if (feed.placed.delete(claim)) this.#places.unwatch(claim);
+    } else if (!feed.placed.has(claim)) {
+      feed.placed.add(claim);
+      this.#places.watch(claim, () => this.#note(session, feed, claim));
+    }
+  }
+
+  #note(session: string, feed: Feed, claim: string): void {
+    feed.last += 1;
+    feed.changes.delete(claim);
+    feed.changes.set(claim, feed.last);
+    for (const listener of this.#listeners.get(session) ?? []) listener();
+  }
+
+  #end(session: string): void {
+    for (const claim of this.#feeds.get(session)?.placed ?? []) this.#places.unwatch(claim);
+    this.#feeds.delete(session);
+    if (this.#feeds.size > 0) return;
+    this.#unlisten?.();
+    this.#unlisten = undefined;
+  }
+}

@@ -1,0 +1,111 @@
+import type { RoundNum } from '@paxakos/core/contracts';
+import type { SessionView } from '../session/session-view.ts';
+import type { BatchOutcome, LeaseBatch } from '../table/lease-batch.ts';
+import type { SessionReport } from './session-report.ts';
+
+interface MirroredClaim {
+  readonly token?: number;
+  readonly place: number;
+}
+
+/**
+ * The claims of one session, according to reports and to the outcomes of its batches. The mirror lists exactly the claims that the session
+ * had in the mirror's round, and never goes back to an earlier round. A claim that it lists as waiting may have been granted.
+ */
+export class SessionMirror implements SessionView {
+  #round: RoundNum = 0;
+  /** The session's last renewal in that round: 0 if the table lacked the session, and `undefined` if the report did not say. */
+  #renewal: number | undefined = 0;
+  readonly #claims = new Map<string, MirroredClaim>();
+  readonly #ids = new Set<string>();
+  #revoked: ReadonlySet<string> | undefined;
+  #waiting = 0;
+  summary = '';
+  cursor = '';
+
+  get isWaiting(): boolean {
+    return this.#waiting > 0;
+  }
+
+  /** Takes over a report unless it is outdated. Returns the ids of the claims that may have changed. */
+  update(
+    round: RoundNum,
+    { summary, claims, removed, revoked, cursor = '', renewal }: SessionReport,
+  ): readonly string[] {
+    if (round < this.#round) return [];
+    this.#round = round;
+    this.#renewal = renewal;
+    this.summary = summary;
+    this.cursor = cursor;
+    const listed = new Set(claims.map(([claim]) => claim));
+    const gone = (removed ?? [...this.#ids]).filter((claim) => this.#ids.has(claim) && !listed.has(claim));
+    for (const claim of gone) this.#remove(claim);
+    const wereRevoked = this.#revoked ?? [];
+    this.#revoked = revoked && new Set(revoked);
+    return [
+      ...gone,
+      ...wereRevoked,
+      ...(revoked ?? []),
+      ...claims.filter((claim) => this.#set(...claim)).map(([claim]) => claim),
+    ];
+  }
+
+  /**
+   * Advances the mirror to the round of a batch, if its outcome proves that nothing else has happened to the session (H26). Otherwise,
+   * returns false. Every entry that adds a claim changes the renewal, and every other one that removes or revokes a claim changes the size.
+   */
+  advance(
+    round: RoundNum,
+    { released, claims }: LeaseBatch,
+    [previous, renewal, size, ...results]: BatchOutcome,
+  ): boolean {
+    if (round <= this.#round) return true;
+    // No outcome shows that a revoked claim is gone.
+    if (this.#revoked !== undefined) return false;
+    if (previous === undefined || previous !== this.#renewal) return false;
+    const gone = released.filter((claim) => this.#ids.has(claim));
+    const made = claims.filter(({ claim }, at) => typeof results[at] === 'number' && !this.#ids.has(claim));
+    if (size !== this.#ids.size - gone.length + made.length) return false;
+    this.#round = round;
+    this.#renewal = renewal;
+    this.summary = '';
+    for (const claim of gone) this.#remove(claim);
+    for (const [at, { claim }] of claims.entries()) {
+      const token = results[at];
+      if (typeof token === 'number') this.#set(claim, token, token === 0 ? (this.find(claim)?.place ?? 0) : 0);
+    }
+    return true;
+  }
+
+  /** Returns true if the claim has changed. */
+  #set(claim: string, token: number, place: number): boolean {
+    const old = this.#claims.get(claim);
+    if (old !== undefined && (old.token ?? 0) === token && old.place === place) return false;
+    if (old !== undefined && old.token === undefined) this.#waiting -= 1;
+    if (token === 0) this.#waiting += 1;
+    this.#claims.set(claim, token === 0 ? { place } : { token, place });
+    this.#ids.add(claim);
+    return true;
+  }
+
+  #remove(claim: string): void {
+    if (this.#ids.delete(claim) && this.#claims.get(claim)?.token === undefined) this.#waiting -= 1;
+    this.#claims.delete(claim);
+  }
+
+  find(claim: string): MirroredClaim | undefined {
+    return this.#claims.get(claim);
+  }
+
+  session(): object | undefined {
+    return this.#claims.size > 0 ? this : undefined;
+  }
+
+  claimsOf(): ReadonlySet<string> {
+    return this.#ids;
+  }
+
+  revokedOf(): ReadonlySet<string> | undefined {
+    return this.#revoked;
+  }
+}

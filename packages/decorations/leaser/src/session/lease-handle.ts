@@ -1,0 +1,226 @@
+import type { Clock, NodeId } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import { LeaseLostError } from '@paxakos/errors';
+import type { Lease } from '../lease.ts';
+import type { ClaimRequest } from '../table/lease-entry.ts';
+import { type LeaseEnd, leaseEnds } from './lease-end.ts';
+
+/** The session of a lease, as the lease sees it. */
+export interface HandleSession {
+  readonly holder: NodeId;
+  readonly clock: Clock;
+  /** The end of the session, in milliseconds on the node's clock. */
+  readonly expiresAt: number;
+  readonly leftMs: number;
+  /** Ends all leases of the session if it has expired. A timer does this, too, but may be late. */
+  lookAtClock(): void;
+  /** Winds a lease down against the will of its holder, and reports that. */
+  cutShort(handle: LeaseHandle, end: LeaseEnd): void;
+  /** Called once the holder has given up the lease. Resolves when the claim is removed, or when that has taken too long. */
+  onReleased(handle: LeaseHandle): Promise<void>;
+}
+
+/** The origin of a call. It lets the holder of a lease take further ones during the grace of a stop. */
+export interface LeaseCaller {
+  /** The leases under which the calling code runs. */
+  readonly within: readonly Lease[];
+  /** Returns true if the calls of this lease's holder have the lease in their `within`. */
+  isTraced(lease: Lease): boolean;
+}
+
+/** A call to `takeLease`. */
+export interface TakeLeaseCall {
+  readonly caller: LeaseCaller | undefined;
+  readonly graceMs: number;
+  readonly holdMsMax: number;
+  readonly endSignal: AbortSignal | undefined;
+  resolve(lease: Lease): void;
+  reject(error: unknown): void;
+  /** Cancels the timer of the call, and removes its listeners. */
+  stop(): void;
+}
+
+/** One claim of this node, from the call to `takeLease` until the lease has ended. */
+export class LeaseHandle implements Lease {
+  readonly request: ClaimRequest;
+  /** Set once the lease winds down: the time on the node's clock at which it is released. */
+  graceEndsAt: number | undefined;
+  readonly #session: HandleSession;
+  readonly #call: TakeLeaseCall;
+  /** Created on demand, like the error, because both cost more than the rest of a short hold. */
+  #lost: AbortController | undefined;
+  #error: LeaseLostError | undefined;
+  #phase: 'waiting' | 'held' | 'over' = 'waiting';
+  #token = 0;
+  /** The reason why the holder must no longer use the lease. While the lease winds down, its phase is still `'held'`. */
+  #end: LeaseEnd | undefined;
+  /** The time at which the lease would have expired when it ended. */
+  #expiredAt: number | undefined;
+  #released: Promise<void> | undefined;
+  #woundDown: Promise<void> | undefined;
+  #onOver: (() => void) | undefined;
+  #unwatch: (() => void) | undefined;
+  #cancelLimit: (() => void) | undefined;
+
+  constructor(session: HandleSession, request: ClaimRequest, call: TakeLeaseCall) {
+    this.#session = session;
+    this.request = request;
+    this.#call = call;
+  }
+
+  get name(): string {
+    return this.names[0] as string;
+  }
+
+  get names(): readonly string[] {
+    return this.request.names;
+  }
+
+  get token(): number {
+    return this.#token;
+  }
+
+  get holder(): NodeId {
+    return this.#session.holder;
+  }
+
+  get value(): unknown {
+    return this.request.value;
+  }
+
+  get signal(): AbortSignal {
+    this.#session.lookAtClock();
+    this.#lost ??= new AbortController();
+    this.reportLoss();
+    return this.#lost.signal;
+  }
+
+  get isHeld(): boolean {
+    this.#session.lookAtClock();
+    return this.#phase === 'held' && this.#end === undefined;
+  }
+
+  get expiresAt(): number {
+    return this.#expiredAt ?? this.#session.expiresAt;
+  }
+
+  get remainingMs(): number {
+    return this.isHeld ? Math.max(0, this.#session.leftMs) : 0;
+  }
+
+  /** The phase, without checking the clock. */
+  get phase(): 'waiting' | 'held' | 'over' {
+    return this.#phase;
+  }
+
+  /** True if the holder has been told that the lease has ended. Does not check the clock. */
+  get hasEnded(): boolean {
+    return this.#end !== undefined;
+  }
+
+  get graceMs(): number {
+    return this.#call.graceMs;
+  }
+
+  get caller(): LeaseCaller | undefined {
+    return this.#call.caller;
+  }
+
+  // `check` and `release` are bound, because jobs destructure their leases.
+  readonly check = (): void => {
+    if (!this.isHeld) throw this.#errorOfEnd();
+  };
+
+  readonly release = (options?: { readonly signal?: AbortSignal }): Promise<void> => {
+    if (this.#released === undefined) {
+      this.#session.lookAtClock();
+      const wasHeld = this.#phase === 'held';
+      this.lose(leaseEnds.released);
+      this.#released = wasHeld ? this.#session.onReleased(this) : Promise.resolve();
+      this.reportLoss();
+    }
+    const signal = options?.signal;
+    return signal instanceof AbortSignal ? untilAborted(this.#released, signal) : this.#released;
+  };
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.release();
+  }
+
+  /** Resolves the call, because the claim has acquired its leases. */
+  grant(token: number): void {
+    this.#phase = 'held';
+    this.#token = token;
+    this.#call.stop();
+    this.#call.resolve(this);
+    const { endSignal, holdMsMax } = this.#call;
+    if (holdMsMax < Number.POSITIVE_INFINITY)
+      this.#cancelLimit = this.#session.clock.after(holdMsMax, () => this.#session.cutShort(this, leaseEnds.overdue));
+    if (endSignal === undefined) return;
+    const end = (): void => void this.windDown({ ...leaseEnds.withdrawn, cause: endSignal.reason });
+    this.#unwatch = whenAborted(endSignal, end);
+    if (endSignal.aborted) end();
+  }
+
+  /** Rejects the call if it is waiting. */
+  refuse(error: unknown): void {
+    if (this.#phase !== 'waiting') return;
+    this.#phase = 'over';
+    this.#call.stop();
+    this.#call.reject(error);
+  }
+
+  /** Ends the lease if it is held. Call `reportLoss` once all leases that are lost together have ended. */
+  lose(end: LeaseEnd): void {
+    if (this.#phase !== 'held') return;
+    this.#noteEnd(end);
+    this.#phase = 'over';
+    this.#unwatch?.();
+    this.#cancelLimit?.();
+    this.#onOver?.();
+  }
+
+  /**
+   * Ends the lease for its holder, but keeps and renews the claim, so that nobody else gets the lease yet. Releases the lease after
+   * `graceMs`. Resolves once the lease is released or lost.
+   */
+  async windDown(end: LeaseEnd): Promise<void> {
+    this.#session.lookAtClock();
+    if (this.#phase !== 'held') return;
+    this.graceEndsAt ??= this.#session.clock.now() + this.#call.graceMs;
+    this.#woundDown ??= new Promise((resolve) => {
+      const cancel = this.#session.clock.after(this.#call.graceMs, () => void this.release());
+      this.#onOver = () => {
+        cancel();
+        resolve();
+      };
+    });
+    this.#noteEnd(end);
+    this.reportLoss();
+    await this.#woundDown;
+  }
+
+  #noteEnd(end: LeaseEnd): void {
+    this.#end ??= end;
+    this.#expiredAt ??= this.#session.expiresAt;
+  }
+
+  #errorOfEnd(): LeaseLostError {
+    const { reason, why, cause } = this.#end as LeaseEnd;
+    this.#error ??= new LeaseLostError(this.names, this.token, why, cause === undefined ? {} : { cause }, reason);
+    return this.#error;
+  }
+
+  /** Aborts the signal if the lease has ended. */
+  reportLoss(): void {
+    if (this.#end !== undefined) this.#lost?.abort(this.#errorOfEnd());
+  }
+}
+
+function untilAborted(work: Promise<void>, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return Promise.resolve();
+  return new Promise((resolve) => {
+    const unwatch = whenAborted(signal, resolve);
+    void work.then(unwatch).then(resolve);
+  });
+}

@@ -1,0 +1,449 @@
+import type { Clock, Commit, CommunicatorTrouble, NodeId, RetryPolicy } from '@paxakos/core/contracts';
+import { AbortedError, isPaxakosError } from '@paxakos/core/contracts';
+import { indefinitely, realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { LeaseTableFullError, LeaseTimeoutError } from '@paxakos/errors';
+import type { Lease } from '../lease.ts';
+import type { TakeLeaseOptions } from '../leaser-options.ts';
+import { batchEntry, type LeaseBatchEntry } from '../table/lease-batch.ts';
+import type { ClaimRequest, LeaseEntry } from '../table/lease-entry.ts';
+import { isPermanent, unansweredError } from './claim-failures.ts';
+import { ClaimQueue } from './claim-queue.ts';
+import { type LeaseEnd, leaseEnds, lossTrouble } from './lease-end.ts';
+import { type HandleSession, type LeaseCaller, LeaseHandle } from './lease-handle.ts';
+import type { MajorityWatch } from './majority-watch.ts';
+import type { OwnEntry } from './own-entry.ts';
+import { ReleaseQueue } from './release-queue.ts';
+import { SessionValidity } from './session-validity.ts';
+import type { SessionView } from './session-view.ts';
+
+/** The parts of the node that a session keeper uses. */
+export interface SessionKeeperParts {
+  readonly clock: Clock;
+  readonly holder: NodeId;
+  readonly driftMax: number;
+  readonly majority: MajorityWatch;
+  /** Returns an id that no other entry, claim or session has. */
+  nextId(this: void): string;
+  /** Returns the current table, or `undefined` if the node has no state. */
+  table(this: void): SessionView | undefined;
+  append(
+    this: void,
+    entry: LeaseEntry | LeaseBatchEntry,
+    options: { readonly retry: RetryPolicy; readonly signal: AbortSignal },
+  ): Promise<Commit<unknown>>;
+  /** Returns true if the members read batches. */
+  isBatching(this: void): boolean;
+  /** Returns true once the node stops, and no grace is left. From then on, no call gets a lease. */
+  isStopping(this: void): boolean;
+  /** Returns true if the claim that holds this lease is being removed, because its process is gone. */
+  isFreeing?(this: void, name: string): boolean;
+  reportTrouble(this: void, trouble: CommunicatorTrouble): void;
+  /** Called when the session has no holding or waiting claims left. */
+  onEnd(this: void, keeper: SessionKeeper): void;
+}
+
+/** A renewal that has had no answer for this many milliseconds shows that the table may be outdated. */
+const unansweredMsMax = 1_000;
+/** The maximum number of renewals in flight, at the usual interval. There can be two, so that a slow append does not delay the next one. */
+const renewalsMax = 2;
+
+/**
+ * Maintains one lease session. The keeper makes all of this node's claims that share a duration, and renews them with a single entry every
+ * `durationMs / 3` milliseconds, or more often if the cluster is slow.
+ *
+ * Only one entry that makes claims is in flight at a time. Calls that arrive in the meantime share the next entry. So the claims are
+ * made in the order of the calls, even if appends fail, and many calls need only a few entries. A batch also carries the releases of
+ * its turn. Other releases do not wait for it.
+ */
+export class SessionKeeper implements HandleSession {
+  readonly session: string;
+  readonly durationMs: number;
+  readonly #parts: SessionKeeperParts;
+  readonly #retry: RetryPolicy;
+  readonly #validity: SessionValidity;
+  /** The holding and waiting claims, keyed by id, in call order. */
+  readonly #handles = new Map<string, LeaseHandle>();
+  readonly #queue = new ClaimQueue();
+  readonly #releases: ReleaseQueue;
+  /** The id of the in-flight entry that makes claims. */
+  #taking: string | undefined;
+  /** The last renewals. Each has a controller until its append has ended. */
+  readonly #renewals: { controller: AbortController | undefined }[] = [];
+  #isFlushDue = false;
+  #isOver = false;
+  /** True if the session was renewed and has not expired. Otherwise, none of its claims counts as held. */
+  #isGood = false;
+  #cancelRenewal = (): void => {};
+  #cancelExpiry = (): void => {};
+  /** The error of the last attempt to append, unless a renewal has succeeded since. */
+  #lastError: unknown;
+
+  constructor(parts: SessionKeeperParts, durationMs: number, session: string = parts.nextId()) {
+    this.#parts = parts;
+    this.durationMs = durationMs;
+    this.session = session;
+    const retry = indefinitely({ maxMs: durationMs / 10 });
+    this.#retry = (attempt) => {
+      const { code } = attempt.error;
+      if (code === 'PAXAKOS_NO_QUORUM') this.#lastError = attempt.error;
+      // A full queue could otherwise refuse each release, but admit the renewal before it, and the lease would never end.
+      return code === 'PAXAKOS_OVERLOADED' ? (attempt.random() * durationMs) / 10 : retry(attempt);
+    };
+    this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
+    const append = (entry: LeaseEntry | LeaseBatchEntry, signal: AbortSignal): Promise<unknown> =>
+      parts.append(entry, { retry: this.#retry, signal });
+    this.#releases = new ReleaseQueue(parts.clock, durationMs, {
+      release: (claims, signal) =>
+        append(
+          parts.isBatching()
+            ? this.#batch(parts.nextId(), claims, [])
+            : { id: parts.nextId(), type: 'lease/release', version: 1, claims },
+          signal,
+        ),
+      end: (signal) => append({ id: parts.nextId(), type: 'lease/end', version: 1, session }, signal),
+    });
+  }
+
+  get holder(): NodeId {
+    return this.#parts.holder;
+  }
+
+  get clock(): Clock {
+    return this.#parts.clock;
+  }
+
+  get expiresAt(): number {
+    return this.#validity.expiresAt;
+  }
+
+  get leftMs(): number {
+    return this.#validity.leftMs;
+  }
+
+  /** The leases that are held now. */
+  get held(): readonly Lease[] {
+    return [...this.#handles.values()].filter(({ isHeld }) => isHeld);
+  }
+
+  /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until its entry is applied. */
+  take(request: ClaimRequest, options: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease> {
+    const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs = 0, endSignal } = options;
+    const { holdMsMax = Number.POSITIVE_INFINITY } = options;
+    const { clock, majority } = this.#parts;
+    return new Promise((resolve, reject) => {
+      const onTimeout = (): void => this.#refuse(handle, this.#timeout(request, waitMs));
+      const limitMs = request.queue ? waitMs : this.durationMs;
+      const cancel = limitMs < Number.POSITIVE_INFINITY ? clock.after(limitMs, onTimeout) : undefined;
+      const unwatchMajority = request.queue ? undefined : majority.watch(onTimeout);
+      const unwatch = whenAborted(signal, () => this.#refuse(handle, new AbortedError('unknown', signal?.reason)));
+      const stop = (): void => {
+        cancel?.();
+        unwatchMajority?.();
+        unwatch();
+      };
+      const handle = new LeaseHandle(this, request, { resolve, reject, stop, graceMs, holdMsMax, endSignal, caller });
+      this.#handles.set(request.claim, handle);
+      this.#queue.add(handle);
+      this.#flushSoon();
+    });
+  }
+
+  /** A lease counts as held only if the table shows the claim waiting, and the cluster still answers. */
+  #timeout({ claim, names }: ClaimRequest, waitMs: number): LeaseTimeoutError {
+    const table = this.#parts.table();
+    const found = table?.find(claim);
+    const isInLine = (found !== undefined && found.token === undefined) || table?.revokedOf(this.session)?.has(claim);
+    if (
+      isInLine &&
+      this.leftMs > 0 &&
+      this.#validity.unansweredMs < Math.max(unansweredMsMax, this.#validity.renewalMs * 2)
+    )
+      return new LeaseTimeoutError(names, waitMs);
+    return unansweredError(names, waitMs, this.#lastError);
+  }
+
+  /** Deferred, so that all calls of this turn share an entry. */
+  #flushSoon(): void {
+    if (this.#isFlushDue) return;
+    this.#isFlushDue = true;
+    realTime.queueMicrotask(() => {
+      this.#isFlushDue = false;
+      this.#flush();
+    });
+  }
+
+  /** Sends what is queued, or ends the session if it has no claim left. */
+  #flush(): void {
+    if (this.#handles.size > 0) {
+      this.#sendClaims();
+      this.#releases.send();
+      return;
+    }
+    if (!this.#isOver) {
+      this.#isOver = true;
+      this.#cancelRenewal();
+      this.#cancelExpiry();
+      for (const { controller } of this.#renewals) controller?.abort();
+      this.#parts.onEnd(this);
+    }
+    this.#releases.endSession();
+  }
+
+  #sendClaims(): void {
+    if (this.#queue.size === 0 || this.#taking !== undefined) return;
+    const claims = this.#queue.next(this.#handles.values());
+    const { durationMs, holder, session } = this;
+    const id = this.#parts.nextId();
+    const isBatch = this.#parts.isBatching();
+    this.#taking = id;
+    const onFailed = (error: unknown): void => {
+      if (this.#taking !== id) return;
+      this.#taking = undefined;
+      // A member has been downgraded since this process learned which formats the members read.
+      if (isBatch && !this.#parts.isBatching()) return this.renew();
+      if (!isPermanent(error)) return;
+      const handle = this.#handles.get(claims[0]?.claim ?? '');
+      if (claims.length > 1) this.#queue.separate();
+      else if (handle !== undefined) this.#refuse(handle, error);
+      // The refused entry has postponed the next renewal, but has renewed nothing.
+      this.renew();
+    };
+    if (isBatch) this.#releases.sendWith((released) => this.#append(this.#batch(id, released, claims), onFailed));
+    else void this.#append({ id, type: 'lease/take', version: 1, session, holder, durationMs, claims }, onFailed);
+  }
+
+  #batch(id: string, released: readonly string[], claims: readonly ClaimRequest[]): LeaseBatchEntry {
+    const { durationMs, holder, session } = this;
+    return batchEntry(id, { session, holder, durationMs, released, claims });
+  }
+
+  /** A renewal alone is no batch, because its type shows that it changes no claim, and so wakes no watch. */
+  #extend(): void {
+    void this.#append(
+      { id: this.#parts.nextId(), type: 'lease/extend', version: 1, session: this.session },
+      (error) => {
+        if (isPermanent(error)) this.refuseAll(error);
+      },
+    );
+  }
+
+  /**
+   * Appends an entry that renews the session, and schedules the next renewal. Calls `onFailed` if this
+   * node cannot append or apply the entry. The result need not be awaited.
+   */
+  #append(entry: LeaseEntry | LeaseBatchEntry, onFailed: (error: unknown) => void): Promise<unknown> {
+    this.#cancelRenewal();
+    this.#cancelRenewal = this.#parts.clock.after(this.#intervalMs, () => this.renew());
+    this.#validity.sending(entry.id);
+    const controller = new AbortController();
+    const renewal: { controller: AbortController | undefined } = { controller };
+    const { signal } = controller;
+    const committing = this.#parts.append(entry, { retry: this.#retry, signal });
+    committing
+      .then((commit) => {
+        // An abort would cost more than the rest of a short hold.
+        renewal.controller = undefined;
+        return commit.applied();
+      })
+      .catch((error: unknown) => {
+        if (signal.aborted || this.#isOver) return;
+        this.#lastError = error;
+        onFailed(error);
+      });
+    // An old append is aborted only after the next one has started, so that a bid for leadership is not interrupted.
+    this.#renewals.push(renewal);
+    // Earlier renewals must not shorten the time that each one gets: a client cannot count an aborted renewal.
+    const inFlightMax = Math.round((renewalsMax * this.durationMs) / 3 / this.#intervalMs);
+    while (this.#renewals.length > inFlightMax) this.#renewals.shift()?.controller?.abort();
+    return committing;
+  }
+
+  /** A slow cluster needs about five writes to replace its leader. Earlier renewals leave time for that, at up to thrice the load. */
+  get #intervalMs(): number {
+    const { durationMs } = this;
+    return Math.min(durationMs / 3, Math.max(durationMs / 9, durationMs / 2 - this.#validity.renewalMs * 5));
+  }
+
+  /** Renews the session. Also resends any claims that are not in the table yet, because their entry may be too old. */
+  renew(): void {
+    this.lookAtClock();
+    if (this.#handles.size === 0) return;
+    this.#taking = undefined;
+    if (this.#queue.size > 0) this.#sendClaims();
+    else this.#extend();
+    this.#releaseUnused();
+    this.#releases.send();
+  }
+
+  /** Called when the node has applied an entry that renews this session. `results` has one item for each of its `claims`. */
+  onOwnEntry({ id, claims, results }: OwnEntry, table: SessionView): void {
+    this.lookAtClock();
+    // A malformed entry has no results. It does not renew the session in the table, so it must not extend the leases.
+    const isIgnored = results.length < claims.length;
+    const isRenewal = !isIgnored && this.#validity.applied(id);
+    if (isRenewal) this.#lastError = undefined;
+    if (isRenewal && !this.#isGood && this.leftMs > 0) {
+      this.#isGood = true;
+      this.#watchExpiry();
+      this.#compare(table);
+    }
+    if (claims.length > 0) this.#onTaken({ id, claims, results }, table);
+  }
+
+  #onTaken({ id, claims, results }: OwnEntry, table: SessionView): void {
+    if (this.#taking === id) this.#taking = undefined;
+    const unused: string[] = [];
+    for (const [index, { claim, names }] of claims.entries()) {
+      const handle = this.#handles.get(claim);
+      const found = table.find(claim);
+      // The caller has given up in the meantime.
+      if (handle === undefined && found !== undefined) unused.push(claim);
+      if (handle === undefined) continue;
+      if (found !== undefined) this.onChange(claim, table);
+      // A client's view may be later than the entry. If the claim was made and has been cleared since, it is sent again.
+      else if (typeof results[index] === 'object' || typeof results[index] === 'number') continue;
+      else if (results[index] === 'full') this.#refuse(handle, new LeaseTableFullError(names));
+      else if (!names.some((name) => this.#parts.isFreeing?.(name)))
+        this.#refuse(handle, new LeaseTimeoutError(names, 0));
+    }
+    if (unused.length > 0) void this.#release(unused);
+    this.#flush();
+  }
+
+  /** Called when a claim of this session may have changed. */
+  onChange(claim: string, table: SessionView): void {
+    const handle = this.#handles.get(claim);
+    if (handle === undefined) return;
+    const found = table.find(claim);
+    const isRevoked = table.revokedOf(this.session)?.has(claim) === true;
+    if (found !== undefined || isRevoked) this.#queue.delete(handle);
+    if (isRevoked) {
+      // A call that still waits joins the line again once the claim has expired. A release could arrive after that, and remove a holder.
+      this.cutShort(handle, leaseEnds.revoked);
+    } else if (handle.phase === 'held' && found?.token !== handle.token) {
+      this.#lose(table.session(this.session) === undefined ? this.holding : [handle], leaseEnds.cleared);
+    } else if (found === undefined) {
+      if (this.#queue.has(handle)) return;
+      // The claim was cleared while it waited, so it joins the line again.
+      this.#queue.addAgain(handle);
+      this.#flushSoon();
+    } else if (handle.phase === 'waiting' && found.token !== undefined) {
+      this.lookAtClock();
+      // If the session has expired, the claim holds its leases only after the next renewal.
+      if (this.#isGood && !this.#parts.isStopping()) handle.grant(found.token);
+    }
+  }
+
+  cutShort(handle: LeaseHandle, end: LeaseEnd): void {
+    if (!handle.isHeld) return;
+    void handle.windDown(end);
+    this.#parts.reportTrouble(lossTrouble(handle.names, end));
+  }
+
+  /** Compares all claims with the table, for example after entries were skipped. */
+  #compare(table: SessionView): void {
+    for (const claim of this.#handles.keys()) this.onChange(claim, table);
+  }
+
+  /** Called after a snapshot has been installed. The node may have skipped entries that affect this session. */
+  onInstall(table: SessionView): void {
+    this.lookAtClock();
+    this.#compare(table);
+    this.renew();
+  }
+
+  /** Called when the node has lost its state. */
+  onEject(reason: unknown): void {
+    this.#lose(this.holding, { ...leaseEnds.ejected, cause: reason });
+    this.#isGood = false;
+    this.#validity.forget();
+  }
+
+  /** Ends all waiting calls but those that `spares` selects, and withdraws their claims. */
+  refuseAll(error: unknown, spares?: (caller: LeaseCaller | undefined) => boolean): void {
+    for (const handle of this.#handles.values()) if (!spares?.(handle.caller)) this.#refuse(handle, error);
+  }
+
+  /** Ends all leases and all waiting calls, because the node is stopping or has failed. */
+  close(end: LeaseEnd, error: unknown): void {
+    const waiting = [...this.#handles.values()].filter(({ phase }) => phase === 'waiting');
+    this.#lose(this.holding, end);
+    for (const handle of waiting) {
+      handle.refuse(error);
+      this.#forget(handle);
+    }
+    this.#flush();
+  }
+
+  lookAtClock(): void {
+    if (!this.#isGood || this.leftMs > 0) return;
+    this.#isGood = false;
+    const expired = this.holding;
+    const end = isPaxakosError(this.#lastError, 'PAXAKOS_EXILED') ? leaseEnds.removed : leaseEnds.expired;
+    this.#lose(expired, { ...end, cause: this.#lastError });
+    if (expired.length > 0) void this.#release(expired.map(({ request }) => request.claim));
+  }
+
+  /** Checks the clock when the session is due to expire, unless the session is renewed first. */
+  #watchExpiry(): void {
+    this.#cancelExpiry = this.#parts.clock.after(Math.max(0, this.leftMs), () => {
+      this.lookAtClock();
+      if (this.#isGood) this.#watchExpiry();
+    });
+  }
+
+  /** The claims that hold their leases, also those that wind down. */
+  get holding(): readonly LeaseHandle[] {
+    return [...this.#handles.values()].filter(({ phase }) => phase === 'held');
+  }
+
+  /** Ends leases that are lost together. Their signals are aborted only after all of them have ended. */
+  #lose(handles: readonly LeaseHandle[], end: LeaseEnd): void {
+    // A holder that was told to end its work loses nothing.
+    const lost = end.reason === 'lost' ? handles.flatMap(({ hasEnded, names }) => (hasEnded ? [] : names)) : [];
+    for (const handle of handles) handle.lose(end);
+    for (const handle of handles) this.#forget(handle);
+    for (const handle of handles) handle.reportLoss();
+    if (lost.length > 0) this.#parts.reportTrouble(lossTrouble(lost, end));
+  }
+
+  /** Ends a waiting call with an error, and withdraws its claim. */
+  #refuse(handle: LeaseHandle, error: unknown): void {
+    if (handle.phase !== 'waiting') return;
+    const isPlaced = !this.#queue.has(handle);
+    handle.refuse(error);
+    this.#forget(handle);
+    // If the session still has other claims, an in-flight claim is released later, once it reaches the table.
+    const isInFlight = this.#taking !== undefined && this.#handles.size === 0;
+    if (isPlaced || isInFlight) void this.#release([handle.request.claim]);
+  }
+
+  /** Stops keeping the session, but leaves its holders in the table. */
+  abandon(): void {
+    this.#lose(this.holding, leaseEnds.released);
+    this.#flush();
+  }
+
+  onReleased(handle: LeaseHandle): Promise<void> {
+    this.#forget(handle);
+    return this.#release([handle.request.claim]);
+  }
+
+  #forget(handle: LeaseHandle): void {
+    this.#queue.delete(handle);
+    if (this.#handles.delete(handle.request.claim) && this.#handles.size === 0) this.#flushSoon();
+  }
+
+  /** Releases unused claims that were left behind by a failed release. */
+  #releaseUnused(): void {
+    const claims = this.#parts.table()?.claimsOf(this.session) ?? new Set();
+    if (claims.size <= this.#handles.size - this.#queue.size) return;
+    void this.#release([...claims].filter((claim) => !this.#handles.has(claim)));
+  }
+
+  /** Removes claims from the table. Stops trying after the duration of the session. Never rejects. */
+  #release(claims: readonly string[]): Promise<void> {
+    this.#flushSoon();
+    return this.#releases.add(claims);
+  }
+}

@@ -1,0 +1,152 @@
+import { homedir } from 'node:os';
+import { join, parse, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { InvalidError } from '@paxakos/core/contracts';
+import { hasInvisible, showText } from '@paxakos/settings';
+import { readdir, stat } from '../files/file-calls.ts';
+import { isAbsence } from '../lock/claim-file.ts';
+import type { Located } from '../stable-storage.ts';
+import { codeOf } from '../storage-errors.ts';
+import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
+import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
+
+/**
+ * The option `directory`, and the directory that it leads to. Earlier releases took the option literally, and created directories such as
+ * `data\r` or `./~/data`. A node must find its data there, both with the same option and after someone has corrected the option.
+ */
+export class DirectorySetting {
+  readonly #text: string;
+  readonly #base = process.cwd();
+  readonly #reading: PathReading;
+
+  constructor(text: string) {
+    this.#text = text;
+    this.#reading = readPath(text);
+  }
+
+  /** The directory that the option means, as far as the text alone can tell. */
+  get expected(): string {
+    return resolve(this.#base, 'path' in this.#reading ? this.#reading.path : this.#text);
+  }
+
+  /** Chooses the directory, and changes nothing. Rejects with an `InvalidError` if the choice is not certain. */
+  async locate(): Promise<Located> {
+    const literal = resolve(this.#base, this.#text);
+    if ('doubt' in this.#reading) return await this.#locateDoubtful(literal, this.#reading.doubt);
+    const { expected } = this;
+    const hasData = await holdsData(expected);
+    // If both hold data, the literal one has the votes that the node cast when it last ran with this option.
+    if (literal !== expected && (await holdsData(literal))) return this.#instead(literal, hasData);
+    if (hasData) return { directory: expected };
+    const [only, ...more] = await misspellingsOf(expected, this.#base);
+    if (only === undefined) return await this.#locateEmpty(expected);
+    if (more.length === 0) return this.#instead(only, false);
+    const found = [only, ...more].map((each) => showText(each)).join(' and ');
+    throw this.#refusal(
+      `that directory holds no data, but ${found} do`,
+      `rename the right one to ${showText(expected)}`,
+    );
+  }
+
+  async #locateDoubtful(literal: string, doubt: string): Promise<Located> {
+    const remedy = 'if the name is right, pass it as a file: URL';
+    if (!(await holdsData(literal))) {
+      if (!(await isBelowOddParent(this.#text, this.#base))) throw this.#refusal(doubt, `correct the path; ${remedy}`);
+      await this.#locateEmpty(literal);
+    }
+    const reason = `directory is ${showText(this.#text)}, and ${doubt}. The node uses ${showText(literal)}: ${remedy}; otherwise stop the node, rename the directory, and correct the option`;
+    return { directory: literal, trouble: { type: 'misspelled', reason } };
+  }
+
+  /** Refuses an empty directory if the data that was probably meant lies below it, or was restored above it. */
+  async #locateEmpty(directory: string): Promise<Located> {
+    const below = await nodesBelow(directory);
+    if (below.length > 0) {
+      const found = below.slice(0, 5).map((each) => showText(each));
+      throw this.#refusal(
+        `that directory holds no data, and a node's data lies below it, in ${found.join(', ')}. A node here would begin empty`,
+        'name the directory of this node, or move the files from there up. To restore a backup into exactly this directory, empty it and run ' +
+          'paxakos restore FILE --data DIRECTORY. To begin empty, move the data out, or into a folder .old',
+      );
+    }
+    const above = await nodeAbove(directory);
+    if (above === undefined) return { directory };
+    const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
+    const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
+    // A program may keep further nodes inside the directory of its first one, and start them in any order.
+    if (await holdsBackup(above)) throw this.#refusal(problem, remedy);
+    return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
+  }
+
+  #instead(directory: string, hasOtherData: boolean): Located {
+    const expected = showText(this.expected);
+    const remedy = hasOtherData
+      ? `${expected} holds other data, which the node ignores: stop the node, move ${expected} away, and give its name to the directory in use`
+      : `stop the node, and rename that directory to ${expected}`;
+    const reason = `directory is ${showText(this.#text)}, but the node uses ${showText(directory)}, which holds its data: ${remedy}`;
+    return { directory, trouble: { type: 'misspelled', reason } };
+  }
+
+  #refusal(doubt: string, remedy: string): InvalidError {
+    return new InvalidError('directory', this.#text, remedy, `is ${showText(this.#text)}, but ${doubt}`);
+  }
+}
+
+/** A directory that cannot be read may hold data. Opening it then reports the cause. */
+async function holdsData(directory: string): Promise<boolean> {
+  try {
+    return (await readdir(directory)).some(isData);
+  } catch (error) {
+    return !isAbsence(error) && codeOf(error) !== 'ENAMETOOLONG';
+  }
+}
+
+/** Resolves to true if all odd names in a path belong to parents that exist, such as the folder of a user. */
+async function isBelowOddParent(path: string, base: string): Promise<boolean> {
+  const names = path.split(separator);
+  const oddEnd = names.findLastIndex((name) => doubtAbout(name) !== undefined) + 1;
+  if (oddEnd === 0 || names.slice(oddEnd).join('') === '') return false;
+  return (await stat(resolve(base, names.slice(0, oddEnd).join('/'))).catch(() => undefined)) !== undefined;
+}
+
+/** Returns the directories with data that an earlier release has created for other spellings of `directory`. */
+async function misspellingsOf(directory: string, base: string): Promise<readonly string[]> {
+  const namesOf = (path: string): readonly string[] => path.split(separator).filter((name) => name !== '');
+  const { root } = parse(directory);
+  const absolute = namesOf(directory.slice(root.length));
+  const fromBase = namesOf(relative(base, directory));
+  // A quote or a space in front of an absolute path makes the path relative.
+  const spellings = [
+    fromBase,
+    ['.', ...fromBase],
+    ['', ...absolute],
+    ['~', ...namesOf(relative(homeOr(base), directory))],
+    namesOf(pathToFileURL(directory).href),
+  ];
+  const found = await Promise.all([follow(root, absolute), ...spellings.map((names) => follow(base, names))]);
+  return [...new Set(found.flat())].filter((each) => each !== directory).sort();
+}
+
+/** Returns the directories with data to which `names` lead from `parent`, if quotes and invisible characters are ignored. */
+async function follow(parent: string, names: readonly string[]): Promise<readonly string[]> {
+  const [name = '', ...rest] = names;
+  const listed = await readdir(parent).catch((): string[] => []);
+  const next = listed.filter((each) => each !== name && bareName(each) === name);
+  if (name !== '') next.push(name);
+  const found = await Promise.all(next.map((each) => follow(join(parent, each), rest)));
+  return names.length === 0 && listed.some(isData) ? [parent, ...found.flat()] : found.flat();
+}
+
+function bareName(name: string): string {
+  const visible = hasInvisible(name) ? name.replace(/./gsu, (each) => (hasInvisible(each) ? '' : each)) : name;
+  return visible.replace(/^[ "'`]+|[ "'`]+$/g, '');
+}
+
+/** A container may run under a user that has no home directory. */
+function homeOr(fallback: string): string {
+  try {
+    return homedir();
+  } catch {
+    return fallback;
+  }
+}

@@ -1,0 +1,63 @@
+import type { FileSystem } from '../files/file-system.ts';
+import { readFully } from '../files/read-fully.ts';
+import {
+  decodeFrameHeader,
+  decodeSegmentHeader,
+  decodeSnapshotHeader,
+  formatVersion,
+  frameHeaderBytes,
+  seedOf,
+  segmentHeaderBytes,
+  snapshotHeaderBytes,
+  startsWith,
+  tableEntryBytes,
+  viewOf,
+} from '../log/format.ts';
+import { isWhole } from '../log/scan-segment.ts';
+import { segmentPath } from '../log/segment.ts';
+import { snapshotNumber, snapshotPath } from '../snapshots/snapshot-file.ts';
+import { storageErrors } from '../storage-errors.ts';
+
+/** An early snapshot has no blocks, so these bytes of core follow its header directly. */
+const earlySnapshotStart = Uint8Array.of(0x50, 0x58, 0x53, 0x97, 1);
+/** The first frame of a node's log contains only its identity, which is much shorter than this. */
+const headBytes = 4_096;
+
+/**
+ * Rejects with a `StorageError` if a directory has the early format, which `@paxakos/migrate` converts. That format also calls itself
+ * version 1, so only its content reveals it. The check takes no lock, because it must not write. It leaves all other errors to `open`.
+ */
+export async function refuseEarlyFormat(files: FileSystem, directory: string): Promise<void> {
+  if (await isEarly(files, directory).catch(() => false)) throw storageErrors.earlyFormat(directory);
+}
+
+async function isEarly(files: FileSystem, directory: string): Promise<boolean> {
+  const newest = (await files.list(directory)).reduce(
+    (highest, name) => Math.max(highest, snapshotNumber(name) ?? 0),
+    0,
+  );
+  const file = await files.open(newest > 0 ? snapshotPath(directory, newest) : segmentPath(directory, 1), 'read');
+  const head = await readFully(file, 0, headBytes).catch(() => new Uint8Array(snapshotHeaderBytes));
+  await file.close();
+  if (viewOf(head).getUint32(8, true) !== formatVersion) return false;
+  if (newest === 0) return beginsWithEarlyIdentity(head);
+  return decodeSnapshotHeader(head) === undefined && startsWith(head.subarray(snapshotHeaderBytes), earlySnapshotStart);
+}
+
+/** An early identity consists of version 1, type 1, the cluster, the node and one id of 16 bytes. Later ones have a second id. */
+function beginsWithEarlyIdentity(segment: Uint8Array): boolean {
+  const header = decodeSegmentHeader(segment);
+  const first = header && decodeFrameHeader(segment, segmentHeaderBytes, seedOf(header));
+  if (header === undefined || first === undefined) return false;
+  const frame = segment.subarray(segmentHeaderBytes, segmentHeaderBytes + frameHeaderBytes + first.bodyBytes);
+  if (first.count === 0 || !isWhole(frame, first, seedOf(header))) return false;
+  const start = frameHeaderBytes + first.count * tableEntryBytes;
+  const record = frame.subarray(start, start + viewOf(frame).getUint32(frameHeaderBytes, true));
+  return record[0] === 1 && record[1] === 1 && afterText(record, afterText(record, 2)) + 16 === record.length;
+}
+
+/** Returns the end of the text at `at`. Its length of at most 255 comes first, in groups of 7 bits. */
+function afterText(record: Uint8Array, at: number): number {
+  const length = record[at] ?? 0;
+  return at + length + (length < 0x80 ? 1 : 2);
+}

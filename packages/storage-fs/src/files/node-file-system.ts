@@ -1,0 +1,100 @@
+import { randomBytes } from 'node:crypto';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { lockDirectory } from '../lock/directory-lock.ts';
+import {
+  close,
+  fdatasync,
+  fstat,
+  fsync,
+  mkdir,
+  open,
+  read,
+  readdir,
+  rename,
+  stat,
+  unlink,
+  write,
+} from './file-calls.ts';
+import type { FileSystem, OpenFile } from './file-system.ts';
+import { shareFile } from './share-file.ts';
+
+const flags = { read: 'r', write: 'r+', create: 'w+' };
+
+class NodeFile implements OpenFile {
+  readonly #descriptor: number;
+
+  constructor(descriptor: number) {
+    this.#descriptor = descriptor;
+  }
+
+  read(target: Uint8Array, position: number): Promise<number> {
+    return read(this.#descriptor, target, position);
+  }
+
+  write(buffers: readonly Uint8Array[], position: number): Promise<number> {
+    return write(this.#descriptor, buffers, position);
+  }
+
+  writeAndSync(buffers: readonly Uint8Array[], position: number): Promise<number> {
+    return write(this.#descriptor, buffers, position, true);
+  }
+
+  sync(): Promise<void> {
+    return fdatasync(this.#descriptor);
+  }
+
+  async length(): Promise<number> {
+    return Number((await fstat(this.#descriptor)).size);
+  }
+
+  async isAt(path: string): Promise<boolean> {
+    const named = await stat(path);
+    const own = await fstat(this.#descriptor);
+    return named.ino === own.ino && named.dev === own.dev;
+  }
+
+  close(): Promise<void> {
+    return close(this.#descriptor);
+  }
+}
+
+async function syncDirectory(path: string): Promise<void> {
+  // On Windows, a directory cannot be synced. The file system journals directory changes instead.
+  if (process.platform === 'win32') return;
+  const descriptor = await open(path, 'r');
+  try {
+    await fsync(descriptor);
+  } finally {
+    await close(descriptor);
+  }
+}
+
+/** The file system of this machine. */
+export const nodeFileSystem: FileSystem = {
+  async makeDirectory(path) {
+    try {
+      await mkdir(path);
+      await shareFile(path, 'folder');
+      return true;
+    } catch (error) {
+      if ((error as { code?: string }).code !== 'EEXIST') throw error;
+      return false;
+    }
+  },
+  list: readdir,
+  async open(path, how) {
+    const file = new NodeFile(await open(path, flags[how]));
+    if (how === 'create') await shareFile(path);
+    return file;
+  },
+  rename,
+  remove: unlink,
+  syncDirectory,
+  lock: lockDirectory,
+  uniqueId: () => randomBytes(16),
+  atEndOfTurn: (callback) => realTime.setImmediate(callback),
+  after(delayMs, callback) {
+    const timer = realTime.setTimeout(callback, delayMs).unref();
+    return () => realTime.clearTimeout(timer);
+  },
+};

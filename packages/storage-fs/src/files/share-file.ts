@@ -1,0 +1,52 @@
+import { constants } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { segmentNumber } from '../log/segment.ts';
+import { chmod, close, type FileStats, fstat, lchown, lstat, open, readdir, stat } from './file-calls.ts';
+
+/** Set-group-id, and write access for the group. Kubernetes gives a volume with `fsGroup` these bits. */
+const groupBits = 0o2020;
+
+/** Resolves to true if the users of a group share this directory. */
+export async function isOfGroup(directory: string): Promise<boolean> {
+  return (Number((await stat(directory)).mode) & groupBits) === groupBits;
+}
+
+/**
+ * Lets the other users of a directory use a file or folder that this process has just created there. Root gives it to the owner of the log,
+ * whose service could otherwise never start again. In the directory of a group, that group gets access.
+ *
+ * Never rejects: many volumes and containers allow neither change, and this process can use the file anyway.
+ */
+export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'): Promise<void> {
+  const directory = dirname(path);
+  try {
+    const isRoot = process.geteuid?.() === 0;
+    if (await isOfGroup(directory)) await (isRoot ? chmodUnlessLink : chmod)(path, kind === 'folder' ? 0o2770 : 0o660);
+    const owner = isRoot ? await ownerOf(directory) : undefined;
+    if (owner !== undefined) await lchown(path, Number(owner.uid), Number(owner.gid));
+  } catch {
+    // The file keeps its owner and its mode.
+  }
+}
+
+/** `O_PATH` of Linux, which Node.js does not name. Unlike other flags, it also opens a socket. */
+const pathOnly = 0o10000000;
+
+/** Any user of the group can replace the new file by a link, and root must not open the target of that link to the group. */
+async function chmodUnlessLink(path: string, mode: number): Promise<void> {
+  if (process.platform !== 'linux') return;
+  const descriptor = await open(path, pathOnly | constants.O_NOFOLLOW);
+  try {
+    const isLink = (Number((await fstat(descriptor)).mode) & constants.S_IFMT) === constants.S_IFLNK;
+    if (!isLink) await chmod(`/proc/self/fd/${descriptor}`, mode);
+  } finally {
+    await close(descriptor);
+  }
+}
+
+/** The log comes first, because a volume may belong to root. Resolves to `undefined` if root is the only user. */
+async function ownerOf(directory: string): Promise<FileStats | undefined> {
+  const segment = (await readdir(directory)).find((name) => segmentNumber(name) !== undefined);
+  const log = segment === undefined ? undefined : await lstat(join(directory, segment)).catch(() => undefined);
+  return [log, await stat(directory)].find((stats) => stats !== undefined && stats.uid !== 0n);
+}

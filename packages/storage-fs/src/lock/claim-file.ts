@@ -1,0 +1,168 @@
+import { join } from 'node:path';
+import {
+  close,
+  fstat,
+  ftruncate,
+  isFile,
+  link,
+  lstat,
+  open,
+  readdir,
+  readText,
+  unlink,
+  write,
+  writeFile,
+} from '../files/file-calls.ts';
+import { shareFile } from '../files/share-file.ts';
+import { codeOf, isUnsupported } from '../storage-errors.ts';
+import { type Claimant, decodeClaimant, encodeClaimant } from './claimant.ts';
+import { encodeRelease } from './ended-holder.ts';
+
+/** A claim in a directory. */
+export interface Claim {
+  readonly number: bigint;
+  readonly path: string;
+  readonly text: string;
+  /** Undefined if the claim was released, or is incomplete. The claim of a process that holds the directory is always complete. */
+  readonly holder: Claimant | undefined;
+}
+
+const claimName = /^claim-([1-9]\d*)$/;
+const draftName = /^claim-[0-9a-f]{16}\.tmp$/;
+const claimBytesMax = 4_096;
+
+/** The claim of this process on a directory: a file named `claim-N`. Only one process at a time can have each N. */
+export class ClaimFile {
+  readonly #directory: string;
+  readonly #path: string;
+  readonly #number: bigint;
+  readonly #claimant: Claimant;
+  /** Keeps the inode in use, so that no other file can get its number. */
+  readonly #descriptor: number;
+
+  private constructor(directory: string, number: bigint, claimant: Claimant, descriptor: number) {
+    this.#directory = directory;
+    this.#path = claimPath(directory, number);
+    this.#number = number;
+    this.#claimant = claimant;
+    this.#descriptor = descriptor;
+  }
+
+  /** Tries to make the claim with this number. Resolves to undefined if another process was first. */
+  static async make(directory: string, number: bigint, self: Claimant): Promise<ClaimFile | undefined> {
+    const path = claimPath(directory, number);
+    const draft = join(directory, `claim-${self.id}.tmp`);
+    const text = encodeClaimant(self);
+    try {
+      await writeFile(draft, text);
+      await shareFile(draft);
+      // Earlier releases rely on a claim that appears with its complete text. They cannot run on a volume without hard links.
+      await link(draft, path).catch(async (error: unknown) => {
+        if (!isUnsupported(error)) throw error;
+        await writeFile(path, text, { flag: 'wx' });
+        await shareFile(path);
+      });
+      return new ClaimFile(directory, number, self, await open(path, 'r+'));
+    } catch (error) {
+      // Another process has made this claim first, or has won and deleted this process's files.
+      if (codeOf(error) === 'EEXIST' || codeOf(error) === 'ENOENT') return undefined;
+      throw error;
+    } finally {
+      await discard(draft);
+    }
+  }
+
+  /** Deletes the drafts and the lower claims among `names`. */
+  async replace(names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      const isLower = numberOf(name) > 0n && numberOf(name) < this.#number;
+      if (isLower || draftName.test(name)) await discard(join(this.#directory, name));
+    }
+  }
+
+  /** Resolves to false if the claim was deleted or emptied, or if its path leads to another file, such as a copy. */
+  async isInPlace(): Promise<boolean> {
+    try {
+      const named = await lstat(this.#path);
+      const own = await fstat(this.#descriptor);
+      return named.ino === own.ino && named.dev === own.dev && own.size > 0;
+    } catch (error) {
+      if (isAbsence(error)) return false;
+      throw error;
+    }
+  }
+
+  /** Deletes the claim, as if it had never been made. */
+  async withdraw(): Promise<void> {
+    let isOwn: boolean;
+    try {
+      isOwn = await this.isInPlace();
+    } finally {
+      await close(this.#descriptor);
+    }
+    if (isOwn) await unlink(this.#path).catch(ignoreAbsence);
+  }
+
+  /** Empties the file, which also works if the disk is full. Then tries to note who has released it. */
+  async release(): Promise<void> {
+    try {
+      await ftruncate(this.#descriptor);
+      await this.#noteRelease().catch(() => {});
+    } catch (error) {
+      ignoreAbsence(error);
+    } finally {
+      await close(this.#descriptor);
+    }
+  }
+
+  async #noteRelease(): Promise<void> {
+    const stats = await fstat(this.#descriptor);
+    await write(this.#descriptor, [Buffer.from(encodeRelease(this.#claimant, stats))], 0);
+  }
+}
+
+/** Returns the claims in a directory, the highest first. */
+export async function claimsIn(directory: string): Promise<readonly Claim[]> {
+  for (;;) {
+    const numbers = (await readdir(directory)).map(numberOf).filter((number) => number > 0n);
+    numbers.sort((a, b) => (a < b ? 1 : -1));
+    try {
+      const claims: Claim[] = [];
+      for (const number of numbers) claims.push(await readClaim(directory, number));
+      return claims;
+    } catch (error) {
+      // A claim was withdrawn, or a higher one has replaced it.
+      if (codeOf(error) !== 'ENOENT') throw error;
+    }
+  }
+}
+
+async function readClaim(directory: string, number: bigint): Promise<Claim> {
+  const path = claimPath(directory, number);
+  // A stranger's file can have the name of a claim. Reading a named pipe, for example, would never end.
+  const stats = await lstat(path);
+  const text = isFile(stats) && stats.size <= claimBytesMax ? await readText(path) : '';
+  return { number, path, text, holder: decodeClaimant(text) };
+}
+
+function ignoreAbsence(error: unknown): void {
+  if (!isAbsence(error)) throw error;
+}
+
+/** Returns true if an error means that a file no longer exists. NFS reports ESTALE if another machine has deleted the file. */
+export function isAbsence(error: unknown): boolean {
+  return ['ENOENT', 'ENOTDIR', 'ESTALE'].includes(codeOf(error) ?? '');
+}
+
+/** Deletes a draft or a lower claim. If that fails, the file does no harm. */
+async function discard(path: string): Promise<void> {
+  await unlink(path).catch(() => {});
+}
+
+function claimPath(directory: string, number: bigint): string {
+  return join(directory, `claim-${number}`);
+}
+
+function numberOf(name: string): bigint {
+  return BigInt(claimName.exec(name)?.[1] ?? 0);
+}

@@ -1,0 +1,93 @@
+import { AbortedError, InvalidError, isPaxakosError, type StorageError } from '@paxakos/core/contracts';
+import { checkedMs, checkNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import type { DirectoryLock } from '../files/file-system.ts';
+import { watchHolder } from './holder-socket.ts';
+
+/** The option `wait` of `fsStorage`. */
+export interface DirectoryWait {
+  /**
+   * The time after which `open` rejects with `PAXAKOS_STORAGE_LOCKED`, in milliseconds.
+   * @defaultValue `Infinity`
+   */
+  readonly msMax?: number | undefined;
+  /** Ends the wait. `open` then rejects with `PAXAKOS_ABORTED`. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called when the wait begins, and when the directory has another holder. The message of `refusal` names the holder. */
+  readonly onWait?: ((refusal: StorageError) => void) | undefined;
+  /** Called once the storage holds the directory, and before it reads the log. If the function fails, `open` releases the directory. */
+  readonly onLock?: (() => unknown) | undefined;
+}
+
+/** The limits of the pause between two attempts, in milliseconds. It applies if no socket shows the end of the holder. */
+const pauseMsMin = 5;
+const pauseMsMax = 250;
+
+/** Throws an `InvalidError` if a field is unknown or invalid. */
+export function checkWait(wait: DirectoryWait): void {
+  checkNames('wait', wait, ['msMax', 'signal', 'onWait', 'onLock']);
+  const { msMax = Number.POSITIVE_INFINITY, signal, onWait, onLock } = wait;
+  if (msMax !== Number.POSITIVE_INFINITY) checkedMs('wait.msMax', msMax, 0);
+  if (signal !== undefined && typeof signal?.aborted !== 'boolean')
+    throw new InvalidError('wait.signal', signal, 'pass an AbortSignal');
+  for (const [name, hook] of Object.entries({ onWait, onLock }))
+    if (hook !== undefined && typeof hook !== 'function')
+      throw new InvalidError(`wait.${name}`, hook, 'pass a function');
+}
+
+/**
+ * Calls `lock` until it succeeds. Only `lock` decides who holds the directory: the socket of the holder just tells when to try again. If
+ * `closing` is aborted, rejects with its reason.
+ */
+export async function waitForLock(
+  directory: string,
+  lock: () => Promise<DirectoryLock>,
+  wait: DirectoryWait,
+  closing: AbortSignal,
+): Promise<DirectoryLock> {
+  const { msMax = Number.POSITIVE_INFINITY, signal, onWait, onLock } = wait;
+  const endsAt = realTime.now() + msMax;
+  let last: { readonly message: string; readonly since: number } | undefined;
+  for (;;) {
+    closing.throwIfAborted();
+    if (signal?.aborted) throw new AbortedError('none', signal.reason, undefined, 'the directory');
+    const result = await lock().catch((error: unknown) => {
+      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && realTime.now() < endsAt) return error;
+      throw error;
+    });
+    if ('release' in result) return await announced(result, onLock);
+    if (result.message !== last?.message) {
+      last = { message: result.message, since: realTime.now() };
+      onWait?.(result);
+    }
+    const pauseMs = Math.min(pauseMsMax, pauseMsMin + (realTime.now() - last.since) / 8);
+    await untilChange(directory, pauseMs, endsAt - realTime.now(), [closing, signal]);
+  }
+}
+
+async function announced(lock: DirectoryLock, onLock: DirectoryWait['onLock']): Promise<DirectoryLock> {
+  try {
+    await onLock?.();
+    return lock;
+  } catch (error) {
+    await lock.release().catch(() => {});
+    throw error;
+  }
+}
+
+/** Resolves once the holder has hung up and `pauseMs` have passed. Resolves earlier after `leftMs`, or if a signal is aborted. */
+async function untilChange(
+  directory: string,
+  pauseMs: number,
+  leftMs: number,
+  signals: readonly (AbortSignal | undefined)[],
+): Promise<void> {
+  const ending = new AbortController();
+  const end = (): void => ending.abort();
+  const unwatches = signals.map((signal) => whenAborted(signal, end));
+  const limit = Number.isFinite(leftMs) ? realTime.setTimeout(end, Math.max(leftMs, 0)) : undefined;
+  const pause = new Promise<void>((resolve) => realTime.setTimeout(resolve, pauseMs));
+  if (signals.some((signal) => signal?.aborted)) end();
+  await Promise.all([pause, watchHolder(directory, ending.signal).catch(() => {})]);
+  realTime.clearTimeout(limit);
+  for (const unwatch of unwatches) unwatch();
+}

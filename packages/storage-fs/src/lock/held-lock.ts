@@ -1,0 +1,107 @@
+import type { StorageError, StorageHolders } from '@paxakos/core/contracts';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { readdir, stat } from '../files/file-calls.ts';
+import type { DirectoryLock, OpenFile } from '../files/file-system.ts';
+import { storageErrors } from '../storage-errors.ts';
+import { type ClaimFile, isAbsence } from './claim-file.ts';
+import type { HolderSocket } from './holder-socket.ts';
+
+/** A write relies on a check that began at most this many ms earlier. A check for each write would slow down every append. */
+const checkValidMs = 100;
+/** The time between two checks that no write has caused, in ms. */
+const idleCheckMs = 1_000;
+
+/** The lock that this process holds. Its checks read only metadata: they write and sync nothing. */
+export class HeldLock implements DirectoryLock {
+  readonly holders: StorageHolders;
+  readonly #directory: string;
+  readonly #claim: ClaimFile;
+  readonly #socket: HolderSocket;
+  readonly #onLost: (error: StorageError) => void;
+  #checkedAt = Number.NEGATIVE_INFINITY;
+  #loss: StorageError | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #isKept = false;
+  #isReleased = false;
+
+  constructor(
+    directory: string,
+    claim: ClaimFile,
+    socket: HolderSocket,
+    holders: StorageHolders,
+    onLost: (error: StorageError) => void,
+  ) {
+    this.holders = holders;
+    this.#directory = directory;
+    this.#claim = claim;
+    this.#socket = socket;
+    this.#onLost = onLost;
+    this.#watch();
+  }
+
+  async keep(): Promise<void> {
+    await this.check();
+    const names = await readdir(this.#directory);
+    this.#isKept = true;
+    await this.#claim.replace(names);
+    await this.#socket.promote(names);
+  }
+
+  async check(path?: string, file?: OpenFile): Promise<void> {
+    const loss = this.#loss ?? (await this.#findLoss(path, file));
+    if (loss === undefined) return;
+    if (this.#loss === undefined && !this.#isReleased) {
+      this.#loss = loss;
+      this.#onLost(loss);
+    }
+    throw loss;
+  }
+
+  checkIfDue(path: string, file: OpenFile): Promise<void> | undefined {
+    const now = realTime.now();
+    if (now - this.#checkedAt < checkValidMs) return undefined;
+    return this.check(path, file).then(() => {
+      this.#checkedAt = now;
+    });
+  }
+
+  async release(): Promise<void> {
+    if (this.#isReleased) return;
+    this.#isReleased = true;
+    realTime.clearTimeout(this.#timer);
+    const isInPlace = await this.#claim.isInPlace().catch(() => false);
+    let isVoid = false;
+    try {
+      await (this.#isKept ? this.#claim.release() : this.#claim.withdraw());
+      isVoid = true;
+    } finally {
+      await this.#socket.close(!isInPlace || !isVoid);
+    }
+  }
+
+  #watch(): void {
+    if (this.#isReleased || this.#loss !== undefined) return;
+    const next = (): void => this.#watch();
+    const tend = async (): Promise<void> => {
+      await this.check();
+      if (this.#isKept && !this.#isReleased) await this.#socket.restore();
+    };
+    // The next check is scheduled only after this one, so that a hanging disk does not block more and more threads.
+    this.#timer = realTime.setTimeout(() => void tend().then(next, next), idleCheckMs).unref();
+  }
+
+  async #findLoss(path: string | undefined, file: OpenFile | undefined): Promise<StorageError | undefined> {
+    try {
+      if (this.#isReleased) return storageErrors.notOpen(this.#directory);
+      if (!(await this.#claim.isInPlace()))
+        return storageErrors.lost(this.#directory, 'the directory was deleted, replaced, or taken over');
+      if (path === undefined) return undefined;
+      if (file?.isAt === undefined) await stat(path);
+      else if (!(await file.isAt(path))) return storageErrors.lost(this.#directory, `${path} was replaced`);
+      return undefined;
+    } catch (error) {
+      const what = isAbsence(error) ? `${path} was deleted` : `the directory cannot be checked (${String(error)})`;
+      return storageErrors.lost(this.#directory, what, error);
+    }
+  }
+}

@@ -1,0 +1,225 @@
+import type { LogRecord, StorageError } from '@paxakos/core/contracts';
+import type { DirectoryLock, FileSystem, OpenFile } from '../files/file-system.ts';
+import { writeDurably } from '../files/write-all.ts';
+import type { Setbacks } from '../setbacks.ts';
+import { storageErrors } from '../storage-errors.ts';
+import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
+import { FrameEncoder } from './frame-encoder.ts';
+import type { RecoveredLog } from './recover-log.ts';
+import { Segment, segmentPath } from './segment.ts';
+import { SegmentPreallocator } from './segment-preallocator.ts';
+import { SyncMark } from './sync-mark.ts';
+
+/** Records that are written together. All calls to `append` that added records to a group return the same `Promise`. */
+interface Group {
+  readonly records: LogRecord[];
+  bytes: number;
+  readonly durable: Promise<void>;
+  resolve(): void;
+  reject(error: StorageError): void;
+}
+
+/**
+ * The size above which a group accepts no more appends, in bytes. Even a disk that writes only 1 MB per second completes a group
+ * every second. If groups were larger, the other nodes might consider this node dead.
+ */
+const groupBytesMax = 1_048_576;
+
+/**
+ * Writes records in groups. A group contains the records that are appended in one turn of the event loop, or while the previous
+ * group is being written. When a group reaches `groupBytesMax`, a new one begins. Each group becomes one frame, with one write and
+ * one sync. The next write begins only after that sync. Recovery depends on this order.
+ */
+export class LogWriter {
+  /** The segments in order. New frames are written to the last one. */
+  readonly segments: Segment[];
+  readonly #files: FileSystem;
+  readonly #lock: DirectoryLock;
+  readonly #directory: string;
+  readonly #log: RecoveredLog;
+  readonly #setbacks: Setbacks;
+  readonly #encoder: FrameEncoder = new FrameEncoder();
+  readonly #preallocator: SegmentPreallocator;
+  #beginning: Promise<void> | undefined;
+  /** The file and the mark exist once `begin` has resolved. */
+  #file!: OpenFile;
+  #mark: SyncMark | undefined;
+  readonly #groups: Group[] = [];
+  #isBusy = false;
+  /** Resolves when no write is in progress. */
+  #settled: Promise<void> = Promise.resolve();
+  #failure: StorageError | undefined;
+  #nextSequence: number;
+  #isClean: boolean;
+
+  constructor(
+    files: FileSystem,
+    lock: DirectoryLock,
+    directory: string,
+    log: RecoveredLog,
+    capacityBytes: number,
+    setbacks: Setbacks,
+  ) {
+    this.#files = files;
+    this.#lock = lock;
+    this.#directory = directory;
+    this.segments = [...log.segments];
+    this.#log = log;
+    this.#setbacks = setbacks;
+    this.#preallocator = new SegmentPreallocator(files, directory, log.logId, capacityBytes, log.spare, setbacks);
+    this.#nextSequence = this.#active.endSequence;
+    this.#isClean = log.isClean;
+  }
+
+  /** The sequence number of the next record. */
+  get nextSequence(): number {
+    return this.#nextSequence;
+  }
+
+  /** The first write or snapshot error; undefined if there was none. After an error, nothing is acknowledged any more. */
+  get failure(): StorageError | undefined {
+    return this.#failure;
+  }
+
+  get #active(): Segment {
+    return this.segments.at(-1) as Segment;
+  }
+
+  /** Repairs the log, and makes it durable. Nothing in the directory changes before this call or the first append. */
+  begin(): Promise<void> {
+    this.#beginning ??= this.#begin().catch((error: unknown) => {
+      throw this.poison(storageErrors.failed(this.#directory, error));
+    });
+    return this.#beginning;
+  }
+
+  async #begin(): Promise<void> {
+    await this.#lock.keep?.();
+    this.#file = await this.#log.repair();
+    const durable = this.#active.endSequence - 1;
+    this.#mark = new SyncMark(this.#files, this.#directory, this.#log.markedRecords, durable, this.#setbacks);
+    if (this.#failure === undefined) return;
+    this.#mark.stop();
+    throw this.#failure;
+  }
+
+  /** Resolves when these records and all earlier ones are durable. All records of one append are in the same group. */
+  append(records: readonly LogRecord[]): Promise<void> {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure);
+    const last = this.#groups.at(-1);
+    if (records.length === 0) return last?.durable ?? this.begin();
+    // While the writer is busy, it is writing the first group, which can no longer change.
+    const isOpen = last !== undefined && last.bytes < groupBytesMax && !(this.#isBusy && this.#groups.length === 1);
+    const group = isOpen ? last : this.#newGroup();
+    for (const record of records) {
+      group.records.push(record);
+      group.bytes += tableEntryBytes;
+      for (const part of record.parts) group.bytes += part.length;
+    }
+    this.#nextSequence += records.length;
+    return group.durable;
+  }
+
+  /** Rejects all pending and future appends, and returns the error that they reject with. The first call determines this error. */
+  poison(cause: unknown): StorageError {
+    this.#failure ??= storageErrors.poisoned(this.#directory, cause);
+    this.#mark?.stop();
+    for (const group of this.#groups.splice(0)) group.reject(this.#failure);
+    return this.#failure;
+  }
+
+  /** Waits for pending appends, marks the log as complete, and closes the files. */
+  async close(): Promise<void> {
+    await (this.#groups.at(-1)?.durable ?? this.#beginning)?.catch(() => {});
+    await this.#settled;
+    if (this.#mark === undefined) return;
+    if (this.#failure === undefined && !this.#isClean) {
+      // All records are already durable. The `close` frame only makes damage to the last records detectable.
+      await this.#write([], frameKinds.close, frameHeaderBytes).catch(() => {});
+    }
+    await this.#preallocator.close();
+    await this.#mark.close();
+    await this.#file.close().catch(() => {});
+  }
+
+  #newGroup(): Group {
+    let resolve = (): void => {};
+    let reject: Group['reject'] = () => {};
+    const durable = new Promise<void>((resolved, rejected) => {
+      resolve = resolved;
+      reject = rejected;
+    });
+    const group = { records: [], bytes: frameHeaderBytes, durable, resolve, reject };
+    this.#groups.push(group);
+    if (!this.#isBusy && this.#groups.length === 1) this.#files.atEndOfTurn(() => this.#startGroup());
+    return group;
+  }
+
+  #startGroup(): void {
+    const group = this.#groups[0];
+    if (group === undefined) return; // poisoned in the meantime
+    this.#isBusy = true;
+    this.#isClean = false;
+    this.#settled = this.#write(group.records, frameKinds.records, group.bytes).then(
+      () => this.#endGroup(),
+      (error: unknown) => {
+        this.#isBusy = false;
+        this.poison(error);
+      },
+    );
+  }
+
+  #endGroup(): void {
+    this.#isBusy = false;
+    if (this.#failure !== undefined) return; // already rejected
+    // `#nextSequence` also counts the records of later groups, which are not durable yet.
+    this.#mark?.advance(this.#active.endSequence - 1);
+    this.#groups.shift()?.resolve();
+    // Callers that were waiting may append again in this turn. Their records share the next group.
+    if (this.#groups.length > 0) this.#files.atEndOfTurn(() => this.#startGroup());
+  }
+
+  async #write(records: readonly LogRecord[], kind: LogFrameKind, bytesLength: number): Promise<void> {
+    if (this.#mark === undefined) await this.begin();
+    const { endOffset, firstFrame, endFrame, header, path } = this.#active;
+    // Writes and syncs of an open file succeed even if the file was deleted or replaced.
+    const checked = this.#lock.checkIfDue(path, this.#file);
+    if (checked !== undefined) await checked;
+    // Each segment reserves space for the frame that marks its end. A frame that is larger than a segment makes its segment longer.
+    const isFull = endOffset + bytesLength + frameHeaderBytes > header.capacityBytes;
+    if (isFull && endFrame > firstFrame && kind === frameKinds.records) await this.#startNextSegment();
+    await this.#writeFrame(records, kind);
+    const active = this.#active;
+    if (active.endOffset > active.header.capacityBytes / 2) this.#preallocator.prepare(active.number + 1);
+  }
+
+  /**
+   * Continues the log in the next segment. The new segment must exist before the current one is sealed, and the seal must be durable before
+   * the log continues.
+   */
+  async #startNextSegment(): Promise<void> {
+    const { number } = this.#active;
+    const next = await this.#preallocator.take(number + 1);
+    try {
+      // The next segment may have been open for a long time. If its file is gone, a seal would make the whole log unreadable.
+      await this.#lock.check(segmentPath(this.#directory, number + 1), next.file);
+      await this.#writeFrame([], frameKinds.seal);
+      await this.#file.close();
+    } catch (error) {
+      await next.file.close().catch(() => {});
+      throw error;
+    }
+    this.segments.push(new Segment(this.#directory, next.header, this.#active.end));
+    this.#file = next.file;
+  }
+
+  async #writeFrame(records: readonly LogRecord[], kind: LogFrameKind): Promise<void> {
+    const active = this.#active;
+    const { frame: number, sequence, highestRound } = active.end;
+    const identity = { kind, number, sequence, highestRound };
+    const { buffers, bytesLength, from, to } = this.#encoder.encode(records, identity, active.seed);
+    await writeDurably(this.#file, buffers, active.endOffset);
+    active.note(bytesLength, records.length, from, to);
+    if (kind === frameKinds.seal) active.isSealed = true;
+  }
+}

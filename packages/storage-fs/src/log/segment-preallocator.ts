@@ -1,0 +1,78 @@
+import type { FileSystem, OpenFile } from '../files/file-system.ts';
+import type { Setbacks } from '../setbacks.ts';
+import type { SegmentHeader } from './format.ts';
+import { makeSegment } from './make-segment.ts';
+import { segmentPath } from './segment.ts';
+
+/** A segment that is ready for its first frame. */
+export interface PreparedSegment {
+  readonly header: SegmentHeader;
+  readonly file: OpenFile;
+}
+
+/** Creates the next segment before the current one is full, so that the log can continue there immediately. */
+export class SegmentPreallocator {
+  readonly #files: FileSystem;
+  readonly #directory: string;
+  readonly #logId: Uint8Array;
+  readonly #capacityBytes: number;
+  readonly #setbacks: Setbacks;
+  /** An empty segment that already existed when the log was opened. */
+  #spare: SegmentHeader | undefined;
+  #making: Promise<PreparedSegment | undefined> | undefined;
+  #shallStop = false;
+
+  constructor(
+    files: FileSystem,
+    directory: string,
+    logId: Uint8Array,
+    capacityBytes: number,
+    spare: SegmentHeader | undefined,
+    setbacks: Setbacks,
+  ) {
+    this.#files = files;
+    this.#directory = directory;
+    this.#logId = logId;
+    this.#capacityBytes = capacityBytes;
+    this.#spare = spare;
+    this.#setbacks = setbacks;
+  }
+
+  /** Starts creating a segment, once for each number. Further attempts would fill a nearly full disk again and again. */
+  prepare(number: number): void {
+    this.#making ??= this.#make(number).catch((error: unknown) => {
+      this.#setbacks.failed('prepare the next log file', error);
+      return undefined;
+    });
+  }
+
+  /** Resolves when the segment is ready. If it could not be created in advance, tries again. */
+  async take(number: number): Promise<PreparedSegment> {
+    const made = (await this.#making) ?? (await this.#make(number));
+    this.#making = undefined;
+    if (made === undefined) throw new Error('the storage was closed while a segment was being created');
+    this.#setbacks.succeeded('prepare the next log file');
+    return made;
+  }
+
+  /** Stops creating a segment. Closes a segment that was not taken. */
+  async close(): Promise<void> {
+    this.#shallStop = true;
+    try {
+      await (await this.#making)?.file.close();
+    } catch {
+      // The segment is empty, so a failed close loses nothing.
+    }
+  }
+
+  async #make(number: number): Promise<PreparedSegment | undefined> {
+    const spare = this.#spare;
+    this.#spare = undefined;
+    if (spare !== undefined) {
+      return { header: spare, file: await this.#files.open(segmentPath(this.#directory, number), 'write') };
+    }
+    const header = { logId: this.#logId, number, capacityBytes: this.#capacityBytes };
+    const file = await makeSegment(this.#files, this.#directory, header, () => this.#shallStop);
+    return file === undefined ? undefined : { header, file };
+  }
+}

@@ -1,0 +1,107 @@
+import { join } from 'node:path';
+import type { FileSystem } from '../files/file-system.ts';
+import { numberIn, paddedNumber } from '../files/number-in.ts';
+import type { Setbacks } from '../setbacks.ts';
+import { codeOf } from '../storage-errors.ts';
+
+const markName = /^synced-(\d{16})$/;
+
+/** The time from a sync until the mark follows, in ms. Moving the mark with each sync would double the number of syncs. */
+const moveDelayMs = 1_000;
+
+/** Returns the number of records that the sync mark among these names states, or 0 if there is no mark. */
+export function readSyncMark(names: readonly string[]): number {
+  return names.reduce((highest, name) => Math.max(highest, numberIn(markName, name) ?? 0), 0);
+}
+
+/**
+ * An empty file whose name states a number of records that are durable. Zeros at the end of a segment look like unused space, so only a
+ * fact outside the segment can show that they have replaced records. A log never gets shorter, so a mark remains true after later appends,
+ * crashes and failed moves.
+ */
+export class SyncMark {
+  readonly #files: FileSystem;
+  readonly #directory: string;
+  readonly #setbacks: Setbacks;
+  /** The number in the name of the file, or 0 if there is no file. */
+  #named: number;
+  /** The number of the last complete move. This is lower than `#named` if the directory sync has failed. */
+  #marked: number;
+  #durable: number;
+  /** Defined from the moment at which a move is scheduled until that move has ended. */
+  #cancel: (() => void) | undefined;
+  #moving: Promise<void> = Promise.resolve();
+  #isStopped = false;
+
+  /** `marked` is the number in the existing mark. The first `durable` records must be durable. */
+  constructor(files: FileSystem, directory: string, marked: number, durable: number, setbacks: Setbacks) {
+    this.#files = files;
+    this.#setbacks = setbacks;
+    this.#directory = directory;
+    this.#named = marked;
+    this.#marked = marked;
+    this.#durable = durable;
+    // With a delay, a node that keeps crashing soon after its start would never move the mark.
+    if (durable > marked) this.#schedule(0);
+  }
+
+  /** Schedules a move in the background. The first `durable` records must be durable. */
+  advance(durable: number): void {
+    this.#durable = durable;
+    this.#schedule(moveDelayMs);
+  }
+
+  /** Prevents all further moves. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancel?.();
+  }
+
+  /** Waits for a move in progress. Then moves the mark a last time, unless `stop` was called before. */
+  async close(): Promise<void> {
+    const wasStopped = this.#isStopped;
+    this.stop();
+    await this.#moving;
+    if (!wasStopped) await this.#move(this.#durable).catch(() => {});
+  }
+
+  #schedule(delayMs: number): void {
+    if (this.#cancel !== undefined || this.#isStopped) return;
+    this.#cancel = this.#files.after?.(delayMs, () => {
+      this.#moving = this.#moveInBackground();
+    });
+  }
+
+  async #moveInBackground(): Promise<void> {
+    const to = this.#durable;
+    // Only the next append or `close` repeats a failed move, so that an idle log causes no work.
+    await this.#move(to).then(
+      () => this.#setbacks.succeeded('record the length of the log'),
+      (error: unknown) => this.#isStopped || this.#setbacks.failed('record the length of the log', error),
+    );
+    this.#cancel = undefined;
+    if (this.#durable > to) this.#schedule(moveDelayMs);
+  }
+
+  async #move(to: number): Promise<void> {
+    if (to === this.#marked) return;
+    if (to !== this.#named) await this.#name(to);
+    this.#named = to;
+    await this.#files.syncDirectory(this.#directory);
+    this.#marked = to;
+  }
+
+  async #name(to: number): Promise<void> {
+    try {
+      if (this.#named > 0) return await this.#files.rename(this.#pathOf(this.#named), this.#pathOf(to));
+    } catch (error) {
+      // The mark was deleted, or an earlier rename took effect although it reported an error.
+      if (codeOf(error) !== 'ENOENT') throw error;
+    }
+    await (await this.#files.open(this.#pathOf(to), 'create')).close();
+  }
+
+  #pathOf(records: number): string {
+    return join(this.#directory, `synced-${paddedNumber(records)}`);
+  }
+}

@@ -1,0 +1,166 @@
+import { join } from 'node:path';
+import type { FileSystem, OpenFile } from '../files/file-system.ts';
+import { numberIn, paddedNumber } from '../files/number-in.ts';
+import { readFully } from '../files/read-fully.ts';
+import { writeAll } from '../files/write-all.ts';
+import {
+  decodeSnapshotHeader,
+  encodeSnapshotHeader,
+  formatVersion,
+  type SnapshotHeader,
+  snapshotBlockBytes,
+  snapshotBlockChecksum,
+  snapshotDataBytes,
+  snapshotHeaderBytes,
+  snapshotMagic,
+  snapshotSeedOf,
+  startsWith,
+  viewOf,
+} from '../log/format.ts';
+import { storageErrors } from '../storage-errors.ts';
+import { placedBackup } from './placed-backup.ts';
+
+/** The number of blocks that are written or read at once. */
+const blocksAtOnce = 16;
+/** The number of blocks that are written between two syncs. */
+const blocksPerSync = 128;
+
+const snapshotName = /^snapshot-(\d{16})\.snap$/;
+
+export function snapshotPath(directory: string, number: number): string {
+  return join(directory, `snapshot-${paddedNumber(number)}.snap`);
+}
+
+/** Returns the number in the name of a snapshot, or undefined for any other name. */
+export function snapshotNumber(name: string): number | undefined {
+  return name === placedBackup.name ? undefined : numberIn(snapshotName, name);
+}
+
+/** Identifies the file of a snapshot. */
+export type SnapshotFile = Pick<SnapshotHeader, 'logId' | 'number'>;
+
+/**
+ * Writes a snapshot to a file as its data arrives. The file gets its final name only after it is complete and durable. When all
+ * data is written, `headerOf` is called. It returns the other fields of the header.
+ */
+export async function writeSnapshot(
+  files: FileSystem,
+  directory: string,
+  identity: SnapshotFile,
+  data: AsyncIterable<Uint8Array>,
+  headerOf: () => Omit<SnapshotHeader, 'bytesLength' | keyof SnapshotFile>,
+): Promise<SnapshotHeader> {
+  const path = snapshotPath(directory, identity.number);
+  const temporary = `${path}.tmp`;
+  const file = await files.open(temporary, 'create');
+  let header: SnapshotHeader;
+  try {
+    const bytesLength = await writeBlocks(file, snapshotSeedOf(identity), data);
+    header = { ...identity, ...headerOf(), bytesLength };
+    await writeAll(file, [encodeSnapshotHeader(header)], 0);
+    await file.sync();
+  } catch (error) {
+    await file.close().catch(() => {});
+    // The log needs the space if the disk is full.
+    await files.remove(temporary).catch(() => {});
+    throw error;
+  }
+  await file.close();
+  await files.rename(temporary, path);
+  await files.syncDirectory(directory);
+  return header;
+}
+
+/**
+ * Writes data in blocks, and returns its length. Syncs every 8 MiB, because log syncs might otherwise have to wait until the system has
+ * written the whole snapshot.
+ */
+async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uint8Array>): Promise<number> {
+  let block = new Uint8Array(snapshotBlockBytes);
+  let filled = 4;
+  let full: Uint8Array[] = [];
+  let index = 0;
+  const end = (): void => {
+    const whole = block.subarray(0, filled);
+    viewOf(whole).setUint32(0, snapshotBlockChecksum(whole.subarray(4), index, seed), true);
+    full.push(whole);
+    index += 1;
+  };
+  const flush = async (): Promise<void> => {
+    await writeAll(file, full, snapshotHeaderBytes + (index - full.length) * snapshotBlockBytes);
+    full = [];
+  };
+  for await (const chunk of data) {
+    for (let at = 0; at < chunk.length; ) {
+      const part = chunk.subarray(at, at + snapshotBlockBytes - filled);
+      block.set(part, filled);
+      filled += part.length;
+      at += part.length;
+      if (filled < snapshotBlockBytes) break;
+      end();
+      block = new Uint8Array(snapshotBlockBytes);
+      filled = 4;
+      if (full.length >= blocksAtOnce) await flush();
+      if (index % blocksPerSync === 0) await file.sync();
+    }
+  }
+  const bytesLength = index * snapshotDataBytes + filled - 4;
+  if (filled > 4) end();
+  if (full.length > 0) await flush();
+  return bytesLength;
+}
+
+/** Reads the header of a snapshot. Rejects with a `StorageError` if the file is incomplete or its header is damaged. */
+export async function readSnapshotHeader(
+  files: FileSystem,
+  directory: string,
+  number: number,
+): Promise<SnapshotHeader> {
+  const path = snapshotPath(directory, number);
+  const file = await files.open(path, 'read');
+  try {
+    const bytes = await readFully(file, 0, snapshotHeaderBytes);
+    if (bytes.length < snapshotHeaderBytes)
+      throw storageErrors.corrupt(path, bytes.length, 'the snapshot ends within its header');
+    if (!startsWith(bytes, snapshotMagic)) throw storageErrors.corrupt(path, 0, 'this file is not a snapshot');
+    const version = viewOf(bytes).getUint32(8, true);
+    if (version !== formatVersion) throw storageErrors.unknownVersion(path, version, formatVersion);
+    const header = decodeSnapshotHeader(bytes);
+    if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
+    if (header.number !== number)
+      throw storageErrors.corrupt(path, 32, `this is snapshot ${header.number}, but its file name does not match`);
+    const expected = snapshotHeaderBytes + header.bytesLength + 4 * Math.ceil(header.bytesLength / snapshotDataBytes);
+    const length = await file.length();
+    if (length !== expected)
+      throw storageErrors.corrupt(path, Math.min(length, expected), `the file has ${length} bytes, not ${expected}`);
+    return header;
+  } finally {
+    await file.close();
+  }
+}
+
+/** Yields the data from `from` up to `to`. Throws a `StorageError` if a block is damaged. */
+export async function* readBlocks(
+  file: OpenFile,
+  path: string,
+  header: SnapshotHeader,
+  from: number,
+  to: number,
+): AsyncGenerator<Uint8Array> {
+  const seed = snapshotSeedOf(header);
+  const last = Math.ceil(Math.min(to, header.bytesLength) / snapshotDataBytes);
+  for (let first = Math.floor(from / snapshotDataBytes); first < last; first += blocksAtOnce) {
+    const offset = snapshotHeaderBytes + first * snapshotBlockBytes;
+    const count = Math.min(blocksAtOnce, last - first);
+    const bytes = await readFully(file, offset, count * snapshotBlockBytes);
+    for (let index = first; index < first + count; index += 1) {
+      const at = (index - first) * snapshotBlockBytes;
+      const block = bytes.subarray(at, at + snapshotBlockBytes);
+      const data = block.subarray(4);
+      if (data.length === 0 || viewOf(block).getUint32(0, true) !== snapshotBlockChecksum(data, index, seed))
+        throw storageErrors.corrupt(path, offset + at, 'the snapshot checksum does not match');
+      const start = index * snapshotDataBytes;
+      yield data.subarray(Math.max(0, from - start), to - start);
+    }
+  }
+}
