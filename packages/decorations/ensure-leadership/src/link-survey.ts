@@ -145,7 +145,9 @@ export class LinkSurvey {
     const node = this.#node;
     const wasLastLeader = node.leader === node.id;
     if (least !== undefined) this.#least = { loss: least, at: now };
-    if (this.standing === 'yielded' && !wasLastLeader) this.standing = 'lossy';
+    // If the better nodes were gone before they had had their time, they have not failed to lead, and get another chance when they are back.
+    const wasCutShort = this.#outdoneAt + heardMs < Math.min(now, this.#yields.at + holdMsMax);
+    if (this.standing === 'yielded' && (!wasLastLeader || wasCutShort)) this.standing = 'lossy';
     if (own === undefined || best === undefined || own < badLoss + best.loss * muchWorse) {
       if (ownMax < badLoss / 2) this.standing = 'sound';
       probing.worseMs = 0;

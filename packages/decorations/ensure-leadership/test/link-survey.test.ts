@@ -138,6 +138,16 @@ test('survey: a node stops standing aside if the better ones die, or fail to lea
   t.is(world.yields.length, 1);
 });
 
+test('survey: a node that leads again because the better ones were gone yields again when they are back', (t) => {
+  for (const goneMs of [6_000, 60_000]) {
+    const { run, world } = network(3, 1);
+    run(4_000, ofLeader(0.7));
+    run(goneMs, (from, to, now) => (from === 'b' || to === 'b' ? 1 : ofLeader(0.7)(from, to, now)));
+    run(12_000, ofLeader(0.7));
+    t.is(world.yields.length, 2, `gone for ${goneMs} ms`);
+  }
+});
+
 test('survey: a node that leads again and again needs twice as long a proof each time', (t) => {
   const { run, world } = network(3, 1);
   for (let round = 0; round < 120; round += 1) {
