@@ -379,11 +379,12 @@ export class ExiledError extends AppendError {
 
 /** More than `tuning.queuedBytesMax` bytes are waiting to be appended. Code: `PAXAKOS_OVERLOADED`; effect: none. */
 export class OverloadedError extends AppendError {
-  /** `isDiskBusy`: true if the appends are waiting because this node's disk is slow. This only changes the message. */
-  constructor(queuedBytesMax: number, isDiskBusy = false) {
-    const remedy = isDiskBusy
+  /** `isDiskBusy`: true if the appends are waiting because this node's disk is slow. `advice` names another cause, and its remedy. Both only change the message. */
+  constructor(queuedBytesMax: number, isDiskBusy = false, advice?: string) {
+    const usual = isDiskBusy
       ? 'the disk of this node cannot keep up: append more slowly, or use a faster disk'
       : 'append more slowly, or raise queuedBytesMax';
+    const remedy = advice ?? usual;
     super('PAXAKOS_OVERLOADED', 'none', `more than ${queuedBytesMax} bytes are waiting to be appended: ${remedy}`);
   }
 }

@@ -1,6 +1,6 @@
 // Goal: `health()` names the true cause of slow or missing commits, and no other. Method: one fault at a time, on a virtual clock.
 import test from 'ava';
-import type { Health, Storage } from '../../src/index.ts';
+import { type Health, never, type Storage } from '../../src/index.ts';
 import { startedCluster, TestCluster } from './test-cluster.ts';
 import { TestDisk } from './test-disk.ts';
 import { add } from './test-state.ts';
@@ -9,8 +9,8 @@ const healthOf = (cluster: TestCluster, id: string): Promise<Health> => cluster.
 const codesOf = ({ details }: Health): string[] => details.map(({ code }) => code);
 
 /** Starts a cluster in which each write of `a` takes `disk.writeMs`. */
-async function timedCluster() {
-  const cluster = new TestCluster();
+async function timedCluster(options: ConstructorParameters<typeof TestCluster>[0] = {}) {
+  const cluster = new TestCluster(options);
   const clock = cluster.clock.view();
   const storage = new TestDisk().storage();
   const write = storage.append.bind(storage);
@@ -67,6 +67,35 @@ for (const blockMs of [2_000, 8_000]) {
       /faster disk|network|(is|was) slow|cannot keep up/,
     );
     t.deepEqual(said.at(-1), []);
+    await cluster.stopAll();
+  });
+}
+
+for (const [blockMs, poolWaitMs, cause] of [
+  [3_000, 0, /because its event loop is blocked: move long work/],
+  [0, 700, /because libuv's thread pool is busy: run fewer tasks/],
+  [0, 0, /the disk of this node cannot keep up/],
+] as const) {
+  test(`an overload error says why the writes are late: ${cause.source}`, async (t) => {
+    const { cluster, disk } = await timedCluster({ tuning: { openBytesMax: 1_000, queuedBytesMax: 2_000 } });
+    await cluster.append('a', add());
+    Object.assign(disk, { writeMs: 4_000, poolWaitMs });
+    const errors: unknown[] = [];
+    const append = () =>
+      cluster
+        .node('a')
+        .append(add(), { retry: never })
+        .catch((error: unknown) => errors.push(error));
+    for (let count = 0; count < 20; count += 1) void append();
+    await cluster.clock.pass(0);
+    cluster.clock.stall(blockMs);
+    await cluster.clock.pass(blockMs > 0 ? 0 : 1_000);
+    errors.length = 0;
+    for (let count = 0; count < 100; count += 1) void append();
+    await cluster.clock.pass(0);
+    t.regex(String(errors.at(-1)), cause);
+    disk.writeMs = 1;
+    await cluster.clock.pass(30_000);
     await cluster.stopAll();
   });
 }

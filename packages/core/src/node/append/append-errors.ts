@@ -23,6 +23,7 @@ export function appendErrorOf(
   queuedBytesMax: number,
   silentMsOf: (nodes: readonly NodeId[]) => number,
   adviceOn: (silent: readonly NodeId[]) => string | undefined,
+  adviceOnWrites: () => string | undefined,
 ): AppendError {
   switch (failure.code) {
     case 'converged':
@@ -57,7 +58,7 @@ export function appendErrorOf(
     case 'outdated':
       return new OutdatedError(failure.effect, failure.round, failure.entryType);
     case 'overloaded':
-      return new OverloadedError(queuedBytesMax, failure.isDiskBusy);
+      return new OverloadedError(queuedBytesMax, failure.isDiskBusy, failure.isDiskBusy ? adviceOnWrites() : undefined);
     case 'aborted':
       return new AbortedError(failure.effect, undefined);
     case 'shutDown':

@@ -22,7 +22,7 @@ import { earlyFailureOf } from '../early/early-api.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
 import { problem, remedies, seconds, tolerated } from './health-problem.ts';
-import { type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
+import { adviceOnWrites, type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
 export interface HealthCheckParts extends SlownessParts {
@@ -74,6 +74,7 @@ export class HealthCheck {
       options.tuning.queuedBytesMax,
       (ids) => contacts.silentMsOf(ids),
       (ids) => this.#adviceOn(ids),
+      () => adviceOnWrites(this.#core),
     );
     if (ordinary.has(error.code)) return error;
     if (failure.code === 'noQuorum') this.#noteUnvoted(failure.unreachable.map(({ node }) => node));

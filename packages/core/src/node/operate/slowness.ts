@@ -3,7 +3,7 @@ import { hasFakeTimers } from '../../platform/real-time.ts';
 import type { LoopWatch } from '../base/loop-watch.ts';
 import type { CheckedOptions } from '../base/node-options.ts';
 import type { PaceMeter } from '../base/pace-meter.ts';
-import { problem, seconds } from './health-problem.ts';
+import { problem, remedies, seconds } from './health-problem.ts';
 
 /** The parts of a node that measure its delays. */
 export interface SlownessParts {
@@ -33,6 +33,14 @@ export function writeDelayOf({ loop, options, pace }: SlownessParts): WriteDelay
   if (loop.explains({ from, to }) || (to - from < busyMs && isStarved(loop, to))) return 'blockedLoop';
   // A write passes through the pool up to six times.
   return (options.storage.poolWaitMs ?? 0) * 12 > to - from ? 'busyPool' : 'slowDisk';
+}
+
+/** Returns the cause of late writes and its remedy; `undefined` if the disk is the cause. */
+export function adviceOnWrites(parts: SlownessParts): string | undefined {
+  const code = writeDelayOf(parts);
+  if (code === 'slowDisk') return undefined;
+  const cause = code === 'busyPool' ? "libuv's thread pool is busy" : 'its event loop is blocked';
+  return `the writes of this node are late, because ${cause}: ${remedies[code]}`;
 }
 
 /** Returns the causes of delays. A blocked event loop lengthens every measurement, so the disk and the network are not blamed for it. */
