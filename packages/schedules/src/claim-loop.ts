@@ -1,6 +1,6 @@
 import type { Lock } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { endWithin, pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
 import { dated, isOver, withStoredDate } from './date-transitions.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
@@ -22,7 +22,7 @@ import {
   redefined,
   waitMsOf,
 } from './tick-transitions.ts';
-import { Alarm, abortable, endWithin, pause } from './waiting.ts';
+import { Alarm, abortable } from './waiting.ts';
 
 /** The parts of a member or a client that its schedules use. */
 export interface LoopParts extends RunParts {

@@ -1,11 +1,12 @@
 import type { Lock, Locks } from '@paxakos/coordination';
+import { pause } from '@paxakos/core/plugin-kit';
 import { type CallParts, JobCall } from './job-call.ts';
 import type { Schedule } from './run-arguments.ts';
 import { ended, succeededLate } from './run-transitions.ts';
 import { historyBytesOf } from './schedule-history.ts';
 import type { ClaimedRun, RunEnd, ScheduleRecord } from './schedule-record.ts';
 import { lockOf, type ScheduleStore, type Stored } from './schedule-store.ts';
-import { type Gate, pause } from './waiting.ts';
+import type { Gate } from './waiting.ts';
 
 /** The parts of a member or a client that the runs of its schedules use. */
 export interface RunParts extends CallParts {

@@ -7,6 +7,7 @@ import {
   type SignalOptions,
 } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
+import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { ClaimLoop, type LoopParts } from './claim-loop.ts';
 import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
 import { doubtAbout } from './dialects.ts';
@@ -27,7 +28,7 @@ import type {
   ScheduleStatus,
 } from './schedules-api.ts';
 import { paused, resumed } from './tick-transitions.ts';
-import { abortable, endWithin, Gate, pause } from './waiting.ts';
+import { abortable, Gate } from './waiting.ts';
 
 /** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
 const loopsMax = 12_000;

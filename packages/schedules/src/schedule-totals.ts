@@ -1,8 +1,7 @@
 import { type MemberContext, mapOutlineIn, type RecipeData, reservedNames } from '@paxakos/coordination';
-import { DueQueue } from '@paxakos/core/plugin-kit';
+import { DueQueue, pause } from '@paxakos/core/plugin-kit';
 import { isPaused, isRecord } from './schedule-record.ts';
 import { overdueFrom } from './schedule-status.ts';
-import { pause } from './waiting.ts';
 
 /** What one schedule adds to the totals. */
 interface Share {

@@ -1,32 +1,6 @@
 import { AbortedError, type Clock } from '@paxakos/core/contracts';
 import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
 
-/** Resolves after `ms` milliseconds, or when `signal` is aborted. */
-export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
-  return new Promise((resolve) => {
-    const end = (): void => {
-      cancel();
-      unwatch();
-      resolve();
-    };
-    const cancel = clock.after(ms, end);
-    const unwatch = whenAborted(signal, end);
-  });
-}
-
-/** Resolves when `work` has settled, or after `ms` milliseconds. */
-export function endWithin(clock: Clock, ms: number, work: Promise<unknown>): Promise<void> {
-  return new Promise((resolve) => {
-    const cancel = clock.after(ms, resolve);
-    const end = (): void => {
-      cancel();
-      resolve();
-    };
-    work.then(end, end);
-  });
-}
-
 /** Settles as `work` does, or rejects with an `AbortedError` when `signal` is aborted. */
 export function abortable<Result>(work: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
   return unlessAborted(work, signal, (reason) => new AbortedError('none', reason));

@@ -1,5 +1,5 @@
 import { type AnyLogEntry, DecorationError, InvalidError } from '@paxakos/core/contracts';
-import { spelledFlags, WorkPauses } from '@paxakos/core/plugin-kit';
+import { endWithin, spelledFlags } from '@paxakos/core/plugin-kit';
 import { type ClientFeatures, type ClusterLink, connectLink, type LinkedClient, type LinkOptions } from '@paxakos/link';
 import { clientLocks } from '../locks/client-locks.ts';
 import type { LocksOptions } from '../locks/locks.ts';
@@ -76,7 +76,7 @@ export function clientFeatures(
   const { locks, close } = clientLocks(link, options.locks, options.lifeMark);
   const maps = mapsOver(new RemoteMapStore(link), checkedSchemas(options.maps), link.codec);
   const endings: (() => Promise<void>)[] = [];
-  const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => endWithin(link, fn, msMax));
+  const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => runEnding(link, fn, msMax));
   const apiOf = (definition: RecipeDefinition): object => defineRecipe(definition as never).onClient(base);
   const base: RecipeBase = { link, locks, maps, stopping: link.signal, beforeStop, apiOf };
   return {
@@ -84,24 +84,19 @@ export function clientFeatures(
     async handOver() {
       for (const end of endings) await end();
       const records = RecordSender.of(link);
-      await Promise.all([close(), records.isDue && endWithin(link, () => records.flush(), flushMsMax)]);
+      await Promise.all([close(), records.isDue && runEnding(link, () => records.flush(), flushMsMax)]);
     },
   };
 }
 
-function endWithin(link: ClusterLink, fn: () => Promise<void>, msMax: number): Promise<void> {
-  const pauses = new WorkPauses(link.clock);
+async function runEnding(link: ClusterLink, fn: () => Promise<void>, msMax: number): Promise<void> {
   const report = (error: unknown): void =>
     link.reportTrouble?.({
       type: 'warning',
       reason: `a recipe has failed while the client stops (${String(error)})`,
       error,
     });
-  void Promise.resolve()
-    .then(fn)
-    .catch(report)
-    .finally(() => pauses.end());
-  return pauses.pause(msMax);
+  await endWithin(link.clock, msMax, Promise.resolve().then(fn).catch(report));
 }
 
 /** Checks the recipes, and replaces those that are off. */

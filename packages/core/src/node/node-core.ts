@@ -22,6 +22,7 @@ import type {
 import { DisorientedError, escapeText, ShutDownError, StorageError } from '../contracts/index.ts';
 import { EntryCodec } from '../formats/entry-codec.ts';
 import { noopEntry } from '../formats/system-entries.ts';
+import { endWithin } from '../plugin-kit/index.ts';
 import { type AttemptFailure, type Effect, Replica, type ReplicaEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
 import { Appends, type AppendsParts } from './append/appends.ts';
@@ -36,7 +37,7 @@ import { LoopWatch } from './base/loop-watch.ts';
 import type { CheckedOptions } from './base/node-options.ts';
 import { PaceMeter } from './base/pace-meter.ts';
 import { SafeVoter } from './base/safe-voter.ts';
-import { isInTime, StopHooks } from './base/stop-hooks.ts';
+import { StopHooks } from './base/stop-hooks.ts';
 import { closeAll } from './close-all.ts';
 import { failureOf } from './failure-of.ts';
 import { ClusterMembers } from './operate/cluster-members.ts';
@@ -455,7 +456,8 @@ export class NodeCore {
   /** Waits for the storage, but for at most `persistMsMax` (H47). */
   async #written(): Promise<void> {
     const { clock, tuning } = this.options;
-    if (await isInTime(clock, tuning.persistMsMax, this.driver.written)) return;
+    const { written } = this.driver;
+    if (await endWithin(clock, tuning.persistMsMax, written)) return written;
     this.#isHung = true;
     throw new StorageError('PAXAKOS_STORAGE_FAILED', `the storage did not respond within ${tuning.persistMsMax} ms`);
   }

@@ -31,6 +31,7 @@ export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
 export { TicketQueue } from './ticket-queue.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
+export { endWithin, pause } from './waiting.ts';
 export { unlessAborted, whenAborted } from './when-aborted.ts';
 export {
   errorCodes,

@@ -1,7 +1,8 @@
 import { inspect } from 'node:util';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core';
-import { checkedMs, checkNames, realTime } from '@paxakos/core/plugin-kit';
+import { checkedMs, checkNames, endWithin } from '@paxakos/core/plugin-kit';
 import { ofProcess } from './of-process.ts';
+import { realTimers } from './real-timers.ts';
 
 /** The form of the option `stopOnSignals` that lets the program end its work first. */
 export interface DrainOptions {
@@ -123,32 +124,16 @@ async function drained({ drain, drainMs }: Required<DrainOptions>): Promise<void
   const limit = new AbortController();
   const work = async (): Promise<unknown> => drain(limit.signal);
   const done = work().catch((error: unknown) => limit.signal.aborted || report(error));
-  if (
-    await within(
-      drainMs,
-      done.then(() => true),
-    )
-  )
-    return;
+  if (await endWithin(realTimers, drainMs, done)) return;
   limit.abort();
   process.stderr.write(`paxakos warn: drain has not ended within ${drainMs} ms. End it sooner, or raise drainMs\n`);
 }
 
 async function stop({ starting }: Start): Promise<void> {
+  if (!(await endWithin(realTimers, startMsMax, starting))) return;
   // The caller of the start receives its error.
-  const running = await within(
-    startMsMax,
-    starting.catch(() => undefined),
-  );
+  const running = await starting.catch(() => undefined);
   await running?.stop().catch(report);
-}
-
-/** Resolves as `work` does, or to `undefined` after `ms`. */
-function within<Value>(ms: number, work: Promise<Value>): Promise<Value | undefined> {
-  return new Promise((resolve) => {
-    const timer = realTime.setTimeout(() => resolve(undefined), ms);
-    void work.then(resolve).finally(() => realTime.clearTimeout(timer));
-  });
 }
 
 /** Keeps the process alive until the stop has ended. Calls that the stop has interrupted are no failures. */

@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { isPaxakosError } from '@paxakos/core';
-import { fakeTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { fakeTime, pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { files } from '@paxakos/storage-fs/shared';
 import { ofProcess } from '../preset/of-process.ts';
+import { realTimers } from '../preset/real-timers.ts';
 import { HeirLine } from './heir-line.ts';
 import { type HostContext, type HostState, type HostTask, hostMember } from './host-member.ts';
 import { hostOnThread } from './member-thread.ts';
-import { pause } from './pause.ts';
 import { threadVersion } from './thread-messages.ts';
 import { type ThreadTask, threadTask } from './thread-task.ts';
 
@@ -101,7 +101,7 @@ export class Candidacy {
     const line = new HeirLine(task.directory, this.#key + (await versionOf(task.moduleUrl)));
     while (!context.signal.aborted) {
       if (await this.#standBy(line, context, (inner) => host(task, forThread, inner))) return;
-      await pause(reloadMs, context.signal);
+      await pause(realTimers, reloadMs, context.signal);
     }
   }
 

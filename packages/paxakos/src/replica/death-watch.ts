@@ -1,10 +1,12 @@
 // The host's part of `locks.freeOnDeath`.
+
 import { join } from 'node:path';
 import type { PaxakosNode } from '@paxakos/core';
+import { pause } from '@paxakos/core/plugin-kit';
 import type { PortableLeases } from '@paxakos/leaser';
 import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/shared';
+import { realTimers } from '../preset/real-timers.ts';
 import { folderOf } from './meeting-place.ts';
-import { pause } from './pause.ts';
 
 /** The time between two looks at a socket that has hung up, in milliseconds. */
 const lookMs = 100;
@@ -50,7 +52,7 @@ export class DeathWatch {
       // The end of this connection only tells when to look again.
       if (state === 'running') await watchSocket(this.#folder, name, signal);
       else looks += 1;
-      if (looks < looksLeft) await pause(lookMs, signal);
+      if (looks < looksLeft) await pause(realTimers, lookMs, signal);
       if (signal.aborted) return;
       // A missing socket counts as running.
       await files.lstat(join(this.#folder, name));

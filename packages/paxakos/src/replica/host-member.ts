@@ -8,19 +8,19 @@ import {
   StorageError,
   type Transport,
 } from '@paxakos/core';
-import { cleanNames, whenAborted } from '@paxakos/core/plugin-kit';
+import { cleanNames, pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import { files } from '@paxakos/storage-fs/shared';
 import { isAddress } from '../bus/connect-transport.ts';
 import type { DefinedMember } from '../member/member-definition.ts';
 import { withMember } from '../member/with-member.ts';
 import { type Admin, loadOperatorAdmin } from '../preset/load-admin.ts';
+import { realTimers } from '../preset/real-timers.ts';
 import { type AnyOptions, startMember } from '../preset/start-node.ts';
 import { withLocalProof } from './local-proof.ts';
 import { MachineBus } from './machine-bus.ts';
 import { announceStart, publish } from './meeting-place.ts';
 import type { OperatorApi } from './operator-socket.ts';
-import { pause } from './pause.ts';
 import type { MemberOptions } from './replica-options.ts';
 import { type Hosted, problemOf, tendFolder } from './tend-folder.ts';
 import { busNotice, tryPorts } from './try-ports.ts';
@@ -90,7 +90,7 @@ export async function hostMember(given: HostTask, context: HostContext): Promise
       return report(template === undefined && isAbout(error, 'transport') ? { type: 'unfit', error } : endWith(error));
     report({ type: 'retrying', error });
     template = spare;
-    await pause(retryMs, signal);
+    await pause(realTimers, retryMs, signal);
   }
 }
 

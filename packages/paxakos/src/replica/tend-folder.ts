@@ -1,9 +1,11 @@
 // What a host does in the folder `replicas` while its member runs.
+
 import type { PaxakosNode } from '@paxakos/core';
+import { pause } from '@paxakos/core/plugin-kit';
 import { files } from '@paxakos/storage-fs/shared';
+import { realTimers } from '../preset/real-timers.ts';
 import { DeathWatch } from './death-watch.ts';
 import { folderOf, type Notice, noticeName, publish } from './meeting-place.ts';
-import { pause } from './pause.ts';
 
 /** The time between two looks at the folder, in milliseconds. */
 const lookMs = 250;
@@ -33,7 +35,7 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
   while (!signal.aborted) {
     // The storage reports a directory that is lost.
     await look().catch(() => {});
-    await pause(lookMs, signal);
+    await pause(realTimers, lookMs, signal);
   }
 }
 

@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@paxakos/core';
-import { cleanNames } from '@paxakos/core/plugin-kit';
+import { cleanNames, pause } from '@paxakos/core/plugin-kit';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import { connectTransport, isAddress } from '../bus/connect-transport.ts';
+import { realTimers } from '../preset/real-timers.ts';
 import { type Notice, noticeIn } from './meeting-place.ts';
-import { pause } from './pause.ts';
 import type { MemberOptions } from './replica-options.ts';
 
 /** Another process may try the same port at this moment, or may take the member over. So a port is taken only after this many attempts. */
@@ -36,7 +36,7 @@ export async function tryPorts(directory: string, member: MemberOptions, signal:
       (isNewBus && (await busError(member, notice))) || (isNewPort && (await adminError(host, port, notice)));
     if (!error) return;
     if (attempt === attemptsMax || !isInUse(error.cause)) throw error;
-    await pause(Math.random() * pauseMsMax, signal);
+    await pause(realTimers, Math.random() * pauseMsMax, signal);
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Clock } from '../../contracts/index.ts';
+import { endWithin } from '../../plugin-kit/index.ts';
 import { callHook } from './call-hook.ts';
 
 /** The maximum time that all preparations without a limit of their own may delay a stop, in milliseconds. */
@@ -24,7 +25,7 @@ export class StopHooks {
       const { run, msMax } = next;
       const from = clock.now();
       // Deferred, because a preparation may itself call `stop`.
-      const hasEnded = await isInTime(clock, msMax ?? leftMs, Promise.resolve().then(run));
+      const hasEnded = await endWithin(clock, msMax ?? leftMs, Promise.resolve().then(run));
       if (msMax !== undefined) continue;
       if (!hasEnded) break;
       leftMs = Math.max(0, leftMs - (clock.now() - from));
@@ -39,15 +40,4 @@ export class StopHooks {
       callHook(listener, onError);
     }
   }
-}
-
-/** Resolves to true once `work` resolves, or to false after `ms` milliseconds. */
-export async function isInTime(clock: Clock, ms: number, work: Promise<void>): Promise<boolean> {
-  let cancel = (): void => {};
-  const late = new Promise<false>((resolve) => {
-    cancel = clock.after(ms, () => resolve(false));
-  });
-  const result = await Promise.race([work, late]);
-  cancel();
-  return result !== false;
 }

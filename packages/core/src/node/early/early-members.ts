@@ -1,6 +1,6 @@
 import type { AppendFunction, ApplyContext, Member, NodeId, RoundNum } from '../../contracts/index.ts';
 import type { AnyState } from '../../formats/frozen-state.ts';
-import { isInTime } from '../base/stop-hooks.ts';
+import { endWithin } from '../../plugin-kit/index.ts';
 import type { NodeCore } from '../node-core.ts';
 import { type EarlyState, initiallyNamed, type NamedCluster, namedBy } from './early-founders.ts';
 
@@ -73,7 +73,7 @@ export class EarlyMembers {
 
   #followed(): Promise<boolean> {
     const { clock, tuning } = this.#core.options;
-    return isInTime(clock, tuning.attemptMs, new Promise((resolve) => this.#waiters.add(resolve)));
+    return endWithin(clock, tuning.attemptMs, new Promise<void>((resolve) => this.#waiters.add(resolve)));
   }
 
   #release(): void {

@@ -1,0 +1,28 @@
+import type { Clock } from '../contracts/index.ts';
+import { whenAborted } from './when-aborted.ts';
+
+/** Resolves after `ms` milliseconds, or as soon as `signal` is aborted. */
+export function pause(clock: Pick<Clock, 'after'>, ms: number, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return Promise.resolve();
+  return new Promise((resolve) => {
+    const end = (): void => {
+      cancel();
+      unwatch();
+      resolve();
+    };
+    const cancel = clock.after(ms, end);
+    const unwatch = whenAborted(signal, end);
+  });
+}
+
+/** Resolves to true once `work` has settled, or to false after `ms` milliseconds. Never rejects: await `work` for its result. */
+export function endWithin(clock: Pick<Clock, 'after'>, ms: number, work: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const cancel = clock.after(ms, () => resolve(false));
+    const end = (): void => {
+      cancel();
+      resolve(true);
+    };
+    work.then(end, end);
+  });
+}
