@@ -146,11 +146,25 @@ for (const [what, everyBytes, storedBytes, below, above] of [
   ['a medium state, after its size', undefined, 20 * mebibyte, { bytes: 19 * mebibyte }, { bytes: 20 * mebibyte }],
   ['a large state, after 64 MiB', undefined, 200 * mebibyte, { bytes: 63 * mebibyte }, { bytes: 64 * mebibyte }],
   [
-    'a large state, never before a quarter of its size',
+    'a large state, not before a quarter of its size while the replay is quicker than the thaw',
     undefined,
     400 * mebibyte,
-    { bytes: 99 * mebibyte, rounds: 1e7, applyMs: 1e5 },
+    { bytes: 99 * mebibyte, rounds: 1e7, applyMs: 12_799 },
     { bytes: 100 * mebibyte },
+  ],
+  [
+    'a large state, when slow entries take as long as the thaw',
+    undefined,
+    400 * mebibyte,
+    { bytes: 25 * mebibyte, applyMs: 12_799 },
+    { bytes: 25 * mebibyte, applyMs: 12_800 },
+  ],
+  [
+    'a large state, never before a sixteenth of its size',
+    undefined,
+    400 * mebibyte,
+    { bytes: 24 * mebibyte, rounds: 1e7, applyMs: 1e5 },
+    { bytes: 25 * mebibyte, applyMs: 1e5 },
   ],
   [
     'a given number of bytes, whatever the entries',

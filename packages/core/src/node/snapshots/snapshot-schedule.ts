@@ -81,8 +81,12 @@ export class SnapshotSchedule {
     // A large state is stored less often, so that, on average, the snapshots take at most four times as many bytes as the log.
     const most = bytes / Math.max(this.#storedBytes / 4, 1);
     if (this.#everyBytes !== undefined) return Math.min(bytes / this.#everyBytes, most);
-    const replayBytes = ageMs < recentMs ? bytes : Math.max(bytes, rounds * bytesPerRound, applyMs * bytesPerApplyMs);
-    return Math.min(replayBytes / Math.min(Math.max(this.#storedBytes, defaultBytesMin), defaultBytesMax), most);
+    const thawBytes = Math.max(this.#storedBytes, defaultBytesMin);
+    const [roundBytes, applyBytes] = ageMs < recentMs ? [0, 0] : [rounds * bytesPerRound, applyMs * bytesPerApplyMs];
+    const usual = Math.min(Math.max(bytes, roundBytes, applyBytes) / Math.min(thawBytes, defaultBytesMax), most);
+    // Batches of small changes have few bytes, and are slow to apply. Their replay would take five times as long as the thaw, so for them
+    // the snapshots may take sixteen times as many bytes as the log.
+    return Math.max(usual, Math.min(applyBytes / thawBytes, 4 * most));
   }
 
   /** Varies by up to 50%. All nodes write about the same number of bytes, and would otherwise all store their snapshots at the same time. */
