@@ -12,6 +12,7 @@ pmOnFail: ignore
 # Their binaries are inside their packages: no dependency runs a build script.
 allowBuilds:
   esbuild: false
+  msgpackr-extract: false
   protobufjs: false
   zeromq: false
 # AVA does not use this optional peer. Without the override, the Rollup of the site would become a part of AVA in each package.
