@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { type ScheduledRun, startNode } from 'paxakos';
+import { type ScheduledRun, startReplica } from 'paxakos';
 
 async function inThread({ scheduledAt, signal }: ScheduledRun): Promise<void> {
   const worker = new Worker(new URL(import.meta.url), { workerData: scheduledAt });
@@ -9,16 +9,8 @@ async function inThread({ scheduledAt, signal }: ScheduledRun): Promise<void> {
 }
 
 if (isMainThread) {
-  await using node = await startNode({
-    id: 'a',
-    members: ['a'],
-    transport: 'memory:',
-    storage: false,
-    schedules: true,
-  });
-  const done = new AbortController();
-  const job = (run: ScheduledRun) => inThread(run).then(() => done.abort());
-  await node.schedules.run('render', 1_000, job, { timeoutMs: 60_000, signal: done.signal });
+  const replica = await startReplica({ storage: 'render-data', schedules: true, stopOnSignals: true });
+  await replica.schedules.run('render', 1_000, inThread, { timeoutMs: 60_000 });
 } else {
   console.log(`renders the report for ${workerData.toISOString()}, and may block this thread`);
 }

@@ -1,20 +1,19 @@
-import { startNode } from 'paxakos';
+import { startReplica } from 'paxakos';
 
-const members = ['a', 'b', 'c'];
-const start = (id: string) => startNode({ id, members, transport: 'memory:counters', maps: { visits: true } });
-const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
+const replica = await startReplica({ storage: 'visit-data', maps: { visits: true } });
+const { visits } = replica.maps;
 
-// All nodes count at the same time, and no visit is lost.
+// Any number of calls and processes can count at the same time, without a lock, and no visit is lost.
 const pages = ['/docs/maps', '/blog/hello', '/docs/locks', '/docs/clients'];
-await Promise.all([a, b, c].flatMap((node) => pages.map((page) => node.maps.visits.increment(page))));
+await Promise.all([...pages, ...pages, ...pages].map((page) => visits.increment(page)));
 
 // Reads the keys with a prefix in order, two at a time.
 for (let after = ''; ; ) {
-  const items = await b.maps.visits.entries({ prefix: '/docs/', after, limit: 2 });
+  const items = await visits.entries({ prefix: '/docs/', after, limit: 2 });
   console.log(items.map(({ key, value }) => `${key}: ${String(value)}`).join(', '));
   if (items.length < 2) break;
   after = items.at(-1)?.key ?? after;
 }
 
-console.log(`deleted ${await c.maps.visits.delete({ prefix: '/docs/' })} keys`);
-await Promise.all([a.stop(), b.stop(), c.stop()]);
+console.log(`deleted ${await visits.delete({ prefix: '/docs/' })} keys`);
+await replica.stop();

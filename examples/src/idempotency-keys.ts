@@ -1,8 +1,8 @@
-import { isPaxakosError, type MapsOptions, startNode } from 'paxakos';
+import { isPaxakosError, type MapsOptions, startReplica } from 'paxakos';
 
 const maps: MapsOptions<{ payments: { receipt: string | null } }> = { payments: true };
-await using node = await startNode({ id: 'a', members: ['a'], transport: 'memory:', storage: false, maps });
-const { payments } = node.maps;
+const replica = await startReplica({ storage: 'payment-data', maps });
+const { payments } = replica.maps;
 
 /** Charges once for each key. A repetition within a day gets the first receipt. */
 async function pay(key: string, charge: () => Promise<string>): Promise<string> {
@@ -22,3 +22,4 @@ let charges = 0;
 const charge = async (): Promise<string> => `receipt ${++charges}`;
 console.log(await pay('order-17', charge));
 console.log(await pay('order-17', charge));
+await replica.stop();

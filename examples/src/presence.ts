@@ -1,21 +1,11 @@
-import { connect, startNode } from 'paxakos';
+import { startReplica } from 'paxakos';
 
-const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
-const options = { members, transport: process.env.PAXAKOS_BUS ?? 'memory:', presence: true } as const;
+const [port = '8080'] = process.argv.slice(2);
+const replica = await startReplica({ storage: 'presence-data', stopOnSignals: true });
 
-// In production, each member and each client is a process of its own.
-const nodes = await Promise.all(members.map(({ id }) => startNode({ ...options, id })));
-const [server, gateway] = await Promise.all([connect(options), connect(options)]);
+// This process is listed for as long as it lives.
+await replica.presence.join('api', { url: `http://127.0.0.1:${port}` });
 
-// The server is listed for as long as it lives.
-await server.presence.join('api', { url: 'http://10.0.0.1:8080' });
-
-// The gateway gets the servers now, and again after each change.
-for await (const servers of gateway.presence.watch<{ url: string }>('api')) {
-  console.log(`the servers are: ${servers.map(({ value }) => value.url).join(', ') || 'none'}`);
-  if (servers.length === 0) break;
-  await server.stop();
-}
-
-await gateway.stop();
-await Promise.all(nodes.map((node) => node.stop()));
+// The loop gets the servers now, and again after each change.
+for await (const servers of replica.presence.watch<{ url: string }>('api'))
+  console.log(`the servers are: ${servers.map(({ value }) => value.url).join(', ')}`);

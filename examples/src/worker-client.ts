@@ -1,20 +1,18 @@
-import { connect, startNode } from 'paxakos';
-
-const transport = process.env.PAXAKOS_BUS ?? 'memory:';
-const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
-const maps = { config: true } as const;
-
-// In production, each member is a process of its own, with a storage.
-const nodes = await Promise.all(members.map(({ id }) => startNode({ id, members, transport, locks: true, maps })));
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from 'paxakos';
 
 // A worker needs no id and no storage.
-const client = await connect({ transport, members, maps });
-await client.locks.using('report', async (lock) => {
-  await nodes.find(({ id }) => id === client.member)?.stop();
-  await client.maps.config.set('limit', 10);
-  console.log(`the worker has set the limit to ${String((await client.maps.config.get('limit'))?.value)}`);
-  console.log(`the worker still holds the lock: ${lock.isHeld}`);
+const client = await connect({
+  members: ['a', 'b', 'c'],
+  transport: 'tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203',
+  maps: { progress: true },
+  stopOnSignals: true,
 });
 
-await client.stop();
-await Promise.all(nodes.map((node) => node.stop()));
+await client.locks.using('import', async (lock) => {
+  while (lock.isHeld) {
+    const step = await client.maps.progress.increment('import');
+    console.log(`step ${step} with token ${lock.token}, through member ${client.member}`);
+    await sleep(500);
+  }
+});

@@ -1,11 +1,12 @@
 import { createInterface } from 'node:readline';
-import { start } from './common-start.ts';
+import { startReplica } from 'paxakos';
 
-const node = await start();
+const [name] = process.argv.slice(2);
+const replica = await startReplica({ storage: 'config-data', maps: { config: true }, stopOnSignals: true });
 async function setLimit(line: string) {
-  const { version } = await node.maps.config.set('limit', Number(line));
-  console.log(`${node.id} has set the limit ${line} as version ${version}`);
+  const { version } = await replica.maps.config.set('limit', Number(line));
+  console.log(`${name} has set the limit ${line} as version ${version}`);
 }
 createInterface(process.stdin).on('line', (line) => void setLimit(line));
-for await (const { value, version } of node.maps.config.watch('limit'))
-  console.log(`${node.id} uses the limit ${value} of version ${version}`);
+for await (const { value, version } of replica.maps.config.watch('limit'))
+  console.log(`${name} uses the limit ${value} of version ${version}`);

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { start } from './common-start.ts';
+import { startReplica } from 'paxakos';
 
-const node = await start();
+const [name] = process.argv.slice(2);
+const replica = await startReplica({ storage: 'lock-data', stopOnSignals: true });
 for (;;) {
-  await using lock = await node.locks.take('report');
-  console.log(`${node.id} reads the report with token ${lock.token}`);
+  await using lock = await replica.locks.take('report');
+  console.log(`${name} reads the report with token ${lock.token}`);
   await sleep(200);
-  console.log(`${node.id} writes the report with token ${lock.token}`);
+  console.log(`${name} writes the report with token ${lock.token}`);
 }
