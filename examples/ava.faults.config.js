@@ -1,4 +1,7 @@
 import { faults } from '../ava.base.js';
 
-// One file runs 50 processes, beside which the programs of another file can take a minute to start.
-export default { ...faults, concurrency: 1 };
+// The files that take longest begin first, so that none of them runs alone at the end.
+const longest = ['client-programs', 'bank-pm2', 'kubernetes-guide', 'udp-transport', 'job-speaks', 'replicas'];
+const rankOf = (path) => longest.toReversed().findIndex((name) => path.includes(`/${name}.test.`));
+
+export default { ...faults, sortTestFiles: (one, other) => rankOf(other) - rankOf(one) };

@@ -31,7 +31,7 @@ export async function commandsOf(page: string, heading: string): Promise<readonl
   );
 }
 
-/** Applies the diffs in one section of a page to the tutorial's program. Returns the program, compiled as the README says. */
+/** Applies the diffs in one section of a page to the program `stock.ts`. Returns the program, compiled as the README says. */
 export async function changedProgram(t: ExecutionContext, page: string, heading: string): Promise<string> {
   const sections = (await readFile(new URL(page, root), 'utf8')).split(/^#+ /m);
   const section = sections.find((text) => text.startsWith(`${heading}\n`)) ?? '';
@@ -53,7 +53,7 @@ export async function changedProgram(t: ExecutionContext, page: string, heading:
   return await readFile(join(folder, 'stock.js'), 'utf8');
 }
 
-/** A node that runs the tutorial's program in a separate process. The process is killed at the end of the test. */
+/** A node that runs the program `stock.ts` in a separate process. The process is killed at the end of the test. */
 export class StockNode {
   readonly #id: string;
   readonly #child: ChildProcess;
@@ -164,7 +164,7 @@ export class StockNode {
   }
 }
 
-/** A folder with the tutorial's program. A free port replaces each port from 7100 to 7199. */
+/** A folder with the program `stock.ts`. A free port replaces each port from 7100 to 7199. */
 export class StockFolder {
   readonly #t: ExecutionContext;
   readonly #path: string;

@@ -17,5 +17,6 @@ test('two shops sell each seat once, and the cron job reports the rest', { timeo
   assert.equal(booked.filter(Boolean).length, 1);
 
   const file = `${folder}/report.txt`;
-  while (!existsSync(file) || readFileSync(file, 'utf8') !== '40 seats are free') await sleep(50, null, { signal: t.signal });
+  while (!existsSync(file) || readFileSync(file, 'utf8') !== '40 seats are free')
+    await sleep(50, null, { signal: t.signal });
 });

@@ -10,6 +10,9 @@ import test, { type ExecutionContext } from 'ava';
 import { build } from 'esbuild';
 import { loadMember, startNode } from 'paxakos';
 import type { member } from '../../src/bank/bank.ts';
+import { fewAtOnce } from './few-at-once.ts';
+
+fewAtOnce(2);
 
 const tsx = createRequire(import.meta.url).resolve('tsx/cli');
 
@@ -54,7 +57,7 @@ function project(t: ExecutionContext, type: 'module' | 'commonjs'): string {
   return folder;
 }
 
-test.serial('bank sample: a process watches the payments of another one', async (t) => {
+test('bank sample: a process watches the payments of another one', async (t) => {
   const [cwd, args] = [dataFolder(t), [fileURLToPath(new URL('../../src/bank/app.js', import.meta.url))]];
   const first = started(t, cwd, args);
   await first.prints('ada has 5 cents\nthe balance is 5');
@@ -64,13 +67,12 @@ test.serial('bank sample: a process watches the payments of another one', async 
   await second.stop();
 });
 
-test.serial('bank sample: runs under tsx', (t) => runsTwice(t, project(t, 'module'), [tsx, 'app.mts']));
+test('bank sample: runs under tsx', (t) => runsTwice(t, project(t, 'module'), [tsx, 'app.mts']));
 
-test.serial('bank sample: runs with --import tsx, as CommonJS', (t) =>
-  runsTwice(t, project(t, 'commonjs'), ['--import', 'tsx', 'app.mts']),
-);
+test('bank sample: runs with --import tsx, as CommonJS', (t) =>
+  runsTwice(t, project(t, 'commonjs'), ['--import', 'tsx', 'app.mts']));
 
-test.serial('bank sample: runs as two bundles, without node_modules', async (t) => {
+test('bank sample: runs as two bundles, without node_modules', async (t) => {
   const outdir = dataFolder(t);
   const entryPoints = ['src/bank/app.ts', 'src/bank/bank.ts'];
   const js =

@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
+import { fewAtOnce } from './few-at-once.ts';
+
+fewAtOnce(2);
 
 /** Runs a sample and returns what it prints. */
 async function run(name: string): Promise<string> {
@@ -28,24 +31,8 @@ test('config-store sample: watches a value, and changes it only if nobody else h
   t.deepEqual((await run('config-store')).trim().split('\n'), ['b uses the limit 10', 'b uses the limit 20']);
 });
 
-test('counters sample: counts on all nodes, reads pages in order, and deletes a prefix', async (t) => {
-  t.is(await run('counters'), '/docs/clients: 3, /docs/locks: 3\n/docs/maps: 3\ndeleted 3 keys\n');
-});
-
-test('rate-limit sample: refuses the fourth request', async (t) => {
-  t.is(await run('rate-limit'), '200\n200\n200\n429\n');
-});
-
-test('idempotency-keys sample: charges once', async (t) => {
-  t.is(await run('idempotency-keys'), 'receipt 1\nreceipt 1\n');
-});
-
 test('cron-leader sample: one node runs the job, and another one takes over when it stops', async (t) => {
   t.regex(await run('cron-leader'), /^([abc]) runs the job, and stops\n(?!\1)[abc] has taken over\n$/);
-});
-
-test('presence sample: a gateway sees a server until it stops', async (t) => {
-  t.is(await run('presence'), 'the servers are: http://10.0.0.1:8080\nthe servers are: none\n');
 });
 
 test('delegation sample: appends on a follower without causing a leader change', async (t) => {

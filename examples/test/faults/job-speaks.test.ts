@@ -10,6 +10,9 @@ import { freePort } from '@paxakos/servers';
 import { dataFolder, livenessMs, until, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import type { Health } from 'paxakos';
+import { fewAtOnce } from './few-at-once.ts';
+
+fewAtOnce(3);
 
 /** The process waits for a message before it starts its node, so that a slow machine does not stretch the gaps between the starts. */
 const program = readFileSync(new URL('../../src/job.js', import.meta.url), 'utf8')
@@ -92,7 +95,7 @@ const mistakes: Readonly<Record<string, { readonly edit?: Edit; readonly cause: 
 };
 
 for (const [mistake, { edit, cause }] of Object.entries(mistakes))
-  test.serial(`job sample: if c ${mistake}, standard error and health() name the cause`, async (t) => {
+  test(`job sample: if c ${mistake}, standard error and health() name the cause`, async (t) => {
     const load = await jobs(t);
     const nodes = await Promise.all([load('a'), load('b'), ...(edit === undefined ? [] : [load('c', edit)])]);
     await Promise.all(nodes.map((node) => node.start()));
@@ -103,7 +106,7 @@ for (const [mistake, { edit, cause }] of Object.entries(mistakes))
     }
   });
 
-test.serial('job sample: warns if the variable for its storage is not set', async (t) => {
+test('job sample: warns if the variable for its storage is not set', async (t) => {
   const a = await (await jobs(t))('a', [/storage: .*/, 'storage: process.env.PAXAKOS_TEST_UNSET,']);
   await a.start();
   await until('a warning', () => a.err.endsWith('\n'));

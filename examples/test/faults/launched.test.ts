@@ -6,6 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { dataFolder, livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { fewAtOnce } from './few-at-once.ts';
+
+fewAtOnce(2);
 
 function launch(t: ExecutionContext, example: string) {
   const cwd = dataFolder(t);
@@ -37,7 +40,7 @@ async function request(url: string, init: RequestInit = {}) {
   }
 }
 
-test.serial('chat example: everybody has the same history, also a node that was killed', async (t) => {
+test('chat example: everybody has the same history, also a node that was killed', async (t) => {
   const chat = launch(t, 'chat');
   const history = (id: string, count: number) => chat.printed(new RegExp(`^\\[${id}\\] (#.*)`), count);
   for (const id of ['a', 'b', 'c']) chat.type(`${id}: hello from ${id}`);
@@ -54,7 +57,7 @@ test.serial('chat example: everybody has the same history, also a node that was 
   t.deepEqual(await chat.end(), [0, null]);
 });
 
-test.serial('chat example: a line waits for a founder that starts late', async (t) => {
+test('chat example: a line waits for a founder that starts late', async (t) => {
   const chat = launch(t, 'chat');
   chat.type('kill c');
   await chat.printed(/^(c) has ended/);
@@ -67,7 +70,7 @@ test.serial('chat example: a line waits for a founder that starts late', async (
   t.deepEqual(await chat.printed(/^\[c\] (#.*)/), ['#1 a: hello']);
 });
 
-test.serial('Fastify example: the replicas share settings, and build a report one at a time', async (t) => {
+test('Fastify example: the replicas share settings, and build a report one at a time', async (t) => {
   const service = launch(t, 'fastify');
   const [a, b, c] = await Promise.all(['a', 'b', 'c'].map(service.url));
   const put = { method: 'PUT', headers: { 'content-type': 'application/json' }, body: '{"max":10}' };
@@ -88,7 +91,7 @@ test.serial('Fastify example: the replicas share settings, and build a report on
   t.is((await fetch(`${c}/ready`)).status, 503);
 });
 
-test.serial('NestJS example: one replica writes the report, and another one takes over', async (t) => {
+test('NestJS example: one replica writes the report, and another one takes over', async (t) => {
   const service = launch(t, 'nestjs');
   const writers = (count: number) => service.printed(/^\[(.)\] writes the reports/, count);
   const [writer] = await writers(1);

@@ -17,20 +17,26 @@ function signal(pid: number, name: NodeJS.Signals | 0): boolean {
   }
 }
 
+/** Creates a home for pm2, and returns the variables that select it. */
+export function pm2Home(home: string): NodeJS.ProcessEnv {
+  // Without this file and these variables, pm2 asks the internet for its latest version.
+  mkdirSync(home);
+  writeFileSync(join(home, 'touch'), '');
+  return { PM2_DISCRETE_MODE: 'true', PM2_DISABLE_VERSION_CHECK: 'true', PM2_HOME: home };
+}
+
 /** The real pm2, with a home of its own. Its programs note `starts` and `ready` in the events of the site. */
 export class Pm2Daemon {
   readonly #site: ReplicaSite;
-  readonly #home: string;
+  readonly #env: NodeJS.ProcessEnv;
   readonly #ended = new Set<number>();
 
   constructor(t: ExecutionContext, site: ReplicaSite) {
     this.#site = site;
-    this.#home = join(site.folder, 'pm2');
-    // Without this file and the variables in `run`, pm2 asks the internet for its latest version.
-    mkdirSync(this.#home);
-    writeFileSync(join(this.#home, 'touch'), '');
+    const home = join(site.folder, 'pm2');
+    this.#env = pm2Home(home);
     t.teardown(() => {
-      const daemon = join(this.#home, 'pm2.pid');
+      const daemon = join(home, 'pm2.pid');
       this.kill([...(existsSync(daemon) ? [Number(readFileSync(daemon, 'utf8'))] : []), ...this.running()]);
     });
   }
@@ -40,11 +46,7 @@ export class Pm2Daemon {
     env: NodeJS.ProcessEnv = this.#site.envOf({}),
     cwd = this.#site.folder,
   ): Promise<void> {
-    const quiet = { PM2_DISCRETE_MODE: 'true', PM2_DISABLE_VERSION_CHECK: 'true' };
-    await promisify(execFile)(process.execPath, [command, ...args], {
-      cwd,
-      env: { ...env, ...quiet, PM2_HOME: this.#home },
-    });
+    await promisify(execFile)(process.execPath, [command, ...args], { cwd, env: { ...env, ...this.#env } });
   }
 
   /** Starts `count` processes in cluster mode. */

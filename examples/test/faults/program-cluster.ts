@@ -1,14 +1,20 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, closeSync, openSync, readFileSync } from 'node:fs';
+import { appendFileSync, closeSync, existsSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import { dataFolder, until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 
 export const programIds: readonly string[] = ['a', 'b', 'c'];
+
+/** Returns one of the programs, changed to run as a member or as a client. Its arguments are those of `program-start.ts`. */
+export const programOf = (name: string): string =>
+  readFileSync(new URL(`../../src/programs/${name}.js`, import.meta.url), 'utf8').replace(
+    "'paxakos'",
+    JSON.stringify(new URL('./program-start.js', import.meta.url).href),
+  );
 
 /** Three members that run one of the programs, and any clients. They print into one file, so its lines are in the order of the events. */
 export class ProgramCluster {
@@ -38,22 +44,30 @@ export class ProgramCluster {
 
   /** Starts a member, or a client if the id is not a member's. */
   start(id: string, name: string = this.#program): void {
-    const program = fileURLToPath(new URL(`../../src/programs/${name}.js`, import.meta.url));
+    const program = join(this.#folder, `${name}.mjs`);
+    if (!existsSync(program)) writeFileSync(program, programOf(name));
     appendFileSync(this.#output, `${id} starts\n`);
     const output = openSync(this.#output, 'a');
-    const env = {
-      ...process.env,
-      PAXAKOS_ID: id,
-      PAXAKOS_BUS: this.#bus,
-      PAXAKOS_DATA: join(this.#folder, `data-${id}`),
-      PAXAKOS_LOCK_MS: String(this.#lockMs),
-    };
-    const child = spawn(process.execPath, [program], { env, stdio: ['pipe', output, 'pipe'] });
+    const args = [program, id, this.#bus, join(this.#folder, `data-${id}`), String(this.#lockMs)];
+    const child = spawn(process.execPath, args, { stdio: ['pipe', output, 'pipe'] });
     closeSync(output);
     createInterface(child.stderr as Readable).on('line', (line) => {
       if (!line.startsWith('paxakos warn ')) this.errors += `${line}\n`;
     });
     this.#children.set(id, child);
+  }
+
+  /** Starts clients, three at a time. Many starts at once would starve the members, and the programs of other tests. */
+  async startClients(ids: readonly string[], name: string): Promise<void> {
+    for (let at = 0; at < ids.length; at += 3) {
+      const group = ids.slice(at, at + 3);
+      for (const id of group) this.start(id, name);
+      await this.untilPrinted(
+        `${group.join()} are up`,
+        (lines) => group.every((id) => lines.includes(`${id} is up`)),
+        0,
+      );
+    }
   }
 
   type(id: string, line: string): void {
@@ -71,11 +85,18 @@ export class ProgramCluster {
     return child.exitCode;
   }
 
-  /** Waits until the lines that are printed from now on meet a condition. */
-  async untilPrinted(what: string, isSo: (lines: readonly string[]) => boolean): Promise<void> {
-    const from = this.lines.length;
+  /** Waits until the lines meet a condition: by default, those that are printed from now on. */
+  async untilPrinted(
+    what: string,
+    isSo: (lines: readonly string[]) => boolean,
+    from: number = this.lines.length,
+  ): Promise<void> {
+    let seenBytes = -1;
     await until(what, () => {
       if (this.errors !== '') throw new Error(`${what}: ${this.errors}`);
+      const { size } = statSync(this.#output);
+      if (size === seenBytes) return false;
+      seenBytes = size;
       return isSo(this.lines.slice(from));
     });
   }

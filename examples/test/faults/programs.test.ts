@@ -1,4 +1,4 @@
-// Goal: the lock, the cron leader and the configuration store are short, and keep their promises if processes are killed, paused or
+// Goal: the lock, the consumer and the configuration store are short, and keep their promises if processes are killed, paused or
 // stopped. Method: run each program as three processes, and check everything that they print.
 import { readFile } from 'node:fs/promises';
 import { until } from '@paxakos/testing';
@@ -26,10 +26,10 @@ async function disturb(cluster: ProgramCluster, isOrderly: (uses: readonly Use[]
   }
 }
 
-test('programs: the lock and the cron leader take at most 6 lines, and the configuration store at most 8', async (t) => {
-  for (const [name, linesMax] of Object.entries({ lock: 6, cron: 6, config: 8 })) {
+test('programs: the lock and the consumer take at most 6 lines, and the configuration store at most 8', async (t) => {
+  for (const [name, linesMax] of Object.entries({ lock: 6, consumer: 6, config: 8 })) {
     const text = await readFile(new URL(`../../../src/programs/${name}.ts`, import.meta.url), 'utf8');
-    const lines = text.split('\n').filter((line) => !/^$|^import |await start\(/.test(line));
+    const lines = text.split('\n').filter((line) => !/^$|^import |process\.argv|await startReplica\(/.test(line));
     t.true(lines.length <= linesMax, `${name} has ${lines.length} lines`);
   }
 });
@@ -52,8 +52,8 @@ test('H26: in the lock program, a fenced resource accepts no write if another ho
   t.log(`${uses.length} uses accepted, ${all.length - uses.length} refused`);
 });
 
-test('cron program: one process at a time runs the job, and each new one has a greater token', async (t) => {
-  const cluster = new ProgramCluster(t, 'cron');
+test('consumer program: one process at a time runs the job, and each new one has a greater token', async (t) => {
+  const cluster = new ProgramCluster(t, 'consumer');
   await disturb(cluster, (uses) => uses.length >= 8 && new Set(uses.slice(-8).map(({ token }) => token)).size === 1);
   const uses = usesIn(cluster.lines);
   const terms = new Map(uses.map(({ token, id }) => [token, id]));

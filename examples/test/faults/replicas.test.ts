@@ -7,7 +7,7 @@ import { until } from '@paxakos/testing';
 import test from 'ava';
 import { ask, healthAt, type ReplicaProcess, ReplicaSite } from './replica-site.ts';
 
-test.serial('three machines of two processes survive a reload of all at once, and the loss of a machine', async (t) => {
+test('three machines of two processes survive a reload of all at once, and the loss of a machine', async (t) => {
   const site = new ReplicaSite(t);
   const members = ['a', 'b', 'c'];
   const addresses = await Promise.all(members.map(async (id) => `${id}@127.0.0.1:${await freePort()}`));

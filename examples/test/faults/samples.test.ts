@@ -5,6 +5,9 @@ import { promisify } from 'node:util';
 import { natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
 import { transportFromUrl } from '../../src/udp-transport.ts';
+import { fewAtOnce } from './few-at-once.ts';
+
+fewAtOnce(2);
 
 const run = async (name: string, env: Readonly<Record<string, string>> = {}): Promise<string[]> => {
   const path = fileURLToPath(new URL(`../../src/${name}.js`, import.meta.url));
@@ -28,31 +31,6 @@ test('in-memory sample: appends, reads, and prints the effect of a failed append
 
 test('ready-made sample: a node holds a lock, and another node reads a shared value', async (t) => {
   t.deepEqual(await run('ready-made'), ['a writes the report', 'c uses the limit 10']);
-});
-
-test('blocking-job sample: runs a tick in a worker thread', async (t) => {
-  t.regex((await run('blocking-job')).join('\n'), /^renders the report for \S+\.000Z, and may block this thread$/);
-});
-
-test('invoices sample: lists the next tick, and runs the triggered job once', async (t) => {
-  t.regex(
-    (await run('invoices')).join('\n'),
-    /^invoices: next at \S+-01T0[12]:00:00.000Z\nsends the invoices for \S+, attempt 1$/,
-  );
-});
-
-test('client sample: a client keeps its lock while its member stops', async (t) => {
-  t.deepEqual(await run('worker-client'), [
-    'the worker has set the limit to 10',
-    'the worker still holds the lock: true',
-  ]);
-});
-
-test('stuck-lock sample: finds the holder of a lock, and revokes it', async (t) => {
-  t.regex(
-    (await run('stuck-lock')).join('\n'),
-    /^importer 1 has held job\/import for \d+ ms, and 0 calls wait\nthe job has lost its lock: revoked\n0 locks are held$/,
-  );
 });
 
 test('start-node sample: any node accepts appends, and knows the leader', async (t) => {

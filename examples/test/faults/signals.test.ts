@@ -4,18 +4,28 @@ import { execFile, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { dataFolder, livenessMs, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { fewAtOnce } from './few-at-once.ts';
+
+fewAtOnce(3);
 
 const signalled = fileURLToPath(new URL('./signalled-program.js', import.meta.url));
 const draining = fileURLToPath(new URL('./draining-program.js', import.meta.url));
 const unshare = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
 const launcher = spawnSync('unshare', [...unshare, 'true']).status === 0 ? ['unshare', ...unshare] : [];
 
+/** The other members never start. A process that is slow to reach its signal lives long enough to say so. */
+const withoutAbsentPeers = (text: string): string => text.replace(/^paxakos warn \[a\] .*cannot be reached.*\n/gm, '');
+
 function run(t: ExecutionContext, moment: string, signal: string, program = signalled): Promise<object> {
   const [command, ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
   if (launcher.length === 0) t.log('unshare is not available, so the process is not PID 1');
   return new Promise((resolve) => {
     execFile(command, args, { timeout: livenessMs, killSignal: 'SIGKILL' }, (error, stdout, stderr) =>
-      resolve({ code: error === null ? 0 : error.code, stdout, error: withoutSlowness(stderr).split('\n')[0] }),
+      resolve({
+        code: error === null ? 0 : error.code,
+        stdout,
+        error: withoutAbsentPeers(withoutSlowness(stderr)).split('\n')[0],
+      }),
     );
   });
 }

@@ -1,10 +1,10 @@
-// Goal: the program in the tutorial works without changes, and so do the commands around it. Method: real processes, on free ports.
+// Goal: the program in the guide to createNode works without changes, and so do the commands around it. Method: real processes, on free ports.
 import test from 'ava';
 import { commandsOf, StockFolder, type StockNode } from '../stock-folder.ts';
 
 test('stock sample: runs on three nodes, survives a kill, and accepts a fourth voter', async (t) => {
   const folder = await StockFolder.create(t);
-  const commands = await commandsOf('docs/tutorial.md', 'Your own state on three nodes');
+  const commands = await commandsOf('docs/guides/create-node.md', 'Your own state on three nodes');
   const starts = commands.filter(({ line }) => line.startsWith('node stock.ts'));
   const [a, b, c] = (await folder.run(starts)) as [StockNode, StockNode, StockNode];
   const totals = await Promise.all([a, b, c].map((node) => node.putApples(3)));
@@ -19,7 +19,9 @@ test('stock sample: runs on three nodes, survives a kill, and accepts a fourth v
   const again = await folder.start('node stock.ts a 7101');
   t.is(await again.putApples(3), 15);
 
-  const [d] = (await folder.run(await commandsOf('docs/tutorial.md', 'Add a fourth node'), again)) as [StockNode];
+  const [d] = (await folder.run(await commandsOf('docs/guides/create-node.md', 'Add a fourth node'), again)) as [
+    StockNode,
+  ];
   await d.votes();
   t.is(await d.putApples(3), 18);
   await b.kill();

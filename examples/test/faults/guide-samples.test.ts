@@ -1,0 +1,136 @@
+// Goal: the programs and commands of the README and of the guides do what these pages say. Method: run them in the folder of a user.
+import { until } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { commandsOf } from '../stock-folder.ts';
+import { fewAtOnce } from './few-at-once.ts';
+import { type Terminal, UserFolder } from './user-folder.ts';
+
+fewAtOnce(3);
+
+const folderWith = (t: ExecutionContext, ...samples: string[]) => new UserFolder(t).save(...samples);
+const linesOf = async (page: string, heading: string): Promise<string[]> =>
+  (await commandsOf(`docs/guides/${page}.md`, heading)).map(({ line }) => line);
+
+async function pressCtrlC(t: ExecutionContext, ...terminals: Terminal[]): Promise<void> {
+  for (const code of await Promise.all(terminals.map((each) => each.end('SIGINT')))) t.is(code, 0);
+}
+
+test('lock sample: the others go on with greater tokens while a holder is paused, and it returns', async (t) => {
+  const folder = await folderWith(t, 'programs/lock');
+  const a = folder.start('lock', 'a');
+  await a.prints(/^a writes/);
+  const b = folder.start('lock', 'b');
+  await b.prints(/^b reads/);
+  b.signal('SIGSTOP');
+  const c = folder.start('lock', 'c');
+  const [, token] = await c.prints(/^c writes the report with token (\d+)$/);
+  const tokensOfB = (): number[] => b.lines.map((line) => Number(line.split(' ').at(-1)));
+  t.true(tokensOfB().every((each) => each < Number(token)));
+  b.signal('SIGCONT');
+  await until('b has the lock again', () => tokensOfB().some((each) => each > Number(token)));
+  await pressCtrlC(t, a, b, c);
+});
+
+test('client sample: a client keeps its lock while its member stops', async (t) => {
+  const folder = await folderWith(t, 'machines', 'worker-client');
+  const machines = new Map(['a', 'b', 'c'].map((id) => [id, folder.start('machines', id)]));
+  for (const machine of machines.values()) await machine.prints(/is ready/);
+  const worker = folder.start('worker-client');
+  const [, token, member = ''] = await worker.prints(/^step 1 with token (\d+), through member ([abc])$/);
+  await pressCtrlC(t, machines.get(member) as Terminal);
+  const from = worker.lines.length;
+  await worker.prints(new RegExp(`token ${token}, through member [^${member}]$`), from);
+  await worker.prints(new RegExp(`^step ${from + 3} with token ${token},`), from);
+  await pressCtrlC(t, worker);
+});
+
+test('seats sample: the first run books 60 seats, and a second one is refused', async (t) => {
+  const folder = await folderWith(t, 'shop/seats', 'shop/book');
+  t.deepEqual(await folder.run('book'), ['booked: true, free: 40']);
+  t.deepEqual(await folder.run('book'), ['booked: false, free: 40']);
+});
+
+test('invoices sample: lists the next tick, and runs the triggered job once', async (t) => {
+  const folder = await folderWith(t, 'invoices');
+  const terminals = [folder.start('invoices'), folder.start('invoices')];
+  const [list = '', trigger = ''] = await linesOf('schedules', 'Run a cron job once');
+  // The program prints nothing when it has started, and the command fails until then.
+  const listed = await folder.shell(`until ${list.replace('npx ', '')} --json | grep invoices; do sleep 0.2; done`);
+  t.regex(listed, /"nextAt":"[\d-]+-01T0[12]:00:00.000Z"/);
+  await folder.shell(trigger);
+  const sent = (): string => terminals.flatMap(({ lines }) => lines).join('\n');
+  await until('the run', () => sent() !== '');
+  await Promise.all(terminals.map((each) => each.end('SIGINT')));
+  t.regex(sent(), /^sends the invoices for \S+, attempt 1$/);
+});
+
+test('blocking-job sample: runs a tick in a worker thread', async (t) => {
+  const terminal = (await folderWith(t, 'blocking-job')).start('blocking-job');
+  await terminal.prints(/^renders the report for \S+\.000Z, and may block this thread$/);
+  await pressCtrlC(t, terminal);
+});
+
+for (const way of ['command', 'script'])
+  test(`stuck-lock sample: a ${way} finds the holder of a lock, and revokes it`, async (t) => {
+    const folder = await folderWith(t, 'stuck-lock', 'revoke-locks');
+    const job = folder.start('stuck-lock');
+    await job.prints(/has its lock/);
+    if (way === 'script')
+      t.regex(
+        (await folder.run('revoke-locks')).join(),
+        /^importer 1 has held job\/import for \d+ ms, and 0 calls wait$/,
+      );
+    else {
+      t.regex(
+        await folder.shell((await linesOf('stuck-locks', 'See who holds a lock')).join()),
+        /job\/import.*importer 1/,
+      );
+      await folder.shell((await linesOf('stuck-locks', 'Revoke a lock')).join());
+    }
+    t.is(await job.end(), 0);
+    t.deepEqual(job.lines.slice(1), ['the job has lost its lock: revoked', '0 locks are held']);
+  });
+
+test('consumer sample: another process takes over after Ctrl-C, with a greater token', async (t) => {
+  const folder = await folderWith(t, 'programs/consumer');
+  const a = folder.start('consumer', 'a');
+  const [, first] = await a.prints(/^a runs the job with token (\d+)$/);
+  const b = folder.start('consumer', 'b');
+  await pressCtrlC(t, a);
+  const [, second] = await b.prints(/^b runs the job with token (\d+)$/);
+  t.true(Number(second) > Number(first));
+  await pressCtrlC(t, b);
+});
+
+test('config sample: each process sees the limit that another one sets', async (t) => {
+  const folder = await folderWith(t, 'programs/config');
+  const [a, b] = [folder.start('config', 'a'), folder.start('config', 'b')];
+  a.type('10');
+  for (const each of [a, b]) await each.prints(/^[ab] uses the limit 10 of version \d+$/);
+  await pressCtrlC(t, a, b);
+});
+
+test('presence sample: a process sees another one until that stops', async (t) => {
+  const folder = await folderWith(t, 'presence');
+  const [one, other] = [folder.start('presence', '8080'), folder.start('presence', '8081')];
+  const [both] = await one.prints(/^the servers are: \S+, \S+$/);
+  await other.prints(/, /);
+  t.is(other.lines.at(-1), both, 'both see the same order');
+  const from = one.lines.length;
+  await pressCtrlC(t, other);
+  await one.prints(/^the servers are: http:\/\/127.0.0.1:8080$/, from);
+  await pressCtrlC(t, one);
+});
+
+for (const [sample, title, lines] of [
+  [
+    'counters',
+    'counts at the same time, reads pages in order, and deletes a prefix',
+    ['/docs/clients: 3, /docs/locks: 3', '/docs/maps: 3', 'deleted 3 keys'],
+  ],
+  ['rate-limit', 'refuses the fourth request', ['200', '200', '200', '429']],
+  ['idempotency-keys', 'charges once', ['receipt 1', 'receipt 1']],
+] as const)
+  test(`${sample} sample: ${title}`, async (t) => {
+    t.deepEqual(await (await folderWith(t, sample)).run(sample), lines);
+  });
