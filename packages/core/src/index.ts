@@ -110,6 +110,7 @@ export type {
   Versions,
   Voter,
   VoteSeen,
+  WithOutcome,
 } from './contracts/index.ts';
 export {
   AbortedError,

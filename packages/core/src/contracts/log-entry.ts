@@ -13,7 +13,14 @@ declare const outcomeOf: unique symbol;
  */
 export type LogEntry<Type extends string = string, Fields extends object = object, Outcome = void> = Readonly<
   { id: string; type: Type } & Fields
-> & { readonly [outcomeOf]?: (() => Outcome) | undefined };
+> &
+  WithOutcome<Outcome>;
+
+/**
+ * The part of a `LogEntry` that carries its outcome. Without this name, the compiler could not write the declarations of a program that
+ * exports a replica or a node, but not the type of its entries.
+ */
+export type WithOutcome<Outcome> = { readonly [outcomeOf]?: (() => Outcome) | undefined };
 
 /** An entry with any fields and any outcome. */
 export interface AnyLogEntry {
