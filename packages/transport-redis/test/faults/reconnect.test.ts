@@ -237,6 +237,8 @@ test('reconnect: retries a subscription that the server refuses, over the same c
   await reach(t, b, a);
   await admin.call('ACL', 'SETUSER', 'u', '-subscribe');
   await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub', 'USER', 'u');
+  // Each probe subscribes again, so the former connection may have been refused too.
+  await admin.call('ACL', 'LOG', 'RESET');
   await until(t, 'the loss is reported', tells(a.troubles, 'disconnected'));
   const denials = async () =>
     Number(/"count",(\d+),[^[]*"subscribe"/.exec(JSON.stringify(await admin.call('ACL', 'LOG')))?.[1]);
