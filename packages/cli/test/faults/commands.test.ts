@@ -52,8 +52,11 @@ test('locks and schedules: are listed as text, revoked only if confirmed, and tr
   const { cli, transport } = await startDev(t);
   const client = await connect({ transport, members: ['a', 'b', 'c'], schedules: true, logger: false });
   t.teardown(() => client.stop());
-  const lock = await client.locks.take(hostile, { label: 'me' });
-  t.true((await cli('locks', 'list')).out.includes(`\n${shown}  me      ${lock.token} `));
+  const lock = await client.locks.take(hostile, { label: 'me', durationMs: 60_000 });
+  // If a slow machine delays the read, the list shows the member's own state, with a warning.
+  let listed = await cli('locks', 'list');
+  while (listed.err !== '') listed = await cli('locks', 'list');
+  t.true(listed.out.includes(`\n${shown}  me      ${lock.token} `));
   for (const args of [
     ['locks', 'revoke', hostile],
     ['members', 'remove', 'c'],

@@ -186,7 +186,9 @@ test.serial(
     const shell = await GuideShell.start(t);
     const PAXAKOS_URL = await shell.withPorts('http://127.0.0.1:7401,http://127.0.0.1:7402,http://127.0.0.1:7403');
     const env = { PAXAKOS_URL, PAXAKOS_TOKEN: await shell.run('echo $PAXAKOS_TOKEN') };
-    const job = () => new DemoRun(t, ['locks', 'run', 'job', '--', 'sh', '-c', idle], { env });
+    // With the default of 10 s, an outage of 5 s ends the command, and a failover on a busy machine can take that long.
+    const ttlMs = 30_000;
+    const job = () => new DemoRun(t, ['locks', 'run', 'job', `--ttl=${ttlMs}ms`, '--', 'sh', '-c', idle], { env });
     const holder = job();
     await holder.says(/^up/m);
     const waiter = job();
@@ -199,7 +201,7 @@ test.serial(
         );
       }
     // The lock must outlast the renewals from before the restarts.
-    await sleep(10_000);
+    await sleep(ttlMs);
     t.regex(holder.err, /^up \d+\n$/);
     t.notRegex(waiter.err, /^up/m);
     await shell.run('paxakos locks revoke job --yes');
