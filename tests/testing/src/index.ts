@@ -6,6 +6,7 @@ export { freshId } from './fresh-id.ts';
 export { livenessMs, until, withoutSlowness } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
+export { hasFewSeeds, seedCount } from './seed-count.ts';
 export { seeded } from './seeded.ts';
 export { bytesOf } from './snapshot-bytes.ts';
 export { stepCounter } from './step-counter.ts';

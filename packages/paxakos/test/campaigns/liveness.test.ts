@@ -1,5 +1,6 @@
 // Goal: the bounds of docs/liveness.md hold. Method: each seed draws a size, a speed, a dead leader or none, and links that are cut one way
 // or both. Some node still has a link to and from a majority. All nodes that are connected to it, even through others, write and hold locks.
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { strainedCluster } from '../strained-cluster.ts';
 
@@ -33,7 +34,7 @@ function partition(size: number, alive: readonly number[], share: number, random
   }
 }
 
-for (let seed = 0; seed < Number(process.env.SEEDS ?? 22); seed += 1) {
+for (let seed = 0; seed < seedCount(22, 6); seed += 1) {
   const [syncMs, roundTripMs] = speeds[seed % speeds.length] ?? speeds[0];
   const [size, isDead, share] = [seed % 2 === 0 ? 3 : 5, seed % 4 >= 2, seed % 3 === 0 ? 0 : 0.45];
   test.serial(

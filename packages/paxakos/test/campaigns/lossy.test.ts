@@ -1,5 +1,6 @@
 // Goal: a leader whose links are much worse than the others' goes, and stays away. On equally bad links, it stays. Method: nodes with the
 // defaults of `startNode` write and hold locks on a virtual clock, with and without master leases. `SEEDS=36` tries each combination.
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { strainedCluster } from '../strained-cluster.ts';
 
@@ -15,7 +16,7 @@ const ways = {
   'to and from': (from: number, to: number) => from === 0 || to === 0,
 } as const;
 
-for (let seed = 0; seed < Number(process.env.SEEDS ?? 12); seed += 1) {
+for (let seed = 0; seed < seedCount(12, 4); seed += 1) {
   const [way, isLossy] = Object.entries(ways)[seed % 3] ?? ['from', ways.from];
   const [masterLeases, size] = [seed % 2 === 0, seed % 4 < 2 ? 3 : 5];
   const percent = [50, 70, 90][(seed + Math.floor(seed / 3) + Math.floor(seed / 12)) % 3] ?? 50;

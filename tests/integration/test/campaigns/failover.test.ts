@@ -1,6 +1,7 @@
 // Goal: if the leader is killed, cut off or paused under load, every node that can receive messages has the right leader hint within 1 s,
 // and every append on another node succeeds and takes effect once. Method: clusters with the default features of `startNode`, on a
 // virtual clock. SEEDS sets the number of seeds, and FROM the first seed.
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { agreedLeader } from '../../src/drill/agreed-leader.ts';
 import { FailingCluster, type Fault } from './failing-cluster.ts';
@@ -53,7 +54,7 @@ async function run(seed: number) {
 
 test('failover: leader hints are right within 1 s, and no append on a follower or with a ticket ends unknown', async (t) => {
   t.timeout(3_600_000);
-  const [from, seeds] = [Number(process.env['FROM'] ?? 0), Number(process.env['SEEDS'] ?? 20)];
+  const [from, seeds] = [Number(process.env['FROM'] ?? 0), seedCount(20, 4)];
   const runs: Awaited<ReturnType<typeof run>>[] = [];
   for (let seed = from; seed < from + seeds; seed += 1) runs.push(await run(seed));
   const sum = (name: 'appends' | 'struck'): number => runs.reduce((total, each) => total + each[name], 0);

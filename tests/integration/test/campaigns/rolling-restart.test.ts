@@ -1,6 +1,7 @@
 // Goal: a rolling restart under load causes only the elections of the hand-overs, and costs no append on a running node more than 100 ms.
 // Method: clusters with the default features of `startNode`, on a virtual clock. As over ZeroMQ, each peer needs up to 500 ms to reconnect
 // to a restarted node. SEEDS sets the number of seeds, and FROM the first seed.
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { agreedLeader } from '../../src/drill/agreed-leader.ts';
 import { FailingCluster } from './failing-cluster.ts';
@@ -41,7 +42,7 @@ async function restart(cluster: FailingCluster, id: string): Promise<readonly st
 
 test('H56: a rolling restart deposes no running leader, fails no append, and delays none on another node by more than 100 ms', async (t) => {
   t.timeout(3_600_000);
-  const [from, seeds] = [Number(process.env['FROM'] ?? 1), Number(process.env['SEEDS'] ?? 4)];
+  const [from, seeds] = [Number(process.env['FROM'] ?? 1), seedCount(4, 1)];
   const problems: string[] = [];
   for (let seed = from; seed < from + seeds; seed += 1) {
     const cluster = await FailingCluster.loaded(seed);
