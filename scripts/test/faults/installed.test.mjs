@@ -15,7 +15,7 @@ import { packPackages } from '../pack-packages.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
 import { firstProgram, machinesProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
-import { followTutorial, tutorialPage } from './tutorial.mjs';
+import { createNodePage, followTutorial, tutorialPage } from './tutorial.mjs';
 import { commitWorkingTree, filesIn, readmeCommands, UserProject, userEnvironment } from './user-project.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-installed-'));
@@ -26,7 +26,8 @@ const cleanRun = { codes: [0, 0, 0], errors: '' };
 const [, banner] = /--banner:js="(.*)"/.exec(readFileSync(join(root, 'packages/paxakos/README.md'), 'utf8'));
 
 const [init, setType, installFromGit] = readmeCommands('npm install git+URL');
-const [clone, pack, installTarball] = readmeCommands('run pack');
+const packagesPage = 'docs/packages.md';
+const [clone, pack, installTarball] = readmeCommands('run pack', packagesPage);
 const installs = [
   ['npm', 'tarball', installTarball],
   ['pnpm', 'tarball', installTarball],
@@ -46,7 +47,9 @@ test.after.always('clean up', () => {
 });
 
 test.serial('npm run pack: writes a tarball of each public package in a bare clone', async (t) => {
-  await packer.run(t, clone, pack);
+  // The clone has the sources of this workspace, which is built. With these settings, turbo copies that build instead of repeating it.
+  const cache = `TURBO_CACHE_DIR="${join(root, '.turbo/cache')}"${process.env.CI === undefined ? '' : ` CI=${process.env.CI}`}`;
+  await packer.run(t, clone, `${cache} ${pack}`);
   t.deepEqual(readdirSync(vendor).sort(), publicPackages.map(({ manifest }) => tarballNameOf(manifest)).sort());
   t.deepEqual(proxy.asked, []);
 });
@@ -149,8 +152,8 @@ for (const project of [projectOf('npm', 'git'), projectOf('pnpm', 'tarball')]) {
     const decorations = 'npm install ./vendor/paxakos-leaser-0.*.tgz ./vendor/paxakos-releaser-0.*.tgz';
     await project.run(
       t,
-      ...readmeCommands('paxakos-cli'),
-      ...readmeCommands('paxakos-core', tutorialPage),
+      ...readmeCommands('paxakos-cli', packagesPage),
+      ...readmeCommands('paxakos-core', createNodePage),
       decorations,
     );
     const servers = [await natsServer(), await redisServer()];
@@ -169,8 +172,8 @@ for (const project of [projectOf('npm', 'git'), projectOf('pnpm', 'tarball')]) {
   });
 }
 
-test.serial('tutorial: its steps lead from the tarball to a custom state on three processes', async (t) => {
-  t.deepEqual(readmeCommands('run pack', tutorialPage), [init, setType, clone, pack, installTarball]);
+test.serial('tutorial and the guide to createNode: their transcripts hold on three processes', async (t) => {
+  t.deepEqual(readmeCommands('git+URL', tutorialPage), [init, setType, installFromGit]);
   rmSync(join(complete, 'stock-data'), { recursive: true, force: true });
   t.is(await followTutorial(t, projectOf('pnpm', 'tarball')), 7);
 });

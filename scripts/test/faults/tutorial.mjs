@@ -1,4 +1,5 @@
-// Follows docs/tutorial.md in an installed project: starts its programs, types its transcripts, and compares the answers.
+// Follows the start of the tutorial and the guide to `createNode` in an installed project: starts their programs, types their transcripts, and
+// compares the answers. `examples/test/faults/tutorial.test.ts` follows the rest of the tutorial.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -9,6 +10,7 @@ import { root } from '../../bootstrap.mjs';
 
 const livenessMs = 60_000;
 export const tutorialPage = 'docs/tutorial.md';
+export const createNodePage = 'docs/guides/create-node.md';
 
 async function until(isMet, describe) {
   const limit = performance.now() + livenessMs;
@@ -56,7 +58,8 @@ async function openTerminal(t, cwd, [program, id, ...args]) {
 
 /** Returns the blocks of the tutorial as `{ sample, kind, text }`, with free ports. */
 async function tutorialBlocks() {
-  let page = readFileSync(join(root, tutorialPage), 'utf8');
+  const [tutorial, guide] = [tutorialPage, createNodePage].map((path) => readFileSync(join(root, path), 'utf8'));
+  let page = tutorial.split('## Write a service')[0] + guide;
   const ports = new Map();
   for (const port of new Set(page.match(/\b71\d\d\b/g))) ports.set(port, await freePort());
   page = page.replace(/\b71\d\d\b/g, (port) => ports.get(port));
