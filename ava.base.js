@@ -1,5 +1,6 @@
 // The AVA configuration that all packages share. AVA runs the JavaScript that `tsc` compiled to `build/`.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { posix } from 'node:path';
 
 // Simulated clusters spend a tenth of their processor time on a small young generation, and a seventh on optimising functions that the
@@ -69,11 +70,14 @@ export function sharedProcesses() {
   return { ...javascript, files: [...files], serial: true };
 }
 
+/** In the slow tiers, four packages run side by side (`scripts/test-jobs.mjs`). More files at once would only starve each other. */
+export const slowConcurrency = Math.ceil(availableParallelism() / 2);
+
 /** Scenarios in which real brokers, processes and disks fail. Some measure resident memory, which a large heap would distort. */
-export const faults = { ...base, nodeArguments, files: ['test/faults/**/*.test.ts'], concurrency: 3 };
+export const faults = { ...base, nodeArguments, files: ['test/faults/**/*.test.ts'], concurrency: slowConcurrency };
 
 /** Many seeds of simulated clusters. */
-export const campaigns = { ...base, files: ['test/campaigns/**/*.test.ts'], concurrency: 2 };
+export const campaigns = { ...base, files: ['test/campaigns/**/*.test.ts'], concurrency: slowConcurrency };
 
 /** Pages in a real browser. */
 export const browser = { ...base, files: ['test/browser/**/*.test.ts'], concurrency: 1 };

@@ -26,6 +26,12 @@ export const browserFolder = join(tools, 'browser');
 /** Debian installs servers into these folders. They are not in the PATH of every user. */
 const systemFolders = process.platform === 'win32' ? [] : ['/usr/local/sbin', '/usr/sbin'];
 
+/**
+ * The file of certificates that a download may need. With `NODE_EXTRA_CA_CERTS`, each start of Node.js 20 takes 0.2 s longer, and the tests
+ * start thousands of processes. So turbo passes it on only under another name, and the commands that download rename it back.
+ */
+export const extraCertificates = process.env.NODE_EXTRA_CA_CERTS ?? process.env.PAXAKOS_EXTRA_CA_CERTS;
+
 /** Returns the environment variables for all tools. The tools of this clone come first in PATH, and telemetry is off. */
 export function environment() {
   const own = [join(tools, 'node_modules', '.bin'), join(root, 'node_modules', '.bin')];
@@ -41,6 +47,7 @@ export function environment() {
     TURBO_TELEMETRY_DISABLED: '1',
     DO_NOT_TRACK: '1',
     PAXAKOS_NODE_VERSION: process.version,
+    PAXAKOS_EXTRA_CA_CERTS: extraCertificates,
     // Only an installation from git needs the `prepare` script of the root.
     PAXAKOS_SKIP_PREPARE: 'true',
   };
@@ -65,7 +72,8 @@ export function turboPath() {
 
 /** Runs a tool, and prints its output to stderr. Throws if the tool fails. */
 export function mustRun(command, args, cwd) {
-  const { status, error } = spawnSync(command, args, { cwd, env: environment(), stdio: ['ignore', 2, 2] });
+  const env = { ...environment(), NODE_EXTRA_CA_CERTS: extraCertificates };
+  const { status, error } = spawnSync(command, args, { cwd, env, stdio: ['ignore', 2, 2] });
   if (error !== undefined) throw error;
   if (status !== 0) throw new Error(`${command} ${args.join(' ')} failed (${status ?? 'killed'})`);
 }

@@ -43,30 +43,48 @@ async function provideBrowser() {
   process.env.PAXAKOS_BROWSER = await ensureBrowser();
 }
 
-/** Runs the tests of all packages, or of those that `--filter` selects. The last line of the output contains the totals. */
-async function test(task, args) {
+const slowTiers = ['test:faults', 'test:upgrade', 'test:campaigns', 'test:browser'];
+
+/** Finds or installs the programs that the tests of a tier start. */
+async function provideFor(task) {
   await (task === 'test:browser' ? provideBrowser() : ensureServers());
   if (task === 'test:faults') for (const ensure of [ensurePrometheus, ensureHaproxy]) await ensure();
+}
+
+/** Runs some tiers of all packages, or of those that `--filter` selects. The last line of the output contains the totals. */
+async function test(tasks, args) {
+  for (const task of tasks) await provideFor(task);
   const { deleteLogs, printTotals } = await import('./totals.mjs');
-  deleteLogs(task);
+  const { runJobs } = await import('./test-jobs.mjs');
+  deleteLogs(tasks);
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
     process.once(signal, () => interruption.abort(128 + constants.signals[signal]));
   const flags = ['--continue=dependencies-successful', ...args];
   const built = await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
   if (interruption.signal.aborted) return interruption.signal.reason;
-  const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
-  // turbo starts the packages in any order. Core has the longest first tier, and would keep only one processor busy if it came last.
-  const groups = isWhole && task === 'test' ? [['--filter=@paxakos/core'], ['--filter=!@paxakos/core']] : [[]];
   // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task. With
   // `--only`, the key ignores changes to other packages, so a cached result could hide a failure.
-  const codes = await Promise.all(
-    groups.map((group) =>
-      turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, ...group, '--', '--tap']),
-    ),
-  );
+  const runTask = (task, more, options) =>
+    turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, ...more, '--', '--tap'], options);
+  const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
+  const codes = [];
+  if (!isWhole) for (const task of tasks) codes.push(await runTask(task, []));
+  else if (tasks.includes('test')) {
+    // turbo starts the packages in any order. Core has the longest first tier, and would keep only one processor busy if it came last.
+    const groups = ['--filter=@paxakos/core', '--filter=!@paxakos/core'];
+    codes.push(...(await Promise.all(groups.map((group) => runTask('test', [group])))));
+  } else {
+    const runTimed = async (task, name) => {
+      const began = performance.now();
+      const code = await runTask(task, [`--filter=${name}`], { stdio: 'ignore' });
+      console.log(`${name} ${task} took ${Math.round((performance.now() - began) / 1_000)} s, and ended with ${code}`);
+      return code;
+    };
+    codes.push(...(await runJobs(tasks, runTimed, interruption.signal)));
+  }
   if (interruption.signal.aborted) return interruption.signal.reason;
-  const passes = await printTotals(task, { isWhole });
+  const passes = await printTotals(tasks, { isWhole });
   return built || Math.max(...codes) || (passes ? 0 : 1);
 }
 
@@ -104,7 +122,7 @@ async function unit([name, ...args]) {
 /** Tests the working tree with the programs, the data and the nodes of each release. With a commit, its nodes replace those of the releases. */
 function testUpgrade([commit]) {
   if (commit !== undefined) process.env.PAXAKOS_UPGRADE_FROM = commit;
-  return test('test:upgrade', []);
+  return test(['test:upgrade'], []);
 }
 
 /** Builds the public packages, and writes their tarballs into a folder. Prints their paths. */
@@ -208,23 +226,21 @@ const commands = {
   mutants: (args) => foreground('@paxakos/explorer', 'scripts/mutants/main.mjs', args),
   address: (args) => run(process.execPath, [join(root, 'scripts/write-addresses.mjs'), ...args]),
   record: (args) => run(process.execPath, [join(root, 'scripts/releases/record.mjs'), ...args]),
-  test: (args) => test('test', args),
-  'test:faults': (args) => test('test:faults', args),
-  'test:campaigns': (args) => test('test:campaigns', args),
+  test: (args) => test(['test'], args),
+  'test:slow': (args) => test(slowTiers, args),
+  'test:faults': (args) => test(['test:faults'], args),
+  'test:campaigns': (args) => test(['test:campaigns'], args),
   'test:upgrade': testUpgrade,
-  'test:browser': (args) => test('test:browser', args),
+  'test:browser': (args) => test(['test:browser'], args),
   playground,
   docs,
   lint,
   types,
   format: () => run(binPath('biome'), ['check', '--write', '--diagnostic-level=warn']),
   verify: async (args) =>
-    (await test('test', args)) ||
+    (await test(['test'], args)) ||
     (await lint()) ||
-    (await test('test:faults', args)) ||
-    (await test('test:campaigns', args)) ||
-    (await test('test:browser', args)) ||
-    (await testUpgrade([])) ||
+    (await test(slowTiers, args)) ||
     (await types()) ||
     changesetStatus(),
   accept,

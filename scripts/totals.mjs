@@ -8,16 +8,16 @@ import { manifests, root } from './bootstrap.mjs';
 
 const logOf = (folder, task) => join(folder, '.turbo', `turbo-${task.replaceAll(':', '$colon$')}.log`);
 
-/** Returns `{ name, log }` for each package that has this task. `log` is the path of its log file. */
-const tested = (task) =>
+/** Returns `{ name, folder, log }` for each package that has this task. `log` is the path of its log file. */
+export const tested = (task) =>
   manifests()
     .map((path) => ({ path, manifest: JSON.parse(readFileSync(path, 'utf8')) }))
     .filter(({ path, manifest }) => dirname(path) !== root && manifest.scripts?.[task] !== undefined)
-    .map(({ path, manifest }) => ({ name: manifest.name, log: logOf(dirname(path), task) }));
+    .map(({ path, manifest }) => ({ name: manifest.name, folder: dirname(path), log: logOf(dirname(path), task) }));
 
 /** Deletes the logs of the last run, so that its results are not counted again. */
-export function deleteLogs(task) {
-  for (const { log } of tested(task)) rmSync(log, { force: true });
+export function deleteLogs(tasks) {
+  for (const { log } of tasks.flatMap(tested)) rmSync(log, { force: true });
 }
 
 /** Returns the last lines of a text. */
@@ -63,10 +63,10 @@ export function formatFailure(name, { title, diagnostics }) {
  * Prints all failures, the results of each package, and the totals. Returns true if all tests passed. The titles of the failures are
  * repeated at the end, because the details can be thousands of lines long.
  */
-export async function printTotals(task, { isWhole }) {
+export async function printTotals(tasks, { isWhole }) {
   const sum = { passed: 0, failed: 0, skipped: 0 };
   const titles = [];
-  for (const { name, log } of tested(task)) {
+  for (const { name, log } of tasks.flatMap(tested)) {
     if (!isWhole && !existsSync(log)) continue;
     const input = existsSync(log) ? createReadStream(log, 'utf8') : ['the tests did not build or start\n'];
     const { failures, ...counts } = await readResults(input);

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { binPath, root } from '../../bootstrap.mjs';
+import { binPath, extraCertificates, root } from '../../bootstrap.mjs';
 import { repositoryPaths } from '../../tidy/files.mjs';
 import { succeeds } from '../workspace.mjs';
 
@@ -43,6 +43,7 @@ export function userEnvironment(scratch, registry) {
   return {
     ...Object.fromEntries([...inherited, 'PAXAKOS_SKIP_PREPARE', 'NODE_PATH'].map((name) => [name, undefined])),
     PATH: [bin, ...process.env.PATH.split(delimiter).filter((path) => !path.startsWith(root))].join(delimiter),
+    NODE_EXTRA_CA_CERTS: extraCertificates,
     NO_PROXY: '127.0.0.1',
     NPM_CONFIG_REGISTRY: undefined,
     npm_config_registry: registry.url,

@@ -1,0 +1,29 @@
+// Goal: the queue of the slow tiers runs each task of each package once. Method: run it with a function that only records its calls.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import test from 'ava';
+import { runJobs } from '../test-jobs.mjs';
+import { tested } from '../totals.mjs';
+
+const tasks = ['test:faults', 'test:upgrade', 'test:campaigns', 'test:browser'];
+
+test('runJobs: runs each task once, and never two that compile into one folder', async (t) => {
+  const [calls, running, overlaps] = [[], new Set(), new Set()];
+  async function run(task, name) {
+    calls.push(`${name} ${task}`);
+    if (running.has(name)) overlaps.add(name);
+    running.add(name);
+    await nextTurn();
+    running.delete(name);
+    return name === '@paxakos/cli' ? 1 : 0;
+  }
+  const codes = await runJobs(tasks, run, new AbortController().signal);
+  const expected = tasks.flatMap((task) => tested(task).map(({ name }) => `${name} ${task}`));
+  t.deepEqual(calls.toSorted(), expected.toSorted());
+  t.deepEqual([...overlaps], ['@paxakos/scripts']);
+  t.is(Math.max(...codes), 1);
+});
+
+test('runJobs: starts no further task after an interruption', async (t) => {
+  const interruption = new AbortController();
+  t.deepEqual(await runJobs(tasks, async () => interruption.abort() ?? 0, interruption.signal), [0]);
+});
