@@ -21,6 +21,8 @@ export interface BenchOptions {
   readonly replicas: boolean;
   /** If true, measures how the age of a directory affects a takeover after SIGKILL. */
   readonly takeover: boolean;
+  /** If true, compares a replica with Redis, `proper-lockfile` and BullMQ. */
+  readonly oneMachine: boolean;
   /** If true, measures maps of 100,000 and 1,000,000 keys. */
   readonly maps: boolean;
   /** If true, measures linearizable reads while the leader appends. */
@@ -29,13 +31,13 @@ export interface BenchOptions {
   readonly metrics: boolean;
   /** If set, compares this library with its peers and with the floor. */
   readonly peers: CompareOptions | undefined;
-  /** If set, measures nothing, and writes the report in this file into `docs/performance.md`. */
+  /** If set, measures nothing, and writes the report in this file into `bench/README.md` and the plots of the manual. */
   readonly page: string | undefined;
 }
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, ' +
-  '--replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine, --replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
@@ -49,6 +51,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         volatile: { type: 'boolean', default: false },
         scale: { type: 'string', default: '1' },
         'hand-over': { type: 'boolean', default: false },
+        'one-machine': { type: 'boolean', default: false },
         replicas: { type: 'boolean', default: false },
         maps: { type: 'boolean', default: false },
         takeover: { type: 'boolean', default: false },
@@ -63,7 +66,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    for (const kind of ['replicas', 'takeover', 'maps'] as const)
+    for (const kind of ['one-machine', 'replicas', 'takeover', 'maps'] as const)
       if (values[kind] && given.some((name) => name !== kind && name !== 'scale'))
         throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
     const peers = compareOptionsOf(values, given);
@@ -98,6 +101,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       all: all ? (compared as readonly BusName[]) : undefined,
       idle,
       handOver,
+      oneMachine: values['one-machine'],
       replicas: values.replicas,
       takeover: values.takeover,
       maps: values.maps,

@@ -1,9 +1,11 @@
 // The program of each child process. It starts one participant, and calls its methods on request.
 import type { BenchNode } from './bench-node.ts';
-import type { BenchClient, BenchMember } from './compare/coordinator.ts';
+import type { BenchClient, BenchMember, BenchReplica } from './compare/coordinator.ts';
 import type { FloorFollower, FloorLeader } from './compare/floor.ts';
 import type { Participant } from './participant.ts';
+import type { BullmqClient } from './peers/bullmq-client.ts';
 import type { EtcdClient } from './peers/etcd-client.ts';
+import type { LockfileClient } from './peers/lockfile-client.ts';
 import type { NatsClient } from './peers/nats-client.ts';
 import type { RedisClient, RedlockClient } from './peers/redis-client.ts';
 
@@ -12,12 +14,15 @@ export interface Programs {
   readonly node: typeof BenchNode;
   readonly member: typeof BenchMember;
   readonly client: typeof BenchClient;
+  readonly replica: typeof BenchReplica;
   readonly floorLeader: typeof FloorLeader;
   readonly floorFollower: typeof FloorFollower;
   readonly etcd: typeof EtcdClient;
   readonly nats: typeof NatsClient;
   readonly redis: typeof RedisClient;
   readonly redlock: typeof RedlockClient;
+  readonly lockfile: typeof LockfileClient;
+  readonly bullmq: typeof BullmqClient;
 }
 
 /** A process loads only the code of its own participant, so that its memory is that of a real program. */
@@ -25,12 +30,15 @@ const programs: { readonly [Name in keyof Programs]: () => Promise<Programs[Name
   node: async () => (await import('./bench-node.ts')).BenchNode,
   member: async () => (await import('./compare/coordinator.ts')).BenchMember,
   client: async () => (await import('./compare/coordinator.ts')).BenchClient,
+  replica: async () => (await import('./compare/coordinator.ts')).BenchReplica,
   floorLeader: async () => (await import('./compare/floor.ts')).FloorLeader,
   floorFollower: async () => (await import('./compare/floor.ts')).FloorFollower,
   etcd: async () => (await import('./peers/etcd-client.ts')).EtcdClient,
   nats: async () => (await import('./peers/nats-client.ts')).NatsClient,
   redis: async () => (await import('./peers/redis-client.ts')).RedisClient,
   redlock: async () => (await import('./peers/redis-client.ts')).RedlockClient,
+  lockfile: async () => (await import('./peers/lockfile-client.ts')).LockfileClient,
+  bullmq: async () => (await import('./peers/bullmq-client.ts')).BullmqClient,
 };
 
 /** The method of the first request is the name of a program. */

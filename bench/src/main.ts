@@ -6,6 +6,7 @@ import { compare } from './compare/compare.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
+import { printOneMachine } from './print-one-machine.ts';
 import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
 import { printTakeover } from './print-takeover.ts';
@@ -84,6 +85,7 @@ async function main(options: BenchOptions): Promise<void> {
   if (options.page !== undefined) (await import('./page/write-page.ts')).writePage(options.page);
   else if (options.peers !== undefined) await compare(options.peers);
   else if (options.idle) await printIdle(options);
+  else if (options.oneMachine) await printOneMachine(options);
   else if (options.replicas) await printReplicas(options);
   else if (options.maps) await printMaps(options);
   else if (options.takeover) await printTakeover(options);

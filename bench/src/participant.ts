@@ -17,6 +17,14 @@ export const keyOf = (index: number): string => keys[index % keys.length] as str
 const lockNames = Array.from({ length: 4_096 }, (_, index) => `lock-${index}`);
 export const lockNameOf = (index: number): string => lockNames[index % lockNames.length] as string;
 
+/** A participant that can run an empty cron job. */
+export interface Scheduler {
+  /** Resolves when the schedule is stored. The time zone is UTC. */
+  schedule(expression: string): Promise<void>;
+  /** Returns how often this process has run the job. */
+  runs(): number;
+}
+
 /** A node or a client, of this library or of another system. The benchmark calls its public methods from another process. */
 export abstract class Participant {
   protected abstract readonly operations: Operations;

@@ -52,7 +52,7 @@ export async function compare(options: CompareOptions): Promise<void> {
 }
 
 /** Returns the cases whose programs are installed, and adds the programs to `versions`. */
-function installed(wanted: readonly Case[], versions: Report['versions']): readonly Case[] {
+export function installed(wanted: readonly Case[], versions: Report['versions']): readonly Case[] {
   const needOf = ({ system }: Case) => systems[system].needs;
   for (const program of new Set(wanted.flatMap((each) => needOf(each) ?? []))) {
     const version = versionOf(program);
@@ -77,7 +77,7 @@ function commandOf({ seconds, repeats, warmUpSeconds, profile }: CompareOptions)
   return `npm run bench -- --peers --seconds ${seconds} --repeats ${repeats} --warm-up ${warmUpSeconds}${profiled}`;
 }
 
-function machine(): string {
+export function machine(): string {
   const hardware = `${availableParallelism()} cores (${cpus()[0]?.model}), ${Math.round(totalmem() / 2 ** 30)} GiB`;
   return `${hardware}, ${type()}, Node.js ${process.versions.node}`;
 }

@@ -1,4 +1,4 @@
-import { type Client, connect, startNode } from 'paxakos';
+import { type Client, connect, type Replica, startNode, startReplica } from 'paxakos';
 import { type NodeStatus, watchStatus } from '../node-status.ts';
 import {
   keyOf,
@@ -8,8 +8,10 @@ import {
   type Operations,
   Participant,
   payloadText,
+  type Scheduler,
 } from '../participant.ts';
 import { runLoad } from '../run-load.ts';
+import { until } from '../until.ts';
 
 /** Things that exist beside an operation, and have nothing to do with it. */
 export interface Crowd {
@@ -81,6 +83,15 @@ abstract class Coordinator extends Participant {
     }
   }
 
+  /** Each grant raises the next token, and each change the next version. */
+  async applied(operation: OperationName): Promise<readonly number[]> {
+    this.checkCrowd();
+    if (operation === 'lock') return [await this.#api.locks.using('probe', ({ token }) => token)];
+    if (operation !== 'set' && operation !== 'transaction') return [];
+    const items = await Promise.all(keys.map((key) => this.#api.maps.bench.get(key, { consistency: 'stale' })));
+    return [Math.max(...items.map((item) => item?.version ?? 0))];
+  }
+
   /** Throws if a part of the crowd is gone. The measurement would then be too good. */
   protected checkCrowd(): void {
     if (this.#crowdEnd !== undefined) throw new Error(`a watch or a waiter has ended: ${this.#crowdEnd}`);
@@ -98,11 +109,9 @@ abstract class Coordinator extends Participant {
 /** A member with the defaults of `startNode`, with locks and a map. */
 export class BenchMember extends Coordinator {
   readonly status: () => NodeStatus;
-  readonly #api: Api;
 
   private constructor(api: Api, status: () => NodeStatus) {
     super(api);
-    this.#api = api;
     this.status = status;
   }
 
@@ -113,15 +122,6 @@ export class BenchMember extends Coordinator {
     const node = await startNode({ id, members, transport: bus, storage: directory, locks: true, maps: all });
     return new BenchMember(node, watchStatus(node));
   }
-
-  /** Each grant raises the next token, and each change the next version. */
-  async applied(operation: OperationName): Promise<readonly number[]> {
-    this.checkCrowd();
-    if (operation === 'lock') return [await this.#api.locks.using('probe', ({ token }) => token)];
-    if (operation !== 'set' && operation !== 'transaction') return [];
-    const items = await Promise.all(keys.map((key) => this.#api.maps.bench.get(key, { consistency: 'stale' })));
-    return [Math.max(...items.map((item) => item?.version ?? 0))];
-  }
 }
 
 export class BenchClient extends Coordinator {
@@ -130,8 +130,37 @@ export class BenchClient extends Coordinator {
     return new BenchClient(await connect({ transport: bus, members: ids.map((id) => ({ id })), maps }));
   }
 
-  async applied(): Promise<readonly number[]> {
+  override async applied(): Promise<readonly number[]> {
     this.checkCrowd();
     return [];
+  }
+}
+
+/** A process of one machine, with the defaults of `startReplica`. */
+export class BenchReplica extends Coordinator implements Scheduler {
+  readonly #replica: Pick<Replica, 'schedules'>;
+  #runs = 0;
+
+  private constructor(replica: Api & Pick<Replica, 'schedules'>) {
+    super(replica);
+    this.#replica = replica;
+  }
+
+  static async start(storage: string): Promise<BenchReplica> {
+    return new BenchReplica(await startReplica({ storage, maps, schedules: true, logger: false }));
+  }
+
+  async schedule(expression: string): Promise<void> {
+    const { schedules } = this.#replica;
+    // A rejection ends this process, and with it the benchmark.
+    void schedules.run('job', expression, () => void (this.#runs += 1));
+    await until(
+      async () => (await schedules.list()).length > 0,
+      () => 'the schedule is not listed',
+    );
+  }
+
+  runs(): number {
+    return this.#runs;
   }
 }

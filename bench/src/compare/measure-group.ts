@@ -7,6 +7,8 @@ import { type Sample, takeSample, warmUp } from './sample.ts';
 import type { System } from './system.ts';
 import { systems } from './systems.ts';
 
+type Timing = Pick<CompareOptions, 'seconds' | 'repeats' | 'warmUpSeconds'>;
+
 /** The cases with a crowd are many, and need only a median time. Each gets this share of the time of another case. */
 const crowdShare = 0.25;
 /** A cold case makes this many calls a second, for this multiple of the time of another case. */
@@ -17,12 +19,12 @@ const stuckMs = 180_000;
 /** A system with its cases. If a step fails, the system ends, because its load may go on. The other systems continue. */
 class Contender implements AsyncDisposable {
   readonly #cases: readonly Case[];
-  readonly #options: CompareOptions;
+  readonly #options: Timing;
   readonly #share: number;
   readonly #scope = new Scope();
   #system: System | undefined;
 
-  constructor(cases: readonly Case[], options: CompareOptions) {
+  constructor(cases: readonly Case[], options: Timing) {
     this.#cases = cases;
     this.#options = options;
     this.#share = cases[0]?.crowd === undefined ? 1 : crowdShare;
@@ -91,7 +93,7 @@ class Contender implements AsyncDisposable {
 /** Measures cases whose systems run at the same time. Resolves to the samples of each case that has never failed. */
 export async function measureGroup(
   cases: readonly Case[],
-  options: CompareOptions,
+  options: Timing,
   profiles: Profiles | undefined,
 ): Promise<Record<string, readonly Sample[]>> {
   const samples = new Map(cases.map((each): [Case, Sample[]] => [each, []]));

@@ -9,7 +9,7 @@ export type Place = 'leader' | 'follower' | 'member' | 'client';
 export type Driver = Participant | Remote<Participant>;
 export type Roles = Readonly<Partial<Record<'leader' | 'follower' | 'follower2' | 'client', Driver>>>;
 
-/** Three running nodes, and perhaps a client. */
+/** The running nodes of a system, and perhaps a client. */
 export interface System {
   /** Returns the processes of Node.js by the role that each has now. */
   roles(): Promise<Roles>;

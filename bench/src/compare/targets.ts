@@ -41,7 +41,7 @@ function rate(name: string, title: string, reference: string, ratioMin?: number)
   };
 }
 
-/** The median time must be at most `ratioMax` times that of the reference. */
+/** The median time must be at most `ratioMax` times that of the reference. Without it, the row only compares. */
 function time(name: string, title: string, reference: string, ratioMax?: number): Target {
   return {
     name,
@@ -111,19 +111,20 @@ function idleMemory(mbMax: number): Target {
 
 const busTitles = { nats: 'NATS', redis: 'Redis', zmq: 'ZeroMQ' };
 
+/** Lone calls and the calls of clients only compare (decision 45). */
 const targets: readonly Target[] = [
   rate('append-1024', '`createNode`, 16 B, 1,024 in flight', 'floor-1024'),
   rate('append-64', '`createNode`, 16 B, 64 in flight', 'floor-64'),
-  time('append-1', '`createNode`, 16 B, one in flight', 'floor-1', 2),
+  time('append-1', '`createNode`, 16 B, one in flight', 'floor-1'),
   rate('json-leader', '`startNode`, JSON, 1,024 in flight, at the leader', 'floor-1024'),
   rate('json-follower', '`startNode`, JSON, 1,024 in flight, at a follower', 'json-leader', 0.8),
   rate('locks', '`locks.using` at the leader, 64 in flight', 'etcd-locks'),
   rate('set', '`maps.set` at the leader, 64 in flight', 'etcd-set'),
-  time('client-lock', 'one lock from a client', 'etcd-lock', 0.5),
+  time('client-lock', 'one lock from a client', 'etcd-lock'),
   time('cold-lock', 'ten locks a second from a client, in new processes', 'etcd-cold-lock'),
-  rate('client-locks', '`locks.using` from a client, 64 in flight', 'redlock-locks', 1.25),
-  rate('client-set', '`maps.set` from a client, 64 in flight', 'redis-set', 0.8),
-  rate('client-get', '`maps.get` from a client, 64 in flight', 'redis-get', 1),
+  rate('client-locks', '`locks.using` from a client, 64 in flight', 'redlock-locks'),
+  rate('client-set', '`maps.set` from a client, 64 in flight', 'redis-set'),
+  rate('client-get', '`maps.get` from a client, 64 in flight', 'redis-get'),
   time('transaction-10000', 'a transaction on one key, beside 10,000 maps', 'transaction-10', growthRatioMax),
   burst('burst-leader', '50,000 appends at once, at the leader', 250),
   burst('burst-follower', '50,000 appends at once, at a follower', 250),

@@ -6,10 +6,10 @@ import { caseTable, type Report } from '../compare/report.ts';
 import { isMeasured, select } from '../compare/targets.ts';
 import { plotsOf } from './plots.ts';
 
-const docs = fileURLToPath(new URL('../../../docs', import.meta.url));
+const repository = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Writes the report of a JSON file into the marked parts of `performance.md`, and its plots into the folder `performance`. */
-export function writePage(file: string, folder: string = docs): void {
+/** Writes the report of a JSON file into the marked parts of `bench/README.md`, and its plots into `docs/performance`. */
+export function writePage(file: string, root: string = repository): void {
   const report = readReport(file);
   const missing = select(undefined).filter((name) => !isMeasured(report, name));
   if (missing.length > 0)
@@ -23,7 +23,7 @@ export function writePage(file: string, folder: string = docs): void {
     run: `- Command: \`${report.command}\`\n- Machine: ${report.machine}\n- Servers: ${versions.join(', ') || 'none'}${warning}`,
     cases: caseTable(Object.fromEntries(Object.entries(report.samples).filter(([name]) => isListed(name)))),
   };
-  const path = join(folder, 'performance.md');
+  const path = join(root, 'bench', 'README.md');
   let page = readFileSync(path, 'utf8');
   for (const [name, text] of Object.entries(parts)) {
     const [begin, end] = [`<!-- bench: ${name} -->`, '<!-- bench: end -->'];
@@ -32,8 +32,9 @@ export function writePage(file: string, folder: string = docs): void {
     page = page.replace(part, () => `${begin}\n\n${text}\n\n${end}`);
   }
   const plots = plotsOf(report);
-  mkdirSync(join(folder, 'performance'), { recursive: true });
-  for (const [name, svg] of Object.entries(plots)) writeFileSync(join(folder, 'performance', name), svg);
+  const folder = join(root, 'docs', 'performance');
+  mkdirSync(folder, { recursive: true });
+  for (const [name, svg] of Object.entries(plots)) writeFileSync(join(folder, name), svg);
   writeFileSync(path, page);
 }
 

@@ -29,7 +29,7 @@ function callsOf(servers: readonly Redis[], command: string): Promise<number[]> 
   return Promise.all(servers.map(async (server) => Number(calls.exec(await server.info('commandstats'))?.[1] ?? 0)));
 }
 
-/** Writes to a primary, and waits for one replica. `WAIT` blocks its connection, so the writes of one turn share one. */
+/** Writes to a primary, and waits for one replica, if it has any. `WAIT` blocks its connection, so the writes of one turn share one. */
 export class RedisClient extends Participant {
   protected readonly operations: Operations = {
     append: { call: () => this.#written(this.#pipeline().rpush('log', payloadText)) },
@@ -50,11 +50,12 @@ export class RedisClient extends Participant {
   /** The first address is that of the primary. */
   static async start(urls: readonly string[]): Promise<RedisClient> {
     const client = new RedisClient(connectAll(urls));
+    const replicas = urls.length - 1;
     const areOnline = async (): Promise<boolean> =>
-      (await client.#primary.info('replication')).match(/state=online/g)?.length === 2;
+      ((await client.#primary.info('replication')).match(/state=online/g) ?? []).length === replicas;
     await until(areOnline, () => 'the replicas of Redis have not connected');
     await client.run('set', { inFlight: keys.length, operations: keys.length });
-    await client.#primary.wait(2, 0);
+    await client.#primary.wait(replicas, 0);
     return client;
   }
 
@@ -76,13 +77,14 @@ export class RedisClient extends Participant {
     await new Promise((resolve) => process.nextTick(resolve));
     this.#writes = undefined;
     this.#sent = undefined;
-    for (const [error] of (await writes.wait(1, 0).exec()) ?? []) if (error !== null) throw error;
+    if (this.#servers.length > 1) writes.wait(1, 0);
+    for (const [error] of (await writes.exec()) ?? []) if (error !== null) throw error;
   }
 }
 
 const isHeld = async (signal: AbortSignal): Promise<boolean> => !signal.aborted;
 
-/** Takes each lock on a majority of three servers. */
+/** Takes each lock on a majority of the servers. */
 export class RedlockClient extends Participant {
   protected readonly operations: Operations;
   readonly #servers: readonly Redis[];

@@ -1,6 +1,6 @@
 // Starts the servers of each peer on the loopback interface, and one client in a process of its own.
 import { spawnSync } from 'node:child_process';
-import { freePort, natsServer, redisServer, ServerProcess } from '@paxakos/servers';
+import { freePort, natsServer, type RedisServer, redisServer, ServerProcess } from '@paxakos/servers';
 import { ids } from '../bench-cluster.ts';
 import type { Driver, System } from '../compare/system.ts';
 import { startRemote } from '../remote.ts';
@@ -69,13 +69,26 @@ export async function startNats(scope: Scope, store: NatsSetup['store']): Promis
   return systemOf(await startRemote(scope, 'nats', { urls, store }), servers);
 }
 
-/** A primary and two replicas. Each syncs its log after each batch of writes. */
-export async function startRedis(scope: Scope): Promise<System> {
+/** Starts a Redis server that syncs its log after each batch of writes, and never rewrites it. */
+export async function startSyncedRedis(scope: Scope, directory: string, ...args: string[]): Promise<RedisServer> {
   const settings = '--appendonly yes --appendfsync always --auto-aof-rewrite-percentage 0 --repl-diskless-sync-delay 0';
-  const start = async (...args: string[]) =>
-    scope.own(await redisServer({ args: [...settings.split(' '), '--dir', scope.newDirectory(), ...args] }));
-  const primary = await start();
-  const follow = () => start('--replicaof', '127.0.0.1', `${primary.port}`);
+  return scope.own(await redisServer({ args: [...settings.split(' '), '--dir', directory, ...args] }));
+}
+
+/** One server with syncs. */
+export async function startSoleRedis(scope: Scope, client: 'redis' | 'redlock'): Promise<System> {
+  const server = await startSyncedRedis(scope, scope.newDirectory());
+  return systemOf(await startRemote(scope, client, [server.url]), [server]);
+}
+
+export async function startLockfile(scope: Scope): Promise<System> {
+  return systemOf(await startRemote(scope, 'lockfile', scope.newDirectory()), []);
+}
+
+/** A primary and two replicas, with syncs. */
+export async function startRedis(scope: Scope): Promise<System> {
+  const primary = await startSyncedRedis(scope, scope.newDirectory());
+  const follow = () => startSyncedRedis(scope, scope.newDirectory(), '--replicaof', '127.0.0.1', `${primary.port}`);
   const servers = [primary, await follow(), await follow()];
   return systemOf(await startRemote(scope, 'redis', urlsOf(servers)), servers);
 }

@@ -1,6 +1,6 @@
 // Goal: the benchmark keeps working. Method: run its program very briefly, and check the form of its results, never their speed.
 import { execFile } from 'node:child_process';
-import { copyFile, readdir, readFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -8,6 +8,8 @@ import test from 'ava';
 import { parseBenchOptions } from '../../src/bench-options.ts';
 import type { Report } from '../../src/compare/report.ts';
 import { takeSample } from '../../src/compare/sample.ts';
+import { targetTable } from '../../src/compare/targets.ts';
+import { usedBytesIn } from '../../src/one-machine/logs.ts';
 import { writePage } from '../../src/page/write-page.ts';
 import { Participant } from '../../src/participant.ts';
 import { Scope } from '../../src/scope.ts';
@@ -24,7 +26,7 @@ test('bench: --only measures a target with its reference, and writes the report,
   // On a slow machine, a short profile has only a few samples, and none of them may be in core.
   for (const seconds of ['0.05', '1', '10'])
     if (!/µs .* core\//.test(stdout)) ({ stdout } = await bench(...briefly.with(2, seconds), ...rest));
-  t.regex(stdout, /^\| append-1 .* floor-1: [\d,.]+ ms .* (yes|NO) /m);
+  t.regex(stdout, /^\| append-1 .* floor-1: [\d,.]+ ms +\| [\d,.]+ +\| +\| +\| \d/m, 'it compares, and has no goal');
   t.regex(stdout, /µs .* core\//);
   const { samples } = JSON.parse(await readFile(json, 'utf8')) as Report;
   t.deepEqual(Object.keys(samples), ['floor-1', 'append-1']);
@@ -36,14 +38,15 @@ test('bench: --only measures a target with its reference, and writes the report,
     (await readdir(profiles)).sort(),
     ['follower', 'follower2', 'leader'].map((role) => `append-1.${role}.1.cpuprofile`),
   );
-  const page = join(scope.directory, 'performance.md');
-  await copyFile(new URL('../../../../docs/performance.md', import.meta.url), page);
+  const page = join(scope.directory, 'bench', 'README.md');
+  await mkdir(join(scope.directory, 'bench'));
+  await copyFile(new URL('../../../README.md', import.meta.url), page);
   writePage(json, scope.directory);
   const text = await readFile(page, 'utf8');
   t.true(text.includes(stdout.split('\n').find((line) => line.startsWith('| append-1 ')) as string));
   t.notRegex(text, /\| (yes|NO) /);
   t.notRegex(text, /^\| append-1024 /m);
-  t.regex(await readFile(join(scope.directory, 'performance', 'appends.svg'), 'utf8'), />paxakos, createNode</);
+  t.regex(await readFile(join(scope.directory, 'docs', 'performance', 'appends.svg'), 'utf8'), />paxakos, createNode</);
 });
 
 test('bench: measures locks and maps, and leaves out a peer whose program is missing', async (t) => {
@@ -53,6 +56,35 @@ test('bench: measures locks and maps, and leaves out a peer whose program is mis
   for (const name of ['set', 'client-lock', 'client-get', 'cold-lock'])
     t.regex(stdout, new RegExp(`^\\| ${name} +\\| \\d`, 'm'));
   t.notRegex(stdout, /etcd/);
+});
+
+test('bench: says whether a target is met', (t) => {
+  const tableOf = (mb: number): string =>
+    targetTable({ command: '', machine: '', isBusy: false, versions: {}, samples: {}, idleMb: [1, mb] });
+  t.regex(tableOf(69), /^\| idle .* 69 MB .* yes /m);
+  t.regex(tableOf(71), /^\| idle .* 71 MB .* NO /m);
+});
+
+test('bench: --one-machine has a figure for each feature of each tool', async (t) => {
+  const { stdout } = await bench('--one-machine', '--scale', '0.01');
+  t.regex(stdout, /^\| +\| replica +\| Redis with syncs +\| proper-lockfile +\| BullMQ +\|$/m);
+  const rows = stdout.split('\n').filter((line) => /^\| [a-z]/.test(line));
+  const forms = rows.map((row) =>
+    row
+      .split('|')
+      .slice(2, -1)
+      .map((cell) => (/^ \d/.test(cell) ? 'x' : '-'))
+      .join(''),
+  );
+  const calls = ['xxx-', 'xx--', 'xx--'];
+  t.deepEqual(forms, [...calls, ...calls, 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
+});
+
+test('bench: the size of a log includes its folders, and not the zeros at the end of a file', async (t) => {
+  await using scope = new Scope();
+  await writeFile(join(scope.directory, 'segment'), Uint8Array.of(1, 0, 1, 0, 0));
+  await writeFile(join(scope.newDirectory(), 'log'), 'text');
+  t.is(usedBytesIn(scope.directory), 7);
 });
 
 test('bench: a measurement ends only when every node has applied every operation', async (t) => {
@@ -82,6 +114,7 @@ test('bench: refuses a wrong option, and names it', (t) => {
     [['--peers', '--only', 'apend'], /unknown name "apend": .* append-1024/],
     [['--peers', '--repeats', '1.5'], /--repeats is "1.5"/],
     [['--peers', '--idle'], /--peers cannot be combined with --idle/],
+    [['--one-machine', '--idle'], /--one-machine can be combined only with --scale/],
     [['--seconds', '1'], /--seconds needs --peers/],
   ] as const;
   for (const [args, message] of refusals) t.throws(() => parseBenchOptions(args), { message });
