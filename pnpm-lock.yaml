@@ -1617,12 +1617,18 @@ importers:
       '@paxakos/browser':
         specifier: workspace:^
         version: link:../tests/browser
+      '@paxakos/scripts':
+        specifier: workspace:^
+        version: link:../scripts
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      markdown-it:
+        specifier: 14.3.4
+        version: 14.3.4
       typescript:
         specifier: 7.0.2
         version: 7.0.2

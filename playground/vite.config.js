@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vite';
+import { plainManual, plainManualUrl } from './plain-manual.js';
 
 /** Browsers refuse modules from `file:` URLs. With a classic script, the page needs no server at all. */
 const classicScript = {
@@ -20,14 +21,12 @@ const fontLicense = {
   },
 };
 
-/** Without the site, the manual is its index in the repository. */
-const manualFile = (command) =>
-  command === 'serve' ? `/@fs${new URL('../docs/README.md', import.meta.url).pathname}` : '../../docs/README.md';
+const manualOfSite = process.env.PAXAKOS_MANUAL_URL;
 
-export default defineConfig(({ command }) => ({
+export default defineConfig({
   base: './',
-  define: { 'import.meta.env.MANUAL_URL': JSON.stringify(process.env.PAXAKOS_MANUAL_URL ?? manualFile(command)) },
-  plugins: [classicScript, fontLicense],
+  define: { 'import.meta.env.MANUAL_URL': JSON.stringify(manualOfSite ?? plainManualUrl) },
+  plugins: [classicScript, fontLicense, manualOfSite === undefined && plainManual],
   // All dependencies are ES modules. If Vite bundled them, it would reload the page during the first visit.
   optimizeDeps: { noDiscovery: true },
   build: {
@@ -44,4 +43,4 @@ export default defineConfig(({ command }) => ({
       transform: { define: { 'import.meta': '{}' } },
     },
   },
-}));
+});

@@ -10,6 +10,7 @@ import { Guide } from './guide.tsx';
 import { Icon } from './icon.tsx';
 import { Logs } from './logs.tsx';
 import { Masthead } from './masthead.tsx';
+import { Shortcuts } from './shortcuts.tsx';
 import { Stage } from './stage.tsx';
 import { TimeBar } from './time-bar.tsx';
 
@@ -41,6 +42,7 @@ export function App({ isStill, open, player }: AppProps): JSX.Element {
       </>
     );
   }, [moment, node]);
+  const shortcuts = useMemo(() => <Shortcuts {...{ act, moment, node }} />, [moment, node]);
   return (
     <div class="app" data-tour={tour && (tour.isAboutLogs ? 'logs' : 'stage')}>
       <Masthead {...{ open, player }} />
@@ -51,6 +53,7 @@ export function App({ isStill, open, player }: AppProps): JSX.Element {
       </main>
       <footer>
         <Notice player={player} />
+        {tour === undefined && shortcuts}
         <TimeBar player={player} />
       </footer>
     </div>

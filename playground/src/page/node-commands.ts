@@ -106,6 +106,12 @@ export const nodeCommands = (moment: Moment, node: NodeView): CommandGroup[] => 
   { title: 'Member', commands: memberCommands(moment, node) },
 ];
 
+/** Returns the few buttons that a phone always shows. */
+export const shortcutCommands = (moment: Moment, node: NodeView): Command[] =>
+  [...applicationCommands(moment, node), ...processCommands(node)].filter(({ action: [name] }) =>
+    ['append', 'kill', 'pause', 'resume', 'restart'].includes(name),
+  );
+
 /** Returns the command that adds a node which the run has not had yet. */
 export function newMemberCommand({ nodes }: Moment): Command {
   const id = nodeIds.find((each) => nodes.every((node) => node.id !== each));

@@ -64,9 +64,13 @@ export class PlaygroundPage {
     return textOf(this.page.getByRole('log'));
   }
 
-  /** Returns the address to which the visible link to the manual leads. */
-  manualUrl() {
-    return this.page.getByRole('link', { name: 'Manual' }).evaluate((link: HTMLAnchorElement) => link.href);
+  /** Follows the link to the manual, and from there that to the tutorial. */
+  async readManual() {
+    await this.page.getByRole('link', { name: 'Manual' }).click();
+    await this.page.getByRole('heading', { name: 'The manual' }).waitFor();
+    await this.page.getByRole('link', { name: 'tutorial', exact: true }).click();
+    await this.page.waitForURL(/tutorial\.html$/);
+    await this.page.locator('h2#install').waitFor();
   }
 
   /** Returns each text of the stage that a badge or a card covers, and each badge that the stage cuts off. */

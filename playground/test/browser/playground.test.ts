@@ -1,5 +1,4 @@
 // Goal: the page does what it promises, in a real browser. Method: open the production build in headless Chromium, and use its controls.
-import { readFileSync } from 'node:fs';
 import { type Browser, type BrowserContextOptions, launchBrowser } from '@paxakos/browser';
 import test, { type ExecutionContext } from 'ava';
 import { createServer } from 'vite';
@@ -160,19 +159,39 @@ for (const [screen, options] of Object.entries({ wide: {}, phone })) {
   });
 }
 
-test.serial('the development server shows the page', async (t) => {
+test.serial('the development server shows the page, and the manual', async (t) => {
   const server = await createServer({ logLevel: 'error', server: { host: '127.0.0.1', port: 0 } });
   t.teardown(() => server.close());
   await server.listen();
   const playground = await PlaygroundPage.open(t, browser, `${server.resolvedUrls?.local[0]}#${calm}`);
   t.is((await playground.statuses())[0], 'leading');
-  t.regex(await (await fetch(await playground.manualUrl())).text(), /^# The manual/);
+  await playground.readManual();
 });
 
-test.serial('without the site, the link to the manual leads to its index in the repository', async (t) => {
+test.serial('without the site, the link to the manual leads to pages that link to each other', async (t) => {
   const playground = await open(t, calm, phone);
-  t.regex(readFileSync(new URL(await playground.manualUrl()), 'utf8'), /^# The manual/);
+  await t.notThrowsAsync(playground.readManual());
 });
+
+test.serial(
+  'the first screen of a phone shows actions beside all nodes, and leads to the other controls',
+  async (t) => {
+    const playground = await open(t, calm, phone);
+    const { page } = playground;
+    const shortcuts = page.getByRole('region', { name: 'Shortcuts' });
+    const bar = await shortcuts.boundingBox();
+    t.true(bar !== null && bar.y + bar.height <= phone.viewport.height);
+    const bottoms = await page
+      .locator('[data-node] .disc')
+      .evaluateAll((all) => all.map((disc) => disc.getBoundingClientRect().bottom));
+    t.true(bottoms.length === 5 && Math.max(...bottoms) <= (bar?.y ?? 0), `${bottoms.join()} and ${bar?.y}`);
+    await shortcuts.getByRole('button', { name: 'Kill' }).tap();
+    await page.locator('[data-node="a"][data-status="killed"]').waitFor();
+    t.is(await page.evaluate(() => scrollY), 0);
+    await playground.click('More');
+    t.true(((await playground.button('Take lock').boundingBox())?.y ?? Infinity) < (bar?.y ?? 0));
+  },
+);
 
 /** Each of these runs gives its nodes many badges, while messages with labels pass them. */
 const crowds = [
