@@ -6,7 +6,7 @@ export const livenessMs = 60_000;
 /** Removes the lines in which a node reports that the machine of the test is slow. */
 export function withoutSlowness(text: string): string {
   return text.replace(
-    /^.*(the event loop (of this node was|is no longer) blocked|is (slow|busy): a |no recent (write|round trip)).*\n?/gm,
+    /^.*(the event loop (of this node was|is no longer) blocked|is (slow|busy): a |no recent (write|round trip)|has not loaded the member module after).*\n?/gm,
     '',
   );
 }

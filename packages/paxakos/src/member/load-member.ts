@@ -6,7 +6,7 @@ import { realTime } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
 
 /** A module that has not loaded after this many milliseconds probably waits for the program that waits for it. */
-const loadMsMax = 60_000;
+export const loadMsMax = 60_000;
 const ownModule = 'define the member in a module of its own, which starts nothing and does not import the program';
 
 /** A definition, and the URL of its module if it has one. */

@@ -1,7 +1,9 @@
 import { isAbsolute, join } from 'node:path';
 import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { loadMsMax } from '../member/load-member.ts';
+import { realTimers } from '../preset/real-timers.ts';
 import type { HostContext, HostState } from './host-member.ts';
 import { errorOf } from './portable-error.ts';
 import { answerForSchemas } from './remote-schemas.ts';
@@ -29,6 +31,10 @@ loading.then(({ program, definition }) => (program.runThread ?? program.default.
 /** By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts. */
 const resourceLimits = { codeRangeSizeMb: 64 };
 
+/** A thread that has not loaded the member module after this many milliseconds is reported. */
+const slowLoadMs = 10_000;
+const topLevelRemedy = 'make sure that each top-level await in the module and its imports also ends on a worker thread';
+
 /**
  * Runs `hostMember` on a new thread, and resolves once that thread has ended. If the thread cannot be loaded, resolves to the reason, and
  * the directory is untouched.
@@ -44,10 +50,13 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   let isLoaded = false;
   let hasFailed = false;
   let end: { readonly error: Error | undefined } | undefined;
-  let crash: Error = new Error('it has exited');
+  let crash: Error | undefined;
   let abandon = (): void => {};
+  const loading = new AbortController();
+  if (task.moduleUrl !== undefined) void watchLoad(worker, task.moduleUrl, loading.signal, context);
   worker.on('message', (message: ThreadMessage) => {
     isLoaded ||= message?.type === 'loaded';
+    if (isLoaded) loading.abort();
     // With `--watch`, Node.js sends messages of its own.
     if (message?.type !== 'state' && message?.type !== 'log' && message?.type !== 'ended') return;
     const error = message.error && errorOf(message.error);
@@ -75,10 +84,41 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
     worker.once('exit', resolve);
   });
   unwatch();
+  loading.abort();
+  if (!isLoaded && signal.aborted) return undefined;
+  if (!isLoaded && crash === undefined && task.moduleUrl !== undefined)
+    return `the thread has never finished loading the member module ${task.moduleUrl}: ${topLevelRemedy}`;
+  crash ??= new Error('it has exited');
   if (!isLoaded) return notLoaded(crash, task.moduleUrl !== undefined);
   if (end?.error !== undefined) throw end.error;
   if (end === undefined) report({ type: 'failed', error: threadEnded(crash) });
   return undefined;
+}
+
+/**
+ * Reports a module that has loaded on the main thread, but hangs on the member's thread. Such a thread hears no `stop`, so this function
+ * ends it at a stop, or after `loadMsMax`. `loading` is aborted when the thread has loaded the module, or has exited.
+ */
+async function watchLoad(
+  worker: Worker,
+  url: string,
+  loading: AbortSignal,
+  { log, signal }: HostContext,
+): Promise<void> {
+  const hasEnded = async (): Promise<boolean> => {
+    // After a block of the event loop, a timer fires before the waiting message of the thread is read.
+    await pause(realTimers, 1, loading);
+    return loading.aborted;
+  };
+  await pause(realTimers, slowLoadMs, loading);
+  if (await hasEnded()) return;
+  const problem = `the member's thread has not loaded the member module after ${slowLoadMs / 1_000} s`;
+  log('warn', `${problem} (${url}): ${topLevelRemedy}`, { code: 'slowLoad' });
+  const waiting = new AbortController();
+  const unwatches = [loading, signal].map((each) => whenAborted(each, () => waiting.abort()));
+  if (!signal.aborted) await pause(realTimers, loadMsMax - slowLoadMs, waiting.signal);
+  for (const unwatch of unwatches) unwatch();
+  if (!(await hasEnded())) await worker.terminate();
 }
 
 function threadEnded(cause: Error): PaxakosError {

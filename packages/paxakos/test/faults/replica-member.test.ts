@@ -82,6 +82,32 @@ test('startReplica: a definition itself, or a module that has vanished, runs on 
   t.true(vanished.says('the thread cannot load the member module'));
 });
 
+const hangingIn = (t: ExecutionContext, work: string): string =>
+  moduleWith(
+    t,
+    `import { isMainThread } from 'node:worker_threads';
+    export const { member } = bank;
+    if (!isMainThread) await new Promise(() => { ${work} });`,
+  );
+
+test('startReplica: names a module that hangs only in the thread, and its signal still ends the start', async (t) => {
+  const lines: string[] = [];
+  const limit = new AbortController();
+  const logger = { warn: (_: object, line: string) => void lines.push(line), error: () => {} };
+  const file = hangingIn(t, 'setInterval(() => {}, 1_000);');
+  const starting = startReplica({ storage: dataFolder(t), member: file, logger, signal: limit.signal });
+  await until('the warning', () => /not loaded the member module.*member\.mjs.*top-level await/.test(lines.join()));
+  limit.abort();
+  await t.throwsAsync(starting, { code: 'PAXAKOS_ABORTED' });
+  t.notRegex(lines.join(), /main thread/);
+});
+
+test('startReplica: hosts on the main thread, and says why, if the thread exits in a top-level await', async (t) => {
+  const replica = await start(t, dataFolder(t), { member: hangingIn(t, '') });
+  t.is(await replica.query('thread'), 0);
+  t.true(replica.says('member.mjs: make sure that each top-level await'));
+});
+
 test('startReplica: refuses a faulty module, and the parts of a definition as options', async (t) => {
   const storage = join(dataFolder(t), 'data');
   for (const [more, message] of [
