@@ -1430,6 +1430,9 @@ importers:
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../../tests/servers
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1467,6 +1470,9 @@ importers:
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../../tests/servers
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

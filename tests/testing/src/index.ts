@@ -1,10 +1,20 @@
 export { ApplicationFolder } from './application-folder.ts';
+export {
+  type AmountEntry,
+  addAmount,
+  ClusterWithClients,
+  type MemberPlacement,
+  type Placement,
+  Sum,
+} from './cluster-with-clients.ts';
+export { collect } from './collect.ts';
 export { dataFolder, type TestEnd } from './data-folder.ts';
 export { DecoratedCluster, type DecoratedClusterOptions, type DecoratedNode } from './decorated-cluster.ts';
 export { flushMicrotasks } from './flush-microtasks.ts';
 export { freshId } from './fresh-id.ts';
 export { livenessMs, until, withoutSlowness } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
+export { assertSoon, type OpenTransport, openTransport, reach } from './open-transport.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
 export { hasFewSeeds, seedCount } from './seed-count.ts';
 export { seeded } from './seeded.ts';
