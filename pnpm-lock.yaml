@@ -1365,6 +1365,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

@@ -2,6 +2,7 @@
 // read many times a second, so that their queries overlap each other and the commits. SEEDS sets the number of seeds, and FROM the first
 // seed.
 import type { ApplyContext, LogEntry, PaxakosNode } from '@paxakos/core';
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { campaign, type DriveContext } from '../../src/index.ts';
 
@@ -96,7 +97,7 @@ test('H30: linearizable reads miss no committed round while two of three members
   t.timeout(3_600_000);
   const newReaders = (): Readers => Object.assign(new Readers((random) => random.between(0, 8)), { isReading: false });
   let readers = newReaders();
-  const seeds = 300;
+  const seeds = seedCount(300, 80);
   const { failures, unmet } = await campaign({
     seeds,
     failuresMax: seeds,
