@@ -153,7 +153,9 @@ export class BenchReplica extends Coordinator implements Scheduler {
   async schedule(expression: string): Promise<void> {
     const { schedules } = this.#replica;
     // A rejection ends this process, and with it the benchmark.
-    void schedules.run('job', expression, () => void (this.#runs += 1));
+    void schedules.run('job', expression, () => {
+      this.#runs += 1;
+    });
     await until(
       async () => (await schedules.list()).length > 0,
       () => 'the schedule is not listed',

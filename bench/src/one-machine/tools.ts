@@ -17,7 +17,7 @@ export interface Row {
 export interface Installation<Process = Participant> {
   readonly server?: RedisServer;
   /** Starts a further process. Resolves when it has taken a lock, or when its worker is ready. */
-  join(): Promise<Remote<Process>>;
+  readonly join: () => Promise<Remote<Process>>;
 }
 
 type Install<Process = Participant> = (scope: Scope, directory: string) => Promise<Installation<Process>>;

@@ -14,7 +14,10 @@ export class BullmqClient extends Participant implements Scheduler {
     // A worker refuses a connection that gives up a request.
     const connection = new Redis(url, { maxRetriesPerRequest: null });
     this.#queue = new Queue('bench', { connection });
-    this.#worker = new Worker('bench', async () => void (this.#runs += 1), { connection });
+    const job = async (): Promise<void> => {
+      this.#runs += 1;
+    };
+    this.#worker = new Worker('bench', job, { connection });
   }
 
   static async start(url: string): Promise<BullmqClient> {
