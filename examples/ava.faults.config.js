@@ -4,4 +4,5 @@ import { faults } from '../ava.base.js';
 const longest = ['client-programs', 'bank-pm2', 'kubernetes-guide', 'udp-transport', 'job-speaks', 'replicas'];
 const rankOf = (path) => longest.toReversed().findIndex((name) => path.includes(`/${name}.test.`));
 
-export default { ...faults, sortTestFiles: (one, other) => rankOf(other) - rankOf(one) };
+// Each file starts only a few programs at a time, and waits for much of its time.
+export default { ...faults, concurrency: 2, sortTestFiles: (one, other) => rankOf(other) - rankOf(one) };

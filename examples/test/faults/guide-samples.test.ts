@@ -55,7 +55,7 @@ test('invoices sample: lists the next tick, and runs the triggered job once', as
   const terminals = [folder.start('invoices'), folder.start('invoices')];
   const [list = '', trigger = ''] = await linesOf('schedules', 'Run a cron job once');
   // The program prints nothing when it has started, and the command fails until then.
-  const listed = await folder.shell(`until ${list.replace('npx ', '')} --json | grep invoices; do sleep 0.2; done`);
+  const listed = await folder.shell(`until ${list.replace('npx ', '')} --json | grep invoices; do sleep 1; done`);
   t.regex(listed, /"nextAt":"[\d-]+-01T0[12]:00:00.000Z"/);
   await folder.shell(trigger);
   const sent = (): string => terminals.flatMap(({ lines }) => lines).join('\n');
