@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startShop } from './shop.ts';
 
-test('two shops sell each seat once, and the cron job reports the rest', { timeout: 60_000 }, async (t) => {
+await test('two shops sell each seat once, and the job reports the rest', { timeout: 60_000 }, async (t) => {
   const folder = mkdtempSync(`${tmpdir()}/shop-`);
   const shops = await Promise.all([startShop(folder, '* * * * * *'), startShop(folder, '* * * * * *')]);
   t.after(async () => {
