@@ -22,7 +22,8 @@ const visit = async () => `visit ${await replica.maps.visits.increment('all')}\n
 // A lock is for work outside the cluster, such as that on a file or a database.
 const exportVisits = () =>
   replica.locks.using('export', async (lock) => {
-    await appendFile('visits.log', `${(await replica.maps.visits.get('all'))?.value ?? 0}\n`);
+    const visits = await replica.maps.visits.get('all');
+    await appendFile('visits.log', `${Number(visits?.value ?? 0)}\n`);
     return `exported with token ${lock.token}\n`;
   });
 

@@ -9,4 +9,4 @@ async function setLimit(line: string) {
 }
 createInterface(process.stdin).on('line', (line) => void setLimit(line));
 for await (const { value, version } of replica.maps.config.watch('limit'))
-  console.log(`${name} uses the limit ${value} of version ${version}`);
+  console.log(`${name} uses the limit ${String(value)} of version ${version}`);

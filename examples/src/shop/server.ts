@@ -8,15 +8,18 @@ const shop = await startShop('.', '0 3 * * *', { drain });
 // A failure, such as a damaged directory, is permanent. The supervisor should see it.
 shop.replica.on('failure', () => process.exit(1));
 
-async function route(request: string): Promise<[status: number, text: string]> {
+type Answer = [status: number, text: string];
+
+async function route(request: string): Promise<Answer> {
   if (request === 'POST /book') return (await shop.book(1)) ? [200, 'booked'] : [409, 'sold out'];
   if (request === 'POST /report') return [200, await shop.writeReport()];
   return [404, 'not found'];
 }
 
-server.on('request', async ({ method, url }, response) => {
-  const [status, text] = await route(`${method} ${url}`).catch((error) => [503, String(error)] as const);
+server.on('request', ({ method, url }, response) => {
   // A connection that stays open would outlast the drain.
-  response.writeHead(status, server.listening ? {} : { connection: 'close' }).end(`${text}\n`);
+  const answer = ([status, text]: Answer) =>
+    response.writeHead(status, server.listening ? {} : { connection: 'close' }).end(`${text}\n`);
+  route(`${method} ${url}`).then(answer, (error) => answer([503, String(error)]));
 });
 server.listen(3000, () => process.send?.('ready'));
