@@ -31,6 +31,10 @@ export default defineConfig({
   // The test checks the links of the built pages, with their anchors.
   ignoreDeadLinks: true,
   head: [['link', { rel: 'icon', href: base + logo }]],
+  // Beside an outline, the first program would be too wide.
+  transformPageData({ frontmatter, relativePath }) {
+    if (relativePath === 'index.md') frontmatter.aside = false;
+  },
   markdown: {
     anchor: { slugify: slugOf },
     attrs: { disable: true },

@@ -1,5 +1,6 @@
 import { Application, Converter } from 'typedoc';
 import type { PluginOptions } from 'typedoc-plugin-markdown';
+import { arrangeApiPages } from './api-layout.ts';
 import type { Repository } from './repository.ts';
 
 const layout: Partial<PluginOptions> = {
@@ -46,4 +47,5 @@ export async function writeApiPages({ packages, root }: Repository, out: string)
   const project = await typedoc.convert();
   if (project === undefined) throw new Error('typedoc cannot read the declarations: run "npm run build"');
   await typedoc.generateOutputs(project);
+  arrangeApiPages(out);
 }

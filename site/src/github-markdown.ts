@@ -9,6 +9,24 @@ const tags =
 /** Matches the bracket of anything else, such as `<T>` or `<script>`. */
 const strayBracket = new RegExp(`<(?!!--|/?(?:${tags})[\\s/>])`, 'g');
 
+/** A table with a longer cell is made of sentences, which have no room side by side on a phone. Shorter cells are figures to compare. */
+const shortCellMax = 32;
+
+/** Gives each cell of a table of sentences the heading of its column, so that the style sheet can stack the cells of a row. */
+function labelCells(tokens: readonly Token[]): void {
+  const textOf = (cell: Token | undefined): string => cell?.children?.map(({ content }) => content).join('') ?? '';
+  let headings: string[] = [];
+  let cells: { readonly token: Token; readonly length: number }[] = [];
+  for (const [at, token] of tokens.entries()) {
+    if (token.type === 'table_open') [headings, cells] = [[], []];
+    if (token.type === 'th_open') headings.push(textOf(tokens[at + 1]));
+    if (token.type === 'td_open') cells.push({ token, length: textOf(tokens[at + 1]).length });
+    if (token.type === 'table_close' && cells.some(({ length }) => length > shortCellMax))
+      for (const [index, cell] of cells.entries())
+        cell.token.attrSet('data-label', headings[index % headings.length] ?? '');
+  }
+}
+
 /** Makes the Markdown of the repository look on the site as it does on GitHub. */
 export function renderLikeGitHub(markdown: MarkdownRenderer, repository: Repository, base: string): void {
   const { escapeHtml } = markdown.utils;
@@ -35,6 +53,7 @@ export function renderLikeGitHub(markdown: MarkdownRenderer, repository: Reposit
   }
 
   markdown.core.ruler.push('links', ({ env, tokens }) => translateLinks(tokens, env.relativePath ?? ''));
+  markdown.core.ruler.push('cells', ({ tokens }) => labelCells(tokens));
   const renderHtml = (tokens: Token[], at: number): string => tokens[at]?.content.replace(strayBracket, '&lt;') ?? '';
   [rules.html_block, rules.html_inline] = [renderHtml, renderHtml];
   rules.image = (tokens, at) => {
@@ -43,9 +62,11 @@ export function renderLikeGitHub(markdown: MarkdownRenderer, repository: Reposit
   };
 
   const { fence } = rules;
-  rules.fence = (tokens, at, ...rest) => {
+  rules.fence = (tokens, at, options, env, renderer) => {
     const { content, info } = tokens[at] as Token;
-    if (info.trim() !== 'mermaid') return fence?.(tokens, at, ...rest) ?? '';
+    // The search renders each page a second time, and needs no colours.
+    if (env.isForSearch) return `<pre>${escapeHtml(content)}</pre>\n`;
+    if (info.trim() !== 'mermaid') return fence?.(tokens, at, options, env, renderer) ?? '';
     return `<div class="diagram" data-source="${escapeHtml(content)}"><pre>${escapeHtml(content)}</pre></div>\n`;
   };
 

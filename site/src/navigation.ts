@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { DefaultTheme } from 'vitepress';
 import { apiNameOf, pageUrlOf, playgroundUrl } from './addresses.ts';
@@ -10,16 +10,11 @@ const index = 'docs/README.md';
 
 const titles: Readonly<Record<string, string>> = { 'README.md': 'Introduction', [index]: 'All guides' };
 
-/** A page belongs to the first group that matches its path. The last pattern matches all, so no page is left out. */
-const groups = {
-  start: /^(README|docs\/tutorial|examples\/README)\.md$/,
-  guides: /^docs\/(guides\/|(README|troubleshooting)\.md$)/,
-  decisions: /^docs\/decisions\//,
-  reference: /^docs\/(compatibility|errors|events|packages)\.md$/,
-  concepts: /^docs\//,
+/** These pages form folded lists, whatever the index says. */
+const lists = {
+  decisions: /^docs\/decisions\/\d/,
   decorations: /^packages\/decorations\//,
-  packages: /^packages\//,
-  project: /^/,
+  packages: /^packages\/(?!decorations\/)/,
 };
 
 function itemOf({ root }: Repository, page: string): Item {
@@ -29,57 +24,63 @@ function itemOf({ root }: Repository, page: string): Item {
   return { text: titles[page] ?? text, link: pageUrlOf(page) };
 }
 
-/** Returns the pages in the order in which the index of the manual links to them. The others follow by path. */
-function inOrder({ pages, root }: Repository): string[] {
-  const text = existsSync(join(root, index)) ? readFileSync(join(root, index), 'utf8') : '';
-  const linked = [...text.matchAll(/\]\(([^)#\s]+)\)/g)].map(([, link = '']) => posix.join('docs', link));
-  const isGuide = (page: string): boolean => page.startsWith('docs/guides/');
-  const first = [
-    'README.md',
-    'docs/tutorial.md',
-    index,
-    'packages/paxakos/README.md',
-    ...linked.filter(isGuide),
-    ...linked,
-  ];
-  return [...new Set([...first.filter((page) => pages.includes(page) && !groups.decisions.test(page)), ...pages])];
+/** Returns the pages to which each section of the index links, by its heading. A page belongs to the first such section. */
+function partsOf({ pages, root }: Repository): Map<string, string[]> {
+  const placed = new Set(pages.filter((page) => Object.values(lists).some((list) => list.test(page))));
+  const [, ...sections] = readFileSync(join(root, index), 'utf8').split(/^## /m);
+  return new Map(
+    sections.map((section) => {
+      const linked = [...section.matchAll(/\]\(([^)#\s]+)/g)]
+        .map(([, link = '']) => posix.join('docs', link, link.endsWith('.md') ? '' : 'README.md'))
+        .filter((page) => pages.includes(page) && !placed.has(page) && placed.add(page));
+      return [section.slice(0, section.indexOf('\n')), linked];
+    }),
+  );
 }
 
-/** Derives the menu and the sidebar from the pages that exist. */
+/** Derives the menu and the sidebar from the index of the manual, and from the pages that exist. */
 export function navigationOf(repository: Repository): Pick<DefaultTheme.Config, 'nav' | 'sidebar'> {
-  const pages = inOrder(repository);
-  const itemsOf = (group: keyof typeof groups): Item[] =>
-    pages
-      .filter((page) => Object.values(groups).find((pattern) => pattern.test(page)) === groups[group])
-      .map((page) => itemOf(repository, page));
+  const { packages, pages } = repository;
+  const parts = partsOf(repository);
+  const itemsOf = (chosen: readonly string[]): Item[] => chosen.map((page) => itemOf(repository, page));
   const folded = (text: string, items: Item[]): Item => ({ text, items, collapsed: true });
-  const entryPoints = repository.packages.flatMap((each) => [...each.entryPoints.keys()]);
-  const api = entryPoints
-    .map(apiNameOf)
+  const listOf = (name: keyof typeof lists): Item[] => itemsOf(pages.filter((page) => lists[name].test(page)));
+  const mainFirst = (items: Item[]): Item[] =>
+    items.toSorted((a, b) => Number(b.text === 'paxakos') - Number(a.text === 'paxakos'));
+  const api = packages
+    .flatMap((each) => [...each.entryPoints.keys()].map(apiNameOf))
     .toSorted()
     .map((text) => ({ text, link: `/api/${text}.html` }));
-  const parts = {
-    Tutorial: itemsOf('start'),
-    Guides: itemsOf('guides'),
-    Concepts: [...itemsOf('concepts'), folded('Decisions', itemsOf('decisions'))],
+  const further: Readonly<Record<string, Item[]>> = {
     Reference: [
-      ...itemsOf('reference'),
-      folded('Each package', itemsOf('packages')),
-      folded('Each decoration', itemsOf('decorations')),
-      { ...folded('API', api), link: '/api/' },
+      folded('Each package', mainFirst(listOf('packages'))),
+      folded('Each decoration', listOf('decorations')),
+      { ...folded('API', mainFirst(api)), link: '/api/' },
     ],
+    Internals: [folded('Each decision', listOf('decisions'))],
   };
-  const entranceOf = (items: readonly Item[]): string =>
-    (items.find(({ link }) => link !== '/') ?? items[0])?.link ?? '/';
+  const first = Object.keys(titles);
+  const placed = [...first, ...[...parts.values()].flat()];
+  const others = pages.filter(
+    (page) => !placed.includes(page) && !Object.values(lists).some((list) => list.test(page)),
+  );
   return {
     nav: [
-      ...Object.entries(parts).map(([text, items]) => ({ text, link: entranceOf(items) })),
+      { text: 'Tutorial', link: pageUrlOf('docs/tutorial.md') },
+      { text: 'Guides', link: pageUrlOf(index) },
+      { text: 'Reference', link: pageUrlOf('packages/paxakos/README.md') },
+      { text: 'API', link: '/api/paxakos.html' },
       // With a target, the router leaves the link to the browser.
       { text: 'Playground', link: playgroundUrl, target: '_self' },
     ],
     sidebar: [
-      ...Object.entries(parts).map(([text, items]) => ({ text, items, collapsed: text !== 'Tutorial' })),
-      folded('Project', itemsOf('project')),
+      { items: itemsOf(first) },
+      ...[...parts].map(([text, linked], at) => ({
+        text,
+        items: [...itemsOf(linked), ...(further[text] ?? [])],
+        collapsed: at > 1,
+      })),
+      folded('Project', itemsOf(others)),
     ],
   };
 }

@@ -114,7 +114,7 @@ for (const [screen, viewport] of Object.entries({
 test.serial('"Guides" opens a page that links to every guide, and their part of the sidebar', async (t) => {
   const page = await open(t, base);
   await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Guides' }).click();
-  await page.locator('main h2#guides').waitFor();
+  await page.locator('main h2#use').waitFor();
   await page.locator('.VPSidebar').getByRole('link', { name: 'One leader for a job' }).waitFor();
   const linked = await page.locator('main a').evaluateAll((links) => links.map(({ pathname }) => pathname));
   t.deepEqual(
@@ -128,4 +128,41 @@ test.serial('a diagram is drawn, and its page fits a phone', async (t) => {
   const page = await open(t, path, { viewport: { width: 360, height: 740 } });
   await page.locator('.diagram svg').first().waitFor();
   t.is(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+});
+
+const [laptop, phone] = [1_360, 390].map((width) => ({ viewport: { width, height: 800 } }));
+
+/** Returns the text of each of these elements whose content is wider than the element. */
+const cutOff = (page, selector) =>
+  page
+    .locator(selector)
+    .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent));
+
+test.serial('a laptop shows the first program without a broken line, and cuts off no sample', async (t) => {
+  const page = await open(t, base, laptop);
+  const lines = page.locator('.language-ts').first().locator('.line');
+  const heights = await lines.evaluateAll((all) => all.map(({ offsetHeight }) => offsetHeight).filter(Boolean));
+  t.is(new Set(heights).size, 1);
+  t.deepEqual(await cutOff(page, 'main pre'), []);
+  t.deepEqual(await cutOff(await open(t, `${base}docs/guides/write-a-recipe.html`, laptop), 'main pre'), []);
+});
+
+test.serial('a phone gives each cell of a table of sentences its whole width, and names its column', async (t) => {
+  const page = await open(t, `${base}docs/troubleshooting.html`, phone);
+  const widths = await page.locator('td:visible').evaluateAll((all) => all.map(({ offsetWidth }) => offsetWidth));
+  t.true(widths.length > 0 && Math.min(...widths) > 300, `${Math.min(...widths)} px`);
+  const cell = page.locator('td:nth-child(3)').first();
+  t.regex(await cell.evaluate((element) => getComputedStyle(element, '::before').content), /remedy/);
+  t.deepEqual(await page.locator('table').first().locator('th:visible').allTextContents(), ['health()']);
+  t.deepEqual(await cutOff(page, 'html, table'), []);
+});
+
+test.serial('the API of paxakos opens with the three entrances, and links to its other exports', async (t) => {
+  const page = await open(t, `${base}api/paxakos.html`, laptop);
+  const ids = await page.locator('main h3').evaluateAll((all) => all.map(({ id }) => id));
+  t.deepEqual(ids, ['startreplica', 'startnode', 'connect']);
+  t.true((await page.evaluate(() => document.documentElement.scrollHeight)) < 15_000);
+  await page.getByRole('link', { name: 'The other exports' }).click();
+  await page.locator('h3#admin').waitFor();
+  t.regex(await page.getByRole('link', { name: 'fsStorage', exact: true }).getAttribute('href'), /storage-fs\.html#/);
 });

@@ -26,7 +26,7 @@ const see = (page: Page, selector: string, hasText: string | RegExp) =>
 async function saveScreenshots(page: Page, scene: string) {
   const folder = process.env.SCREENSHOTS;
   if (folder === undefined) return;
-  for (const width of [390, 1_200])
+  for (const width of [390, 1_360])
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.setViewportSize({ width, height: 700 });
       await page.emulateMedia({ colorScheme });
