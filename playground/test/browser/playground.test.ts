@@ -185,7 +185,9 @@ test.serial(
       .locator('[data-node] .disc')
       .evaluateAll((all) => all.map((disc) => disc.getBoundingClientRect().bottom));
     t.true(bottoms.length === 5 && Math.max(...bottoms) <= (bar?.y ?? 0), `${bottoms.join()} and ${bar?.y}`);
-    await shortcuts.getByRole('button', { name: 'Kill' }).tap();
+    // Unlike a finger, the `tap` of a locator would first scroll its button out of the page's scroll padding.
+  const { x = 0, y = 0 } = (await shortcuts.getByRole('button', { name: 'Kill' }).boundingBox()) ?? {};
+  await page.touchscreen.tap(x + 10, y + 10);
     await page.locator('[data-node="a"][data-status="killed"]').waitFor();
     t.is(await page.evaluate(() => scrollY), 0);
     await playground.click('More');
