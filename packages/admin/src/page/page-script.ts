@@ -63,8 +63,8 @@ function showSummary({ canLose, clusterId, hasMajority, leader, members, node },
   const isWhole = members.every(({ isCaughtUp, isVoting, role }) => isCaughtUp && (isVoting || role === 'learner'));
   const margin = 'Can lose ' + canLose + ' more member' + (canLose === 1 ? '' : 's');
   const [tone, title, detail] =
-    clusterId === null ? ['warn', 'Waiting for the cluster', node + ' has not founded or joined a cluster yet.']
-    : !hasMajority ? ['bad', 'No majority', node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
+    clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not founded or joined a cluster yet.']
+    : !hasMajority ? ['bad', 'No majority', 'Node ' + node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
     : [isWhole ? 'good' : 'warn', margin, isWhole ? 'All members run and have caught up.' : 'The cluster works, but not all members are ready.'];
   const verdict = h('div.' + tone, h('div', h('h2', title), h('p.soft', detail)));
   verdict.id = 'verdict';
