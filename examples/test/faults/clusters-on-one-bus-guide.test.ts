@@ -1,6 +1,7 @@
 // Goal: with the call in the guide to buses, several clusters share one bus. Method: run that call for two clusters on one NATS server.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { compileFunction } from 'node:vm';
 import { natsServer } from '@paxakos/servers';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
@@ -13,11 +14,8 @@ test('clusters guide: two clusters with the same node ids share a bus, and a dir
   await using nats = await natsServer();
   const start = async (name: string, id: string, folder: string): Promise<Replica<{ stock: number }>> => {
     const text = call.replace('north', name).replace('nats://127.0.0.1:4222', nats.url);
-    const replica = await new Function('startReplica', 'id', 'storage', `return ${text}`)(
-      startReplica,
-      id,
-      join(folder, id),
-    );
+    const startThere = compileFunction(`return ${text}`, ['startReplica', 'id', 'storage']);
+    const replica = await startThere(startReplica, id, join(folder, id));
     t.teardown(() => replica.stop());
     return replica;
   };

@@ -186,8 +186,8 @@ test.serial(
       .evaluateAll((all) => all.map((disc) => disc.getBoundingClientRect().bottom));
     t.true(bottoms.length === 5 && Math.max(...bottoms) <= (bar?.y ?? 0), `${bottoms.join()} and ${bar?.y}`);
     // Unlike a finger, the `tap` of a locator would first scroll its button out of the page's scroll padding.
-  const { x = 0, y = 0 } = (await shortcuts.getByRole('button', { name: 'Kill' }).boundingBox()) ?? {};
-  await page.touchscreen.tap(x + 10, y + 10);
+    const { x = 0, y = 0 } = (await shortcuts.getByRole('button', { name: 'Kill' }).boundingBox()) ?? {};
+    await page.touchscreen.tap(x + 10, y + 10);
     await page.locator('[data-node="a"][data-status="killed"]').waitFor();
     t.is(await page.evaluate(() => scrollY), 0);
     await playground.click('More');
