@@ -16,7 +16,7 @@ export async function checkTargets(
   directories: readonly string[],
   drafts: readonly string[] = [],
 ): Promise<void> {
-  const remedy = `keep it, but move it aside (within a volume, into a folder .old), or choose another folder with ${flag}`;
+  const remedy = `stop all processes that use it, and keep it, but move it aside (within a volume, into a folder .old), or choose another folder with ${flag}`;
   const refusal = (problem: string): CommandError =>
     new CommandError(`${problem}: ${remedy}`, { exitCode: exitCodes.refused });
   // A parent that this user may enter but not list holds no node of this user.

@@ -167,6 +167,8 @@ function placeOf({
   transport,
   literalNames,
 }: ReplicaOptions): Pick<ReplicaOptions, 'id' | 'members' | 'transport'> {
+  if (members instanceof URL)
+    throw new InvalidError('members', members.href, 'pass the ids of the machines; the option for a module is member');
   const isAlone = members === undefined || (Array.isArray(members) && members.length === 1);
   if (transport === undefined && !isAlone)
     throw new InvalidError('transport', undefined, 'pass the bus between the members', 'is missing');

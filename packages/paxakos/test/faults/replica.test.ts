@@ -278,6 +278,7 @@ test('startReplica: refuses bad options by their names', async (t) => {
     [{ canHost: 'no' }, /^canHost/],
     [{ stroage: 'x' }, /^startReplica\.stroage/],
     [{ members: ['a', 'b'] }, /^transport is missing/],
+    [{ members: new URL('file:///bank.js') }, /^members .* the option for a module is member/],
     [{ members: ['b'] }, /^members .* the option id/],
     [{ transport: 'memory:' }, /^members is missing/],
     [{ transport: 'memory:', members: ['a'] }, /^id is missing/],
