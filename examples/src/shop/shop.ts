@@ -25,7 +25,8 @@ export async function startShop(folder: string, reportAt: string, stopOnSignals:
     });
 
   // Each tick runs in one process. `run` resolves only when the replica stops, so do not await it.
-  replica.schedules.run('report', reportAt, writeReport).catch(console.error);
+  // The grace lets a report finish under its lock if the process is told to stop.
+  replica.schedules.run('report', reportAt, writeReport, { graceMs: 10_000 }).catch(console.error);
 
   return { replica, book, writeReport };
 }
