@@ -18,7 +18,7 @@ test('runJobs: runs each task once, and never two that compile into one folder',
   }
   const codes = await runJobs(tasks, run, new AbortController().signal);
   const expected = tasks.flatMap((task) => tested(task).map(({ name }) => `${name} ${task}`));
-  t.deepEqual(calls.toSorted(), expected.toSorted());
+  t.deepEqual([calls.length, new Set(calls)], [expected.length, new Set(expected)]);
   t.deepEqual([...overlaps], ['@paxakos/scripts']);
   t.is(Math.max(...codes), 1);
 });

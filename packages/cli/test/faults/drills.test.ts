@@ -5,7 +5,7 @@ import test from 'ava';
 import { ClientLoad, notRising } from './client-load.ts';
 import { GuideShell } from './guide-shell.ts';
 
-test('drill: a dead node is replaced, and then a node loses its disk', async (t) => {
+test.serial('drill: a dead node is replaced, and then a node loses its disk', async (t) => {
   const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
   await shell.run('until paxakos leader transfer b --data data/a; do sleep 1; done');
@@ -20,7 +20,7 @@ test('drill: a dead node is replaced, and then a node loses its disk', async (t)
   t.deepEqual(notRising(load.writes), []);
 });
 
-test('drill: two of three disks are lost, and all that had reached the survivor is kept', async (t) => {
+test.serial('drill: two of three disks are lost, and all that had reached the survivor is kept', async (t) => {
   const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
   await shell.run('until paxakos leader transfer b --data data/a; do sleep 1; done');
@@ -40,7 +40,7 @@ test('drill: two of three disks are lost, and all that had reached the survivor 
   t.deepEqual(notRising(load.writes.filter(isCertain)), []);
 });
 
-test('drill: all disks are lost, and only the writes after the backup are gone', async (t) => {
+test.serial('drill: all disks are lost, and only the writes after the backup are gone', async (t) => {
   const shell = await GuideShell.startReplicas(t);
   const load = await ClientLoad.start(t, shell);
   const backedUp = load.writes.length;
@@ -55,19 +55,22 @@ test('drill: all disks are lost, and only the writes after the backup are gone',
   t.deepEqual(notRising(load.writes), []);
 });
 
-test('drill: all nodes restart in turn, gated by /readyz and --can-stop, and no call of the client fails', async (t) => {
-  const shell = await GuideShell.startReplicas(t);
-  const load = await ClientLoad.start(t, shell);
-  const pids = async (): Promise<string[]> => (await shell.run('echo $a $b $c')).trim().split(' ');
-  const before = await pids();
-  await shell.follow('upgrades', 'Restart the nodes in turn');
-  t.is(new Set([...before, ...(await pids())]).size, 6);
-  t.deepEqual(await load.lostWrites(), []);
-  t.deepEqual(notRising(load.writes), []);
-  t.deepEqual(load.errors, []);
-});
+test.serial(
+  'drill: all nodes restart in turn, gated by /readyz and --can-stop, and no call of the client fails',
+  async (t) => {
+    const shell = await GuideShell.startReplicas(t);
+    const load = await ClientLoad.start(t, shell);
+    const pids = async (): Promise<string[]> => (await shell.run('echo $a $b $c')).trim().split(' ');
+    const before = await pids();
+    await shell.follow('upgrades', 'Restart the nodes in turn');
+    t.is(new Set([...before, ...(await pids())]).size, 6);
+    t.deepEqual(await load.lostWrites(), []);
+    t.deepEqual(notRising(load.writes), []);
+    t.deepEqual(load.errors, []);
+  },
+);
 
-test('members guide: nodes can be added, removed, promoted and moved while the others run', async (t) => {
+test.serial('members guide: nodes can be added, removed, promoted and moved while the others run', async (t) => {
   const shell = await GuideShell.startReplicas(t);
   await shell.follow('members', 'Add a node');
   await shell.kill('b');
@@ -83,7 +86,7 @@ test('members guide: nodes can be added, removed, promoted and moved while the o
   t.deepEqual(members.map(({ id }) => id).sort(), ['a', 'c', 'f']);
 });
 
-test('members guide: all nodes can move to new addresses at once', async (t) => {
+test.serial('members guide: all nodes can move to new addresses at once', async (t) => {
   const shell = await GuideShell.startReplicas(t);
   await shell.run('paxakos map set config kept 7 --data data/a');
   await shell.follow('members', 'Move all nodes at once');
