@@ -18,7 +18,8 @@ test('runJobs: runs each task once, and never two that compile into one folder',
   }
   const codes = await runJobs(tasks, run, new AbortController().signal);
   const expected = tasks.flatMap((task) => tested(task).map(({ name }) => `${name} ${task}`));
-  t.deepEqual([calls.length, new Set(calls)], [expected.length, new Set(expected)]);
+  const byName = (one, other) => one.localeCompare(other);
+  t.deepEqual(calls.toSorted(byName), expected.toSorted(byName));
   t.deepEqual([...overlaps], ['@paxakos/scripts']);
   t.is(Math.max(...codes), 1);
 });
