@@ -6,25 +6,18 @@ import pLimit from 'p-limit';
 import { root } from './bootstrap.mjs';
 import { tested } from './totals.mjs';
 
-/** Most tests wait about as long as they compute. With the concurrency in `ava.base.js`, two files run for each processor. */
-const jobsAtOnce = 4;
+/**
+ * The tests of these folders run several processes each, and can keep two processors busy. Four of them side by side starve each other, so
+ * they have a queue of their own. The longest comes first: a run prints the time of each task.
+ */
+const crowded = ['scripts', 'packages/cli', 'examples', 'tests/integration', 'packages/paxakos', 'bench'];
 
-/** These jobs start first, in this order. A run prints the time of each task. */
-const longest = [
-  'scripts',
-  'packages/cli',
-  'tests/integration',
-  'examples',
-  'packages/paxakos',
-  'packages/transport-redis',
-  'packages/transport-nats',
-  'packages/transport-zmq',
-  'packages/simulator',
-  'packages/schedules',
-  'site',
-];
+/** These come first in the other queue. They often wait, so at the end of a run they would leave the processors idle. */
+const waiting = ['redis', 'nats', 'zmq', 'tcp'].map((bus) => `packages/transport-${bus}`);
 
-const placeOf = ({ folder }) => (longest.includes(folder) ? longest.indexOf(folder) : longest.length);
+const jobsPerQueue = 2;
+const order = [...crowded, ...waiting];
+const placeOf = ({ folder }) => (order.includes(folder) ? order.indexOf(folder) : order.length);
 
 /** Returns `{ name, folder, tasks }` for each job. The tasks of a package that compiles its tests form one job, because they share `build`. */
 function jobsOf(tasks) {
@@ -39,7 +32,8 @@ function jobsOf(tasks) {
 
 /** Calls `run(task, name)` for each task of each package, until `signal` aborts. Resolves to the exit codes. */
 export async function runJobs(tasks, run, signal) {
-  const limit = pLimit(jobsAtOnce);
+  const [ofCrowded, ofOthers] = [pLimit(jobsPerQueue), pLimit(jobsPerQueue)];
+  const queueOf = ({ folder }) => (crowded.includes(folder) ? ofCrowded : ofOthers);
   const codes = [];
   async function runJob(job) {
     for (const task of job.tasks) {
@@ -47,6 +41,6 @@ export async function runJobs(tasks, run, signal) {
       codes.push(await run(task, job.name));
     }
   }
-  await Promise.all(jobsOf(tasks).map((job) => limit(() => runJob(job))));
+  await Promise.all(jobsOf(tasks).map((job) => queueOf(job)(() => runJob(job))));
   return codes;
 }

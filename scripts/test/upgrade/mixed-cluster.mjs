@@ -77,6 +77,7 @@ export class MixedCluster {
 
   /** Makes each node the leader in turn. Each time, waits until every process has appended entries, and has raised the counter. */
   async everyoneLeads() {
+    for (const node of this.#nodes.values()) node.tell({ type: 'hurry', isAwaited: true });
     for (const id of ids) {
       this.#leader = id;
       const before = new Map([...this.#nodes.values()].map((node) => [node, { ...node }]));
@@ -89,6 +90,7 @@ export class MixedCluster {
         () => leader.look.status === 'leading' && this.#all(hasWorked),
       );
     }
+    for (const node of this.#nodes.values()) node.tell({ type: 'hurry', isAwaited: false });
   }
 
   /** Waits for a tick of the schedule, which the members of `e08190f3` do not run. */

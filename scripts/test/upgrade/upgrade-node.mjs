@@ -26,11 +26,13 @@ class Notes {
 /** All entries are sent to this node. If it is `undefined`, there is no load. */
 let leader;
 let stepsRunning = 0;
+/** True while the test waits for steps. A restart takes seconds, and that long a full load would take the processors from other tests. */
+let isAwaited = false;
 
 /** Runs `step` again and again while there is a leader. */
 async function repeat(step) {
   for (let count = 1; ; count += 1) {
-    await sleep(10);
+    await sleep(isAwaited ? 10 : 200);
     if (leader === undefined) continue;
     stepsRunning += 1;
     // A failed step may still take effect. That does not matter, because the test only checks the steps that succeeded.
@@ -106,6 +108,7 @@ try {
   const node = await (role === 'member' ? startMember : startClient)(shared);
   const answers = {
     lead: (message) => (leader = message.leader),
+    hurry: (message) => (isAwaited = message.isAwaited),
     look: () => {
       const { committed, participation, round, status } = node;
       const isIdle = leader === undefined && stepsRunning === 0;

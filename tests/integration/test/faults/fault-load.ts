@@ -21,6 +21,10 @@ export interface LoadOptions {
 const timeoutMsMin = 2_000;
 const timeoutMsMax = 16_000;
 const retryMs = 20;
+/** For this long after a wait for progress, the load keeps its rate, so that the next fault strikes a busy cluster. */
+const busyMs = 500;
+/** After that, it pauses this many times as long. A fault lasts for seconds, in which a full load would take the processors from other tests. */
+const calmFactor = 8;
 
 /** One acknowledgement: the number of its operation, the node that answered, the time of the answer, and how long it took. */
 interface Answered {
@@ -45,6 +49,7 @@ export class FaultLoad {
   #target = 0;
   #count = 0;
   #timeoutMs = timeoutMsMin;
+  #busyUntil = 0;
   readonly acknowledged: Map<string, Acknowledgement> = new Map();
   /** The wrong answers so far. A test fails if there are any. */
   readonly faults: string[] = [];
@@ -86,6 +91,7 @@ export class FaultLoad {
     const from = performance.now();
     const [last, seen] = [this.#count, this.#answered.length];
     for (;;) {
+      this.#busyUntil = performance.now() + busyMs;
       const fresh = this.#answered
         .slice(seen)
         .filter(({ number, node }) => number > last && (at === undefined || node === at)).length;
@@ -133,7 +139,8 @@ export class FaultLoad {
     while (!signal.aborted) {
       this.#count += 1;
       await this.#append(this.#count);
-      await sleep(this.#options.pauseMs, undefined, { signal }).catch(() => {});
+      const pauseMs = this.#options.pauseMs * (performance.now() < this.#busyUntil ? 1 : calmFactor);
+      await sleep(pauseMs, undefined, { signal }).catch(() => {});
     }
   }
 
