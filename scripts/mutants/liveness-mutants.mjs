@@ -64,7 +64,7 @@ export const livenessMutants = [
     [
       ['H56 a leader yields to a node with equally bad links', 'const muchWorse = 3;', 'const muchWorse = 0;'],
       ['H56 one short outage makes a leader yield', 'probing.worseMs += probeMs;', 'probing.worseMs += 1e9;'],
-      ['H47 a node stands aside for nodes that cannot lead', ' && now < this.#yields.at + holdMsMax', ''],
+      ['H47 a node stands aside for nodes that cannot lead', ' && now < this.#yields.holdsUntil', ''],
     ],
     surveys,
   ),

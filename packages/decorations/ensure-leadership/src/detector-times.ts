@@ -67,8 +67,11 @@ export const heardMs = 2_000;
 export const restMs = 3_000;
 /** The time between two surveys of a node with lossy links. */
 export const recheckMs = 10_000;
-/** The longest time for which a node that has yielded leaves the election to the others. Their master leases must end within it. */
-export const holdMsMax = 30_000;
+/**
+ * The longest time for which a node that has yielded leaves the election to the others. Their master leases must end within it, and one of
+ * them may first need a snapshot, which takes many round trips over the lossy links.
+ */
+export const holdMs = ({ answerMs }: Timing): number => Math.max(30_000, answerMs * 30);
 /** After this long, an earlier yield of a node no longer delays the next one. */
 export const yieldsKeptMs = 600_000;
 /** The longest silence that losses excuse, so that a dead leader is replaced on any network. */

@@ -2,7 +2,7 @@ import type { NodeId, NodeInfo } from '@paxakos/core/contracts';
 import type { NodeView } from './detector-terms.ts';
 import {
   heardMs,
-  holdMsMax,
+  holdMs,
   invitedMs,
   invitingMs,
   longAgo,
@@ -69,8 +69,8 @@ export class LinkSurvey {
   #number = 0;
   /** The time at which another voter last had much better links. */
   #outdoneAt = longAgo;
-  /** How often this node has yielded recently, and when it last did. */
-  #yields = { count: 0, at: longAgo };
+  /** How often this node has yielded recently, when it last did, and until when it may stand aside. */
+  #yields = { count: 0, at: longAgo, holdsUntil: longAgo };
   /** The loss of the best link in the cluster, and the time at which it was measured. */
   #least = { loss: 0, at: longAgo };
 
@@ -88,7 +88,7 @@ export class LinkSurvey {
   /** Returns true while this node leaves the election to a better one. That node may be unable to lead, so the time is limited. */
   isStandingAside(now: number): boolean {
     const hasYielded = this.standing === 'yielded' && this.#node.leader === this.#node.id;
-    return hasYielded && now < this.#yields.at + holdMsMax && now <= this.#outdoneAt + heardMs;
+    return hasYielded && now < this.#yields.holdsUntil && now <= this.#outdoneAt + heardMs;
   }
 
   /** Returns the silence that losses explain if all links are bad. Another leader would be no better then. */
@@ -146,7 +146,7 @@ export class LinkSurvey {
     const wasLastLeader = node.leader === node.id;
     if (least !== undefined) this.#least = { loss: least, at: now };
     // If the better nodes were gone before they had had their time, they have not failed to lead, and get another chance when they are back.
-    const wasCutShort = this.#outdoneAt + heardMs < Math.min(now, this.#yields.at + holdMsMax);
+    const wasCutShort = this.#outdoneAt + heardMs < Math.min(now, this.#yields.holdsUntil);
     if (this.standing === 'yielded' && (!wasLastLeader || wasCutShort)) this.standing = 'lossy';
     if (own === undefined || best === undefined || own < badLoss + best.loss * muchWorse) {
       if (ownMax < badLoss / 2) this.standing = 'sound';
@@ -163,7 +163,7 @@ export class LinkSurvey {
     this.standing = mayYield ? 'yielded' : 'lossy';
     if (!mayYield) return [];
     probing.worseMs = 0;
-    this.#yields = { count: count + 1, at: now };
+    this.#yields = { count: count + 1, at: now, holdsUntil: now + holdMs(node) };
     return [{ type: 'yield', share: shareOf(own), better: best.id, betterShare: shareOf(best.loss) }];
   }
 }

@@ -12,7 +12,7 @@ const ofLeader =
   (from, to) =>
     from === 'a' ? out : to === 'a' ? into : 0;
 
-function network(size: number, seed: number, older = '') {
+function network(size: number, seed: number, older = '', answerMs = 0) {
   const random = seeded(seed);
   const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, size).map((id) => ({ id }));
   const world = { leader: 'a', now: 0, yields: [] as number[], probes: 0, delayMs: (_from: string): number => 10 };
@@ -20,7 +20,7 @@ function network(size: number, seed: number, older = '') {
     id,
     voters,
     mayAppend: true,
-    answerMs: 0,
+    answerMs,
     intervalMs: 500,
     commitMs: 0,
     readsProbes: (member: string) => !older.includes(member),
@@ -124,6 +124,14 @@ test('survey: a node that has yielded stands aside until another one leads, and 
   }
   run(15_000, () => 0, false);
   t.is(of('a').standing, 'sound');
+});
+
+test('survey: on a slow network, a node stands aside for 30 answers', (t) => {
+  const { of, run, world } = network(3, 1, '', 2_000);
+  run(60_000, ofLeader(0.7));
+  t.true(of('a').isStandingAside(world.now));
+  run(15_000, ofLeader(0.7));
+  t.false(of('a').isStandingAside(world.now));
 });
 
 test('survey: a node stops standing aside if the better ones die, or fail to lead within 30 s', (t) => {

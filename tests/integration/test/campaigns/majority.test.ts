@@ -27,6 +27,13 @@ test('a connected majority commits, with at most 4 elections a minute', async (t
   t.deepEqual({ beyondHealing, unmet }, { beyondHealing: 0, unmet: [] });
 });
 
+test('a lossy leader stays away while its slow successors wait for its snapshot', async (t) => {
+  t.timeout(600_000);
+  const requires = ['majority: the leader has lossy links', 'majority: slow round trips'];
+  const { failures, unmet } = await campaign({ ...simulation, heals: 'majority', from: 740_059, seeds: 1, requires });
+  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+});
+
 for (const [name, options] of Object.entries({ without: simulation, with: leased }))
   test(`a leader with lossy links gives way, and a lossy network commits, ${name} master leases`, async (t) => {
     t.timeout(600_000);
