@@ -8,15 +8,27 @@ import { tested } from './totals.mjs';
 
 /**
  * The tests of these folders run several processes each, and can keep two processors busy. Four of them side by side starve each other, so
- * they have a queue of their own. The longest comes first: a run prints the time of each task.
+ * they have a queue of their own. `examples` begins with a test of 50 processes, beside which a demonstration needs 30 s to start. So its
+ * neighbour is `scripts`, which begins with installations. Then the longest come first: a run prints the time of each task.
  */
-const crowded = ['scripts', 'packages/cli', 'examples', 'tests/integration', 'packages/paxakos', 'bench'];
+const crowded = ['examples', 'scripts', 'packages/cli', 'tests/integration', 'packages/paxakos', 'bench'];
 
-/** These come first in the other queue. They often wait, so at the end of a run they would leave the processors idle. */
-const waiting = ['redis', 'nats', 'zmq', 'tcp'].map((bus) => `packages/transport-${bus}`);
+/**
+ * These come first in the other queue. Two long campaigns outlast those 50 processes, which cannot disturb a virtual clock. The transports
+ * often wait, so at the end of a run they would leave the processors idle.
+ */
+const early = [
+  'simulator',
+  'schedules',
+  'transport-redis',
+  'transport-nats',
+  'transport-zmq',
+  'transport-tcp',
+  'storage-fs',
+];
 
 const jobsPerQueue = 2;
-const order = [...crowded, ...waiting];
+const order = [...crowded, ...early.map((name) => `packages/${name}`)];
 const placeOf = ({ folder }) => (order.includes(folder) ? order.indexOf(folder) : order.length);
 
 /** Returns `{ name, folder, tasks }` for each job. The tasks of a package that compiles its tests form one job, because they share `build`. */
