@@ -10,7 +10,8 @@ test('runJobs: runs each task once, and never two that compile into one folder',
   const [calls, running, overlaps] = [[], new Set(), new Set()];
   async function run(task, name) {
     calls.push(`${name} ${task}`);
-    if (running.has(name)) overlaps.add(name);
+    // The tests of the scripts are not compiled.
+    if (running.has(name) && name !== '@paxakos/scripts') overlaps.add(name);
     running.add(name);
     await nextTurn();
     running.delete(name);
@@ -20,7 +21,7 @@ test('runJobs: runs each task once, and never two that compile into one folder',
   const expected = tasks.flatMap((task) => tested(task).map(({ name }) => `${name} ${task}`));
   const byName = (one, other) => one.localeCompare(other);
   t.deepEqual(calls.toSorted(byName), expected.toSorted(byName));
-  t.deepEqual([...overlaps], ['@paxakos/scripts']);
+  t.deepEqual([...overlaps], []);
   t.is(Math.max(...codes), 1);
 });
 
