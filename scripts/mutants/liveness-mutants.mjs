@@ -9,6 +9,18 @@ const strained = ['paxakos', 'campaigns/strains'];
 
 export const livenessMutants = [
   ...mutantsOf(
+    `${core}/protocol/identity/rejoining.ts`,
+    [
+      [
+        'H56 each rejoin of a follower deposes the leader',
+        'const grantsPerDeposal = 5;',
+        'const grantsPerDeposal = 1;',
+      ],
+      ['P10 a member that the leader does not hear never votes', 'request.grants += 1;', 'request.grants = 1;'],
+    ],
+    strained,
+  ),
+  ...mutantsOf(
     `${core}/protocol/follow/early-proposals.ts`,
     [
       [

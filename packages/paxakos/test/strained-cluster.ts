@@ -83,6 +83,9 @@ export async function strainedCluster(
     async revive(this: void, id: string): Promise<void> {
       lives.set(id, await clock.run(start(id, size + names.indexOf(id))));
     },
+    loseDisk(this: void, id: string): void {
+      stores.set(id, new TestDisk());
+    },
     /** Cuts links one way. `'01'` is the link from the first of `ids` to the second. */
     cut(this: void, links: readonly string[]): void {
       for (const link of links)

@@ -89,7 +89,7 @@ export class Replica {
       shared,
       this.#lives,
       () => this.#election.leading,
-      (rejoin) => this.#admission.admitOwn(settings.entries.rejoin(rejoin)),
+      (rejoin, sparesLeader) => this.#admission.admitOwn(settings.entries.rejoin(rejoin), sparesLeader),
     );
     const waitingFor = (): readonly NodeId[] => this.#founder.waitingFor;
     this.#admission = new Admission(shared, this.#queue, this.#election, this.#fetcher, waitingFor);

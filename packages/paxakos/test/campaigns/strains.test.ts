@@ -142,3 +142,24 @@ test('a leader stays if one write to its slow disk takes three syncs, as that of
   t.like(await work(20_000), { elections: 0, errors: [] });
   t.is(nodeOf(ids[0]).status, 'leading');
 });
+
+test('a member that has lost its disk votes again without an election, although disks and links are slow', async (t) => {
+  const { ids, kill, loseDisk, nodeOf, revive, slow, work } = await strainedCluster(3);
+  slow(3_000, 1_500);
+  await work(10_000);
+  kill(ids[2]);
+  loseDisk(ids[2]);
+  await revive(ids[2]);
+  t.like(await work(60_000, ids.slice(0, 2)), { elections: 0, errors: [] });
+  t.is(nodeOf(ids[2]).participation.type, 'active');
+});
+
+test('a member that has lost its disk votes again, although the leader does not hear it', async (t) => {
+  const { cut, ids, kill, loseDisk, nodeOf, revive, work } = await strainedCluster(3);
+  kill(ids[2]);
+  loseDisk(ids[2]);
+  cut(['02', '20']);
+  await revive(ids[2]);
+  t.like(await work(60_000, ids.slice(0, 2)), { ...calm, elections: 1 });
+  t.is(nodeOf(ids[2]).participation.type, 'active');
+});

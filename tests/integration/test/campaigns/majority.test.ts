@@ -34,6 +34,13 @@ test('a lossy leader stays away while its slow successors wait for its snapshot'
   t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
 });
 
+test('slow voters do not depose each other to let two members with lost disks rejoin', async (t) => {
+  t.timeout(600_000);
+  const requires = ['majority: slow syncs', 'majority: slow round trips'];
+  const { failures, unmet } = await campaign({ ...simulation, heals: 'majority', from: 760_139, seeds: 1, requires });
+  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+});
+
 for (const [name, options] of Object.entries({ without: simulation, with: leased }))
   test(`a leader with lossy links gives way, and a lossy network commits, ${name} master leases`, async (t) => {
     t.timeout(600_000);

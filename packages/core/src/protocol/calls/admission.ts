@@ -82,10 +82,11 @@ export class Admission {
   }
 
   /** Appends a system entry for which no caller is waiting. */
-  admitOwn(entry: Entry): void {
+  admitOwn(entry: Entry, sparesLeader: boolean): void {
     const key = this.#ownKey;
     this.#ownKey -= 1;
-    if (this.#refusal() === undefined) this.#queue.add({ key, entry, rounds: undefined, leadership: 'acquire' });
+    if (this.#refusal() === undefined)
+      this.#queue.add({ key, entry, rounds: undefined, leadership: 'acquire', sparesLeader });
   }
 
   /** Returns the failure of an append on a node that does not lead. */

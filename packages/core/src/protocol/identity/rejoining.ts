@@ -21,6 +21,12 @@ import type { Lives } from './lives.ts';
 const requestsMin = 3;
 const requestsMinToReplace = 10;
 
+/**
+ * A voter deposes a working leader only with one in this many of its appends for a request. On slow disks, the leader is still at work when
+ * the voters have their turns. But it may also not hear the sender, which would then never vote.
+ */
+const grantsPerDeposal = 5;
+
 /** A newcomer gives up if the incarnation to be replaced keeps answering for this many milliseconds. */
 const occupiedMs = 30_000;
 
@@ -38,14 +44,19 @@ interface Request {
   refusedAttempt: number | undefined;
   /** Until this time, the `rejoin` entry appended for the request may still take effect. */
   grantedUntil: number;
+  /** How often this node has appended an entry for this incarnation, in all series of requests. */
+  grants: number;
 }
+
+/** Appends the entry. With `sparesLeader`, the guard of the bids decides whether the append may start one. */
+type AppendRejoin = (rejoin: Rejoin, sparesLeader: boolean) => void;
 
 /** Records a new incarnation in the log, for this node or for a peer (rule P10). */
 export class Rejoining {
   readonly #shared: SharedState;
   readonly #lives: Lives;
   readonly #isLeading: () => boolean;
-  readonly #append: (rejoin: Rejoin) => void;
+  readonly #append: AppendRejoin;
   /** The log's record of this node, according to the last report of a peer. */
   #ownFact: MemberFact | undefined;
   #factCluster: ClusterId | undefined;
@@ -55,7 +66,7 @@ export class Rejoining {
   readonly #resend = new Resend();
   readonly #requests = new Map<NodeId, Request>();
 
-  constructor(shared: SharedState, lives: Lives, isLeading: () => boolean, append: (rejoin: Rejoin) => void) {
+  constructor(shared: SharedState, lives: Lives, isLeading: () => boolean, append: AppendRejoin) {
     this.#shared = shared;
     this.#lives = lives;
     this.#isLeading = isLeading;
@@ -119,7 +130,8 @@ export class Rejoining {
     const turn = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
     if (!isFree || !(this.#isLeading() || this.#isTurn(sender.id, turn))) return;
     request.grantedUntil = effects.now + settings.tuning.attemptMs * 2;
-    this.#append({ node: sender.id, incarnation, since });
+    request.grants += 1;
+    this.#append({ node: sender.id, incarnation, since }, request.grants % grantsPerDeposal !== 0);
   }
 
   /** Returns whether it is this node's turn to append the `rejoin` entry. Without a leader, the voters take turns. */
@@ -148,6 +160,7 @@ export class Rejoining {
       silent: undefined,
       refusedAttempt: undefined,
       grantedUntil: Number.NEGATIVE_INFINITY,
+      grants: known?.incarnation === incarnation ? known.grants : 0,
     };
     this.#requests.set(node, request);
     return request;
