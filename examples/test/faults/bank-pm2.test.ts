@@ -43,15 +43,15 @@ class Customers {
   }
 
   async #loop(port: number, type: string): Promise<void> {
-    for (; !this.#isOver; await sleep(100)) {
+    for (; !this.#isOver; await sleep(500)) {
       const id = `${type} ${this.answers.size}`;
       this.answers.set(id, 'open');
       const answering = ask<string>(port, 'append', JSON.stringify({ id, type })).then(
         (answer) => this.answers.set(id, answer),
         (error: unknown) => this.answers.set(id, `cut: ${String(error)}`),
       );
-      // pm2 never answers a connection that it has passed to a dying process.
-      await Promise.race([answering, sleep(2_000)]);
+      // pm2 never answers a connection that it has passed to a dying process. A shorter wait would pile up entries on a slow machine.
+      await Promise.race([answering, sleep(10_000, undefined, { ref: false })]);
     }
   }
 

@@ -25,9 +25,10 @@ const replica = await startReplica({ ...given, logger, maps: { m: true }, schedu
 // The disk of a busy test machine can stall for longer than the default duration.
 const lock = await replica.locks.take(`life/${process.pid}`, { durationMs: 30_000 });
 lock.signal.addEventListener('abort', () => isStopping || note('lost'));
-// By default, a process that is a second late would merge two ticks.
+// By default, a process that is a second late would merge two ticks. A starved machine can fall minutes behind.
+const everyTick = { missed: 'all', missedMax: 1_000 } as const;
 replica.schedules
-  .run('tick', '* * * * * *', ({ scheduledAt }) => note('tick', scheduledAt.getTime()), { missed: 'all' })
+  .run('tick', '* * * * * *', ({ scheduledAt }) => note('tick', scheduledAt.getTime()), everyTick)
   .catch((error: unknown) => note('log', String(error)));
 
 /** Blocks the event loop until the file exists. */

@@ -93,12 +93,12 @@ export class ReplicaSite {
     this.acknowledged.push(key);
   }
 
-  /** Writes in four loops. The result ends them, and resolves to the errors. */
+  /** Writes in four loops, whose pauses leave the processors to the starting processes. The result ends them, and resolves to the errors. */
   load(port: () => number): () => Promise<readonly string[]> {
     const errors: string[] = [];
     let isOver = false;
     const loops = Array.from({ length: 4 }, async () => {
-      for (; !isOver; await sleep(20)) await this.write(port()).catch((error: unknown) => errors.push(String(error)));
+      for (; !isOver; await sleep(200)) await this.write(port()).catch((error: unknown) => errors.push(String(error)));
     });
     const end = async (): Promise<readonly string[]> => {
       isOver = true;

@@ -13,9 +13,11 @@ export function withoutSlowness(text: string): string {
 
 /** Resolves when `isSo` returns `true`. Rejects after `livenessMs`, with `what` in the message. */
 export async function until(what: string, isSo: () => boolean): Promise<void> {
-  const limit = performance.now() + livenessMs;
+  const began = performance.now();
   while (!isSo()) {
-    if (performance.now() > limit) throw new Error(`${what}: not within ${livenessMs} ms`);
-    await sleep(5);
+    const waitedMs = performance.now() - began;
+    if (waitedMs > livenessMs) throw new Error(`${what}: not within ${livenessMs} ms`);
+    // A condition that reads a file would take the processor from the processes that a long wait is for.
+    await sleep(Math.min(5 + waitedMs / 20, 100));
   }
 }
