@@ -21,14 +21,16 @@ const base = {
   timeout: '10m',
 };
 
-/** True if AVA runs the whole first tier of a package, and not a selection. */
-const isWhole = process.argv.slice(2).every((arg) => arg === '--tap');
+/** True if AVA runs a whole tier of a package, and not a selection. */
+const isWhole = process.argv.slice(2).every((arg) => /^(--tap|--config|ava\.\w+\.config\.js)$/.test(arg));
 
-/** Lists the sources, because `build/` keeps the output of deleted tests. */
-const firstTier = () =>
+const slowTierOf = (path) => /^test\/(browser|campaigns|faults)\//.exec(path)?.[1];
+
+/** Lists the sources of a slow tier, or else of the first one, because `build/` keeps the output of deleted tests. */
+const sourcesOf = (tier) =>
   readdirSync('test', { recursive: true })
     .map((path) => `test/${path.replaceAll('\\', '/')}`)
-    .filter((path) => path.endsWith('.test.ts') && !/^test\/(browser|campaigns|faults)\//.test(path))
+    .filter((path) => path.endsWith('.test.ts') && slowTierOf(path) === tier)
     .sort();
 
 const compiled = (path) => `build/${path.replace(/ts$/, 'js')}`;
@@ -37,7 +39,7 @@ const compiled = (path) => `build/${path.replace(/ts$/, 'js')}`;
 const { typescript: _, ...javascript } = base;
 
 /** The first tier, with a process for each file. */
-export default isWhole && existsSync('test') ? { ...javascript, files: firstTier().map(compiled) } : base;
+export default isWhole && existsSync('test') ? { ...javascript, files: sourcesOf().map(compiled) } : base;
 
 /** Hooks and changed globals would reach the tests of other files, and a count of steps misses code that is already optimised. */
 const needsOwnProcess =
@@ -53,31 +55,45 @@ function awaitsModule(path, seen = new Set()) {
 }
 
 /**
- * The first tier of a package whose tests seldom wait. To load and optimise the code takes longer than most of these tests, so the
- * files of a folder share a process, and their titles must differ.
+ * To load and optimise the code takes longer than most tests that seldom wait. So the files of a folder share a process, and their titles
+ * must differ. `isAlone` takes the text of a file.
  */
-export function sharedProcesses() {
-  if (!isWhole) return base;
+function sharing(paths, isAlone) {
   const files = new Set();
   const imports = new Map();
-  for (const path of firstTier()) {
-    const isAlone = needsOwnProcess.test(readFileSync(path, 'utf8')) || awaitsModule(path);
-    const file = compiled(isAlone ? path : `${posix.dirname(path)}/shared-process.ts`);
+  for (const path of paths) {
+    const hasOwn = isAlone(readFileSync(path, 'utf8')) || awaitsModule(path);
+    const file = compiled(hasOwn ? path : `${posix.dirname(path)}/shared-process.ts`);
     files.add(file);
-    if (!isAlone) imports.set(file, `${imports.get(file) ?? ''}import './${posix.basename(compiled(path))}';\n`);
+    if (!hasOwn) imports.set(file, `${imports.get(file) ?? ''}import './${posix.basename(compiled(path))}';\n`);
   }
   for (const [file, text] of imports) writeFileSync(file, text);
   return { ...javascript, files: [...files], serial: true };
 }
 
+/** The first tier of a package whose tests seldom wait. */
+export const sharedProcesses = () => (isWhole ? sharing(sourcesOf(), (text) => needsOwnProcess.test(text)) : base);
+
 /** In the slow tiers, four packages run side by side (`scripts/test-jobs.mjs`). More files at once would only starve each other. */
 export const slowConcurrency = Math.ceil(availableParallelism() / 2);
 
+const selectable = (tier) => ({ ...base, files: [`test/${tier}/**/*.test.ts`] });
+
 /** Scenarios in which real brokers, processes and disks fail. Some measure resident memory, which a large heap would distort. */
-export const faults = { ...base, nodeArguments, files: ['test/faults/**/*.test.ts'], concurrency: slowConcurrency };
+export const faults = () => ({
+  ...(isWhole ? { ...javascript, files: sourcesOf('faults').map(compiled) } : selectable('faults')),
+  nodeArguments,
+  concurrency: slowConcurrency,
+});
+
+/** A campaign only reads its variables, and runs on a virtual clock, so the order of its tests is all that `test.serial` decides. */
+const disturbsCampaigns = (text) => needsOwnProcess.test(text.replace(/test\.serial\(|process\.env\b/g, ''));
 
 /** Many seeds of simulated clusters. */
-export const campaigns = { ...base, files: ['test/campaigns/**/*.test.ts'], concurrency: slowConcurrency };
+export const campaigns = () => ({
+  ...(isWhole ? sharing(sourcesOf('campaigns'), disturbsCampaigns) : selectable('campaigns')),
+  concurrency: slowConcurrency,
+});
 
 /** Pages in a real browser. */
-export const browser = { ...base, files: ['test/browser/**/*.test.ts'], concurrency: 1 };
+export const browser = { ...selectable('browser'), concurrency: 1 };

@@ -1,3 +1,4 @@
+import { slowConcurrency } from '../ava.base.js';
 import base from './ava.config.js';
 
-export default { ...base, files: ['test/faults/**/*.test.mjs'] };
+export default { ...base, files: ['test/faults/**/*.test.mjs'], concurrency: slowConcurrency };

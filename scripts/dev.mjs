@@ -125,13 +125,13 @@ function testUpgrade([commit]) {
   return test(['test:upgrade'], []);
 }
 
-/** Builds the public packages, and writes their tarballs into a folder. Prints their paths. */
-async function pack([folder]) {
+/** Builds the public packages, and writes their tarballs into a folder: all, or those of `names`. Prints their paths. */
+async function pack([folder, ...names]) {
   const built = await build('./packages/**');
   if (built !== 0) return built;
   const { writeTarballs } = await import('./pack/tarballs.mjs');
   const destination = folder === undefined ? join(root, 'tarballs') : resolve(process.env.INIT_CWD ?? '.', folder);
-  for (const path of await writeTarballs(destination)) console.log(path);
+  for (const path of await writeTarballs(destination, names)) console.log(path);
   return 0;
 }
 

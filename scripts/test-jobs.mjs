@@ -8,20 +8,17 @@ import { tested } from './totals.mjs';
 
 /**
  * The tests of these folders run several processes each, and can keep two processors busy. Four of them side by side starve each other, so
- * they have a queue of their own. `examples` begins with a test of 50 processes, beside which a demonstration needs 30 s to start. So its
- * neighbour is `scripts`, which begins with installations. Then the longest come first: a run prints the time of each task.
+ * they have a queue of their own. The longest come first, except `examples`: it starts up to 50 processes at once, and must not meet the
+ * installations of `scripts`, which stall the disk. A run prints the time of each task.
  */
-const crowded = ['examples', 'scripts', 'packages/cli', 'tests/integration', 'packages/paxakos', 'bench'];
+const crowded = ['scripts', 'packages/cli', 'tests/integration', 'examples', 'packages/paxakos', 'bench'];
 
-/**
- * These come first in the other queue. Two long campaigns outlast those 50 processes, which cannot disturb a virtual clock. The transports
- * often wait, so at the end of a run they would leave the processors idle.
- */
+/** These come first in the other queue. They take longest, and a transport that waits gets a campaign as its neighbour. */
 const early = [
   'simulator',
-  'schedules',
   'transport-redis',
   'transport-nats',
+  'schedules',
   'transport-zmq',
   'transport-tcp',
   'storage-fs',

@@ -16,10 +16,12 @@ export function writeArchive(file, folder, options) {
   void create({ file, cwd: folder, sync: true, portable: true, mtime: new Date('2000-01-01'), ...options }, escaped);
 }
 
-/** Writes the tarball of each public package into `destination`. Resolves to their paths. */
-export async function writeTarballs(destination) {
+/** Writes the tarball of each public package into `destination`, or only those of `names`. Resolves to their paths. */
+export async function writeTarballs(destination, names = []) {
   mkdirSync(destination, { recursive: true });
-  const written = publicPackagesOf(root).map(async (each, _at, packages) => {
+  const packages = publicPackagesOf(root);
+  const wanted = packages.filter(({ manifest }) => names.length === 0 || names.includes(manifest.name));
+  const written = wanted.map(async (each) => {
     const file = join(destination, tarballNameOf(each.manifest));
     const folder = mkdtempSync(join(tmpdir(), 'paxakos-pack-'));
     try {

@@ -5,6 +5,7 @@
 import { catchUp } from '@paxakos/catch-up';
 import { applyWith, type LogEntry, type Member, type State } from '@paxakos/core';
 import { campaign } from '@paxakos/simulator';
+import { seedCount } from '@paxakos/testing';
 import { DivergedError, verify } from '@paxakos/verify';
 import test from 'ava';
 
@@ -199,8 +200,8 @@ async function corrupting(nodes: number, seeds: number, from: number) {
 }
 
 for (const [nodes, seeds] of [
-  [3, 6],
-  [5, 4],
+  [3, seedCount(6, 2)],
+  [5, seedCount(4, 2)],
 ] as const)
   test(`verify and catchUp: repair a corrupted node in a cluster of ${nodes} before the corruption spreads`, async (t) => {
     const { failures, seen } = await corrupting(nodes, seeds, 0);

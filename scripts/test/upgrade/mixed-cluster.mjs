@@ -9,8 +9,7 @@ const livenessMs = 60_000;
 const ids = ['a', 'b', 'c'];
 
 /** While a node leads, each process must append at least this many entries, and raise the counter this often. */
-const appendsMin = 20;
-const countsMin = 1;
+const stepsMin = { appends: 20, counts: 1 };
 
 export class MixedCluster {
   #folder = mkdtempSync(join(tmpdir(), 'paxakos-up-'));
@@ -71,26 +70,27 @@ export class MixedCluster {
         throw new Error([`this did not happen within ${livenessMs} ms: ${what}`, ...looks].join('\n'));
       }
       for (const node of this.#nodes.values()) node.tell({ type: 'look' });
-      await sleep(50);
+      await sleep(100);
     }
   }
 
   /** Makes each node the leader in turn. Each time, waits until every process has appended entries, and has raised the counter. */
   async everyoneLeads() {
-    for (const node of this.#nodes.values()) node.tell({ type: 'hurry', isAwaited: true });
     for (const id of ids) {
       this.#leader = id;
       const before = new Map([...this.#nodes.values()].map((node) => [node, { ...node }]));
-      const hasWorked = (node) =>
-        node.appends >= before.get(node).appends + appendsMin && node.counts >= before.get(node).counts + countsMin;
+      const hasWorked = (node) => {
+        const awaited = Object.keys(stepsMin).filter((kind) => node[kind] < before.get(node)[kind] + stepsMin[kind]);
+        node.tell({ type: 'hurry', awaited });
+        return awaited.length === 0;
+      };
       for (const node of this.#nodes.values()) node.tell({ type: 'lead', leader: id });
       const leader = this.#nodes.get(id);
       await this.#until(
         `every process appends entries and gets the lock while ${leader.name} leads`,
-        () => leader.look.status === 'leading' && this.#all(hasWorked),
+        () => [...this.#nodes.values()].map(hasWorked).every(Boolean) && leader.look.status === 'leading',
       );
     }
-    for (const node of this.#nodes.values()) node.tell({ type: 'hurry', isAwaited: false });
   }
 
   /** Waits for a tick of the schedule, which the members of `e08190f3` do not run. */

@@ -26,13 +26,13 @@ class Notes {
 /** All entries are sent to this node. If it is `undefined`, there is no load. */
 let leader;
 let stepsRunning = 0;
-/** True while the test waits for steps. A restart takes seconds, and that long a full load would take the processors from other tests. */
-let isAwaited = false;
+/** The kinds of steps for which the test waits. A restart takes seconds, and that long a full load would take the processors from other tests. */
+let awaited = [];
 
 /** Runs `step` again and again while there is a leader. */
-async function repeat(step) {
+async function repeat(kind, step) {
   for (let count = 1; ; count += 1) {
-    await sleep(isAwaited ? 10 : 200);
+    await sleep(awaited.includes(kind) ? 10 : 400);
     if (leader === undefined) continue;
     stepsRunning += 1;
     // A failed step may still take effect. That does not matter, because the test only checks the steps that succeeded.
@@ -108,7 +108,7 @@ try {
   const node = await (role === 'member' ? startMember : startClient)(shared);
   const answers = {
     lead: (message) => (leader = message.leader),
-    hurry: (message) => (isAwaited = message.isAwaited),
+    hurry: (message) => (awaited = message.awaited),
     look: () => {
       const { committed, participation, round, status } = node;
       const isIdle = leader === undefined && stepsRunning === 0;
@@ -122,8 +122,8 @@ try {
   };
   process.on('message', (message) => void answers[message.type](message));
   report({ type: 'started' });
-  void repeat((count) => append(node, count));
-  void repeat(() => raiseCounter(node));
+  void repeat('appends', (count) => append(node, count));
+  void repeat('counts', () => raiseCounter(node));
 } catch (error) {
   reportProblem('it cannot start', error);
 }

@@ -16,7 +16,7 @@ export { livenessMs, until, withoutSlowness } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { assertSoon, type OpenTransport, openTransport, reach } from './open-transport.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
-export { hasFewSeeds, seedCount } from './seed-count.ts';
+export { coverageFloor, hasFewSeeds, seedCount } from './seed-count.ts';
 export { seeded } from './seeded.ts';
 export { bytesOf } from './snapshot-bytes.ts';
 export { stepCounter } from './step-counter.ts';

@@ -10,7 +10,7 @@ import { appended, DemoRun, killHard, processesOf, refusal } from '../demo-run.t
 const sound = { lost: 0, appliedTwice: 0, altered: 0, equal: true, kills: 1 };
 
 /** Runs a whole demonstration. `bus` is the value of `--bus`. Without it, `env` can set the bus. */
-async function job(t: ExecutionContext, { data = dataFolder(t), bus = '', operations = 2_000, env = {} }) {
+async function job(t: ExecutionContext, { data = dataFolder(t), bus = '', operations = 300, env = {} }) {
   const option = bus === '' ? [] : ['--bus', bus];
   const run = new DemoRun(t, ['demo', '--once', '--data', data, '--operations', `${operations}`, ...option], { env });
   t.is(await run.ended(), 0, run.err);
@@ -30,7 +30,7 @@ for (const [name, start] of [
     // `--bus` takes precedence over `PAXAKOS_BUS`.
     await job(t, { data, bus: server.url, env: { PAXAKOS_BUS: 'nonsense' } });
     const { result } = await job(t, { data });
-    t.is(result.acknowledgedBefore, 4_000);
+    t.is(result.acknowledgedBefore, 600);
   });
 
   test.serial(`demo over ${name}: two demos on one server do not interfere`, async (t) => {

@@ -7,14 +7,19 @@ import { worlds } from '../../src/worlds.ts';
 
 const explored = new Map<string, Exploration>();
 
+/** With few seeds, only the worlds whose goals are checked below get all states. The nightly workflow explores them all that far. */
+const withGoals = ['old promise', 'return to four', 'membership', 'late request'];
+const hasFewSeeds = process.env['PAXAKOS_FEW_SEEDS'] === 'true';
+
 for (const world of worlds) {
+  const statesMax = hasFewSeeds && !withGoals.includes(world.name) ? 6_000 : 30_000;
   test.serial(`P1 to P15 hold in the first states of the world "${world.name}"`, (t) => {
-    const result = new Explorer(world).run({ states: 30_000 });
+    const result = new Explorer(world).run({ states: statesMax });
     explored.set(world.name, result);
     const { isWhole, violation, states, depth } = result;
     t.is(violation, undefined, violation?.trace.join('\n'));
     // A small world may have fewer states than the limit.
-    t.true((isWhole || states >= 30_000) && depth >= 4, `${states} states, ${depth} events deep`);
+    t.true((isWhole || states >= statesMax) && depth >= 4, `${states} states, ${depth} events deep`);
   });
 }
 

@@ -1,6 +1,7 @@
 // Goal: the decorations and drivers of an application run in the simulation, and their violations are reported. Method: decorations and
 // drivers with effects that nothing else can cause.
 import { type AnyLogEntry, defineDecoration, InvalidError } from '@paxakos/core/contracts';
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { campaign, simulate } from '../../src/index.ts';
 
@@ -30,8 +31,9 @@ const appending = () =>
 test('decorate: the decorations run on every node, can append entries, and can be used by drive', async (t) => {
   let most = 0;
   let lives = 0;
+  const seeds = seedCount(6, 2);
   const { failures, unmet } = await campaign({
-    seeds: 6,
+    seeds,
     requires: ['fault: crash', 'read: linearizable'],
     decorate: (builder) => builder.with(appending()),
     drive(node, { clock, signal }) {
@@ -50,7 +52,7 @@ test('decorate: the decorations run on every node, can append entries, and can b
   );
   t.deepEqual(unmet, []);
   t.true(most > 5, `${most} entries of its own`);
-  t.true(lives > 6 * 3, `${lives} lives`);
+  t.true(lives > seeds * 3, `${lives} lives`);
 });
 
 test('drive: a reported violation or an exception fails the run, and a seed always fails in the same way', async (t) => {
@@ -80,7 +82,12 @@ test('H20 linearizability: the checker detects stale reads', async (t) => {
 });
 
 test('unchecked: skips the named checkers, and rejects unknown names', async (t) => {
-  const options = { seeds: 20, requires: [], consistencies: ['stale'], unchecked: ['linearizability'] } as const;
+  const options = {
+    seeds: seedCount(20, 4),
+    requires: [],
+    consistencies: ['stale'],
+    unchecked: ['linearizability'],
+  } as const;
   t.deepEqual((await campaign(options)).failures, []);
   await t.throwsAsync(simulate({ seed: 1, unchecked: ['lineariseability'] }), {
     instanceOf: InvalidError,

@@ -13,8 +13,8 @@ function report(failures: readonly SimulationResult[]): string {
     .join('\n\n');
 }
 
-const seeds = hasFewSeeds ? 50 : 250;
-const partSeeds = 50;
+const seeds = hasFewSeeds ? 20 : 250;
+const partSeeds = Math.min(seeds, 50);
 const parts: CampaignResult[] = [];
 const healingTimes = new HealingTimes();
 

@@ -2,7 +2,7 @@
 // read many times a second, so that their queries overlap each other and the commits. SEEDS sets the number of seeds, and FROM the first
 // seed.
 import type { ApplyContext, LogEntry, PaxakosNode } from '@paxakos/core';
-import { seedCount } from '@paxakos/testing';
+import { hasFewSeeds, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { campaign, type DriveContext } from '../../src/index.ts';
 
@@ -49,7 +49,7 @@ test('H19, H20, H30: frequent linearizable reads miss no committed round under f
   let readers = newReaders();
   const { failures, unmet } = await campaign({
     from: Number(process.env['FROM'] ?? 0),
-    seeds: Number(process.env['SEEDS'] ?? 10),
+    seeds: seedCount(10, 3),
     failuresMax: 1,
     requires: ['a frequent read is served', 'a mandate is extended to another cluster'],
     drive: (node, context) => readers.begin(node as PaxakosNode, context),
@@ -62,7 +62,7 @@ test('H19, H20, H30: frequent linearizable reads miss no committed round under f
     failures.map(({ seed, violation }) => [seed, violation]),
     [],
   );
-  t.deepEqual(unmet, []);
+  if (!hasFewSeeds) t.deepEqual(unmet, []);
 });
 
 /** Makes `member` the only member. Without `member`, the entry changes nothing. */

@@ -1,6 +1,7 @@
 // Goal: an append with a session ticket takes effect once, and always returns the same outcome, despite lost answers, expiry, snapshots
 // and restarts of all nodes. Method: campaigns under every fault, which must reach each of these situations. SEEDS sets the number of
 // seeds, and FROM the first seed.
+import { hasFewSeeds } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type CampaignOptions, campaign } from '../../src/index.ts';
 
@@ -14,13 +15,14 @@ async function check(t: ExecutionContext, options: CampaignOptions & { readonly 
     failures.map(({ seed, violation }) => [seed, violation]),
     [],
   );
-  t.deepEqual({ undecided, unmet }, { undecided: 0, unmet: [] });
+  t.is(undecided, 0);
+  if (!hasFewSeeds) t.deepEqual(unmet, []);
 }
 
 test.serial('H52: a repeated append takes effect once, despite lost answers, snapshots and restarts', async (t) => {
   await check(t, {
     sessions: 'lasting',
-    seeds: 12,
+    seeds: hasFewSeeds ? 4 : 12,
     requires: [
       'the answer to an append with a ticket is lost',
       'a repeated append succeeds',

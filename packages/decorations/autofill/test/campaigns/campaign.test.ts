@@ -1,6 +1,7 @@
 // Goal: `autofill` breaks nothing under any fault, and no gap remains after the faults end. Method: simulated clusters whose
 // clients also append for specific rounds; all checkers of the simulator are active.
 import { campaign } from '@paxakos/simulator';
+import { coverageFloor, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { autofill } from '../../src/index.ts';
 
@@ -9,7 +10,7 @@ const delayMs = 15;
 test('autofill: keeps committed entries under all faults, and leaves no gap once the faults end', async (t) => {
   const seen = { filled: 0, gaps: 0 };
   const { failures } = await campaign({
-    seeds: 12,
+    seeds: seedCount(12, 3),
     requires: [],
     decorate: (builder) => builder.with(autofill({ delayMs, leadership: 'acquire' })),
     drive(node, { clock, id, isHealed, reportViolation, signal }) {
@@ -39,5 +40,5 @@ test('autofill: keeps committed entries under all faults, and leaves no gap once
     failures.map(({ seed, violation }) => ({ seed, violation })),
     [],
   );
-  t.true(seen.filled > 15 && seen.gaps > 100, JSON.stringify(seen));
+  t.true(seen.filled > coverageFloor(15) && seen.gaps > coverageFloor(100), JSON.stringify(seen));
 });

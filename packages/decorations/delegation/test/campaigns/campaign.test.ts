@@ -1,6 +1,7 @@
 // Goal: no append is lost, applied twice or wrongly reported as cancelled if clients append on any node while nodes crash, stop,
 // are cut off and lose messages. Method: the simulator's checkers, and a check that delegation was in use.
 import { campaign } from '@paxakos/simulator';
+import { hasFewSeeds, seedCount } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
 import test from 'ava';
 import { delegation } from '../../src/index.ts';
@@ -8,7 +9,7 @@ import { delegation } from '../../src/index.ts';
 test('H51-H54: under faults, delegated appends are durable and linearizable, and report the correct effect', async (t) => {
   let most = 0;
   const { failures, unmet } = await campaign({
-    seeds: Number(process.env.SEEDS ?? 15),
+    seeds: seedCount(15, 3),
     from: Number(process.env.FROM ?? 1),
     sessions: 'lasting',
     requires: ['fault: crash', 'read: linearizable', 'skipped: a repeated ticket', 'a repeated append succeeds'],
@@ -28,6 +29,6 @@ test('H51-H54: under faults, delegated appends are durable and linearizable, and
     failures.map(({ seed, violation }) => [seed, violation]),
     [],
   );
-  t.deepEqual(unmet, []);
+  if (!hasFewSeeds) t.deepEqual(unmet, []);
   t.true(most > 3, `${most} in flight`);
 });

@@ -2,6 +2,7 @@
 // simulated clusters; every node checks every 20 ms whether there is a leader.
 import type { PaxakosNode } from '@paxakos/core';
 import { campaign } from '@paxakos/simulator';
+import { coverageFloor, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { ensureLeadership } from '../../src/index.ts';
 
@@ -29,7 +30,7 @@ test('ensureLeadership: a cluster has a leader within two intervals after all fa
   let quietFrom: number | undefined;
   const seen = { attempts: 0, quiet: 0, looks: 0 };
   const { failures } = await campaign({
-    seeds: 12,
+    seeds: seedCount(12, 6),
     requires: [],
     decorate: (builder) => builder.with(ensureLeadership({ intervalMs })),
     onResult: () => {
@@ -67,5 +68,5 @@ test('ensureLeadership: a cluster has a leader within two intervals after all fa
     failures.map(({ seed, violation }) => ({ seed, violation })),
     [],
   );
-  t.true(seen.attempts > 20 && seen.quiet > 0, JSON.stringify(seen));
+  t.true(seen.attempts > coverageFloor(20) && seen.quiet > 0, JSON.stringify(seen));
 });

@@ -2,6 +2,7 @@
 // node is checked every 20 ms, by its own clock.
 import { defineDecoration } from '@paxakos/core';
 import { campaign } from '@paxakos/simulator';
+import { coverageFloor, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { heartbeats } from '../../src/index.ts';
 
@@ -37,7 +38,7 @@ test('heartbeats: under all faults, a node notices within two intervals that it 
   const { failures } = await campaign({
     // With the seeds 234, 237 and 243, a leader is replaced during a heartbeat.
     from: 234,
-    seeds: 10,
+    seeds: seedCount(10, 4),
     requires: [],
     decorate: (builder) => builder.with(voterProbe).with(heartbeats({ intervalMs, leaderIntervalMs: 100 })),
     drive(node, { clock, id, reportViolation, signal }) {
@@ -79,5 +80,5 @@ test('heartbeats: under all faults, a node notices within two intervals that it 
     failures.map(({ seed, violation }) => ({ seed, violation })),
     [],
   );
-  t.true(seen.cutOff > 100 && seen.inTouch > 1_000, JSON.stringify(seen));
+  t.true(seen.cutOff > coverageFloor(100) && seen.inTouch > 1_000, JSON.stringify(seen));
 });

@@ -4,6 +4,7 @@
 // simulator checks that reads and appends together are linearizable.
 import type { PaxakosNode } from '@paxakos/core';
 import { campaign } from '@paxakos/simulator';
+import { coverageFloor, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { masterLeases } from '../../src/index.ts';
 
@@ -11,7 +12,7 @@ test('H23: masterLeases: lease reads are served under all faults, and none is st
   const seen = { served: 0, refused: 0 };
   let nodes = new Set<PaxakosNode>();
   const { failures, coverage } = await campaign({
-    seeds: 12,
+    seeds: seedCount(12, 3),
     requires: [],
     consistencies: ['lease', 'laxLease', 'linearizable'],
     onResult() {
@@ -51,7 +52,7 @@ test('H23: masterLeases: lease reads are served under all faults, and none is st
     [],
   );
   t.true(
-    seen.served > 3_000 && (coverage.get('read: lease') ?? 0) > 10,
+    seen.served > coverageFloor(3_000) && (coverage.get('read: lease') ?? 0) > coverageFloor(10),
     JSON.stringify([seen, [...coverage].filter(([name]) => name.startsWith('read'))]),
   );
 });

@@ -3,7 +3,7 @@
 // read all the time, and also right after a pause. A read must see every round that any node, even a dead one, knew to be committed
 // when the read began.
 import { backoff } from '@paxakos/core';
-import { seeded } from '@paxakos/testing';
+import { coverageFloor, seedCount, seeded } from '@paxakos/testing';
 import test from 'ava';
 import { TestCluster } from '../test-cluster.ts';
 import { add } from '../test-state.ts';
@@ -106,7 +106,7 @@ class FaultInjector {
 
 test('masterLeases: no lease read is stale while all clocks are within driftMax', async (t) => {
   const seen: Seen = { served: 0, stale: 0, leaders: new Set() };
-  for (let seed = 1; seed <= 12; seed += 1) {
+  for (let seed = 1; seed <= seedCount(12, 4); seed += 1) {
     const random = seeded(seed);
     const ids = ['a', 'b', 'c', 'd', 'e'].slice(0, seed % 2 === 0 ? 5 : 3);
     const rates = Object.fromEntries(
@@ -118,5 +118,8 @@ test('masterLeases: no lease read is stale while all clocks are within driftMax'
     await cluster.stopAll();
     t.is(seen.stale, 0, `seed ${seed}`);
   }
-  t.true(seen.served > 5_000 && seen.leaders.size === 5, `${seen.served} reads of ${[...seen.leaders].join(' ')}`);
+  t.true(
+    seen.served > coverageFloor(5_000) && seen.leaders.size > coverageFloor(4),
+    `${seen.served} reads of ${[...seen.leaders].join(' ')}`,
+  );
 });

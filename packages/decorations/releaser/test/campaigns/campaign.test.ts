@@ -2,6 +2,7 @@
 // tokens, and leases stay available. Method: simulated clusters with faults, two workers per node, and an observer of all nodes.
 import { type Lease, type LeaserApi, leaseFormats, leaser } from '@paxakos/leaser';
 import { campaign, type DriveContext } from '@paxakos/simulator';
+import { coverageFloor, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { type ReleaserApi, releaser } from '../../src/index.ts';
 import { type LeasingEntry, type LeasingState, leasingStates } from '../leasing-state.ts';
@@ -102,7 +103,7 @@ test('H24 H26: under faults, a lease never has two holders while clocks are with
   let seed = Number(process.env.FROM ?? 1);
   const table = ({ leases }: LeasingState): LeasingState['leases'] => leases;
   const { failures } = await campaign<LeasingState, { leaser: LeaserApi; releaser: ReleaserApi }>({
-    seeds: Number(process.env.SEEDS ?? 10),
+    seeds: seedCount(10, 2),
     from: seed,
     // Every other run uses batches.
     state: () => (seed % 2 === 0 ? { ...leasingStates, formats: leaseFormats } : leasingStates),
@@ -130,6 +131,6 @@ test('H24 H26: under faults, a lease never has two holders while clocks are with
     [],
   );
   t.log(`${overseer.taken} leases taken, ${overseer.cleared} sessions cleared by nodes that have ended`);
-  t.true(overseer.taken > 80, `${overseer.taken} taken`);
-  t.true(overseer.cleared > 10, `${overseer.cleared} cleared`);
+  t.true(overseer.taken > coverageFloor(80), `${overseer.taken} taken`);
+  t.true(overseer.cleared > coverageFloor(10), `${overseer.cleared} cleared`);
 });

@@ -2,6 +2,7 @@
 // change, and every 20 ms.
 import type { PaxakosNode } from '@paxakos/core';
 import { campaign } from '@paxakos/simulator';
+import { coverageFloor, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { type LeadershipView, type TrackLeadership, trackLeadership } from '../../src/index.ts';
 import { compareNumbers } from '../../src/leadership-ranges.ts';
@@ -34,7 +35,7 @@ function problemOf(node: Tracked, view: LeadershipView): string | undefined {
 test('trackLeadership: under all faults, ranges ascend without overlap, and a leading node always names a leader', async (t) => {
   const seen = { changes: 0, leading: 0, agreed: 0, looks: 0 };
   const { failures } = await campaign({
-    seeds: 8,
+    seeds: seedCount(8, 2),
     requires: [],
     decorate: (builder) => builder.with(trackLeadership({ rangesMax })),
     drive(node, { clock, reportViolation, signal }) {
@@ -72,5 +73,5 @@ test('trackLeadership: under all faults, ranges ascend without overlap, and a le
     failures.map(({ seed, violation }) => ({ seed, violation })),
     [],
   );
-  t.true(seen.changes > 100 && seen.leading > 100 && seen.agreed > 100, JSON.stringify(seen));
+  t.true(Math.min(seen.changes, seen.leading, seen.agreed) > coverageFloor(100), JSON.stringify(seen));
 });
