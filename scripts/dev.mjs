@@ -51,11 +51,33 @@ async function provideFor(task) {
   if (task === 'test:faults') for (const ensure of [ensurePrometheus, ensureHaproxy]) await ensure();
 }
 
+/** Runs the slow tiers of all packages, and prints the time of each task. Resolves to the exit codes. */
+async function runSlowTiers(tasks, runInPlace, signal) {
+  const { MergedWorkspace } = await import('./merged-workspace.mjs');
+  const { runJobs } = await import('./test-jobs.mjs');
+  const merged = new MergedWorkspace();
+  async function runTimed(step) {
+    const began = performance.now();
+    // The tests of the scripts pack the packages themselves, and those in a browser bundle them.
+    const code = await (step.folder === 'scripts' || step.task === 'test:browser'
+      ? runInPlace(step)
+      : merged.run(step));
+    const seconds = Math.round((performance.now() - began) / 1_000);
+    console.log(`${step.name} ${step.task} took ${seconds} s, and ended with ${code}`);
+    return code;
+  }
+  try {
+    await merged.write();
+    return await runJobs(tasks, runTimed, signal);
+  } finally {
+    merged.remove();
+  }
+}
+
 /** Runs some tiers of all packages, or of those that `--filter` selects. The last line of the output contains the totals. */
 async function test(tasks, args) {
   for (const task of tasks) await provideFor(task);
   const { deleteLogs, printTotals } = await import('./totals.mjs');
-  const { runJobs } = await import('./test-jobs.mjs');
   deleteLogs(tasks);
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
@@ -75,13 +97,8 @@ async function test(tasks, args) {
     const groups = ['--filter=@paxakos/core', '--filter=!@paxakos/core'];
     codes.push(...(await Promise.all(groups.map((group) => runTask('test', [group])))));
   } else {
-    const runTimed = async (task, name) => {
-      const began = performance.now();
-      const code = await runTask(task, [`--filter=${name}`], { stdio: 'ignore' });
-      console.log(`${name} ${task} took ${Math.round((performance.now() - began) / 1_000)} s, and ended with ${code}`);
-      return code;
-    };
-    codes.push(...(await runJobs(tasks, runTimed, interruption.signal)));
+    const runInPlace = ({ name, task }) => runTask(task, [`--filter=${name}`], { stdio: 'ignore' });
+    codes.push(...(await runSlowTiers(tasks, runInPlace, interruption.signal)));
   }
   if (interruption.signal.aborted) return interruption.signal.reason;
   const passes = await printTotals(tasks, { isWhole });

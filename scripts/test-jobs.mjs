@@ -26,28 +26,28 @@ const early = [
 
 const jobsPerQueue = 2;
 const order = [...crowded, ...early.map((name) => `packages/${name}`)];
-const placeOf = ({ folder }) => (order.includes(folder) ? order.indexOf(folder) : order.length);
+const placeOf = ([{ folder }]) => (order.includes(folder) ? order.indexOf(folder) : order.length);
 
-/** Returns `{ name, folder, tasks }` for each job. The tasks of a package that compiles its tests form one job, because they share `build`. */
+/** Returns the steps of each job. The tasks of a package that compiles its tests form one job, because they share `build`. */
 function jobsOf(tasks) {
   const jobs = new Map();
   for (const task of tasks)
-    for (const { name, folder } of tested(task)) {
+    for (const { name, folder, log } of tested(task)) {
       const key = existsSync(join(folder, 'tsconfig.test.json')) ? name : `${name} ${task}`;
-      jobs.set(key, { name, folder: relative(root, folder), tasks: [...(jobs.get(key)?.tasks ?? []), task] });
+      jobs.set(key, [...(jobs.get(key) ?? []), { name, folder: relative(root, folder), log, task }]);
     }
   return [...jobs.values()].sort((one, other) => placeOf(one) - placeOf(other));
 }
 
-/** Calls `run(task, name)` for each task of each package, until `signal` aborts. Resolves to the exit codes. */
+/** Calls `run({ name, folder, log, task })` for each task of each package, until `signal` aborts. Resolves to the exit codes. */
 export async function runJobs(tasks, run, signal) {
   const [ofCrowded, ofOthers] = [pLimit(jobsPerQueue), pLimit(jobsPerQueue)];
-  const queueOf = ({ folder }) => (crowded.includes(folder) ? ofCrowded : ofOthers);
+  const queueOf = ([{ folder }]) => (crowded.includes(folder) ? ofCrowded : ofOthers);
   const codes = [];
   async function runJob(job) {
-    for (const task of job.tasks) {
+    for (const step of job) {
       if (signal.aborted) return;
-      codes.push(await run(task, job.name));
+      codes.push(await run(step));
     }
   }
   await Promise.all(jobsOf(tasks).map((job) => queueOf(job)(() => runJob(job))));

@@ -1,5 +1,5 @@
 // Writes the files of a tarball into a folder. The packages must be built.
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../bootstrap.mjs';
@@ -85,6 +85,13 @@ const rootModulesOf = (each) => [
 ];
 
 const mergedOf = oncePerPackage((each) => mergedModules(each.folder, rootModulesOf(each)));
+
+/** Replaces the modules in a copy of a package by those that its tarball has. */
+export async function mergeInto(each, home) {
+  if (!isMovable(each)) return;
+  for (const file of filesOf(each).filter(isModule)) rmSync(join(home, file));
+  for (const [file, text] of await mergedOf(each)) write(join(home, file), text);
+}
 
 /** Writes a file. `locate(specifier, path)` returns the specifier that the file at `path` must use. */
 function writeLocated(path, content, locate, mode) {

@@ -8,7 +8,7 @@ const tasks = ['test:faults', 'test:upgrade', 'test:campaigns', 'test:browser'];
 
 test('runJobs: runs each task once, and never two that compile into one folder', async (t) => {
   const [calls, running, overlaps] = [[], new Set(), new Set()];
-  async function run(task, name) {
+  async function run({ name, task }) {
     calls.push(`${name} ${task}`);
     // The tests of the scripts are not compiled.
     if (running.has(name) && name !== '@paxakos/scripts') overlaps.add(name);
