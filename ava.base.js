@@ -45,13 +45,15 @@ export default isWhole && existsSync('test') ? { ...javascript, files: sourcesOf
 const needsOwnProcess =
   /\btest\.(serial|before|after)|\b(process|globalThis|prototype)\.(?!pid|platform|execPath)\w|node:v8|count-?steps|StepCounter/i;
 
-/** AVA takes no more tests once a module awaits, be it the test file or a helper beside it. */
+/** AVA takes no more tests once a module awaits, be it the test file or another file of its package. */
 function awaitsModule(path, seen = new Set()) {
   if (seen.has(path)) return false;
   seen.add(path);
   const source = readFileSync(path, 'utf8');
-  const helpers = [...source.matchAll(/from '(\.\/.+)'/g)].map(([, name]) => posix.join(posix.dirname(path), name));
-  return /^const [^>\n]*\bawait /m.test(source) || helpers.some((helper) => awaitsModule(helper, seen));
+  const helpers = [...source.matchAll(/^import (?!type)[^;]*from '(\.\.?\/.+\.ts)'/gm)].map(([, name]) =>
+    posix.join(posix.dirname(path), name),
+  );
+  return /^(export )?const [^>\n]*\bawait /m.test(source) || helpers.some((helper) => awaitsModule(helper, seen));
 }
 
 /**
