@@ -39,7 +39,8 @@ const calls = {
     for (let reads = 0; reads < 128; reads += 1) read(pipe, Buffer.alloc(1), 0, 1, null, () => {});
   },
   /** The other user may be unable to read the repository, so a member on the main thread first loads all modules. */
-  async become(uid: number, gid: number): Promise<void> {
+  async become(uid: number, gid: number, cwd: string): Promise<void> {
+    process.chdir(cwd);
     const storage = mkdtempSync(join(tmpdir(), 'paxakos-'));
     await calls.start({ storage, id: 'a', members: ['a'], transport: 'memory:' });
     await replica.stop();

@@ -33,10 +33,10 @@ test.serial('startReplica: names ulimit -f if the log cannot be created', async 
   await t.throwsAsync(replica.call('start', { storage: dataFolder(t) }), { message: /ulimit -f/ });
 });
 
-/** Starts a replica as this user and group. Its member runs on the main thread. */
+/** Starts a replica as this user and group, in a working directory of root, as `sudo -u` does. Its member runs on the main thread. */
 async function startAs(t: ExecutionContext, storage: string, uid: number, gid: number): Promise<SteeredReplica> {
   const replica = new SteeredReplica(t);
-  await replica.call('become', uid, gid);
+  await replica.call('become', uid, gid, dataFolder(t));
   await replica.call('start', { storage, id: 'a', members: ['a'], transport: 'memory:' });
   return replica;
 }

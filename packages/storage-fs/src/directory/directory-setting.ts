@@ -1,5 +1,5 @@
 import { homedir } from 'node:os';
-import { join, parse, relative, resolve } from 'node:path';
+import { isAbsolute, join, parse, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core/contracts';
 import { hasInvisible, showText } from '@paxakos/settings';
@@ -36,7 +36,8 @@ export class DirectorySetting {
     const { expected } = this;
     const hasData = await holdsData(expected);
     // If both hold data, the literal one has the votes that the node cast when it last ran with this option.
-    if (literal !== expected && (await holdsData(literal))) return this.#instead(literal, hasData);
+    if (literal !== expected && (await this.#isWithinReach()) && (await holdsData(literal)))
+      return this.#instead(literal, hasData);
     if (hasData) return { directory: expected };
     const [only, ...more] = await misspellingsOf(expected, this.#base);
     if (only === undefined) return await this.#locateEmpty(expected);
@@ -45,6 +46,17 @@ export class DirectorySetting {
     throw this.#refusal(
       `that directory holds no data, but ${found} do`,
       `rename the right one to ${showText(expected)}`,
+    );
+  }
+
+  /** `sudo -u` keeps a working directory that the user may not enter. Taken literally, a `file:` URL or `~/data` would lie below it. */
+  async #isWithinReach(): Promise<boolean> {
+    return (
+      isAbsolute(this.#text) ||
+      (await stat(`${this.#base}/.`).then(
+        () => true,
+        (error: unknown) => codeOf(error) !== 'EACCES',
+      ))
     );
   }
 
