@@ -1,6 +1,7 @@
 // The slow tiers start over a thousand processes, and each would spend half of its time on loading hundreds of small files. So a whole
 // run of them takes place in a copy of the built workspace, whose packages have the merged modules of their tarballs.
 import {
+  chmodSync,
   closeSync,
   cpSync,
   existsSync,
@@ -23,6 +24,8 @@ export class MergedWorkspace {
 
   /** The links between packages are relative, so those of the copy stay inside it. */
   async write() {
+    // Some tests load the packages as another user.
+    chmodSync(this.folder, 0o755);
     const folders = manifests()
       .map((path) => relative(root, dirname(path)))
       .filter((folder) => folder !== '');

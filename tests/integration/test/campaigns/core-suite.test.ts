@@ -126,10 +126,11 @@ function run(cwd: string, program: string, args: readonly string[], env: NodeJS.
 async function compile(): Promise<Ran> {
   await mkdir(suite, { recursive: true });
   await writeFile(join(suite, 'package.json'), '{"type":"module"}\n');
-  await writeFile(
-    join(suite, 'ava.config.js'),
-    "export default { files: ['test/node/*.test.js', 'test/campaigns/faults.test.js'], workerThreads: false, timeout: '10m' };\n",
-  );
+  const files = ['test/node/*.test.js', 'test/campaigns/faults.test.js'];
+  // These are the options with which `ava.base.js` speeds up simulated clusters.
+  const nodeArguments = process.execArgv.filter((flag) => /space-size|interrupt-budget/.test(flag));
+  const config = { files, nodeArguments, workerThreads: false, timeout: '10m' };
+  await writeFile(join(suite, 'ava.config.js'), `export default ${JSON.stringify(config)};\n`);
   const tsc = join(core, 'node_modules/typescript/bin/tsc');
   return run(core, tsc, ['-p', 'tsconfig.test.json', '--outDir', suite, '--sourceMap', 'false', '--noCheck']);
 }
