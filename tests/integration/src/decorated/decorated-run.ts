@@ -99,7 +99,7 @@ export class DecoratedRun {
 
   /** Throws if a state breaks a rule of a workload. */
   checkState(state: DecoratedState): void {
-    this.olderMember.checkState(state);
+    this.olderMember.checkState(state, this.#watchedNodes);
     for (const { workload } of this.#workloads) workload.checkState?.(state, this.#participants);
   }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { NodeContext } from '@paxakos/simulator';
 import { type DecoratedState, tablesOf } from './decorated-state.ts';
+import type { WatchedNode } from './decoration-watch.ts';
 
 /** The highest version of a format that the older member reads. */
 const olderVersion = 3;
@@ -23,8 +24,12 @@ export class OlderMember {
     return id === this.#id && this.#isOlder ? olderVersion : undefined;
   }
 
-  checkState(state: DecoratedState): void {
-    this.#holdsBack &&= state.own.testbed.freeze().members.includes(this.#id as string);
+  /** The testbed lists only the changes of its own entries. Those of an operator, such as `members.replace`, show on the nodes. */
+  checkState(state: DecoratedState, nodes: Iterable<WatchedNode>): void {
+    const isListed = (ids: readonly string[]): boolean => ids.length === 0 || ids.includes(this.#id as string);
+    this.#holdsBack &&=
+      isListed(state.own.testbed.freeze().members) &&
+      [...nodes].every(({ node }) => isListed(node.members.all.map(({ id }) => id)));
     const { format } = tablesOf(state).maps;
     assert(!this.#holdsBack || format <= olderVersion, `the maps have format ${format}, which ${this.#id} cannot read`);
   }

@@ -35,6 +35,13 @@ test.serial('all decorations together keep their guarantees under every fault', 
   t.deepEqual(unmet, []);
 });
 
+test.serial('a newer format may be used once an operator has replaced the older member', async (t) => {
+  t.timeout(600_000);
+  const options = { from: 880_163, seeds: 1, profile: 'rough', requires: ['fault: replace'] } as const;
+  const { failures, unmet } = await campaign({ ...(await decoratedSimulation()), ...options });
+  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+});
+
 /** Runs the program of `npm run simulate`. */
 function simulateRun(...args: readonly string[]) {
   const program = resolve('dist/main.js');
