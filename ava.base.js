@@ -76,7 +76,7 @@ function sharing(paths, isAlone) {
 /** The first tier of a package whose tests seldom wait. */
 export const sharedProcesses = () => (isWhole ? sharing(sourcesOf(), (text) => needsOwnProcess.test(text)) : base);
 
-/** In the slow tiers, four packages run side by side (`scripts/test-jobs.mjs`). More files at once would only starve each other. */
+/** In the slow tiers, three packages run side by side (`scripts/test-jobs.mjs`). More files at once would only starve each other. */
 export const slowConcurrency = Math.ceil(availableParallelism() / 2);
 
 const selectable = (tier) => ({ ...base, files: [`test/${tier}/**/*.test.ts`] });

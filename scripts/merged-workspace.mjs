@@ -1,5 +1,6 @@
 // The slow tiers start over a thousand processes, and each would spend half of its time on loading hundreds of small files. So a whole
 // run of them takes place in a copy of the built workspace, whose packages have the merged modules of their tarballs.
+import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
   closeSync,
@@ -34,6 +35,8 @@ export class MergedWorkspace {
       cpSync(join(root, path), join(this.folder, path), { recursive: true, verbatimSymlinks: true });
     symlinkSync(join(root, 'node_modules'), join(this.folder, 'node_modules'));
     for (const each of publicPackagesOf(root)) await mergeInto(each, join(this.folder, relative(root, each.folder)));
+    // Otherwise, the syncs of the first tests would wait for the writing of this copy, and of the installed tools.
+    spawnSync('sync');
   }
 
   /** Runs a task of the package in `folder`, and writes its output to `log`. pnpm would take the copy for a workspace to install. */

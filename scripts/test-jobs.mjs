@@ -1,31 +1,38 @@
-// Divides the slow tiers into jobs, and runs a few of them at a time. turbo alone starts packages in any order, so the longest one could come
+// Divides the slow tiers into jobs, and runs three of them at a time. turbo alone starts packages in any order, so the longest one could come
 // last, and keep only one processor busy.
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import pLimit from 'p-limit';
 import { root } from './bootstrap.mjs';
 import { tested } from './totals.mjs';
 
-/**
- * The tests of these folders run several processes each, and can keep two processors busy. Four of them side by side starve each other, so
- * they have a queue of their own. The longest come first, except `examples`: it starts up to 50 processes at once, and must not meet the
- * installations of `scripts`, which stall the disk. A run prints the time of each task.
- */
-const crowded = ['scripts', 'packages/cli', 'tests/integration', 'examples', 'packages/paxakos', 'bench'];
+/** Its tests run up to 50 processes, and demand that no call fails in a reload. A fifth of a core is too little for that. */
+const delicate = 'examples';
 
-/** These come first in the other queue. They take longest, and a transport that waits gets a campaign as its neighbour. */
-const early = [
+/** These run several processes each, or keep the disk busy, so they wait for the delicate job. A run prints the time of each task. */
+const heavy = [
+  'scripts',
+  'tests/integration',
+  'packages/cli',
+  'packages/paxakos',
+  'playground',
+  'site',
+  'packages/storage-fs',
+  'bench',
+];
+
+/** The longest of the others. In this order, a transport that waits gets a campaign as its neighbour. */
+const light = [
   'simulator',
   'transport-redis',
   'transport-nats',
   'schedules',
+  'coordination',
   'transport-zmq',
   'transport-tcp',
-  'storage-fs',
 ];
 
-const jobsPerQueue = 2;
-const order = [...crowded, ...early.map((name) => `packages/${name}`)];
+const jobsAtOnce = 3;
+const order = [delicate, ...heavy, ...light.map((name) => `packages/${name}`)];
 const placeOf = ([{ folder }]) => (order.includes(folder) ? order.indexOf(folder) : order.length);
 
 /** Returns the steps of each job. The tasks of a package that compiles its tests form one job, because they share `build`. */
@@ -41,15 +48,20 @@ function jobsOf(tasks) {
 
 /** Calls `run({ name, folder, log, task })` for each task of each package, until `signal` aborts. Resolves to the exit codes. */
 export async function runJobs(tasks, run, signal) {
-  const [ofCrowded, ofOthers] = [pLimit(jobsPerQueue), pLimit(jobsPerQueue)];
-  const queueOf = ([{ folder }]) => (crowded.includes(folder) ? ofCrowded : ofOthers);
+  const waiting = jobsOf(tasks);
   const codes = [];
+  let delicateRun;
   async function runJob(job) {
-    for (const step of job) {
-      if (signal.aborted) return;
-      codes.push(await run(step));
+    for (const step of job) if (!signal.aborted) codes.push(await run(step));
+  }
+  async function work() {
+    while (waiting.length > 0) {
+      const at = waiting.findIndex(([{ folder }]) => delicateRun === undefined || !heavy.includes(folder));
+      const [job] = at < 0 ? [] : waiting.splice(at, 1);
+      if (job?.[0].folder === delicate) delicateRun = runJob(job).finally(() => (delicateRun = undefined));
+      await (job === undefined || job[0].folder === delicate ? delicateRun : runJob(job));
     }
   }
-  await Promise.all(jobsOf(tasks).map((job) => queueOf(job)(() => runJob(job))));
+  await Promise.all(Array.from({ length: jobsAtOnce }, work));
   return codes;
 }

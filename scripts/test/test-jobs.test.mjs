@@ -25,6 +25,23 @@ test('runJobs: runs each task once, and never two that compile into one folder',
   t.is(Math.max(...codes), 1);
 });
 
+test('runJobs: runs three jobs at once, and no heavy one beside the examples', async (t) => {
+  const [running, besideExamples] = [new Set(), new Set()];
+  let most = 0;
+  async function run(step) {
+    most = Math.max(most, running.add(step).size);
+    if ([...running].some(({ folder }) => folder === 'examples')) besideExamples.add(step.folder);
+    // The examples outlast all light jobs.
+    for (let turns = step.folder === 'examples' ? 100 : 1; turns > 0; turns -= 1) await nextTurn();
+    running.delete(step);
+    return 0;
+  }
+  await runJobs(tasks, run, new AbortController().signal);
+  t.is(most, 3);
+  t.true(besideExamples.has('packages/simulator'));
+  for (const folder of ['scripts', 'packages/cli', 'tests/integration']) t.false(besideExamples.has(folder), folder);
+});
+
 test('runJobs: starts no further task after an interruption', async (t) => {
   const interruption = new AbortController();
   t.deepEqual(await runJobs(tasks, async () => interruption.abort() ?? 0, interruption.signal), [0]);

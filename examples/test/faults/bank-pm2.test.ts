@@ -124,7 +124,8 @@ for (const ids of [['a'], ['a', 'b', 'c']])
       await pm2.untilReady(2 * ids.length);
     }
     await customers.untilMore('fee');
-    t.deepEqual(customers.surprises('pay', /^(open|done)$/), []);
+    const warnings = site.all('log').map(({ pid, value }) => `${pid}: ${value}`);
+    t.deepEqual(customers.surprises('pay', /^(open|done)$/), [], warnings.slice(-30).join('\n'));
     // The effect of a refusal is unknown if the former host had got the entry too.
     t.deepEqual(customers.surprises('fee', /^(open|done|PAXAKOS_(UNKNOWN_ENTRY|UPGRADE) \w+)$/), []);
     t.is(site.all('starts').length, 4 * ids.length);
