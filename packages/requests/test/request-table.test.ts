@@ -1,14 +1,10 @@
 // Goal: the table never accepts a request twice, in whatever order copies, cancellations and answers arrive. The size of the table
 // is limited.
 // Method: random calls, whose results are compared with a simple model.
-import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import fc from 'fast-check';
 import { RequestTable } from '../src/request-table.ts';
-
-// The calls of an optimised function are not counted.
-setFlagsFromString('--no-opt');
 
 type Step =
   | { readonly type: 'take' | 'look' | 'refuse' | 'answer' | 'release'; readonly id: number }

@@ -1,4 +1,5 @@
 import { Session } from 'node:inspector';
+import { setFlagsFromString } from 'node:v8';
 
 interface Coverage {
   readonly result: readonly {
@@ -28,11 +29,16 @@ export function stepCounter(parts: string | readonly string[]): (work: () => Pro
     return answer;
   };
   post('Profiler.enable');
-  post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+  const start = (): unknown => post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+  start();
   return async (work) => {
+    // The calls of an optimised function are not counted. A new start discards the optimised code that the set-up of a test has used.
+    setFlagsFromString('--no-opt');
+    start();
     post('Profiler.takePreciseCoverage');
     await work();
     const { result } = post('Profiler.takePreciseCoverage') as Coverage;
+    setFlagsFromString('--opt');
     const functions = result
       .filter(({ url }) => [parts].flat().some((part) => url.includes(part)))
       .flatMap((file) => file.functions);

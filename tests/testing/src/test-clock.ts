@@ -22,6 +22,7 @@ export class TestClock extends SteppedTime {
   /** The time by which timers fire late, in ms. A change affects only timers that are set afterwards. */
   lateMs = 0;
   #order = 0;
+  /** In the order in which they fire. A test of growth sets 10,000 timers, and cannot search them all for each one. */
   #timers: Timer[] = [];
   readonly #frozen = new Set<object>();
 
@@ -55,20 +56,30 @@ export class TestClock extends SteppedTime {
   #after(owner: object, delayMs: number, callback: () => void): () => void {
     this.#order += 1;
     const timer: Timer = { at: this.now + delayMs + this.lateMs, order: this.#order, owner, callback };
-    this.#timers.push(timer);
+    this.#timers.splice(this.#placeOf(timer), 0, timer);
     return () => {
-      this.#timers = this.#timers.filter((other) => other !== timer);
+      const place = this.#placeOf(timer);
+      if (this.#timers[place] === timer) this.#timers.splice(place, 1);
     };
   }
 
-  protected override take(until: number): FiringTimer | undefined {
-    let next: Timer | undefined;
-    for (const timer of this.#timers) {
-      if (this.#frozen.has(timer.owner)) continue;
-      if (next === undefined || timer.at < next.at || (timer.at === next.at && timer.order < next.order)) next = timer;
+  /** Returns the number of timers that fire before this one. */
+  #placeOf({ at, order }: Timer): number {
+    let [low, high] = [0, this.#timers.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const other = this.#timers[middle] as Timer;
+      if (other.at < at || (other.at === at && other.order < order)) low = middle + 1;
+      else high = middle;
     }
+    return low;
+  }
+
+  protected override take(until: number): FiringTimer | undefined {
+    const place = this.#timers.findIndex(({ owner }) => !this.#frozen.has(owner));
+    const next = this.#timers[place];
     if (next === undefined || next.at > until) return undefined;
-    this.#timers = this.#timers.filter((other) => other !== next);
+    this.#timers.splice(place, 1);
     return next;
   }
 }

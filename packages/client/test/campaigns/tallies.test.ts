@@ -1,13 +1,9 @@
 // Goal: a client with many open requests notices each lost message, although it does not list its requests. Method: cut one link briefly.
 import { mock } from 'node:test';
-import { setFlagsFromString } from 'node:v8';
 import { MemberBus, toggled } from '@paxakos/link/wire';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { collect, startedCluster } from '../client-cluster.ts';
-
-// The calls of an optimised function are not counted.
-setFlagsFromString('--no-opt');
 
 async function watching(count = 200, options = {}) {
   const cluster = await startedCluster(undefined, options);

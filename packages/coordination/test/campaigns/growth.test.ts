@@ -1,12 +1,9 @@
 // Goal: an operation costs at most 1.5 times as much beside 10,000 unrelated keys, watches or waiting queries as beside 100. Method: count
 // the steps of this package and of the maps, in all processes, while no time passes.
-import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { collect, mapUsers, startedCluster } from '../client-cluster.ts';
 
-// The calls of an optimised function are not counted.
-setFlagsFromString('--no-opt');
 const stepsOf = stepCounter(['/packages/link/', '/packages/coordination/build/src/']);
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at);
 

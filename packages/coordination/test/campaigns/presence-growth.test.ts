@@ -1,13 +1,10 @@
 // Goal: an operation of presence costs at most 1.5 times as much beside 4,000 present processes as beside 100. Method: put their sessions
 // into the log, and count the steps of all members and of a client, each of which watches the group, while no time passes.
-import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { startedCluster } from '../client-cluster.ts';
 import { kinds } from '../lock-user.ts';
 
-// The calls of an optimised function are not counted.
-setFlagsFromString('--no-opt');
 const stepsOf = stepCounter(['/packages/decorations/leaser/', '/packages/coordination/build/src/', '/packages/link/']);
 
 function joinEntry(at: number): never {

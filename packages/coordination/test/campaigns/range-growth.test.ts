@@ -1,12 +1,9 @@
 // Goal: an operation on counters and ranges costs at most 1.5 times as much in a map of 60,000 keys as in one of 100. Method: count the
 // steps of this package and of the maps, in all processes.
-import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { mapUsers, startedCluster } from '../client-cluster.ts';
 
-// The calls of an optimised function are not counted.
-setFlagsFromString('--no-opt');
 const stepsOf = stepCounter(['/packages/link/', '/packages/coordination/build/src/']);
 const keyAt = (at: number): string => `k/${100_000 + at}`;
 

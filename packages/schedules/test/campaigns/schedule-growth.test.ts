@@ -1,12 +1,9 @@
 // Goal: an operation costs at most 1.5 times as much beside 10,000 schedules as beside 100, and a process refuses more than 12,000.
 // Method: count the steps of the packages above core, in all processes.
-import { setFlagsFromString } from 'node:v8';
 import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { kinds, range, scheduleCluster } from './schedule-cluster.ts';
 
-// The calls of an optimised function are not counted.
-setFlagsFromString('--no-opt');
 const stepsOf = stepCounter([
   '/packages/link/dist/',
   '/packages/coordination/',
