@@ -7,8 +7,11 @@ import { agree, load } from '../node/test-load.ts';
 import { add } from '../node/test-state.ts';
 
 /** Returns the acknowledged entries that the log lacks or contains more than once. */
-const lost = (log: readonly string[], acknowledged: readonly string[]): readonly string[] =>
-  acknowledged.filter((id) => log.filter((other) => other === id).length !== 1);
+function lost(log: readonly string[], acknowledged: readonly string[]): readonly string[] {
+  const times = new Map<string, number>();
+  for (const id of log) times.set(id, (times.get(id) ?? 0) + 1);
+  return acknowledged.filter((id) => times.get(id) !== 1);
+}
 
 for (const seed of [1, 2, 3, 4]) {
   test(`H12, H53: appends settle and states agree even if frames are lost, repeated and reordered, seed ${seed}`, async (t) => {
@@ -60,7 +63,7 @@ async function underLoad(cluster: TestCluster, what: () => Promise<void>): Promi
 }
 
 test('P10, H7: a node that loses its data under load rejoins, and no acknowledged entry is lost', async (t) => {
-  for (const seed of [1, 2, 3]) {
+  for (const seed of process.env.PAXAKOS_FEW_SEEDS === 'true' ? [1] : [1, 2, 3]) {
     const cluster = await startedCluster({ seed, window: 16 });
     const missing = await underLoad(cluster, async () => {
       for (let life = 0; life < 3; life += 1) {

@@ -12,7 +12,7 @@ const withGoals = ['old promise', 'return to four', 'membership', 'late request'
 const hasFewSeeds = process.env['PAXAKOS_FEW_SEEDS'] === 'true';
 
 for (const world of worlds) {
-  const statesMax = hasFewSeeds && !withGoals.includes(world.name) ? 6_000 : 30_000;
+  const statesMax = hasFewSeeds && !withGoals.includes(world.name) ? 3_000 : 30_000;
   test.serial(`P1 to P15 hold in the first states of the world "${world.name}"`, (t) => {
     const result = new Explorer(world).run({ states: statesMax });
     explored.set(world.name, result);
@@ -61,6 +61,6 @@ test('explorer: explores all states of a world with one proposer', (t) => {
 test('explorer: finds the same states in every run of a world', (t) => {
   const [duel] = worlds;
   if (duel === undefined) return t.fail();
-  const [first, second] = [1, 2].map(() => new Explorer(duel).run({ states: 5_000 }));
+  const [first, second] = [1, 2].map(() => new Explorer(duel).run({ states: hasFewSeeds ? 1_000 : 5_000 }));
   t.deepEqual(first, second);
 });

@@ -83,7 +83,7 @@ test('H20 linearizability: the checker detects stale reads', async (t) => {
 
 test('unchecked: skips the named checkers, and rejects unknown names', async (t) => {
   const options = {
-    seeds: seedCount(20, 4),
+    seeds: seedCount(20, 2),
     requires: [],
     consistencies: ['stale'],
     unchecked: ['linearizability'],

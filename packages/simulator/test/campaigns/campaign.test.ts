@@ -13,7 +13,7 @@ function report(failures: readonly SimulationResult[]): string {
     .join('\n\n');
 }
 
-const seeds = hasFewSeeds ? 20 : 250;
+const seeds = hasFewSeeds ? 8 : 250;
 const partSeeds = Math.min(seeds, 50);
 const parts: CampaignResult[] = [];
 const healingTimes = new HealingTimes();

@@ -49,7 +49,7 @@ test('H19, H20, H30: frequent linearizable reads miss no committed round under f
   let readers = newReaders();
   const { failures, unmet } = await campaign({
     from: Number(process.env['FROM'] ?? 0),
-    seeds: seedCount(10, 3),
+    seeds: seedCount(10, 2),
     failuresMax: 1,
     requires: ['a frequent read is served', 'a mandate is extended to another cluster'],
     drive: (node, context) => readers.begin(node as PaxakosNode, context),
@@ -97,7 +97,7 @@ test('H30: linearizable reads miss no committed round while two of three members
   t.timeout(3_600_000);
   const newReaders = (): Readers => Object.assign(new Readers((random) => random.between(0, 8)), { isReading: false });
   let readers = newReaders();
-  const seeds = seedCount(300, 80);
+  const seeds = seedCount(300, 40);
   const { failures, unmet } = await campaign({
     seeds,
     failuresMax: seeds,

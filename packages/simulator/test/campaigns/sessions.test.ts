@@ -22,7 +22,7 @@ async function check(t: ExecutionContext, options: CampaignOptions & { readonly 
 test.serial('H52: a repeated append takes effect once, despite lost answers, snapshots and restarts', async (t) => {
   await check(t, {
     sessions: 'lasting',
-    seeds: hasFewSeeds ? 4 : 12,
+    seeds: hasFewSeeds ? 2 : 12,
     requires: [
       'the answer to an append with a ticket is lost',
       'a repeated append succeeds',
@@ -44,7 +44,7 @@ test.serial(
       unchecked: ['memory'],
       nodes: 3,
       from: 2,
-      seeds: 2,
+      seeds: hasFewSeeds ? 1 : 2,
       requires: ['skipped: an expired session', 'skipped: a forgotten ticket', 'a snapshot is restored'],
     });
   },

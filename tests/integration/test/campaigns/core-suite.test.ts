@@ -2,8 +2,7 @@
 // with the decorations of core-suite-decorate.ts. Some of these tests need appends to stay on the node where they are made. These
 // tests run with decorations that append nothing by themselves.
 import { execFile } from 'node:child_process';
-import { mkdir, writeFile } from 'node:fs/promises';
-import { availableParallelism } from 'node:os';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import test from 'ava';
@@ -16,40 +15,40 @@ const suite = join(own, 'build/core-suite');
 /** The tests that cannot pass with decorations, with the reasons. All others must pass. */
 const differences: ReadonlyMap<string, string> = new Map([
   [
-    'formats › formats: a release without the exchange counts as reading version 1, even directly after a newer one',
+    'formats: a release without the exchange counts as reading version 1, even directly after a newer one',
     'the decorations have asked for the formats before the test does',
   ],
   [
-    'members › a restarted node stops asking for progress once the voters have answered, although most members are down',
+    'a restarted node stops asking for progress once the voters have answered, although most members are down',
     'the test counts timers, and five decorations have one each',
   ],
   [
-    'members › promote: rejects if the node fails while it waits, or has stopped before, and leaves no timer',
+    'promote: rejects if the node fails while it waits, or has stopped before, and leaves no timer',
     'the test counts timers, and five decorations have one each',
   ],
   [
-    'decoration-host › poll: calls the function after startup and after each returned delay, until it returns undefined',
+    'poll: calls the function after startup and after each returned delay, until it returns undefined',
     'the test counts timers, and five decorations have one each',
   ],
   [
-    'reads › read: refuses an unknown consistency, and refuses lease reads without the masterLeases decoration',
+    'read: refuses an unknown consistency, and refuses lease reads without the masterLeases decoration',
     'the decoration is installed',
   ],
-  ['stop › the nodes of an idle cluster set no timers', 'the test counts timers, and five decorations have one each'],
+  ['the nodes of an idle cluster set no timers', 'the test counts timers, and five decorations have one each'],
   [
-    'storage › H3: a single node acknowledges nothing before its disk has confirmed the record',
+    'H3: a single node acknowledges nothing before its disk has confirmed the record',
     'masterLeases: a restarted node votes for no leader while a promise of its former life may still be valid',
   ],
   [
-    "voters › H62: a vote's data does not change if the codec reuses its buffer",
+    "H62: a vote's data does not change if the codec reuses its buffer",
     'masterLeases adds its own data to that of the voter',
   ],
   [
-    'voters › voter: is asked about each candidate and proposal, and observes each commit',
+    'voter: is asked about each candidate and proposal, and observes each commit',
     'masterLeases abstains from some candidates without asking the voter',
   ],
   [
-    'voters › onVote: reports each vote with its data and the time of the request',
+    'onVote: reports each vote with its data and the time of the request',
     'masterLeases adds its own data to that of the voter',
   ],
 ]);
@@ -59,53 +58,41 @@ const handsOver = 'leadership: a stopping leader first waits for a successor, wh
 
 /** The tests that pass only if no decoration appends anything, and if each append stays on the node where it is made. */
 const quietOnly: ReadonlyMap<string, string> = new Map([
-  ['append-errors › lost: a follower rejects an append that requires leadership, and names the likely leader', lands],
+  ['lost: a follower rejects an append that requires leadership, and names the likely leader', lands],
   [
-    "append-errors › unacceptable: the appending node's voter hook rejects the entry, and nothing is proposed",
+    "unacceptable: the appending node's voter hook rejects the entry, and nothing is proposed",
     'delegation: the voter of the leader rejects the entry, and the error names the leader',
   ],
+  ["leadership 'check': an append fails with ConvergedError if other nodes know that its round is committed", lands],
+  ["leadership 'require': if the node does not lead, an append fails, and the node does not bid for leadership", lands],
+  ['openRounds and mandate: return the open rounds, their clusters and the current leadership', lands],
   [
-    "append › leadership 'check': an append fails with ConvergedError if other nodes know that its round is committed",
-    lands,
-  ],
-  [
-    "append › leadership 'require': if the node does not lead, an append fails, and the node does not bid for leadership",
-    lands,
-  ],
-  [
-    'decoration-host › openRounds and mandate: return the open rounds, their clusters and the current leadership',
-    lands,
-  ],
-  [
-    'decoration-host › sendHeartbeat: the members answer, and learn who leads, without a new entry in the log',
+    'sendHeartbeat: the members answer, and learn who leads, without a new entry in the log',
     'heartbeats: a leader also sends heartbeats by itself',
   ],
-  ['early-api › a decoration reads both importance and leadership, and may replace either of them', lands],
-  ['early-api › append: each importance has the meaning of its leadership', lands],
-  ['likely-leader › likelyLeader: is the last candidate, until the leader acts again', lands],
-  ['events › directive: names the leader, the rounds and the time of each prepare, accept and commit', lands],
-  ['events › statusChange: reports each status change, including the final change to stopped', lands],
+  ['a decoration reads both importance and leadership, and may replace either of them', lands],
+  ['append: each importance has the meaning of its leadership', lands],
+  ['likelyLeader: is the last candidate, until the leader acts again', lands],
+  ['directive: names the leader, the rounds and the time of each prepare, accept and commit', lands],
+  ['statusChange: reports each status change, including the final change to stopped', lands],
   [
-    'force-active › forceActive: a forced node does not take over the incarnation of another disk',
+    'forceActive: a forced node does not take over the incarnation of another disk',
     'the leader gives up before it proposes the rejoin entry that the test needs',
   ],
-  ['members › add: the new member votes once it has started, and the other nodes need no restart', lands],
-  ['health › append: an aborted append says what it waited for', lands],
-  ['starting › H62: resume: a whole cluster continues from the bytes of its final snapshots', handsOver],
-  ['stop › stop: the final snapshot contains all committed entries', handsOver],
+  ['add: the new member votes once it has started, and the other nodes need no restart', lands],
+  ['append: an aborted append says what it waited for', lands],
+  ['H62: resume: a whole cluster continues from the bytes of its final snapshots', handsOver],
+  ['stop: the final snapshot contains all committed entries', handsOver],
+  ['dueTimer: fires at the current due time, even if that time has changed, and ends when the node stops', handsOver],
   [
-    'decoration-host › dueTimer: fires at the current due time, even if that time has changed, and ends when the node stops',
-    handsOver,
-  ],
-  [
-    'outdated › H85: no node loses its state if a rolling upgrade in the order cba introduces a new entry type',
+    'H85: no node loses its state if a rolling upgrade in the order cba introduces a new entry type',
     'delegation: the leader still runs the former release, and refuses the entry',
   ],
   [
-    'slow-links › H83: a follower asks a new leader for only the missing parts of a large entry',
+    'H83: a follower asks a new leader for only the missing parts of a large entry',
     'delegation: the appending node sends the whole entry to the new leader, which already has parts of it',
   ],
-  ["versions › append: refuses a new entry type until the node knows every member's version", lands],
+  ["append: refuses a new entry type until the node knows every member's version", lands],
 ]);
 
 interface Ran {
@@ -126,10 +113,17 @@ function run(cwd: string, program: string, args: readonly string[], env: NodeJS.
 async function compile(): Promise<Ran> {
   await mkdir(suite, { recursive: true });
   await writeFile(join(suite, 'package.json'), '{"type":"module"}\n');
-  const files = ['test/node/*.test.js', 'test/campaigns/faults.test.js'];
+  const names = (await readdir(join(core, 'test/node'))).filter((name) => name.endsWith('.test.ts'));
+  const paths = [...names.map((name) => `node/${name.replace(/ts$/, 'js')}`), 'campaigns/faults.test.js'];
+  await writeFile(join(suite, 'tests.js'), paths.map((path) => `import './test/${path}';\n`).join(''));
+  // The files share a process, which loads the decorations once. AVA takes no more tests once a module awaits, as `test-cluster.js` does.
+  await writeFile(
+    join(suite, 'all.js'),
+    "import 'ava';\nimport './test/node/test-cluster.js';\nawait import('./tests.js');\n",
+  );
   // These are the options with which `ava.base.js` speeds up simulated clusters.
   const nodeArguments = process.execArgv.filter((flag) => /space-size|interrupt-budget/.test(flag));
-  const config = { files, nodeArguments, workerThreads: false, timeout: '10m' };
+  const config = { files: ['all.js'], nodeArguments, serial: true, workerThreads: false, timeout: '10m' };
   await writeFile(join(suite, 'ava.config.js'), `export default ${JSON.stringify(config)};\n`);
   const tsc = join(core, 'node_modules/typescript/bin/tsc');
   return run(core, tsc, ['-p', 'tsconfig.test.json', '--outDir', suite, '--sourceMap', 'false', '--noCheck']);
@@ -138,13 +132,10 @@ async function compile(): Promise<Ran> {
 /** Runs tests of core with the decorations. Resolves to the titles of those that passed and failed. */
 async function runSuite(args: readonly string[], env: NodeJS.ProcessEnv) {
   const ava = join(own, 'node_modules/ava/entrypoints/cli.mjs');
-  const concurrency = Math.max(1, availableParallelism() - 1);
   const decorate = { PAXAKOS_TEST_DECORATE: at('core-suite-decorate.js') };
-  const { output } = await run(suite, ava, ['--tap', `--concurrency=${concurrency}`, ...args], { ...decorate, ...env });
+  const { output } = await run(suite, ava, ['--tap', ...args], { ...decorate, ...env });
   const titles = (verdict: string): string[] =>
-    [...output.matchAll(/^(ok|not ok) \d+ - (?:node › )?(.*)$/gm)].flatMap(([, is, title = '']) =>
-      is === verdict ? [title] : [],
-    );
+    [...output.matchAll(/^(ok|not ok) \d+ - (.*)$/gm)].flatMap(([, is, title = '']) => (is === verdict ? [title] : []));
   return { output, passed: titles('ok').sort(), failed: titles('not ok').sort() };
 }
 
@@ -164,10 +155,8 @@ test.serial(
 
 test.serial('the remaining core node tests pass if the decorations append nothing by themselves', async (t) => {
   t.timeout(600_000);
-  const titles = [...quietOnly.keys()].map((title) => title.slice(title.indexOf(' › ') + 3));
-  const files = new Set([...quietOnly.keys()].map((title) => `test/node/${title.split(' › ', 1)[0]}.test.js`));
-  const { output, passed, failed } = await runSuite([...files, ...titles.map((title) => `--match=${title}`)], {
-    PAXAKOS_TEST_QUIET: '1',
-  });
-  t.deepEqual([passed, failed], [[...quietOnly.keys()].sort(), []], output);
+  const titles = [...quietOnly.keys()].sort();
+  const matches = titles.map((title) => `--match=${title}`);
+  const { output, passed, failed } = await runSuite(matches, { PAXAKOS_TEST_QUIET: '1' });
+  t.deepEqual([passed, failed], [titles, []], output);
 });

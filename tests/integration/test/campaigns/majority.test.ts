@@ -18,7 +18,7 @@ test('a connected majority commits, with at most 4 elections a minute', async (t
   const { beyondHealing, failures, unmet } = await campaign({
     ...simulation,
     heals: 'majority',
-    ...(hasFewSeeds ? { seeds: 4, requires: [] } : { seeds: 16, requires }),
+    ...(hasFewSeeds ? { seeds: 2, requires: [] } : { seeds: 16, requires }),
   });
   t.deepEqual(
     failures.map(({ replay, violation }) => ({ replay: `${replay} --decorated`, violation })),

@@ -24,7 +24,7 @@ const retryMs = 20;
 /** For this long after a wait for progress, the load keeps its rate, so that the next fault strikes a busy cluster. */
 const busyMs = 500;
 /** After that, it pauses this many times as long. A fault lasts for seconds, in which a full load would take the processors from other tests. */
-const calmFactor = 8;
+const calmFactor = 16;
 
 /** One acknowledgement: the number of its operation, the node that answered, the time of the answer, and how long it took. */
 interface Answered {
