@@ -21,6 +21,9 @@ export function commitWorkingTree(folder) {
   const settings = ['user.name=test', 'user.email=test@example.org', 'commit.gpgsign=false', 'core.hooksPath=none'];
   const git = (...args) => execFileSync('git', [...settings.flatMap((each) => ['-c', each]), ...args], { cwd: folder });
   git('init', '--quiet', '--initial-branch=main');
+  // Otherwise, git would compress the whole tree again for each clone.
+  git('config', 'core.compression', '0');
+  git('config', 'pack.window', '0');
   git('add', '--all', '--force');
   git('commit', '--quiet', '--message=test');
   return pathToFileURL(folder).href;

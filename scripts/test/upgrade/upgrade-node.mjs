@@ -32,7 +32,8 @@ let awaited = [];
 /** Runs `step` again and again while there is a leader. */
 async function repeat(kind, step) {
   for (let count = 1; ; count += 1) {
-    await sleep(awaited.includes(kind) ? 10 : 400);
+    for (let ms = 0; ms < 1_000 && !awaited.includes(kind); ms += 50) await sleep(50);
+    await sleep(10);
     if (leader === undefined) continue;
     stepsRunning += 1;
     // A failed step may still take effect. That does not matter, because the test only checks the steps that succeeded.
