@@ -28,7 +28,9 @@ export function buildCommit(commit, scratch) {
 export function archivePackages(workspace, file) {
   const modules = join(workspace, 'archived');
   const packages = publicPackagesOf(workspace);
-  const running = ['paxakos', '@paxakos/authenticated'].flatMap((name) => contentsOf(name, packages).carried);
+  // The host of a replica loads admin for the commands of operators.
+  const names = ['paxakos', '@paxakos/authenticated', '@paxakos/admin'];
+  const running = names.flatMap((name) => contentsOf(name, packages).carried);
   for (const each of packages)
     for (const file of [
       'package.json',

@@ -1,12 +1,13 @@
-// Writes the data directories of three nodes and of a replica, or checks them. The record of a release contains a copy of this file, which
-// stays unchanged.
+// Writes the data directories of three nodes and of two replicas, or checks them. The record of a release contains a copy of this file,
+// which stays unchanged.
 //
-//   node data-program.mjs stop|kill   writes the directories a, b, c and machine, a backup, and facts.json; then stops cleanly, or by SIGKILL
+//   node data-program.mjs stop|kill   writes the directories a, b, c, machine and shop, a backup, and facts.json; then stops, or is killed
 //   node data-program.mjs open        starts the nodes on these directories, and checks all data
 //   node data-program.mjs restore     founds a new cluster from the backup, and checks all data
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, StateMap, startNode, startReplica } from 'paxakos';
 
@@ -42,6 +43,13 @@ const drafts = defineRecipe({
   }),
 });
 const features = { maps: { config: true, visits: true }, presence: true, schedules: true, decorations: [drafts] };
+
+/** The member module of the replica in `shop`. */
+const seats = `import { applyWith, defineMember } from 'paxakos';
+const seats = (free = 100) => ({ apply: applyWith({ book: ({ count }) => (free -= count) }), freeze: () => free });
+export const member = defineMember({ state: { create: seats, thaw: seats }, queries: { free: (state) => state.freeze() } });
+`;
+const book = async (shop, count) => (await shop.append({ id: `book ${count}`, type: 'book', count })).applied();
 
 async function start(id) {
   const isRestoring = mode === 'restore';
@@ -82,6 +90,15 @@ async function runOnce({ schedules }, name) {
   return token;
 }
 
+/** Stores a date that no test lives to see, and leaves it to other processes. */
+async function planDate({ schedules }, name) {
+  const leaving = new AbortController();
+  const waiting = schedules.run(name, new Date('2200-01-01'), () => {}, { signal: leaving.signal });
+  while (!(await schedules.list()).some((each) => each.name === name)) await sleep(10);
+  leaving.abort();
+  await waiting;
+}
+
 /** Adds ten notes, the last one with a ticket, and uses all features. Resolves to what a reader must find. */
 async function writePart(node, part) {
   const last = part * 10 + 10;
@@ -94,7 +111,9 @@ async function writePart(node, part) {
 /** Resolves to the data of all features. Whether a schedule is overdue depends on the day of the test. */
 async function contentsOf({ drafts, maps, schedules }) {
   const statuses = await schedules.list();
+  const { keysMax, bytesMax } = await maps.getLimits();
   return {
+    limits: { keysMax, bytesMax },
     keys: await maps.config.entries(linearizable),
     counters: await maps.visits.entries(linearizable),
     drafts: await drafts.all(),
@@ -112,6 +131,9 @@ async function useFeatures(node, part) {
   await config.set(`expiring ${part}`, part, { ttlMs: 86_400_000 });
   await node.maps.visits.increment('all', 10);
   await node.maps.visits.increment(`expiring ${part}`, -1, { ttlMs: 86_400_000 });
+  await config.set(`expiring ${part}`, part + 1, { keepTtl: true });
+  await node.maps.visits.increment(`expiring ${part}`, -1, { keepTtl: true });
+  await node.maps.setLimits({ keysMax: 200_000 + part });
   await node.maps.visits.increment('deleted/1');
   await node.maps.visits.delete({ prefix: 'deleted/' });
   const runToken = await runOnce(node, `schedule ${part}`);
@@ -121,12 +143,14 @@ async function useFeatures(node, part) {
   }
   await node.schedules.resume(`resumed ${part}`);
   await node.schedules.remove(`removed ${part}`);
+  await planDate(node, `date ${part}`);
   await node.drafts.write(`draft ${part}`, 'é');
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
   return { token, runToken, contents: await contentsOf(node) };
 }
 
-async function write([a, b, c], replica) {
+async function write([a, b, c], [replica, shop]) {
+  await book(shop, 60);
   await a.setConcurrency(77);
   const early = await writePart(a, 0);
   const { token } = await c.locks.take('held', { value: 'by c', outlivesProcess: true });
@@ -157,7 +181,7 @@ async function checkReplica(replica, { contents, runToken, token }) {
   assert.ok((await runOnce(replica, 'paused 0')) > runToken, 'the tokens of its runs keep rising');
 }
 
-async function check(nodes, replica) {
+async function check(nodes, [replica, shop]) {
   const facts = JSON.parse(await readFile('facts.json', 'utf8'));
   const parts = facts.parts.slice(0, mode === 'restore' ? 1 : 2);
   const { last, contents } = parts.at(-1);
@@ -188,14 +212,20 @@ async function check(nodes, replica) {
   assert.equal(await nodes[1].maps.visits.increment('all'), last + 1, 'a counter goes on');
   assert.ok((await runOnce(nodes[2], 'schedule 0')) > parts[0].runToken, 'the tokens of runs keep rising');
   if (replica !== undefined) await checkReplica(replica, facts.machine);
+  if (shop !== undefined) assert.deepEqual([await shop.query('free'), await book(shop, 1)], [40, 39]);
   console.log('all data is there');
+}
+
+async function startReplicas() {
+  await writeFile('seats.mjs', seats);
+  return [
+    await startReplica({ ...features, storage: 'machine', locks: { durationMs: 1_000 } }),
+    await startReplica({ storage: 'shop', member: pathToFileURL('seats.mjs') }),
+  ];
 }
 
 const nodes = await Promise.all(ids.map(start));
 // The backup belongs to the three nodes.
-const replica =
-  mode === 'restore'
-    ? undefined
-    : await startReplica({ ...features, storage: 'machine', locks: { durationMs: 1_000 } });
-await (['stop', 'kill'].includes(mode) ? write : check)(nodes, replica);
-await Promise.all([...nodes, replica].map(async (each) => await each?.stop()));
+const replicas = mode === 'restore' ? [] : await startReplicas();
+await (['stop', 'kill'].includes(mode) ? write : check)(nodes, replicas);
+await Promise.all([...nodes, ...replicas].map(async (each) => await each.stop()));

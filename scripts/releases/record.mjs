@@ -1,16 +1,6 @@
 // `npm run record -- COMMIT` writes the record of a released commit into the folder `tests/releases`. It never changes an existing record.
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  copyFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mustRun, root } from '../bootstrap.mjs';
@@ -18,7 +8,7 @@ import { writeArchive } from '../pack/tarballs.mjs';
 import { archivePackages, buildCommit } from './build-commit.mjs';
 import { controlsOf } from './controls.mjs';
 import { goldenSamplesOf } from './format-breaks.mjs';
-import { installRelease, releasesFolder, unpackArchive } from './releases.mjs';
+import { installRelease, latestRelease, releasesFolder, unpackArchive } from './releases.mjs';
 
 /** Lets the release in `consumer` write its data, and proves that the release itself can read the archived copy. */
 function recordData(consumer, record) {
@@ -42,15 +32,10 @@ function recordData(consumer, record) {
     for (const mode of ['open', 'restore']) mustRun(process.execPath, [program, mode], join(consumer, 'copy', ending));
 }
 
-/** Copies the examples. Their `runs.json` begins as a copy of the one that describes the most programs. */
+/** Copies the examples. Their `runs.json` begins as a copy of that of the latest release. */
 function recordPrograms(workspace, record) {
   cpSync(join(workspace, 'examples/src'), join(record, 'programs'), { recursive: true });
-  const known = existsSync(releasesFolder) ? readdirSync(releasesFolder) : [];
-  const [largest] = known
-    .map((name) => join(releasesFolder, name, 'runs.json'))
-    .filter(existsSync)
-    .sort((a, b) => statSync(b).size - statSync(a).size);
-  if (largest !== undefined) copyFileSync(largest, join(record, 'runs.json'));
+  copyFileSync(join(releasesFolder, latestRelease, 'runs.json'), join(record, 'runs.json'));
 }
 
 const [given] = process.argv.slice(2);
@@ -74,6 +59,8 @@ try {
   installRelease(join(record, 'packages.tar.br'), consumer);
   recordData(consumer, record);
   cpSync(record, target, { recursive: true });
+  const isOlder = spawnSync('git', ['merge-base', '--is-ancestor', commit, latestRelease], { cwd: root }).status === 0;
+  if (!isOlder) writeFileSync(join(releasesFolder, 'latest'), `${commit}\n`);
   console.log(`${target} is written. Describe new programs in its runs.json, and then run npm run test:upgrade`);
 } finally {
   rmSync(scratch, { recursive: true, force: true });

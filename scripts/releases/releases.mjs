@@ -6,6 +6,9 @@ import { publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const releasesFolder = join(root, 'tests/releases');
 
+/** The name of the newest record. The names are commits, which have no order in a clone without history. */
+export const latestRelease = readFileSync(join(releasesFolder, 'latest'), 'utf8').trim();
+
 /** Returns `{ name, folder, path }` for each release whose record has this file or folder. Throws if there is none. */
 export function releasesWith(part) {
   const found = readdirSync(releasesFolder)
@@ -17,7 +20,8 @@ export function releasesWith(part) {
 
 export function unpackArchive(file, folder, options) {
   mkdirSync(folder, { recursive: true });
-  void extract({ file, cwd: folder, sync: true, ...options });
+  // The segments of a log are mostly zeros, so `tar` would take a recorded directory for an attack.
+  void extract({ file, cwd: folder, sync: true, maxDecompressionRatio: Number.POSITIVE_INFINITY, ...options });
 }
 
 /** Links the dependencies of a package on other projects from the workspace into the folder of a program. */
