@@ -128,7 +128,26 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
   ];
   const has = (kind: Fault['kind']): boolean => faults.some((fault) => fault.kind === kind);
   const statesVersions = has('downgrade') && random.fork('versions').chance(0.5);
-  return { ...plan, faults, statesVersions, namesCluster: has('foreign') };
+  const whole = { ...plan, faults, statesVersions, namesCluster: has('foreign') };
+  return profile !== 'none' && seed % 32 === 14 ? afterRollBack(whole) : whole;
+}
+
+/**
+ * A disk is rolled back only if its node has voted for a new leader since the copy, and the others can spare it. Where leaders are stable,
+ * chance hardly arranges that. So this puts 6 calm seconds before a plan, in which a blackout forces an election.
+ */
+function afterRollBack(plan: Plan): Plan {
+  const { faults, founders, horizonMs, volatile } = plan;
+  if (founders.length < 3 || volatile.length > 0) return plan;
+  const calmMs = 6_000;
+  // One of the two nodes may become the leader.
+  const copies = founders.slice(-2).map((node): Fault => ({ at: 1_000, kind: 'rollBack', node, backMs: 4_000 }));
+  const later = faults.map((fault) => ({ ...fault, at: fault.at + calmMs }));
+  return {
+    ...plan,
+    horizonMs: horizonMs + calmMs,
+    faults: [...later, ...copies, { at: 1_100, kind: 'blackout', downMs: 50 }],
+  };
 }
 
 /**

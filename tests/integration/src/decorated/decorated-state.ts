@@ -14,12 +14,16 @@ interface FrozenOwn {
 /** The state of the testbed, and the last note. */
 export class OwnState implements State<OwnEntry, FrozenOwn> {
   readonly testbed: TestbedState;
+  /** Without this list, a node with older code would not refuse to append a type that it lacks. */
+  readonly entryTypes: readonly OwnEntry['type'][];
   lastNote: FrozenOwn['lastNote'];
   /** The number of entries that this object has applied. It is not part of the state. */
   applied = 0;
 
   constructor({ testbed, lastNote }: FrozenOwn) {
     this.testbed = new TestbedState(testbed);
+    const { entryTypes = [] } = this.testbed.apply as Pick<State<TestbedEntry>, 'entryTypes'>;
+    this.entryTypes = [...entryTypes, 'beat', 'note'];
     this.lastNote = lastNote;
   }
 
