@@ -1,7 +1,8 @@
 // The AVA configuration that all packages share. AVA runs the JavaScript that `tsc` compiled to `build/`.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 // Simulated clusters spend a tenth of their processor time on a small young generation, and a seventh on optimising functions that the
 // test soon calls no more. Later versions of Node.js refuse the second option.
@@ -24,19 +25,26 @@ const base = {
 /** True if AVA runs a whole tier of a package, and not a selection. */
 const isWhole = process.argv.slice(2).every((arg) => /^(--tap|--config|ava\.\w+\.config\.js)$/.test(arg));
 
-const slowTierOf = (path) => /^test\/(browser|campaigns|faults)\//.exec(path)?.[1];
+const slowTierOf = (path) => /^test\/(browser|campaigns|faults|upgrade)\//.exec(path)?.[1];
 
-/** Lists the sources of a slow tier, or else of the first one, because `build/` keeps the output of deleted tests. */
-const sourcesOf = (tier) =>
-  readdirSync('test', { recursive: true })
+/**
+ * Lists the test files of a slow tier, or else of the first one. It reads the sources, because `build/` keeps the output of deleted tests.
+ * Files named `*.verify.test.*` count only with the switch of `npm run verify`.
+ */
+export const sourcesOf = (tier, folder = '.', isVerifying = process.env.PAXAKOS_VERIFY === 'true') =>
+  readdirSync(join(folder, 'test'), { recursive: true })
     .map((path) => `test/${path.replaceAll('\\', '/')}`)
-    .filter((path) => path.endsWith('.test.ts') && slowTierOf(path) === tier)
+    .filter((path) => /\.test\.(ts|mjs)$/.test(path) && slowTierOf(path) === tier)
+    // The files in `runners` are samples for Jest and Vitest.
+    .filter((path) => !path.includes('/runners/') && (isVerifying || !path.includes('.verify.test.')))
     .sort();
 
 const compiled = (path) => `build/${path.replace(/ts$/, 'js')}`;
 
 // In each process, AVA's support for TypeScript takes as long to load as AVA. It only serves to select tests by their sources.
-const { typescript: _, ...javascript } = base;
+const { typescript: _, ...untimed } = base;
+const timing = process.argv.includes('--tap') ? [fileURLToPath(new URL('scripts/file-time.mjs', import.meta.url))] : [];
+const javascript = { ...untimed, require: timing };
 
 /** The first tier, with a process for each file. */
 export default isWhole && existsSync('test') ? { ...javascript, files: sourcesOf().map(compiled) } : base;
@@ -77,13 +85,15 @@ function sharing(paths, isAlone) {
 export const sharedProcesses = () => (isWhole ? sharing(sourcesOf(), (text) => needsOwnProcess.test(text)) : base);
 
 /** In the slow tiers, three packages run side by side (`scripts/test-jobs.mjs`). More files at once would only starve each other. */
-export const slowConcurrency = Math.ceil(availableParallelism() / 2);
+const slowConcurrency = Math.ceil(availableParallelism() / 2);
 
 const selectable = (tier) => ({ ...base, files: [`test/${tier}/**/*.test.ts`] });
 
+const separate = (tier) => (isWhole ? { ...javascript, files: sourcesOf(tier).map(compiled) } : selectable(tier));
+
 /** Scenarios in which real brokers, processes and disks fail. Some measure resident memory, which a large heap would distort. */
 export const faults = () => ({
-  ...(isWhole ? { ...javascript, files: sourcesOf('faults').map(compiled) } : selectable('faults')),
+  ...separate('faults'),
   nodeArguments,
   concurrency: slowConcurrency,
 });
@@ -98,4 +108,13 @@ export const campaigns = () => ({
 });
 
 /** Pages in a real browser. */
-export const browser = { ...selectable('browser'), concurrency: 1 };
+export const browser = () => ({ ...separate('browser'), concurrency: 1 });
+
+/** A tier whose tests are written in JavaScript. */
+export const uncompiled = (tier) => ({
+  files: isWhole ? sourcesOf(tier) : sourcesOf(tier, '.', true),
+  require: timing,
+  timeout: base.timeout,
+  workerThreads: base.workerThreads,
+  ...(tier !== undefined && { concurrency: slowConcurrency }),
+});

@@ -1087,6 +1087,9 @@ importers:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1396,6 +1399,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1507,6 +1513,9 @@ importers:
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../../tests/servers
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -1544,6 +1553,9 @@ importers:
       '@paxakos/servers':
         specifier: workspace:^
         version: link:../../tests/servers
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43

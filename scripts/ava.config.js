@@ -1,5 +1,3 @@
-import base from '../ava.base.js';
+import { uncompiled } from '../ava.base.js';
 
-const { timeout, workerThreads } = base;
-
-export default { files: ['test/**/*.test.mjs', '!test/{faults,upgrade}/**'], timeout, workerThreads };
+export default uncompiled();

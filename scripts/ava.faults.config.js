@@ -1,4 +1,3 @@
-import { slowConcurrency } from '../ava.base.js';
-import base from './ava.config.js';
+import { uncompiled } from '../ava.base.js';
 
-export default { ...base, files: ['test/faults/**/*.test.mjs'], concurrency: slowConcurrency };
+export default uncompiled('faults');

@@ -28,7 +28,7 @@ const systemFolders = process.platform === 'win32' ? [] : ['/usr/local/sbin', '/
 
 /**
  * The file of certificates that a download may need. With `NODE_EXTRA_CA_CERTS`, each start of Node.js 20 takes 0.2 s longer, and the tests
- * start thousands of processes. So turbo passes it on only under another name, and the commands that download rename it back.
+ * start thousands of processes. So they get it only under another name, and the commands that download rename it back.
  */
 export const extraCertificates = process.env.NODE_EXTRA_CA_CERTS ?? process.env.PAXAKOS_EXTRA_CA_CERTS;
 
@@ -110,6 +110,11 @@ function holderLives(lock) {
   }
 }
 
+function installTool(prefix, ...args) {
+  const quiet = ['--no-save', '--no-package-lock', '--no-audit', '--no-fund'];
+  mustRun('npm', ['install', '--prefix', prefix, ...quiet, ...args], root);
+}
+
 function pnpmVersion() {
   if (!existsSync(binPath('pnpm'))) return undefined;
   const { stdout } = spawnSync(binPath('pnpm'), ['--version'], { cwd: tools, env: environment(), encoding: 'utf8' });
@@ -123,9 +128,22 @@ export async function ensurePnpm() {
   if (pnpmVersion() === version) return;
   await locked(() => {
     if (pnpmVersion() === version) return;
-    const quiet = ['--no-save', '--no-package-lock', '--no-audit', '--no-fund'];
-    mustRun('npm', ['install', '--prefix', '.tools', ...quiet, `pnpm@${version}`], root);
+    installTool('.tools', `pnpm@${version}`);
   });
+}
+
+/** Installs a version of Node.js into `.tools`. Resolves to the folder of its program. */
+export async function ensureNode(version) {
+  const platform = `${process.platform}-${process.arch}`;
+  const name = platform === 'darwin-arm64' ? `node-bin-${platform}` : `node-${platform}`;
+  const prefix = join(tools, `node-${version}`);
+  const bin = join(prefix, 'node_modules', name, 'bin');
+  const works = () =>
+    spawnSync(join(bin, 'node'), ['--version'], { encoding: 'utf8' }).stdout?.trim() === `v${version}`;
+  await locked(() => works() || installTool(prefix, '--ignore-scripts', `${name}@${version}`));
+  // Otherwise, a search in PATH would find the usual Node.js, and nobody would notice.
+  if (!works()) throw new Error(`Node.js ${version} does not start from ${bin}: delete ${prefix}, and try again`);
+  return bin;
 }
 
 /** Returns the paths of all `package.json` files of a workspace, in a fixed order. */

@@ -3,13 +3,12 @@
 // print to stderr, and only the command itself prints to stdout.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { constants } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { binPath, ensureInstalled, ensurePnpm, environment, mustRun, root, turboPath } from './bootstrap.mjs';
-import { ensureBrowser } from './ensure-browser.mjs';
 import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
-import { runForeground } from './foreground.mjs';
+import { interruptionSignal, runForeground } from './foreground.mjs';
 import { updateRootManifest } from './pack/root-manifest.mjs';
+import { isMerged, provideBrowser, provideFor, runStep, slowTiers, stepsOf } from './test-steps.mjs';
 
 /** Runs a tool, and resolves to its exit code. Signals to this process are passed to the tool. */
 const run = (command, args, { stdio = 'inherit', cwd = root, env = environment() } = {}) =>
@@ -38,37 +37,21 @@ async function foreground(target, script, args) {
   return run(process.execPath, [path, ...args], { cwd: resolve(process.env.INIT_CWD ?? process.cwd()) });
 }
 
-/** Finds or installs the browser, and tells the tests where it is. */
-async function provideBrowser() {
-  process.env.PAXAKOS_BROWSER = await ensureBrowser();
-}
-
-const slowTiers = ['test:faults', 'test:upgrade', 'test:campaigns', 'test:browser'];
-
-/** Finds or installs the programs that the tests of a tier start. */
-async function provideFor(task) {
-  await (task === 'test:browser' ? provideBrowser() : ensureServers());
-  if (task === 'test:faults') for (const ensure of [ensurePrometheus, ensureHaproxy]) await ensure();
-}
-
 /** Runs the slow tiers of all packages, and prints the time of each task. Resolves to the exit codes. */
-async function runSlowTiers(tasks, runInPlace, signal) {
+async function runSlowTiers(tasks, signal) {
   const { MergedWorkspace } = await import('./merged-workspace.mjs');
   const { runJobs } = await import('./test-jobs.mjs');
   const merged = new MergedWorkspace();
   async function runTimed(step) {
     const began = performance.now();
-    // The tests of the scripts pack the packages themselves, and those in a browser bundle them.
-    const code = await (step.folder === 'scripts' || step.task === 'test:browser'
-      ? runInPlace(step)
-      : merged.run(step));
+    const code = await runStep(step, { workspace: isMerged(step) ? merged.folder : root });
     const seconds = Math.round((performance.now() - began) / 1_000);
     console.log(`${step.name} ${step.task} took ${seconds} s, and ended with ${code}`);
     return code;
   }
   try {
     await merged.write();
-    return await runJobs(tasks, runTimed, signal);
+    return await runJobs(stepsOf(tasks), runTimed, signal);
   } finally {
     merged.remove();
   }
@@ -79,16 +62,14 @@ async function test(tasks, args) {
   for (const task of tasks) await provideFor(task);
   const { deleteLogs, printTotals } = await import('./totals.mjs');
   deleteLogs(tasks);
-  const interruption = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
-    process.once(signal, () => interruption.abort(128 + constants.signals[signal]));
+  const signal = interruptionSignal();
   const flags = ['--continue=dependencies-successful', ...args];
   const built = await turbo(['build', '--output-logs=new-only', '--log-order=grouped', ...flags]);
-  if (interruption.signal.aborted) return interruption.signal.reason;
+  if (signal.aborted) return signal.reason;
   // Without `--only`, turbo would build again, because the arguments after `--` are part of the cache key of each task. With
   // `--only`, the key ignores changes to other packages, so a cached result could hide a failure.
-  const runTask = (task, more, options) =>
-    turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, ...more, '--', '--tap'], options);
+  const runTask = (task, more) =>
+    turbo([task, '--only', '--force', '--output-logs=hash-only', ...flags, ...more, '--', '--tap']);
   const isWhole = !args.some((arg) => arg.startsWith('--filter') || arg === '-F' || arg === '--affected');
   const codes = [];
   if (!isWhole) for (const task of tasks) codes.push(await runTask(task, []));
@@ -96,12 +77,9 @@ async function test(tasks, args) {
     // turbo starts the packages in any order. Core has the longest first tier, and would keep only one processor busy if it came last.
     const groups = ['--filter=@paxakos/core', '--filter=!@paxakos/core'];
     codes.push(...(await Promise.all(groups.map((group) => runTask('test', [group])))));
-  } else {
-    const runInPlace = ({ name, task }) => runTask(task, [`--filter=${name}`], { stdio: 'ignore' });
-    codes.push(...(await runSlowTiers(tasks, runInPlace, interruption.signal)));
-  }
-  if (interruption.signal.aborted) return interruption.signal.reason;
-  const passes = await printTotals(tasks, { isWhole });
+  } else codes.push(...(await runSlowTiers(tasks, signal)));
+  if (signal.aborted) return signal.reason;
+  const passes = await printTotals(tasks, { isWhole, showsTimes: !tasks.includes('test') });
   return built || Math.max(...codes) || (passes ? 0 : 1);
 }
 
@@ -185,7 +163,7 @@ async function accept() {
   updateRootManifest();
   process.env.PAXAKOS_ACCEPT = 'true';
   return (
-    (await unit(['scripts', 'test/api-reports.test.mjs'])) ||
+    (await unit(['scripts', 'test/faults/api-reports.test.mjs'])) ||
     unit(['scripts', 'test/faults/packed.test.mjs', '--match=size-*'])
   );
 }
@@ -240,7 +218,7 @@ const commands = {
   drill: (args) => foreground('@paxakos/integration', 'tests/integration/dist/main.js', ['drill', ...args]),
   explore: (args) => foreground('@paxakos/explorer', 'packages/explorer/bin/explore.js', args),
   fuzz: (args) => foreground('@paxakos/simulator', 'packages/simulator/bin/fuzz.js', args),
-  mutants: (args) => foreground('@paxakos/explorer', 'scripts/mutants/main.mjs', args),
+  mutants: (args) => foreground('*', 'scripts/mutants/main.mjs', args),
   address: (args) => run(process.execPath, [join(root, 'scripts/write-addresses.mjs'), ...args]),
   record: (args) => run(process.execPath, [join(root, 'scripts/releases/record.mjs'), ...args]),
   test: (args) => test(['test'], args),
@@ -254,12 +232,8 @@ const commands = {
   lint,
   types,
   format: () => run(binPath('biome'), ['check', '--write', '--diagnostic-level=warn']),
-  verify: async (args) =>
-    (await test(['test'], args)) ||
-    (await lint()) ||
-    (await test(slowTiers, args)) ||
-    (await types()) ||
-    changesetStatus(),
+  verify: (args) => foreground('*', 'scripts/verify/main.mjs', args),
+  changesets: changesetStatus,
   accept,
   pack,
   changeset,

@@ -1,7 +1,8 @@
 // Runs a program as if the user had started it directly: it gets the same signals, and its exit code is returned.
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
+import { dirname } from 'node:path';
 
 /**
  * Runs a program. Resolves to its exit code, or to 128 plus the number of the signal that ended it.
@@ -32,6 +33,25 @@ export function runForeground(command, args, { cwd, env, stdio = 'inherit' }) {
       done(code ?? 128 + (constants.signals[signal] ?? 0));
     });
   });
+}
+
+/** Does the same, but writes all output into the file `log`. */
+export async function runLogged(command, args, { cwd, env, log }) {
+  mkdirSync(dirname(log), { recursive: true });
+  const output = openSync(log, 'w');
+  try {
+    return await runForeground(command, args, { cwd, env, stdio: ['ignore', output, output] });
+  } finally {
+    closeSync(output);
+  }
+}
+
+/** Returns a signal that aborts if this process is told to end. Its reason is the usual exit code. */
+export function interruptionSignal() {
+  const interruption = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.once(signal, () => interruption.abort(128 + constants.signals[signal]));
+  return interruption.signal;
 }
 
 /** Returns true if Ctrl-C in a terminal reaches this process and its children. */

@@ -1,6 +1,4 @@
-import { browser } from '../ava.base.js';
-
-const { typescript: _, ...javascript } = browser;
+import { uncompiled } from '../ava.base.js';
 
 // The first result comes only after the whole site is built.
-export default { ...javascript, files: ['test/browser/**/*.test.mjs'], timeout: '30m' };
+export default { ...uncompiled('browser'), timeout: '30m' };

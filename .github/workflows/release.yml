@@ -17,19 +17,32 @@ concurrency:
   group: release
 
 jobs:
-  test:
+  verify:
     if: ${{ !github.event.repository.fork }}
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The choice of the mutants needs the commit of the last release.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
-      - run: npm test
-      - run: npm run test:upgrade
+          # `verify` installs Node.js 24 beside it.
+          node-version: 20
+      - uses: actions/cache/restore@v4
+        with:
+          path: .tools/verify/passed
+          key: verify-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: verify-
+      - run: npm run verify
+      - if: ${{ always() }}
+        uses: actions/cache/save@v4
+        with:
+          path: .tools/verify/passed
+          key: verify-${{ github.run_id }}-${{ github.run_attempt }}
 
   release:
-    needs: test
+    needs: verify
     runs-on: ubuntu-latest
     permissions:
       contents: write

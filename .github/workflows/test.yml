@@ -4,9 +4,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  # `.ci/run` runs only the first seeds of the longest campaigns, and this workflow runs them all.
-  schedule:
-    - cron: "17 3 * * *"
   # GitHub does not run this workflow for the pull request that release.yml opens. Start it by hand on the branch of that request.
   workflow_dispatch:
 

@@ -2,7 +2,7 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const admin = 'packages/admin/src';
-const guard = ['admin', 'guard'];
+const guard = ['admin', 'faults/guard'];
 
 export const adminMutants = [
   ...mutantsOf(

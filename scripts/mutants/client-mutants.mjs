@@ -3,7 +3,7 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const connection = 'packages/link/src/connection';
 const member = 'packages/link/src/member';
-const failover = ['client', 'failover'];
+const failover = ['client', 'campaigns/failover'];
 const outages = ['client', 'outages'];
 const access = ['coordination', 'access'];
 const strangers = ['client', 'campaigns/strangers'];
@@ -131,12 +131,12 @@ const ofCalls = [
   ...mutantsOf(
     'packages/coordination/src/maps/waiting-watches.ts',
     [['H37 the version of a quiet watch falls out of the history', '      waiting.end();', '']],
-    ['coordination', 'map-watches'],
+    ['coordination', 'campaigns/map-watches'],
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/remote-map-store.ts',
     [['H19 a client refuses a version that its member has yet to reach', 'of [false, true]', 'of [false]']],
-    ['coordination', 'map-watches'],
+    ['coordination', 'campaigns/map-watches'],
   ),
   ...mutantsOf(
     `${member}/query-runner.ts`,
@@ -293,7 +293,7 @@ const ofAccess = [
         'if (!caller.isRestricted) return entry; const calls = decodeBatch',
       ],
     ],
-    ['coordination', 'unused-turns'],
+    ['coordination', 'campaigns/unused-turns'],
   ),
   ...mutantsOf(
     'packages/decorations/delegation/src/delegatee.ts',

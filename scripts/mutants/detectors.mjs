@@ -10,6 +10,7 @@ const randomRuns = fileURLToPath(new URL('./random-runs.mjs', import.meta.url));
 function explorer(states) {
   return {
     name: 'exploration',
+    folder: 'explorer',
     async detect(sandbox) {
       const { code, output } = await sandbox.run('explorer', ['bin/explore.js', `${states}`, '--first']);
       if (code === 0) return undefined;
@@ -24,6 +25,7 @@ function explorer(states) {
 function seeded(name, program, folder, seeds, ...args) {
   return {
     name,
+    folder,
     async detect(sandbox) {
       const { code, output } = await sandbox.run(folder, [program, sandbox.path(folder), `${seeds}`, ...args]);
       if (code === 0) return undefined;
@@ -39,6 +41,7 @@ function tests(folder, ...files) {
   const config = tier === undefined ? [] : ['--config', `ava.${tier}.config.js`];
   return {
     name: `tests of ${folder}`,
+    folder,
     async detect(sandbox) {
       const patterns = files.map((file) => `test/${file}.test.ts`);
       // Concurrent tests would all run to their end, or for ever, although one has already failed.
@@ -59,7 +62,14 @@ function lastLine(output) {
  * One detector for each test file of core's protocol and node. `protocol/transcripts` is left out, because
  * it can fail after any change to the protocol, not only if there is a bug.
  */
-const coreTestFiles = ['protocol', 'hazards', 'node'].flatMap((folder) => {
+const coreTestFiles = [
+  'protocol',
+  'hazards',
+  'node',
+  'campaigns/protocol',
+  'campaigns/hazards',
+  'campaigns/node',
+].flatMap((folder) => {
   const url = new URL(`../../packages/core/test/${folder}/`, import.meta.url);
   return readdirSync(url)
     .filter((file) => file.endsWith('.test.ts') && file !== 'transcripts.test.ts')
@@ -87,7 +97,8 @@ const ofCore = [
     'protocol/{activation,claims,message-filter,strangers,lives,incarnations,numbers,learner,window,peers,promise,outdated,hazards,rejections,choose,slow-disk,reads}*',
     'hazards/*',
   ),
-  tests('core', 'node/{base-snapshot,storage,snapshot*,starting,force-active,membership,members,read-history,reads}'),
+  tests('core', 'node/{base-snapshot,storage,snapshot*,starting,force-active,members,read-history,reads}'),
+  tests('core', 'campaigns/hazards/*', 'campaigns/node/membership'),
   simulator,
   explorer(20_000),
   seeded('random runs', randomRuns, 'core', 300),
@@ -102,8 +113,8 @@ const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator',
 const ofSchedules = [seeded('simulator with schedules', campaign, 'simulator', 40, 'ticks')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
-  tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'lost-directory', 'threads'),
-  tests('storage-fs', 'faults/poison', 'faults/damage'),
+  tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'threads'),
+  tests('storage-fs', 'faults/lost-directory', 'faults/poison', 'faults/damage'),
   tests('storage-fs', 'conformance*', 'fs-storage', 'golden'),
   tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),
   tests('storage-fs', 'faults/processes', 'faults/kill-loop'),

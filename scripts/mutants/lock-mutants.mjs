@@ -172,7 +172,7 @@ export const lockMutants = [
         'if (term.isHeld)',
       ],
     ],
-    ['coordination', 'lock-outages'],
+    ['coordination', 'campaigns/lock-outages'],
   ),
   ...mutantsOf(
     `${coordination}/locks/lock-guard.ts`,

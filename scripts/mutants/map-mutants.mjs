@@ -5,7 +5,7 @@ const maps = 'packages/coordination/src/maps';
 const state = 'packages/coordination/src/state';
 const table = ['coordination', 'map-table', 'golden/golden'];
 const changes = ['coordination', 'map-changes'];
-const watches = ['coordination', 'map-watches'];
+const watches = ['coordination', 'campaigns/map-watches'];
 const expiry = ['coordination', 'map-expiry'];
 const restore = ['coordination', 'restore'];
 const growth = ['coordination', 'campaigns/growth'];
@@ -227,7 +227,7 @@ const ofExpiry = [
   ...mutantsOf(
     `${maps}/key-expirer.ts`,
     [['H24 a key expires early', 'this.#due.take(time, ', 'this.#due.take(time + 500, ']],
-    ['coordination', 'expiry'],
+    ['coordination', 'campaigns/expiry'],
   ),
   ...mutantsOf(
     `${maps}/majority-clock.ts`,
@@ -267,17 +267,17 @@ const ofLargeMaps = [
       ['H89 an entry of format 1 keeps a deadline, unlike on older members', 'isBatch && operation', 'operation'],
       ['H89 a snapshot loses the limits of the maps', 'new MapRoom(frozen.limits)', 'new MapRoom(undefined)'],
     ],
-    ['coordination', 'map-pages'],
+    ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
     `${state}/key-page.ts`,
     [['P12 a tick changes a frozen table', 'if (this.#isShared) this.splice(this.count, 0);', '']],
-    ['coordination', 'map-pages'],
+    ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
     `${state}/map-room.ts`,
     [['P16 the application crowds out schedules', 'if (this.limits === undefined) return {', 'if (true) return {']],
-    ['coordination', 'map-pages'],
+    ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
     `${maps}/change-writer.ts`,

@@ -14,7 +14,13 @@ export const replicaMutants = [
     'host-member',
     ['H100 a process without a bus hosts the member of a machine', 'id !== node.id', "id === ''"],
     ['H100 an older process fails although a newer one can host', 'isOlder || ', ''],
+    ['H66 a takeover fails while the broker is down', "isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||", ''],
   ),
+  ...of('candidacy', [
+    'H99 a stopping replica asks for the start of the other machines',
+    "details.code === 'noMajority'",
+    'false',
+  ]),
   ...mutantsOf(
     'packages/paxakos/src/replica/host-member.ts',
     [['H100 a reserve fails at its first takeover', 'hasWaited || context.connected.aborted', 'hasWaited']],

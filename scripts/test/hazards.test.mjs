@@ -16,6 +16,7 @@ test('each hazard has a row, each listed test exists, and at least 65 hazards ar
 });
 
 const suite = `import test from 'ava';
+if (isVerifying) test('rare', () => {});
 test('one', () => {});
 test.serial(\`two \${name}\`, () => {});
 test('P1, H1, H22: five', () => {});
@@ -23,7 +24,7 @@ test('P1, H1, H22: five', () => {});
 f('four');
 `;
 const problemsOf = (...rows) =>
-  hazardProblems(rows.join('\n'), { last: 2, least: 1 }, (path) => (path === 'a.test.ts' ? suite : undefined));
+  hazardProblems(rows.join('\n'), { last: 2, least: 1 }, (path) => (path.startsWith('a.') ? suite : undefined));
 
 test('hazardProblems: accepts only the exact titles of tests', (t) => {
   t.deepEqual(
@@ -43,6 +44,13 @@ test('hazardProblems: accepts a file without a title only if one of its tests ha
   t.deepEqual(problemsOf('| H1 | a | `a.test.ts` |', '| H2 | b | `a.test.ts` |'), [
     'H2: a.test.ts has no test with this number',
   ]);
+});
+
+test('hazardProblems: reports a hazard whose tests run only in verify', (t) => {
+  for (const listed of ['`a.test.ts › rare`', '`a.verify.test.ts › one`'])
+    t.deepEqual(problemsOf(`| H1 | a | ${listed}, \`a.test.ts\` |`, `| H2 | b | ${listed} |`), [
+      'H2: CI runs none of its tests',
+    ]);
 });
 
 test('hazardProblems: reports missing and unordered rows, and rows without a test, a reason or a file', (t) => {

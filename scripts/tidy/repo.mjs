@@ -87,7 +87,7 @@ const installsByName =
 const unfinished = new RegExp(
   `(?://|/\\*|^\\s*\\*).*\\b(?:${apart('TO', 'DO')}|${apart('FIX', 'ME')}|${apart('X', 'XX')})\\b`,
 );
-const muted = /\b(?:test|it|describe)(?:\.\w+)*\.(?:skip|only|todo|failing)\b/;
+const muted = /\b(?:test|it|describe)(?:\.\w+)*\.(?:skip|only|todo|failing)\b|\bt\.pass\([^)]/;
 
 /** Returns the samples of a README as `{ path, code }`. `path` comes from the comment before the code. */
 function samplesOf(text) {
@@ -208,11 +208,12 @@ export const repoRules = [
     good: [['packages/a/src/a.ts', '// Done.']],
   }),
   fileRule({
-    title: 'no test is skipped or exclusive',
+    title: 'no test is skipped without skipUnless, exclusive, or passed with an excuse',
     where: (path) => isScript(path),
     check: (_path, text) => linesMatching(text, muted, 'a skipped or exclusive test'),
     bad: [
       ['packages/a/test/a.test.ts', apart('test.', "skip('a')")],
+      ['packages/a/test/a.test.ts', apart('t.', "pass('mount is not permitted')")],
       ['packages/a/test/a.test.ts', apart('test.serial.', "only('a')")],
     ],
     good: [['packages/a/test/a.test.ts', "test.serial('a')"]],

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '@paxakos/servers';
-import { until } from '@paxakos/testing';
+import { cases, type Failure, Starvation, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { Pm2Daemon } from './pm2-daemon.ts';
 import { ask, healthAt, ReplicaSite } from './replica-site.ts';
@@ -35,6 +35,7 @@ function deploy(folder: string, hasFees: boolean): void {
 /** Sends entries of both types to each port, and remembers each answer. */
 class Customers {
   readonly answers = new Map<string, string>();
+  readonly #answeredAt = new Map<string, number>();
   #isOver = false;
 
   constructor(t: ExecutionContext, ports: readonly number[]) {
@@ -46,10 +47,12 @@ class Customers {
     for (; !this.#isOver; await sleep(500)) {
       const id = `${type} ${this.answers.size}`;
       this.answers.set(id, 'open');
-      const answering = ask<string>(port, 'append', JSON.stringify({ id, type })).then(
-        (answer) => this.answers.set(id, answer),
-        (error: unknown) => this.answers.set(id, `cut: ${String(error)}`),
-      );
+      const answering = ask<string>(port, 'append', JSON.stringify({ id, type }))
+        .then(
+          (answer) => this.answers.set(id, answer),
+          (error: unknown) => this.answers.set(id, `cut: ${String(error)}`),
+        )
+        .then(() => this.#answeredAt.set(id, Date.now()));
       // pm2 never answers a connection that it has passed to a dying process. A shorter wait would pile up entries on a slow machine.
       await Promise.race([answering, sleep(10_000, undefined, { ref: false })]);
     }
@@ -60,10 +63,14 @@ class Customers {
   }
 
   /** Returns the answers for a type, other than those that `expected` matches. */
-  surprises(type: string, expected: RegExp): string[] {
+  surprises(type: string, expected: RegExp): Failure[] {
     return [...this.answers]
       .filter(([id, answer]) => id.startsWith(type) && !expected.test(answer))
-      .map((each) => each.join(': '));
+      .map(([id, answer]) => ({
+        code: answer.split(' ')[0],
+        at: this.#answeredAt.get(id) ?? 0,
+        message: `${id}: ${answer}`,
+      }));
   }
 
   async untilMore(type: string): Promise<void> {
@@ -92,10 +99,10 @@ async function checkAccount(t: ExecutionContext, port: number, customers: Custom
   );
 }
 
-for (const ids of [['a'], ['a', 'b', 'c']])
+for (const ids of cases([['a']], [['a', 'b', 'c']]))
   test.serial(`H100 pm2: a bank on the machines ${ids.join()} survives a new type of entry, and kills`, async (t) => {
     t.timeout(600_000);
-    const site = new ReplicaSite(t);
+    const [site, starvation] = [new ReplicaSite(t), new Starvation(t)];
     const pm2 = new Pm2Daemon(t, site);
     const machines = await Promise.all(
       ids.map(async (id) => ({ id, folder: join(site.folder, id), port: await freePort(), bus: await freePort() })),
@@ -125,9 +132,12 @@ for (const ids of [['a'], ['a', 'b', 'c']])
     }
     await customers.untilMore('fee');
     const warnings = site.all('log').map(({ pid, value }) => `${pid}: ${value}`);
-    t.deepEqual(customers.surprises('pay', /^(open|done)$/), [], warnings.slice(-30).join('\n'));
+    t.deepEqual(starvation.unexcused(customers.surprises('pay', /^(open|done)$/)), [], warnings.slice(-30).join('\n'));
     // The effect of a refusal is unknown if the former host had got the entry too.
-    t.deepEqual(customers.surprises('fee', /^(open|done|PAXAKOS_(UNKNOWN_ENTRY|UPGRADE) \w+)$/), []);
+    t.deepEqual(
+      starvation.unexcused(customers.surprises('fee', /^(open|done|PAXAKOS_(UNKNOWN_ENTRY|UPGRADE) \w+)$/)),
+      [],
+    );
     t.is(site.all('starts').length, 4 * ids.length);
 
     for (const { port } of machines.slice(0, 2)) {

@@ -1,6 +1,7 @@
 // Goal: the lock, the consumer and the configuration store also run as clients, and survive the loss of a member. Method: run the same
 // files as client processes, and check everything that they print.
 import { freePort, natsServer } from '@paxakos/servers';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { ProgramCluster, programIds } from './program-cluster.ts';
 import { accepted, usesIn } from './uses-in.ts';
@@ -20,12 +21,18 @@ async function untilSeen(cluster: ProgramCluster, limit: number, watchers: reado
   await cluster.untilPrinted(`all watchers see ${limit}`, hasSeen, 0);
 }
 
-test('programs: 50 client processes run the three programs over NATS, while each member is killed in turn', async (t) => {
+const copies = isVerifying ? 17 : 3;
+
+test(`programs: ${3 * copies - 1} client processes run the three programs over NATS, while each member is killed in turn`, async (t) => {
   const nats = await natsServer();
   t.teardown(() => nats[Symbol.asyncDispose]());
   // The locks have the default duration. With 2 s, the 34 sessions would need 50 renewals a second, too many for a starved machine.
   const cluster = new ProgramCluster(t, 'config', { bus: nats.url, lockMs: 10_000 });
-  const [lockers, candidates, watchers] = [idsOf('lock', 17), idsOf('consumer', 17), idsOf('config', 16)];
+  const [lockers, candidates, watchers] = [
+    idsOf('lock', copies),
+    idsOf('consumer', copies),
+    idsOf('config', copies - 1),
+  ];
   await change(cluster, 'a', 1, programIds);
   // The watchers start first, because the others keep the members busy.
   await cluster.startClients(watchers, 'config');

@@ -4,7 +4,7 @@ import { execFile, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { dataFolder } from '@paxakos/testing';
+import { dataFolder, isVerifying, skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { dockerfile } from './deploy-files.ts';
 
@@ -21,14 +21,24 @@ test('the Dockerfile installs tarballs that npm run pack writes', (t) => {
     t.regex(readFileSync(new URL(`packages/${name}/package.json`, root), 'utf8'), /"version": "0\./);
 });
 
-if (spawnSync('unshare', [...unshare, 'sh', '-c', probe]).status === 0) {
-  test('the services of the compose file become healthy members, and stop on SIGTERM', async (t) => {
+const hasNamespaces = spawnSync('unshare', [...unshare, 'sh', '-c', probe]).status === 0;
+
+if (isVerifying) {
+  skipUnless(
+    hasNamespaces,
+    'namespaces and ip',
+    test,
+  )('the services of the compose file become healthy members, and stop on SIGTERM', async (t) => {
     const program = fileURLToPath(new URL('./compose-start.js', import.meta.url));
     const { stdout } = await promisify(execFile)('unshare', [...unshare, process.execPath, program, dataFolder(t)]);
     t.deepEqual(JSON.parse(stdout), { ids: ['a', 'b', 'c'], codes: [0, 0, 0], errors: '' });
   });
 
-  test('H99: pods restart in turn and all at once with new IP addresses, and no request under load fails', async (t) => {
+  skipUnless(
+    hasNamespaces,
+    'namespaces and ip',
+    test,
+  )('H99: pods restart in turn and all at once with new IP addresses, and no request under load fails', async (t) => {
     const { stdout } = await promisify(execFile)('unshare', [...unshare, process.execPath, rollout, dataFolder(t)]);
     const { figures, ...report } = JSON.parse(stdout) as { figures: { rolling: { orders: number } } };
     t.log(JSON.stringify(figures));

@@ -24,7 +24,7 @@ const replica = await startReplica({ ...given, logger, maps: { m: true }, schedu
 
 // The disk of a busy test machine can stall for longer than the default duration.
 const lock = await replica.locks.take(`life/${process.pid}`, { durationMs: 30_000 });
-lock.signal.addEventListener('abort', () => isStopping || note('lost'));
+lock.signal.addEventListener('abort', () => isStopping || note('lost', lock.signal.reason?.code));
 // By default, a process that is a second late would merge two ticks. A starved machine can fall minutes behind.
 const everyTick = { missed: 'all', missedMax: 1_000 } as const;
 replica.schedules
@@ -48,7 +48,7 @@ server.on('request', (request, response) => {
   const [, route = '', argument = ''] = (request.url ?? '').split('/').map(decodeURIComponent);
   Promise.resolve(routes[route]?.(argument)).then(
     (value) => response.end(JSON.stringify(value ?? null)),
-    (error: unknown) => response.writeHead(503).end(String(error)),
+    (error: Error & { code?: string }) => response.writeHead(503, { code: String(error.code) }).end(String(error)),
   );
 });
 server.listen(Number(PORT), '127.0.0.1', () => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, type Failure, failureOf, until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 import type { ReplicaHealth } from 'paxakos';
 
@@ -16,6 +16,7 @@ interface ReplicaEvent {
   readonly type: string;
   readonly pid: number;
   readonly value: number | string;
+  readonly at: number;
 }
 
 export interface ReplicaProcess {
@@ -30,7 +31,11 @@ export function ask<Answer>(port: number, route: string, argument = ''): Promise
     const path = `/${route}/${encodeURIComponent(argument)}`;
     get({ host: '127.0.0.1', port, path, agent: false }, (response) => {
       text(response)
-        .then((body) => (response.statusCode === 200 ? resolve(JSON.parse(body)) : reject(new Error(body))))
+        .then((body) =>
+          response.statusCode === 200
+            ? resolve(JSON.parse(body))
+            : reject(Object.assign(new Error(body), { code: response.headers.code })),
+        )
         .catch(reject);
     }).on('error', reject);
   });
@@ -94,13 +99,14 @@ export class ReplicaSite {
   }
 
   /** Writes in four loops, whose pauses leave the processors to the starting processes. The result ends them, and resolves to the errors. */
-  load(port: () => number): () => Promise<readonly string[]> {
-    const errors: string[] = [];
+  load(port: () => number): () => Promise<readonly Failure[]> {
+    const errors: Failure[] = [];
     let isOver = false;
     const loops = Array.from({ length: 4 }, async () => {
-      for (; !isOver; await sleep(200)) await this.write(port()).catch((error: unknown) => errors.push(String(error)));
+      for (; !isOver; await sleep(200))
+        await this.write(port()).catch((error: unknown) => errors.push(failureOf(error)));
     });
-    const end = async (): Promise<readonly string[]> => {
+    const end = async (): Promise<readonly Failure[]> => {
       isOver = true;
       await Promise.all(loops);
       return errors;
@@ -129,13 +135,19 @@ export class ReplicaSite {
     this.#t.deepEqual(ticks, [...new Set(ticks)]);
   }
 
-  /** Checks that each second has its tick, and that no process has lost its lock. */
-  checkNothingLost(): void {
+  /** Checks that each second has its tick. */
+  checkEveryTick(): void {
     const ticks = this.all('tick').map(({ value }) => Number(value));
     this.#t.deepEqual(
       ticks,
       ticks.map((_, at) => (ticks[0] as number) + at * 1_000),
     );
-    this.#t.deepEqual(this.all('lost'), []);
+  }
+
+  /** Returns the losses of the locks that the processes hold for life: those of all processes, or of one. */
+  lostLocks(of?: number): readonly Failure[] {
+    return this.all('lost').flatMap(({ pid, value, at }) =>
+      (of ?? pid) === pid ? [{ code: value, at, message: `process ${pid} has lost its lock` }] : [],
+    );
   }
 }

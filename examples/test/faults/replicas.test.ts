@@ -3,41 +3,45 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
-import { until } from '@paxakos/testing';
+import { isVerifying, Starvation, until } from '@paxakos/testing';
 import test from 'ava';
 import { ask, healthAt, type ReplicaProcess, ReplicaSite } from './replica-site.ts';
 
-test('three machines of two processes survive a reload of all at once, and the loss of a machine', async (t) => {
-  const site = new ReplicaSite(t);
-  const members = ['a', 'b', 'c'];
-  const addresses = await Promise.all(members.map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
-  const start = (id: string) => site.start({ id, members, transport: `tcp://${addresses.join()}`, storage: id });
-  const startAll = async () => [...(await Promise.all(members.map(start))), ...(await Promise.all(members.map(start)))];
-  const old = await startAll();
-  const next = await startAll();
-  let turn = 0;
-  const portIn = (all: readonly ReplicaProcess[]) => () => all[turn++ % all.length]?.port as number;
-  let endLoad = site.load(portIn(next));
-  await site.nextTick();
-  t.deepEqual(await Promise.all(old.map((each) => site.end(each, 'SIGINT'))), [0, 0, 0, 0, 0, 0]);
-  await site.nextTick();
-  t.deepEqual(await endLoad(), []);
-  site.checkNothingLost();
-  const healths = await Promise.all(next.map(({ port }) => healthAt(port)));
-  t.deepEqual(healths.flatMap(({ isHost, member }) => (isHost ? member : [])).sort(), members);
+if (isVerifying)
+  test('three machines of two processes survive a reload of all at once, and the loss of a machine', async (t) => {
+    const [site, starvation] = [new ReplicaSite(t), new Starvation(t)];
+    const members = ['a', 'b', 'c'];
+    const addresses = await Promise.all(members.map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
+    const start = (id: string) => site.start({ id, members, transport: `tcp://${addresses.join()}`, storage: id });
+    const startAll = async () => [
+      ...(await Promise.all(members.map(start))),
+      ...(await Promise.all(members.map(start))),
+    ];
+    const old = await startAll();
+    const next = await startAll();
+    let turn = 0;
+    const portIn = (all: readonly ReplicaProcess[]) => () => all[turn++ % all.length]?.port as number;
+    let endLoad = site.load(portIn(next));
+    await site.nextTick();
+    t.deepEqual(await Promise.all(old.map((each) => site.end(each, 'SIGINT'))), [0, 0, 0, 0, 0, 0]);
+    await site.nextTick();
+    t.deepEqual(starvation.unexcused(await endLoad()), []);
+    site.checkEveryTick();
+    const healths = await Promise.all(next.map(({ port }) => healthAt(port)));
+    t.deepEqual(healths.flatMap(({ isHost, member }) => (isHost ? member : [])).sort(), members);
 
-  const [lost, survivors] = [next.filter((_, at) => at % 3 === 0), next.filter((_, at) => at % 3 !== 0)];
-  endLoad = site.load(portIn(survivors));
-  await Promise.all(lost.map((each) => site.end(each, 'SIGKILL')));
-  for (const { port } of survivors) await site.write(port);
-  await site.nextTick();
-  t.deepEqual(await endLoad(), []);
-  t.deepEqual(site.all('lost'), []);
-  await site.checkSafety((await start('a')).port);
-});
+    const [lost, survivors] = [next.filter((_, at) => at % 3 === 0), next.filter((_, at) => at % 3 !== 0)];
+    endLoad = site.load(portIn(survivors));
+    await Promise.all(lost.map((each) => site.end(each, 'SIGKILL')));
+    for (const { port } of survivors) await site.write(port);
+    await site.nextTick();
+    t.deepEqual(starvation.unexcused(await endLoad()), []);
+    t.deepEqual(starvation.unexcused(site.lostLocks()), []);
+    await site.checkSafety((await start('a')).port);
+  });
 
 test('a host whose event loop blocks for 15 s costs the others no write and no lock', async (t) => {
-  const site = new ReplicaSite(t);
+  const [site, starvation] = [new ReplicaSite(t), new Starvation(t)];
   const host = await site.start({ storage: 'data' });
   const other = await site.start({ storage: 'data' });
   const end = join(site.folder, 'end');
@@ -46,9 +50,9 @@ test('a host whose event loop blocks for 15 s costs the others no write and no l
   const endLoad = site.load(() => other.port);
   await sleep(15_000);
   await site.nextTick();
-  t.deepEqual(await endLoad(), []);
+  t.deepEqual(starvation.unexcused(await endLoad()), []);
   t.like(await healthAt(other.port), { isHost: false, host: { pid: host.pid } });
-  t.false(site.all('lost').some(({ pid }) => pid === other.pid));
+  t.deepEqual(starvation.unexcused(site.lostLocks(other.pid)), []);
   t.log(`${site.acknowledged.length} writes during the block`);
   writeFileSync(end, '');
   await blocked;

@@ -2,9 +2,11 @@
 import { execFileSync } from 'node:child_process';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { type FsStorageOptions, fsStorage } from '../src/index.ts';
 import { bytesOf, openedLog, snapshotOf } from './model.ts';
+import { canMount, smallDisk } from './small-disk.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 test('fsStorage: the error for an invalid option names the option, its value and the remedy', (t) => {
@@ -104,17 +106,14 @@ test('retain: the old segments of a long log are deleted', async (t) => {
   t.true(storage.retainedFrom > 4_000 && storage.retainedFrom <= 4_901, `${storage.retainedFrom}`);
 });
 
-test.serial(
+skipUnless(
+  canMount(),
+  'the right to mount',
+  test.serial,
+)(
   'H46 append on a full disk rejects with PAXAKOS_STORAGE_FULL, and the log opens again once there is room',
   async (t) => {
-    const mount = await temporaryDirectory(t);
-    try {
-      execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', mount], { stdio: 'ignore' });
-    } catch {
-      t.pass('mount is not permitted here; poison.test.ts checks the same rule on a simulated disk');
-      return;
-    }
-    t.teardown(() => execFileSync('umount', ['-l', mount]));
+    const mount = await smallDisk(t);
     const directory = join(mount, 'log');
     const options = { directory, segmentBytes: 131_072 };
     const storage = fsStorage(options);

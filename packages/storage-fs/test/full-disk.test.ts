@@ -1,16 +1,16 @@
 // Goal: the storage survives and reports a disk that is full or fails only while spare work runs, and a failed file frees its space (H46).
 // Method: fill a small tmpfs for a moment, and make calls to a simulated disk fail.
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Storage, StorageTrouble } from '@paxakos/core/contracts';
+import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
 import { bytesOf, snapshotOf, storageOver } from './model.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
-import { temporaryDirectory } from './temporary-directory.ts';
+import { canMount, smallDisk } from './small-disk.ts';
 
 const append = (storage: Storage, length: number) => storage.append([{ parts: [bytesOf(1, length)] }]);
 const drafts = (names: readonly string[]) => names.filter((name) => name.endsWith('.tmp'));
@@ -21,14 +21,12 @@ function watch(storage: Storage) {
   return { troubles, first };
 }
 
-test('H46 the log continues if a real disk is full while a segment is preallocated', async (t) => {
-  const mount = await temporaryDirectory(t);
-  try {
-    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'tmpfs', mount], { stdio: 'ignore' });
-  } catch {
-    return void t.pass('mount is not permitted here; the next tests check the same rule on a simulated disk');
-  }
-  t.teardown(() => execFileSync('umount', ['-l', mount]));
+skipUnless(
+  canMount(),
+  'the right to mount',
+  test,
+)('H46 the log continues if a real disk is full while a segment is preallocated', async (t) => {
+  const mount = await smallDisk(t);
   const directory = join(mount, 'log');
   const storage = fsStorage({ directory, segmentBytes: 262_144 });
   const { troubles, first } = watch(storage);

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer, type LookupFunction, type Socket } from 'node:net';
 import { Worker } from 'node:worker_threads';
 import { freePort } from '@paxakos/servers';
+import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { tcpTransport } from '../src/index.ts';
 import { openPeer, reach, refused, until } from './open-peer.ts';
@@ -31,35 +32,40 @@ test('H92: tcp: a name is resolved again for each connection, and an address tha
   t.true(a.troubles.some(({ type }) => type === 'reconnected'));
 });
 
-if (process.platform === 'linux')
-  test('tcp: an attempt that hangs at the former address of a name follows it to the new one', async (t) => {
-    const b = await openPeer(t, 'b');
-    // Linux ignores a connection while the backlog is full, as if nothing had that address.
-    const blocked = `require('node:net').createServer().listen({ host: '127.0.0.2', port: ${b.port}, backlog: 1 }, () => {
+const isLinux = process.platform === 'linux';
+
+skipUnless(
+  isLinux,
+  'Linux',
+  test,
+)('tcp: an attempt that hangs at the former address of a name follows it to the new one', async (t) => {
+  const b = await openPeer(t, 'b');
+  // Linux ignores a connection while the backlog is full, as if nothing had that address.
+  const blocked = `require('node:net').createServer().listen({ host: '127.0.0.2', port: ${b.port}, backlog: 1 }, () => {
       require('node:worker_threads').parentPort.postMessage('listening');
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
     })`;
-    const hole = new Worker(blocked, { eval: true, execArgv: [] });
-    t.teardown(async () => void (await hole.terminate()));
-    await once(hole, 'message');
-    const backlog = [connect(b.port, '127.0.0.2'), connect(b.port, '127.0.0.2')];
-    await Promise.all(backlog.map((socket) => once(socket, 'connect')));
-    for (const socket of backlog) socket.on('error', () => {}).unref();
-    // The name vanishes for a while, as that of a pod does.
-    const answers = ['127.0.0.2', '127.0.0.2', undefined];
-    const lookup: LookupFunction = (_name, _options, done) => {
-      const address = answers.length > 0 ? answers.shift() : '127.0.0.1';
-      done(address === undefined ? new Error('no such name') : null, [{ address: address ?? '', family: 4 }]);
-    };
-    const a = await openPeer(t, 'a', { lookup, silenceMs: 600_000 });
-    await reach(a, b, 'moved', { id: 'b', address: `tcp://b.example:${b.port}` });
-    t.deepEqual(answers, []);
-    let turns = 0;
-    const inTurn: LookupFunction = (_name, _options, done) =>
-      done(null, [{ address: turns++ % 2 === 0 ? '127.0.0.2' : '127.0.0.1', family: 4 }]);
-    const c = await openPeer(t, 'c', { lookup: inTurn, silenceMs: 500 });
-    await reach(c, b, 'in turn', { id: 'b', address: `tcp://b.example:${b.port}` });
-  });
+  const hole = new Worker(blocked, { eval: true, execArgv: [] });
+  t.teardown(async () => void (await hole.terminate()));
+  await once(hole, 'message');
+  const backlog = [connect(b.port, '127.0.0.2'), connect(b.port, '127.0.0.2')];
+  await Promise.all(backlog.map((socket) => once(socket, 'connect')));
+  for (const socket of backlog) socket.on('error', () => {}).unref();
+  // The name vanishes for a while, as that of a pod does.
+  const answers = ['127.0.0.2', '127.0.0.2', undefined];
+  const lookup: LookupFunction = (_name, _options, done) => {
+    const address = answers.length > 0 ? answers.shift() : '127.0.0.1';
+    done(address === undefined ? new Error('no such name') : null, [{ address: address ?? '', family: 4 }]);
+  };
+  const a = await openPeer(t, 'a', { lookup, silenceMs: 600_000 });
+  await reach(a, b, 'moved', { id: 'b', address: `tcp://b.example:${b.port}` });
+  t.deepEqual(answers, []);
+  let turns = 0;
+  const inTurn: LookupFunction = (_name, _options, done) =>
+    done(null, [{ address: turns++ % 2 === 0 ? '127.0.0.2' : '127.0.0.1', family: 4 }]);
+  const c = await openPeer(t, 'c', { lookup: inTurn, silenceMs: 500 });
+  await reach(c, b, 'in turn', { id: 'b', address: `tcp://b.example:${b.port}` });
+});
 
 test('tcp: few frames wait for a peer that is down, but the answers to a peer that is back all arrive', async (t) => {
   const b = await openPeer(t, 'b');

@@ -2,16 +2,18 @@
 // of this project. The result runs directly, in a worker thread, as a bundle, and in Jest and Vitest. Method: run the commands
 // in empty folders, against a copy of the repository and a registry that records the requests.
 import { spawn } from 'node:child_process';
-import { copyFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
+import { cases, casesOf, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
 import { root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
 import { packPackages } from '../pack-packages.mjs';
+import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
 import { firstProgram, machinesProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
@@ -28,16 +30,20 @@ const [, banner] = /--banner:js="(.*)"/.exec(readFileSync(join(root, 'packages/p
 const [init, setType, installFromGit] = readmeCommands('npm install git+URL');
 const packagesPage = 'docs/packages.md';
 const [clone, pack, installTarball] = readmeCommands('run pack', packagesPage);
-const installs = [
-  ['npm', 'tarball', installTarball],
-  ['pnpm', 'tarball', installTarball],
-  ['npm', 'git', installFromGit],
-  ['pnpm', 'git', ...readmeCommands('pnpm add')],
-];
+const installs = cases(
+  [
+    ['npm', 'git', installFromGit],
+    ['pnpm', 'tarball', installTarball],
+  ],
+  [
+    ['npm', 'tarball', installTarball],
+    ['pnpm', 'git', ...readmeCommands('pnpm add')],
+  ],
+);
 const packer = projectOf('npm', 'pack');
 const vendor = join(packer.folder, 'vendor');
-/** This project has only `paxakos`. */
-const application = projectOf('npm', 'tarball').folder;
+/** A copy of the first installation, which has only `paxakos`. */
+const application = join(scratch, 'application');
 /** This project also has the optional packages. */
 const complete = projectOf('pnpm', 'tarball').folder;
 
@@ -46,19 +52,22 @@ test.after.always('clean up', () => {
   rmSync(scratch, { recursive: true, force: true });
 });
 
-test.serial('npm run pack: writes a tarball of each public package in a bare clone', async (t) => {
-  // The clone has the sources of this workspace, which is built. With these settings, turbo copies that build instead of repeating it.
-  const cache = `TURBO_CACHE_DIR="${join(root, '.turbo/cache')}"${process.env.CI === undefined ? '' : ` CI=${process.env.CI}`}`;
-  await packer.run(t, clone, `${cache} ${pack}`);
-  t.deepEqual(readdirSync(vendor).sort(), publicPackages.map(({ manifest }) => tarballNameOf(manifest)).sort());
-  t.deepEqual(proxy.asked, []);
-});
+if (isVerifying) {
+  test.serial('npm run pack: writes a tarball of each public package in a bare clone', async (t) => {
+    // The clone has the sources of this workspace, which is built. With these settings, turbo copies that build instead of repeating it.
+    const cache = `TURBO_CACHE_DIR="${join(root, '.turbo/cache')}"${process.env.CI === undefined ? '' : ` CI=${process.env.CI}`}`;
+    await packer.run(t, clone, `${cache} ${pack}`);
+    t.deepEqual(readdirSync(vendor).sort(), publicPackages.map(({ manifest }) => tarballNameOf(manifest)).sort());
+    t.deepEqual(proxy.asked, []);
+  });
 
-test.serial('npm pack: writes the same tarball in the folder of a package', async (t) => {
-  await packer.run(t, 'cd ../paxakos/packages/paxakos && npm pack --pack-destination ../../../npm-pack');
-  const name = readdirSync(packer.folder).find((each) => each.endsWith('.tgz'));
-  t.true(readFileSync(join(packer.folder, name)).equals(readFileSync(join(vendor, name))));
-});
+  test.serial('npm pack: writes the same tarball in the folder of a package', async (t) => {
+    await packer.run(t, 'cd ../paxakos/packages/paxakos && npm pack --pack-destination ../../../npm-pack');
+    const name = readdirSync(packer.folder).find((each) => each.endsWith('.tgz'));
+    t.true(readFileSync(join(packer.folder, name)).equals(readFileSync(join(vendor, name))));
+  });
+} else
+  test.before('the working tree can be packed', async () => cpSync(await vendorFolder(), vendor, { recursive: true }));
 
 /** Returns the code of the installed package `paxakos`, as a map from path to text. */
 function codeIn(folder) {
@@ -87,6 +96,7 @@ for (const [manager, source, install] of installs) {
   test.serial(`${manager}, ${source}: the first program of the README hands its job over on Ctrl-C`, async (t) => {
     cpSync(vendor, join(project.folder, 'vendor'), { recursive: true });
     await project.run(t, init, setType, install);
+    if (!existsSync(application)) cpSync(project.folder, application, { recursive: true, verbatimSymlinks: true });
     assertIsLean(t, project);
     t.true(project.installed().diskBytes < 6_500_000, 'the size if each file takes whole blocks');
     t.deepEqual(codeIn(project.folder), codeIn(application));
@@ -139,7 +149,7 @@ test.serial('one install: the commands of an operator reach the first program th
 });
 
 /** Each way and each package manager occurs once in these two projects. */
-for (const project of [projectOf('npm', 'git'), projectOf('pnpm', 'tarball')]) {
+for (const project of cases([projectOf('pnpm', 'tarball')], [projectOf('npm', 'git')])) {
   const name = basename(project.folder).replace('-', ', ');
 
   test.serial(`${name}: an exported node compiles with the settings of tsc --init`, async (t) => {
@@ -219,8 +229,18 @@ test.serial('Jest and Vitest: run the samples of the guide without a configurati
 });
 
 test.serial('Jest and Vitest: nothing hangs under fake timers from before or after the import', async (t) => {
-  const commands = ['jest everything', 'vitest run --globals everything'];
-  await Promise.all(commands.flatMap((command) => ['before', 'after'].map((fake) => runTests(t, command, 3, fake))));
+  const [jest, vitest] = ['jest everything', 'vitest run --globals everything'];
+  const runs = cases(
+    [
+      [jest, 'before'],
+      [vitest, 'after'],
+    ],
+    [
+      [jest, 'after'],
+      [vitest, 'before'],
+    ],
+  );
+  await Promise.all(runs.map(([command, fake]) => runTests(t, command, 3, fake)));
 });
 
 test.serial('ts-jest: finds the code and the types of paxakos', (t) => runTests(t, 'jest --preset ts-jest typed', 1));
@@ -248,12 +268,12 @@ const expected = /on the main thread.*its thread cannot be loaded/;
 test.serial(
   'esbuild: a bundle hosts on the main thread, whether or not the optional packages are installed',
   async (t) => {
-    for (const from of [application, complete])
+    for (const from of cases([application], [complete]))
       t.deepEqual(await runJob(await bundle(t, from), [process.execPath, 'job.mjs'], { expected }), cleanRun);
   },
 );
 
-for (const [name, start] of Object.entries({ NATS: natsServer, Redis: redisServer }))
+for (const [name, start] of casesOf({ NATS: natsServer, Redis: redisServer }, 'NATS'))
   test.serial(`esbuild: a bundle with the banner from the README runs over ${name}`, async (t) => {
     const server = await start();
     t.teardown(() => server[Symbol.asyncDispose]());
@@ -270,17 +290,18 @@ test.serial('esbuild: if a bundle lacks the banner or the package for NATS, the 
   t.regex(await outputOf(application), /is not installed: .* the tarball of @paxakos\/transport-nats/);
 });
 
-test.serial('npm and pnpm: install the separate packages that changesets publishes, without a warning', async (t) => {
-  const [tarballs, consumer] = [new Map(), join(scratch, 'consumer')];
-  await packPackages(t, { consumer, tarballs });
-  proxy.publish(tarballs, consumer);
-  for (const manager of ['npm', 'pnpm']) {
-    const project = projectOf(manager, 'registry');
-    await project.run(t, init, setType);
-    t.notRegex(await project.run(t, 'npm install paxakos'), /warn|script/i);
-    assertIsLean(t, project);
-    project.write('report.js', firstProgram());
-    t.deepEqual(await runJob(project.folder, [process.execPath, 'report.js']), cleanRun);
-  }
-  t.true(proxy.asked.includes('/paxakos'), 'the registry records the requests');
-});
+if (isVerifying)
+  test.serial('npm and pnpm: install the separate packages that changesets publishes, without a warning', async (t) => {
+    const [tarballs, consumer] = [new Map(), join(scratch, 'consumer')];
+    await packPackages(t, { consumer, tarballs });
+    proxy.publish(tarballs, consumer);
+    for (const manager of ['npm', 'pnpm']) {
+      const project = projectOf(manager, 'registry');
+      await project.run(t, init, setType);
+      t.notRegex(await project.run(t, 'npm install paxakos'), /warn|script/i);
+      assertIsLean(t, project);
+      project.write('report.js', firstProgram());
+      t.deepEqual(await runJob(project.folder, [process.execPath, 'report.js']), cleanRun);
+    }
+    t.true(proxy.asked.includes('/paxakos'), 'the registry records the requests');
+  });

@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
+import { cases, casesOf } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
 import { binPath, root } from '../../bootstrap.mjs';
@@ -58,7 +59,7 @@ test.serial('docs/packages.md: one program with core, storage and transports run
   t.deepEqual(registry.asked, []);
 });
 
-for (const manager of ['npm', 'pnpm'])
+for (const manager of cases(['npm'], ['pnpm']))
   test.serial(`${manager}: a third party's plugin shares one core, before and after paxakos is added`, async (t) => {
     const guide = 'docs/guides/publish-a-plugin.md';
     const project = await projectWith(t, manager, 'mkdir package');
@@ -153,7 +154,8 @@ test.serial('a plugin without core names the tarball that it needs', async (t) =
 });
 
 // `installed.test.mjs` installs `paxakos` from git, as its README says.
-for (const { folder, manifest } of publicPackages.filter((each) => each.manifest.name !== 'paxakos'))
+const { paxakos: _, ...byName } = Object.fromEntries(publicPackages.map((each) => [each.manifest.name, each]));
+for (const [, { folder, manifest }] of casesOf(byName, '@paxakos/heartbeats'))
   test.serial(`${manifest.name}: each entry point loads after the install line of its README`, async (t) => {
     const project = await projectWith(t, 'npm', ...readmeCommands('.tgz', join(relative(root, folder), 'README.md')));
     const paths = Object.keys(manifest.exports).filter((path) => path !== './package.json');

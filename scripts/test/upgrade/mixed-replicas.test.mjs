@@ -6,8 +6,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installRelease } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
+import { runningReleases } from './running-releases.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-up-'));
 const present = join(scratch, 'present');
@@ -27,7 +28,7 @@ test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: tr
 
 const answerOf = async (child) => (await once(child, 'message', { signal: AbortSignal.timeout(60_000) }))[0];
 
-for (const { name, path } of releasesWith('packages.tar.br').filter((each) => !withoutReplicas.includes(each.name)))
+for (const { name, path } of runningReleases().filter((each) => !withoutReplicas.includes(each.name)))
   test.serial(`H41: replicas of ${name} and of the working tree host the member for each other`, async (t) => {
     const former = join(scratch, name);
     installRelease(path, former);

@@ -6,17 +6,18 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { newKey } from '@paxakos/authenticated';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { root } from '../../bootstrap.mjs';
 import { archivePackages, buildCommit } from '../../releases/build-commit.mjs';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installRelease } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 import { MixedCluster } from './mixed-cluster.mjs';
+import { runningReleases } from './running-releases.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-upgrade-'));
 const commit = process.env.PAXAKOS_UPGRADE_FROM;
-const archives =
-  commit === undefined ? releasesWith('packages.tar.br') : [{ name: commit, path: join(scratch, 'packages.tar.br') }];
+const archives = commit === undefined ? runningReleases() : [{ name: commit, path: join(scratch, 'packages.tar.br') }];
 const withSchedules = { SCHEDULES: 'true' };
 /** `formatMax` is the highest format of the entries of a release. `knownFailure` is a bug that stops its nodes, fixed since. */
 const traits = {
@@ -24,6 +25,7 @@ const traits = {
   e08190f3: { knownFailure: /Cannot destructure property 'number' of 'writer\.segments\[dropped\.length\]'/ },
   a4d013c6: { formatMax: 3, env: withSchedules },
   '9238eb6e': { formatMax: 3, env: withSchedules },
+  '9ab94b9a': { formatMax: 4, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,
@@ -113,9 +115,10 @@ for (const former of formers) {
     await assertNothingIsLost(t, cluster);
   });
 
-  test.serial(`H41: ${former.name}: the nodes of a cluster can be downgraded one at a time under load`, async (t) => {
-    const cluster = await foundedCluster(t, reversible, former, newKey());
-    await roll(cluster, reversible, former);
-    await assertNothingIsLost(t, cluster);
-  });
+  if (isVerifying)
+    test.serial(`H41: ${former.name}: the nodes of a cluster can be downgraded one at a time under load`, async (t) => {
+      const cluster = await foundedCluster(t, reversible, former, newKey());
+      await roll(cluster, reversible, former);
+      await assertNothingIsLost(t, cluster);
+    });
 }

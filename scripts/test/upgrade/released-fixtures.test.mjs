@@ -4,14 +4,16 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { binPath, root } from '../../bootstrap.mjs';
 import { linkForeignDependencies, releasesWith, unpackArchive } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
+import { isRunning } from './running-releases.mjs';
 
 const livenessMs = 60_000;
 const consumer = mkdtempSync(join(tmpdir(), 'paxakos-fixtures-'));
@@ -62,23 +64,27 @@ async function compile(t, source, files, target) {
 async function assertRuns(t, script, { prints = '', processes = [{}] }, withFreePorts = String) {
   const cwd = mkdtempSync(join(consumer, 'run-'));
   const [pattern, texts] = [new RegExp(prints), { stdout: '', stderr: '' }];
-  const children = processes.map(({ args = [], env, input }) => {
+  const children = [];
+  const ends = processes.map(async ({ program, after, args = [], env, input }) => {
+    if (after !== undefined) await until(`the output ${after}`, () => texts.stdout.includes(after));
+    const file = program === undefined ? script : join(dirname(script), program.replace(/ts$/, 'js'));
     const options = {
       cwd,
       env: { ...process.env, PAXAKOS_BUS: undefined, ...env },
       timeout: livenessMs,
       killSignal: 'SIGKILL',
     };
-    const child = spawn(process.execPath, [script, ...args.map(withFreePorts)], options);
+    const child = spawn(process.execPath, [file, ...args.map(withFreePorts)], options);
+    children.push(child);
     if (input !== undefined) child.stdin.write(`${input}\n`);
     for (const name of Object.keys(texts)) child[name].on('data', (chunk) => (texts[name] += chunk));
     child.stdout.on('data', () => {
       if (processes.length > 1 && pattern.test(texts.stdout))
         for (const each of children) if (!each.killed) each.kill();
     });
-    return child;
+    return await once(child, 'close');
   });
-  for (const [code, signal] of await Promise.all(children.map((child) => once(child, 'close'))))
+  for (const [code, signal] of await Promise.all(ends))
     t.true(code === 0 || signal === 'SIGTERM', `it ends with ${code ?? signal}: ${texts.stderr}`);
   t.regex(texts.stdout, pattern);
 }
@@ -97,6 +103,8 @@ for (const { name, folder, path } of releasesWith('programs')) {
       'runs.json names missing files',
     );
   });
+
+  if (!isRunning(name)) continue;
 
   for (const file of files.filter((each) => runs[each]?.onlyCompiles === undefined))
     test(`release ${name}: ${file} runs`, (t) => {

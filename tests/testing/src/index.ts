@@ -1,4 +1,5 @@
 export { ApplicationFolder } from './application-folder.ts';
+export { cases, casesOf, coverageFloor, isVerifying, seedCount, variantCases } from './cases.ts';
 export {
   type AmountEntry,
   addAmount,
@@ -16,9 +17,10 @@ export { livenessMs, until, withoutSlowness } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { assertSoon, type OpenTransport, openTransport, reach } from './open-transport.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
-export { coverageFloor, hasFewSeeds, seedCount } from './seed-count.ts';
 export { seeded } from './seeded.ts';
+export { skipUnless } from './skip-unless.ts';
 export { bytesOf } from './snapshot-bytes.ts';
+export { type Failure, failureOf, Starvation } from './starvation.ts';
 export { stepCounter } from './step-counter.ts';
 export { type FiringTimer, SteppedTime } from './stepped-time.ts';
 export { type NodeClock, TestClock } from './test-clock.ts';

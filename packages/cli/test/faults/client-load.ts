@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { until } from '@paxakos/testing';
+import { type Failure, failureOf, until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 import { type ConnectedClient, connect } from 'paxakos';
 import type { GuideShell } from './guide-shell.ts';
@@ -14,7 +14,7 @@ export interface Write {
 /** A client that takes a lock and writes a key, about ten times a second. */
 export class ClientLoad {
   readonly writes: Write[] = [];
-  readonly errors: unknown[] = [];
+  readonly errors: Failure[] = [];
   readonly #client: ConnectedClient<{ orders: unknown }>;
   readonly #ended = new AbortController();
   readonly #running: Promise<void>;
@@ -59,7 +59,7 @@ export class ClientLoad {
           const { version } = await this.#client.maps.orders.set(key, token);
           this.writes.push({ key, token, version });
         })
-        .catch((error: unknown) => this.errors.push(error));
+        .catch((error: unknown) => this.errors.push(failureOf(error)));
       await sleep(100);
     }
   }

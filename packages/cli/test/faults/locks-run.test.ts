@@ -4,7 +4,7 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { admin } from '@paxakos/admin';
-import { dataFolder } from '@paxakos/testing';
+import { dataFolder, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode } from 'paxakos';
 import { DemoRun, type DemoRunOptions, killHard } from '../demo-run.ts';
@@ -164,21 +164,26 @@ test.serial('locks run: a timeout names the holder and --wait', async (t) => {
 
 /** Without the capability to kill, root is refused as any other user is. Only root on Linux can set this up. */
 const powerless = ['--bounding-set=-kill', '--inh-caps=-kill'];
-if (spawnSync('setpriv', [...powerless, 'setpriv', '--reuid=65534', 'true']).status === 0)
-  test.serial('locks run: warns at once about a process of another user, and does not call it ended', async (t) => {
-    const { node, job } = await startMember(t);
-    const other = "setpriv --reuid=65534 sh -c 'echo up $$ >&2; exec sleep 120 >&- 2>&-'";
-    for (const isChild of [false, true]) {
-      const run = job(isChild ? `${other}; :` : `exec ${other}`, { through: ['setpriv', ...powerless] }, ['--ttl=5s']);
-      const pid = Number((await run.says(/up (\d+)\n/))[1]);
-      t.teardown(() => killHard(pid));
-      await node.locks.revoke('job');
-      t.regex(run.err, new RegExp(`WARNING: the lock job is lost.* process ${pid} .*another user`));
-      if (!isChild) killHard(pid);
-      t.is(await run.ended(), 123);
-      t.regex(run.err, isChild ? /could not be ended, and still runs/ : /could not be ended, and ran on/);
-    }
-  });
+const canChangeUser = spawnSync('setpriv', [...powerless, 'setpriv', '--reuid=65534', 'true']).status === 0;
+
+skipUnless(
+  canChangeUser,
+  'root on Linux',
+  test.serial,
+)('locks run: warns at once about a process of another user, and does not call it ended', async (t) => {
+  const { node, job } = await startMember(t);
+  const other = "setpriv --reuid=65534 sh -c 'echo up $$ >&2; exec sleep 120 >&- 2>&-'";
+  for (const isChild of [false, true]) {
+    const run = job(isChild ? `${other}; :` : `exec ${other}`, { through: ['setpriv', ...powerless] }, ['--ttl=5s']);
+    const pid = Number((await run.says(/up (\d+)\n/))[1]);
+    t.teardown(() => killHard(pid));
+    await node.locks.revoke('job');
+    t.regex(run.err, new RegExp(`WARNING: the lock job is lost.* process ${pid} .*another user`));
+    if (!isChild) killHard(pid);
+    t.is(await run.ended(), 123);
+    t.regex(run.err, isChild ? /could not be ended, and still runs/ : /could not be ended, and ran on/);
+  }
+});
 
 test.serial(
   'locks run: with three URLs, a holder and a waiter outlast each member, but not the majority',

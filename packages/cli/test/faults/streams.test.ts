@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { admin } from '@paxakos/admin';
 import { freePort } from '@paxakos/servers';
-import { dataFolder } from '@paxakos/testing';
+import { dataFolder, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode } from 'paxakos';
 import { program } from '../demo-run.ts';
@@ -115,15 +115,20 @@ test.serial('restore and inspect: read pipes, and a restore goes beside lost+fou
   );
 });
 
-if (spawnSync('unshare', ['-Urm', 'mount', '-t', 'tmpfs', 'volume', '.']).status === 0)
-  test.serial('restore: fills mounted volumes, or none of them if one is too small', async (t) => {
-    const { sh } = await startShell(t);
-    const restore = 'paxakos restore whole --to new --members a,b --yes >&2';
-    const script = `mount -t tmpfs a new/a; mount -t tmpfs -o size=64k b new/b; ${restore} || find new -mindepth 2 | wc -l
+const canMount = spawnSync('unshare', ['-Urm', 'mount', '-t', 'tmpfs', 'volume', '.']).status === 0;
+
+skipUnless(
+  canMount,
+  'namespaces',
+  test.serial,
+)('restore: fills mounted volumes, or none of them if one is too small', async (t) => {
+  const { sh } = await startShell(t);
+  const restore = 'paxakos restore whole --to new --members a,b --yes >&2';
+  const script = `mount -t tmpfs a new/a; mount -t tmpfs -o size=64k b new/b; ${restore} || find new -mindepth 2 | wc -l
       mount -t tmpfs b new/b; ${restore}; paxakos inspect new/b`;
-    const { out, err } = await sh(`paxakos backup - > whole; mkdir -p new/a new/b; unshare -Urm sh -ec '${script}'`);
-    t.regex(out, /^0\nnew\/b is an intact directory/, err);
-  });
+  const { out, err } = await sh(`paxakos backup - > whole; mkdir -p new/a new/b; unshare -Urm sh -ec '${script}'`);
+  t.regex(out, /^0\nnew\/b is an intact directory/, err);
+});
 
 test.serial('status --json: has a code if the member does not answer', async (t) => {
   const { sh } = await startShell(t);

@@ -63,7 +63,7 @@ async function underLoad(cluster: TestCluster, what: () => Promise<void>): Promi
 }
 
 test('P10, H7: a node that loses its data under load rejoins, and no acknowledged entry is lost', async (t) => {
-  for (const seed of process.env.PAXAKOS_FEW_SEEDS === 'true' ? [1] : [1, 2, 3]) {
+  for (const seed of process.env.PAXAKOS_VERIFY === 'true' ? [1, 2, 3] : [1]) {
     const cluster = await startedCluster({ seed, window: 16 });
     const missing = await underLoad(cluster, async () => {
       for (let life = 0; life < 3; life += 1) {

@@ -4,10 +4,10 @@ import { Chaos } from '../protocol/support/chaos.ts';
 
 // Each failure names its seed. PAXAKOS_SEED=<seed> runs only this seed, and prints the transcript if the run fails.
 // PAXAKOS_SEEDS=<n> runs n seeds. Core cannot depend on `@paxakos/testing`, which has `seedCount`.
-const { PAXAKOS_FEW_SEEDS, PAXAKOS_SEED, PAXAKOS_SEEDS } = process.env;
+const { PAXAKOS_SEED, PAXAKOS_SEEDS, PAXAKOS_VERIFY } = process.env;
 const seeds =
   PAXAKOS_SEED === undefined
-    ? Array.from({ length: Number(PAXAKOS_SEEDS ?? (PAXAKOS_FEW_SEEDS === 'true' ? 100 : 300)) }, (_, seed) => seed)
+    ? Array.from({ length: Number(PAXAKOS_SEEDS ?? (PAXAKOS_VERIFY === 'true' ? 300 : 100)) }, (_, seed) => seed)
     : [Number(PAXAKOS_SEED)];
 
 let atOdds = 0;

@@ -1,18 +1,18 @@
 // Goal: in each world, which is a small cluster, no order of events breaks a rule. Some worlds must also reach their goals, which
 // are situations that have to occur. Method: explore the first states of each world, breadth-first, and all states of one very
 // small world. `npm run explore` explores all states, or millions of them.
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { type Exploration, Explorer } from '../../src/explorer.ts';
 import { worlds } from '../../src/worlds.ts';
 
 const explored = new Map<string, Exploration>();
 
-/** With few seeds, only the worlds whose goals are checked below get all states. The nightly workflow explores them all that far. */
+/** In CI, only the worlds whose goals are checked below get all states. `npm run verify` explores them all that far. */
 const withGoals = ['old promise', 'return to four', 'membership', 'late request'];
-const hasFewSeeds = process.env['PAXAKOS_FEW_SEEDS'] === 'true';
 
 for (const world of worlds) {
-  const statesMax = hasFewSeeds && !withGoals.includes(world.name) ? 3_000 : 30_000;
+  const statesMax = isVerifying || withGoals.includes(world.name) ? 30_000 : 3_000;
   test.serial(`P1 to P15 hold in the first states of the world "${world.name}"`, (t) => {
     const result = new Explorer(world).run({ states: statesMax });
     explored.set(world.name, result);
@@ -61,6 +61,6 @@ test('explorer: explores all states of a world with one proposer', (t) => {
 test('explorer: finds the same states in every run of a world', (t) => {
   const [duel] = worlds;
   if (duel === undefined) return t.fail();
-  const [first, second] = [1, 2].map(() => new Explorer(duel).run({ states: hasFewSeeds ? 1_000 : 5_000 }));
+  const [first, second] = [1, 2].map(() => new Explorer(duel).run({ states: isVerifying ? 5_000 : 1_000 }));
   t.deepEqual(first, second);
 });

@@ -5,7 +5,7 @@ import { chmodSync, chownSync, lstatSync, readdirSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
-import { dataFolder } from '@paxakos/testing';
+import { dataFolder, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { SteeredReplica } from './steered-replica.ts';
 
@@ -49,36 +49,41 @@ function volume(t: ExecutionContext, uid: number, gid: number, mode: number): st
 }
 
 // Only root can act as several users.
-if (process.getuid?.() === 0) {
-  test.serial(
-    'H100 startReplica: a service starts beside a script of root, and takes over when root is killed',
-    async (t) => {
-      const storage = volume(t, 4_001, 4_001, 0o755);
-      const script = await SteeredReplica.start(t, { storage, locks: { freeOnDeath: true } });
-      await script.call('take', 'x');
-      const service = await startAs(t, storage, 4_001, 4_001);
-      t.is(await service.call('count'), 1);
-      await script.end('SIGKILL');
-      await service.call('take', 'x');
-      const names = readdirSync(storage, { recursive: true, encoding: 'utf8' });
-      t.deepEqual(
-        names.filter((name) => lstatSync(join(storage, name), { throwIfNoEntry: false })?.uid === 0),
-        [],
-      );
-    },
+const isRoot = process.getuid?.() === 0;
+
+skipUnless(
+  isRoot,
+  'root',
+  test.serial,
+)('H100 startReplica: a service starts beside a script of root, and takes over when root is killed', async (t) => {
+  const storage = volume(t, 4_001, 4_001, 0o755);
+  const script = await SteeredReplica.start(t, { storage, locks: { freeOnDeath: true } });
+  await script.call('take', 'x');
+  const service = await startAs(t, storage, 4_001, 4_001);
+  t.is(await service.call('count'), 1);
+  await script.end('SIGKILL');
+  await service.call('take', 'x');
+  const names = readdirSync(storage, { recursive: true, encoding: 'utf8' });
+  t.deepEqual(
+    names.filter((name) => lstatSync(join(storage, name), { throwIfNoEntry: false })?.uid === 0),
+    [],
   );
+});
 
-  test.serial('startReplica: the users of a group share a volume, also one that got its group later', async (t) => {
-    const storage = volume(t, 0, 0, 0o755);
-    await (await SteeredReplica.start(t, { storage })).end('SIGKILL');
-    execFileSync('chown', ['-R', ':5000', storage]);
-    execFileSync('chmod', ['-R', 'g+rwX', storage]);
-    await (await startAs(t, storage, 4_001, 5_000)).end('SIGKILL');
+skipUnless(
+  isRoot,
+  'root',
+  test.serial,
+)('startReplica: the users of a group share a volume, also one that got its group later', async (t) => {
+  const storage = volume(t, 0, 0, 0o755);
+  await (await SteeredReplica.start(t, { storage })).end('SIGKILL');
+  execFileSync('chown', ['-R', ':5000', storage]);
+  execFileSync('chmod', ['-R', 'g+rwX', storage]);
+  await (await startAs(t, storage, 4_001, 5_000)).end('SIGKILL');
 
-    const shared = volume(t, 0, 5_000, 0o2770);
-    const [first, second] = [await startAs(t, shared, 4_001, 5_000), await startAs(t, shared, 4_002, 5_000)];
-    t.is(await second.call('count'), 1);
-    await first.end('SIGKILL');
-    t.is(await second.call('count'), 2);
-  });
-}
+  const shared = volume(t, 0, 5_000, 0o2770);
+  const [first, second] = [await startAs(t, shared, 4_001, 5_000), await startAs(t, shared, 4_002, 5_000)];
+  t.is(await second.call('count'), 1);
+  await first.end('SIGKILL');
+  t.is(await second.call('count'), 2);
+});

@@ -3,9 +3,9 @@
 import { chmodSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { Worker } from 'node:worker_threads';
 import { defineRecipe } from '@paxakos/coordination';
-import { freePort } from '@paxakos/servers';
+import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import {
@@ -19,6 +19,7 @@ import {
 } from '../../src/index.ts';
 import { MachineBus } from '../../src/replica/machine-bus.ts';
 import { publish } from '../../src/replica/meeting-place.ts';
+import type { ThreadMessage } from '../../src/replica/thread-messages.ts';
 
 let starts = 0;
 
@@ -210,19 +211,52 @@ test('H100 startReplica: a process without a bus leaves the member of several ma
 });
 
 test('startReplica: a replica that stops after the other machines does not ask for their start', async (t) => {
-  const transport = `tcp://a@127.0.0.1:${await freePort()},b@127.0.0.1:${await freePort()}`;
-  const [a, b] = await Promise.all(
-    ['a', 'b'].map((id) => start(t, dataFolder(t), { id, members: ['a', 'b'], transport })),
-  );
-  await b?.locks.take('x');
-  await a?.stop();
-  // A failing write lets the member notice the outage at once.
-  b?.maps.m.set('k', 1).catch(() => {});
-  await sleep(2_000);
-  const before = b?.lines.length;
-  await b?.stop();
-  t.notRegex(String(b?.lines.slice(before)), /Start the missing members/);
+  // A thread passes each line of its member to the replica, which decides about it.
+  let [isStopping, hasAsked] = [false, false];
+  const overhear = (thread: Worker) =>
+    thread.on('message', (said: ThreadMessage) => {
+      hasAsked ||=
+        said.type === 'log' &&
+        said.details.code === 'noMajority' &&
+        isStopping &&
+        said.message.includes('answer from early');
+    });
+  process.on('worker', overhear);
+  t.teardown(() => process.off('worker', overhear));
+  const members = ['early', 'late'];
+  const transport = `tcp://early@127.0.0.1:${await freePort()},late@127.0.0.1:${await freePort()}`;
+  const machine = (id: string) => start(t, dataFolder(t), { id, members, transport });
+  const [early, late] = await Promise.all([machine('early'), machine('late')]);
+  // The grace of this lock keeps the member running until it has noticed the outage.
+  const lock = await late.locks.take('x', { durationMs: 120_000, graceMs: 60_000 });
+  const [before, stopped] = [late.lines.length, late.stop()];
+  isStopping = true;
+  await early.stop();
+  await until('the member asks for the other one', () => hasAsked);
+  await Promise.allSettled([lock.release()]);
+  await stopped;
+  t.notRegex(String(late.lines.slice(before)), /Start the missing members/);
 });
+
+for (const [name, broker] of Object.entries({ NATS: natsServer, Redis: redisServer }))
+  test(`H66 startReplica: a host stops while ${name} is down, and its standby goes on with the data and the locks`, async (t) => {
+    const server = await broker();
+    t.teardown(() => server[Symbol.asyncDispose]());
+    const folder = dataFolder(t);
+    const machine = (id: string) => start(t, join(folder, id), { id, members: ['a', 'b'], transport: server.url });
+    const [host, other] = await Promise.all([machine('a'), machine('b')]);
+    const standby = await machine('a');
+    const lock = await standby.locks.take('x', { durationMs: 600_000 });
+    await host.maps.m.increment('k');
+    await server.kill();
+    t.like(await other.health(), { isHealthy: false });
+    await host.stop();
+    await until('a failed takeover', () => standby.lines.some((line) => line.includes(`:${server.port}`)));
+    await server.start();
+    t.deepEqual([await standby.maps.m.increment('k'), await other.maps.m.increment('k')], [2, 3]);
+    t.deepEqual([standby.isHost, lock.isHeld], [true, true]);
+    t.like(await other.locks.holdersOf('x'), [{ token: lock.token }]);
+  });
 
 test('startReplica: a recipe keeps the thread unless it has a part for members, and then says so', async (t) => {
   const visits = defineRecipe({

@@ -1,6 +1,6 @@
 // Goal: the protocol, the node and the log withstand every fault of the simulator. Method: a fixed campaign. It also fails if it
 // does not reach every branch of the protocol and every fault. It runs in parts, so that no test takes long on a slow machine.
-import { hasFewSeeds } from '@paxakos/testing';
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { branches, type CampaignResult, campaign, HealingTimes, type SimulationResult } from '../../src/index.ts';
 
@@ -13,19 +13,26 @@ function report(failures: readonly SimulationResult[]): string {
     .join('\n\n');
 }
 
-const seeds = hasFewSeeds ? 8 : 250;
-const partSeeds = Math.min(seeds, 50);
+/** These reach the branches that the first 32 seeds miss. If a change moves a branch, `SEEDS=250` logs the seeds that reach it now. */
+const rareSeeds = [36, 53, 109, 125];
+const firstSeeds = seedCount(250, 32);
+const ranges = rareSeeds.filter((seed) => seed >= firstSeeds).map((from) => ({ from, count: 1 }));
+const seeds = firstSeeds + ranges.length;
+for (let from = 0; from < firstSeeds; from += 50) ranges.push({ from, count: Math.min(50, firstSeeds - from) });
+const unreached = new Set(branches);
 const parts: CampaignResult[] = [];
 const healingTimes = new HealingTimes();
 
-for (let from = 0; from < seeds; from += partSeeds) {
-  test.serial(`fixed campaign: seeds ${from} to ${from + partSeeds - 1} pass`, async (t) => {
+for (const { from, count } of ranges.toSorted((one, other) => one.from - other.from)) {
+  test.serial(`fixed campaign: seeds ${from} to ${from + count - 1} pass`, async (t) => {
     t.timeout(3_600_000);
     const part = await campaign({
       from,
-      seeds: partSeeds,
+      seeds: count,
       requires: [],
-      onResult({ levelAfterMs, passed }) {
+      onResult({ coverage, levelAfterMs, passed, seed }) {
+        for (const branch of coverage.keys())
+          if (unreached.delete(branch) && seed >= 32) t.log(`seed ${seed} is the first to reach ${branch}`);
         if (passed && levelAfterMs !== undefined) healingTimes.add(levelAfterMs);
         return true;
       },
@@ -45,9 +52,7 @@ test.serial(
     const sum = (of: (part: CampaignResult) => number): number => parts.reduce((total, part) => total + of(part), 0);
     const runs = sum((part) => part.runs);
     t.is(runs, seeds, 'every part has run: select this test together with those of the parts');
-    const met = new Set(parts.flatMap(({ coverage }) => [...coverage.keys()]));
-    const unmet = branches.filter((branch) => !met.has(branch));
-    if (!hasFewSeeds) t.deepEqual(unmet, [], `met: ${[...met].join('; ')}`);
+    t.deepEqual([...unreached], [], 'see rareSeeds');
     const beyondHealing = sum((part) => part.beyondHealing);
     t.is(beyondHealing, 0, `in ${beyondHealing} of ${runs} runs, the cluster could not continue`);
     const [most, worst] = [healingTimes.within(0.95), healingTimes.within(1)];

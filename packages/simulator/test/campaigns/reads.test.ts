@@ -2,7 +2,7 @@
 // read many times a second, so that their queries overlap each other and the commits. SEEDS sets the number of seeds, and FROM the first
 // seed.
 import type { ApplyContext, LogEntry, PaxakosNode } from '@paxakos/core';
-import { hasFewSeeds, seedCount } from '@paxakos/testing';
+import { isVerifying, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { campaign, type DriveContext } from '../../src/index.ts';
 
@@ -62,7 +62,7 @@ test('H19, H20, H30: frequent linearizable reads miss no committed round under f
     failures.map(({ seed, violation }) => [seed, violation]),
     [],
   );
-  if (!hasFewSeeds) t.deepEqual(unmet, []);
+  if (isVerifying) t.deepEqual(unmet, []);
 });
 
 /** Makes `member` the only member. Without `member`, the entry changes nothing. */

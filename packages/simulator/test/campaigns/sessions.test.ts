@@ -1,7 +1,7 @@
 // Goal: an append with a session ticket takes effect once, and always returns the same outcome, despite lost answers, expiry, snapshots
 // and restarts of all nodes. Method: campaigns under every fault, which must reach each of these situations. SEEDS sets the number of
 // seeds, and FROM the first seed.
-import { hasFewSeeds } from '@paxakos/testing';
+import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type CampaignOptions, campaign } from '../../src/index.ts';
 
@@ -16,13 +16,13 @@ async function check(t: ExecutionContext, options: CampaignOptions & { readonly 
     [],
   );
   t.is(undecided, 0);
-  if (!hasFewSeeds) t.deepEqual(unmet, []);
+  if (isVerifying) t.deepEqual(unmet, []);
 }
 
 test.serial('H52: a repeated append takes effect once, despite lost answers, snapshots and restarts', async (t) => {
   await check(t, {
     sessions: 'lasting',
-    seeds: hasFewSeeds ? 2 : 12,
+    seeds: isVerifying ? 12 : 2,
     requires: [
       'the answer to an append with a ticket is lost',
       'a repeated append succeeds',
@@ -44,7 +44,7 @@ test.serial(
       unchecked: ['memory'],
       nodes: 3,
       from: 2,
-      seeds: hasFewSeeds ? 1 : 2,
+      seeds: isVerifying ? 2 : 1,
       requires: ['skipped: an expired session', 'skipped: a forgotten ticket', 'a snapshot is restored'],
     });
   },

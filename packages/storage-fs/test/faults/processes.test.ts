@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
+import { skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { fsStorage } from '../../src/index.ts';
 import { lock } from '../kept-lock.ts';
@@ -95,30 +96,31 @@ test.serial(
 const runtimes = { Node: [process.execPath], Bun: ['bun'], Deno: ['deno', 'run', '--allow-all'] };
 
 for (const [name, runner] of Object.entries(runtimes)) {
-  test.serial(
-    `H49 ${name}: a directory is locked until its holder is killed, and the error names the pid`,
-    async (t) => {
-      if (spawnSync(runner[0] as string, ['--version']).status !== 0) return void t.pass(`${name} is not installed`);
-      for (const path of ['short', 'long'.repeat(50)]) {
-        const directory = join(await temporaryDirectory(t), path);
-        await mkdir(directory);
-        const { child, said } = start(t, directory, 'hold', runner);
-        t.is(await untilSaid(said), 'held');
-        const isInUse = new RegExp(`is in use by process ${child.pid}\\b`);
-        await t.throwsAsync(lock(directory), { ...locked, message: isInUse });
-        child.kill('SIGSTOP');
-        // Each attempt leaves a connection in the queue of the paused holder. Node.js limits this queue to 511 connections.
-        const attempts = path === 'short' ? 600 : 1;
-        for (let count = 0; count < attempts; count += 1) await t.throwsAsync(lock(directory), { message: isInUse });
-        t.regex(await untilSaid(start(t, directory, 'leave', runner).said), isInUse);
-        await kill(child);
-        const next = start(t, directory, 'leave', runner);
-        t.deepEqual(await once(next.child, 'close'), [0, null], 'the lock does not keep the process alive');
-        t.is(next.said().trim(), 'held');
-        await (await lock(directory)).release();
-      }
-    },
-  );
+  const isInstalled = spawnSync(runner[0] as string, ['--version']).status === 0;
+  skipUnless(
+    isInstalled,
+    name,
+    test.serial,
+  )(`H49 ${name}: a directory is locked until its holder is killed, and the error names the pid`, async (t) => {
+    for (const path of ['short', 'long'.repeat(50)]) {
+      const directory = join(await temporaryDirectory(t), path);
+      await mkdir(directory);
+      const { child, said } = start(t, directory, 'hold', runner);
+      t.is(await untilSaid(said), 'held');
+      const isInUse = new RegExp(`is in use by process ${child.pid}\\b`);
+      await t.throwsAsync(lock(directory), { ...locked, message: isInUse });
+      child.kill('SIGSTOP');
+      // Each attempt leaves a connection in the queue of the paused holder. Node.js limits this queue to 511 connections.
+      const attempts = path === 'short' ? 600 : 1;
+      for (let count = 0; count < attempts; count += 1) await t.throwsAsync(lock(directory), { message: isInUse });
+      t.regex(await untilSaid(start(t, directory, 'leave', runner).said), isInUse);
+      await kill(child);
+      const next = start(t, directory, 'leave', runner);
+      t.deepEqual(await once(next.child, 'close'), [0, null], 'the lock does not keep the process alive');
+      t.is(next.said().trim(), 'held');
+      await (await lock(directory)).release();
+    }
+  });
 }
 
 test.serial('H49 a worker thread holds the lock until it ends, although its process continues', async (t) => {
@@ -169,9 +171,11 @@ const containers: Record<string, (name: string, file: string) => string> = {
 };
 
 for (const [what, setupOf] of Object.entries(containers)) {
-  test.serial(`H97 containers with ${what} never share a directory, and a killed one leaves no lock`, async (t) => {
-    if (!hasNamespaces)
-      return void t.pass('namespaces are not permitted here; lock.test.ts checks the same rules on claims');
+  skipUnless(
+    hasNamespaces,
+    'namespaces',
+    test.serial,
+  )(`H97 containers with ${what} never share a directory, and a killed one leaves no lock`, async (t) => {
     const folder = await temporaryDirectory(t);
     const directory = join(folder, 'long'.repeat(50));
     await mkdir(directory);

@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { type TransportCapability, transportCases } from '@paxakos/conformance/transport';
 import { type Certificates, certificates } from '@paxakos/servers';
+import { variantCases } from '@paxakos/testing';
 import test from 'ava';
 import { connect as connectNats, type NatsConnection } from 'nats';
 import { type NatsFixtureOptions, NatsFixtures, natsCapabilities } from '../nats-fixture.ts';
@@ -55,7 +56,7 @@ const kinds: Record<string, Kind> = {
 for (const [name, { config, settings, capabilities = contract }] of Object.entries(kinds)) {
   const fixtures = new NatsFixtures(config);
   test.after.always(`${name}: the server is stopped`, () => fixtures[Symbol.asyncDispose]());
-  for (const each of transportCases(() => fixtures.create(settings?.()), capabilities)) {
+  for (const each of variantCases(transportCases(() => fixtures.create(settings?.()), capabilities))) {
     test.serial(`${name}: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
   }
 }

@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { transportCases } from '@paxakos/conformance/transport';
 import { type Certificates, certificates, type RedisServer, redisCluster, redisServer } from '@paxakos/servers';
+import { variantCases } from '@paxakos/testing';
 import test from 'ava';
 import { Redis } from 'ioredis';
 import type { RedisTransportOptions } from '../../src/index.ts';
@@ -40,7 +41,7 @@ const kinds: Record<string, () => RedisTransportOptions> = {
 };
 
 for (const [name, options] of Object.entries(kinds)) {
-  for (const each of transportCases(() => sharedFixture(options), contract)) {
+  for (const each of variantCases(transportCases(() => sharedFixture(options), contract))) {
     test.serial(`${name}: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
   }
 }

@@ -1,4 +1,5 @@
 import { transportCases } from '@paxakos/conformance/transport';
+import { variantCases } from '@paxakos/testing';
 import test from 'ava';
 import { zmqCapabilities, zmqFixture } from '../zmq-fixture.ts';
 
@@ -8,7 +9,7 @@ const kinds = {
 } as const;
 
 for (const [name, { options, capabilities }] of Object.entries(kinds)) {
-  for (const each of transportCases(() => zmqFixture(options), capabilities)) {
+  for (const each of variantCases(transportCases(() => zmqFixture(options), capabilities))) {
     test.serial(`${name}: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
   }
 }

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { campaign } from '@paxakos/simulator';
-import { hasFewSeeds } from '@paxakos/testing';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { allWorkloads } from '../../src/decorated/all-workloads.ts';
 import { decoratedBranches } from '../../src/decorated/decorated-branches.ts';
@@ -11,7 +11,7 @@ import { decoratedSimulation } from '../../src/decorated/decorated-simulation.ts
 import { counters } from '../../src/decorated/workloads/counters.ts';
 
 /** The branches that even these few seeds must reach: those of the decorations and the workloads. */
-const required = hasFewSeeds ? [] : decoratedBranches.slice(decoratedBranches.indexOf('read: lease'));
+const required = isVerifying ? decoratedBranches.slice(decoratedBranches.indexOf('read: lease')) : [];
 
 test.serial('all decorations together keep their guarantees under every fault', async (t) => {
   t.timeout(1_800_000);
@@ -25,7 +25,7 @@ test.serial('all decorations together keep their guarantees under every fault', 
     // Each change to a workload changes all runs, so the number of seeds that reach every branch varies.
     onResult({ coverage, seed }) {
       for (const branch of coverage.keys()) reached.add(branch);
-      return seed < (hasFewSeeds ? 1 : 3) || !required.every((branch) => reached.has(branch));
+      return seed < (isVerifying ? 3 : 1) || !required.every((branch) => reached.has(branch));
     },
   });
   t.deepEqual(
@@ -41,6 +41,25 @@ test.serial('a newer format may be used once an operator has replaced the older 
   const { failures, unmet } = await campaign({ ...(await decoratedSimulation()), ...options });
   t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
 });
+
+// A long campaign requires these branches, and only every 32nd or 16th seed plans what they need.
+for (const [branch, first, step] of [
+  ['fault: rollBack', 46, 32],
+  ['append: PAXAKOS_UNKNOWN_ENTRY', 29, 16],
+] as const)
+  test.serial(`decorated nodes reach "${branch}", and keep their guarantees`, async (t) => {
+    t.timeout(600_000);
+    const options = { ...(await decoratedSimulation()), seeds: 1, nodes: 3, requires: [branch] };
+    for (let from = first; from < 150; from += step) {
+      const { failures, unmet } = await campaign({ ...options, from });
+      t.deepEqual(
+        failures.map(({ seed, violation }) => [seed, violation]),
+        [],
+      );
+      if (unmet.length === 0) return;
+    }
+    t.fail('no seed below 150 reaches it');
+  });
 
 /** Runs the program of `npm run simulate`. */
 function simulateRun(...args: readonly string[]) {

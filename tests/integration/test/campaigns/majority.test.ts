@@ -1,7 +1,7 @@
 // Goal: with the defaults of `startNode`, a connected majority commits and keeps its leader. Method: a fixed campaign in which only a
 // majority heals. Its seeds have slow disks and links, cut links of the leader, and majorities that need a snapshot.
 import { campaign } from '@paxakos/simulator';
-import { hasFewSeeds } from '@paxakos/testing';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { simulation as leased } from '../../src/decorated/leased-majority-simulation.ts';
 import { simulation } from '../../src/decorated/majority-simulation.ts';
@@ -18,7 +18,7 @@ test('a connected majority commits, with at most 4 elections a minute', async (t
   const { beyondHealing, failures, unmet } = await campaign({
     ...simulation,
     heals: 'majority',
-    ...(hasFewSeeds ? { seeds: 2, requires: [] } : { seeds: 16, requires }),
+    ...(isVerifying ? { seeds: 16, requires } : { seeds: 2, requires: [] }),
   });
   t.deepEqual(
     failures.map(({ replay, violation }) => ({ replay: `${replay} --decorated`, violation })),

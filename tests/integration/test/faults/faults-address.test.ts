@@ -2,7 +2,7 @@
 // Method: three nodes in this process, whose resolver the test replaces.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort, TestResolver } from '@paxakos/servers';
-import { until } from '@paxakos/testing';
+import { casesOf, until } from '@paxakos/testing';
 import test from 'ava';
 import { brokers } from './fault-brokers.ts';
 import { directBuses } from './fault-buses.ts';
@@ -39,7 +39,9 @@ for (const [name, bus] of Object.entries(directBuses)) {
       await trio.verify();
     },
   );
+}
 
+for (const [name, bus] of casesOf(directBuses, 'TCP')) {
   test(`${name}: two of three nodes that move at once meet if their options name the new addresses`, async (t) => {
     const [ports, next] = [await freePorts(), await freePorts()];
     const addressOf = (id: TrioId) => `tcp://127.0.0.1:${ports[id]}`;

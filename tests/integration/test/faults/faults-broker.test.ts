@@ -2,6 +2,7 @@
 // themselves once the broker is back. Method: three node processes append constantly over a real server, which is killed,
 // restarted and suspended.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { casesOf } from '@paxakos/testing';
 import test from 'ava';
 import { brokers } from './fault-brokers.ts';
 import { FaultCluster } from './fault-cluster.ts';
@@ -20,7 +21,9 @@ for (const [name, broker] of Object.entries(brokers)) {
     await cluster.assertProgress('killed again, back after 0.5 s');
     await cluster.verify();
   });
+}
 
+for (const [name, broker] of casesOf(brokers, 'NATS')) {
   test.serial(`${name}: appends resume by themselves after the broker is suspended for 5 s`, async (t) => {
     const server = await broker.start(t);
     const cluster = await FaultCluster.start(t, [server.url]);
@@ -30,7 +33,9 @@ for (const [name, broker] of Object.entries(brokers)) {
     await cluster.assertProgress('resumed after 5 s');
     await cluster.verify();
   });
+}
 
+for (const [name, broker] of casesOf(brokers, 'Redis')) {
   test.serial(`${name}: a node that restarts while the broker is down is ready once the broker is back`, async (t) => {
     const server = await broker.start(t);
     const cluster = await FaultCluster.start(t, [server.url]);
@@ -45,7 +50,9 @@ for (const [name, broker] of Object.entries(brokers)) {
     await started;
     await cluster.verify();
   });
+}
 
+for (const [name, broker] of casesOf(brokers, 'NATS')) {
   test.serial(
     `${name}: a node that finds no broker exits and reports why, and can be started again once the broker is back`,
     async (t) => {

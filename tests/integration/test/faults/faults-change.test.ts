@@ -1,6 +1,7 @@
 // Goal: a running cluster can change its bus, one node after another, without losing an acknowledged operation. Method: follow
 // the steps of docs/guides/choose-a-bus.md under load: stop each node with SIGTERM, and start it on the same disk with the new
 // address.
+import { casesOf } from '@paxakos/testing';
 import test from 'ava';
 import { brokers } from './fault-brokers.ts';
 import { buses, directBuses } from './fault-buses.ts';
@@ -30,7 +31,7 @@ test.serial(
   },
 );
 
-for (const [name, { address }] of Object.entries(directBuses)) {
+for (const [name, { address }] of casesOf(directBuses, 'TCP')) {
   test.serial(
     `${name}: a cluster acknowledges appends only while a majority of its nodes are on the same bus`,
     async (t) => {

@@ -1,11 +1,12 @@
 // Goal: over every bus, if one node is killed or suspended, the others continue, and the node catches up afterwards. Method: the
 // leader is killed and restarted on its disk, the next leader is suspended, and then all nodes are killed at once.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { casesOf } from '@paxakos/testing';
 import test from 'ava';
 import { buses } from './fault-buses.ts';
 import { FaultCluster } from './fault-cluster.ts';
 
-for (const [name, { address }] of Object.entries(buses)) {
+for (const [name, { address }] of casesOf(buses, 'ZeroMQ')) {
   test.serial(
     `${name}: appends resume after the leader is killed, the next leader is suspended, and all nodes are killed`,
     async (t) => {

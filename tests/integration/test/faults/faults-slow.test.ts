@@ -2,27 +2,25 @@
 // broker therefore disconnects it, the node catches up afterwards. Method: proxies with a delay and a low bandwidth, servers with
 // small buffers, and a node that is suspended.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { livenessMs } from '@paxakos/testing';
+import { casesOf, livenessMs } from '@paxakos/testing';
 import test from 'ava';
 import { brokers, proxies, urlsOf } from './fault-brokers.ts';
 import { FaultCluster } from './fault-cluster.ts';
 
 /** More appends than fit into all buffers between the broker and a suspended node. */
 const cutOffAppendsMax = 100_000;
-const delayMs = 50;
-/**
- * The minimum time of an append over delayed connections. The messages of an append cross four connections: from the leader to the
- * broker, on to a follower, and back.
- */
-const farMsMin = 4 * delayMs;
 
-for (const [name, broker] of Object.entries(brokers)) {
+for (const [name, broker] of casesOf(brokers, 'NATS')) {
   test.serial(
     `${name}: appends continue over a slow connection to the broker, and speed up once it is fast again`,
     async (t) => {
       const ways = await proxies(t, (await broker.start(t)).port);
       const cluster = await FaultCluster.start(t, urlsOf(broker, ways));
       const { load } = cluster;
+      // On a slow machine, only a longer delay stands out from the usual time of an append.
+      const delayMs = Math.max(50, load.fastestSince(0));
+      // The messages of an append cross four connections: from the leader to the broker, on to a follower, and back.
+      const farMsMin = 4 * delayMs;
       for (const way of ways) {
         way.delay(delayMs);
         way.limitRate(64 * 1_024);
@@ -46,7 +44,9 @@ for (const [name, broker] of Object.entries(brokers)) {
       await cluster.verify();
     },
   );
+}
 
+for (const [name, broker] of casesOf(brokers, 'Redis')) {
   test.serial(`${name}: a suspended node that the broker disconnects catches up after it resumes`, async (t) => {
     const server = await broker.start(t, { isHarsh: true });
     const cluster = await FaultCluster.start(t, [server.url], { openMax: 64, pauseMs: 0, idLength: 200 });

@@ -1,7 +1,7 @@
 // Goal: no append is lost, applied twice or wrongly reported as cancelled if clients append on any node while nodes crash, stop,
 // are cut off and lose messages. Method: the simulator's checkers, and a check that delegation was in use.
 import { campaign } from '@paxakos/simulator';
-import { hasFewSeeds, seedCount } from '@paxakos/testing';
+import { isVerifying, seedCount } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
 import test from 'ava';
 import { delegation } from '../../src/index.ts';
@@ -29,6 +29,6 @@ test('H51-H54: under faults, delegated appends are durable and linearizable, and
     failures.map(({ seed, violation }) => [seed, violation]),
     [],
   );
-  if (!hasFewSeeds) t.deepEqual(unmet, []);
+  if (isVerifying) t.deepEqual(unmet, []);
   t.true(most > 3, `${most} in flight`);
 });

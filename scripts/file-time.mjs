@@ -1,0 +1,10 @@
+// AVA loads this module into the process of each test file. It prints the time of that file as a comment of TAP, for `totals.mjs`.
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
+
+const requireHere = createRequire(resolve('package.json'));
+
+process.once('exit', () => {
+  const name = requireHere('ava').meta.file.replace(/^.*\/test\/|(\.test)?\.m?js$/g, '');
+  process.stdout.write(`# ${name} took ${Math.round(process.uptime())} s\n`);
+});

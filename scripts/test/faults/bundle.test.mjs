@@ -1,0 +1,132 @@
+// Goal: the tarballs of `npm run pack` name no package of this project as a dependency, and share one copy of the code. Method: bundle a
+// small artificial workspace. `faults/installed.test.mjs` installs the real tarballs.
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import test from 'ava';
+import { publicPackagesOf } from '../../bootstrap.mjs';
+import { writeBundle } from '../../pack/bundle.mjs';
+import { bundleManifest } from '../../pack/contents.mjs';
+import { inlinedIn } from '../../pack/inlined.mjs';
+import { rootManifestText, wantedRootManifestText } from '../../pack/root-manifest.mjs';
+import { addCarriersChangeset, raisePeerRanges, versionsOfPackages } from '../../versions.mjs';
+import { publicPackages } from '../workspace.mjs';
+
+const range = 'workspace:>=0.1.0 <1.0.0';
+const importsCore = "import '@paxakos/core';\n";
+const findsFiles = "new URL('./worker.js', import.meta.url);\n";
+
+/** Creates a workspace in which `paxakos` and `tool` each have a dependency of their own. */
+function workspaceOf(t) {
+  const workspace = mkdtempSync(join(tmpdir(), 'paxakos-bundle-'));
+  t.teardown(() => rmSync(workspace, { recursive: true, force: true }));
+  const add = (name, fields, code, types = '') => {
+    const exports = { '.': { types: './dist/index.d.ts', default: './dist/index.js' } };
+    const files = {
+      'package.json': JSON.stringify({ name, version: '0.1.0', files: ['dist'], exports, ...fields }),
+      'README.md': '',
+      'dist/index.js': code,
+      'dist/index.d.ts': types,
+      'dist/unused.d.ts': '',
+    };
+    for (const [file, text] of Object.entries(files)) {
+      const path = join(workspace, 'packages', name.replace('@paxakos/', ''), file);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, text);
+    }
+  };
+  const peerDependencies = { '@paxakos/core': range };
+  add('@paxakos/core', {}, '');
+  const code =
+    "// é: import '@paxakos/core'\nexport const load = () => import('@paxakos/core');\nlog('@paxakos/core');\n";
+  add('paxakos', { dependencies: { '@paxakos/core': range } }, code, 'export type A = import("@paxakos/core").A;');
+  add('@paxakos/cron', { dependencies: { croner: '1' }, peerDependencies }, importsCore);
+  add('@paxakos/tool', { dependencies: { '@paxakos/cron': range }, peerDependencies }, "import '@paxakos/cron';\n");
+  add('@paxakos/program', {}, findsFiles);
+  return workspace;
+}
+
+/** Bundles a package of the artificial workspace. Resolves to a function that reads a file of the bundle. */
+async function bundled(t, name) {
+  const workspace = workspaceOf(t);
+  const packages = publicPackagesOf(workspace);
+  const own = packages.find(({ manifest }) => manifest.name === name);
+  const target = join(workspace, 'bundle');
+  await writeBundle(own, packages, target);
+  return (file) => (existsSync(join(target, file)) ? readFileSync(join(target, file), 'utf8') : undefined);
+}
+
+test('writeBundle: paxakos imports its packages by path, and keeps other strings', async (t) => {
+  const read = await bundled(t, 'paxakos');
+  const path = './bundled/core/dist/index.js';
+  t.is(read('dist/index.js'), `const load = () => import("${path}");\nlog("@paxakos/core");\nexport { load };\n`);
+  t.regex(read('dist/index.cjs'), /require\("\.\/bundled\/core\/dist\/index\.cjs"\)/);
+  t.is(read('dist/index.d.ts'), `export type A = import("${path}").A;`);
+  t.is(read('dist/bundled/core/dist/index.js'), 'export {};\n');
+  t.is(read('dist/unused.d.ts'), undefined);
+});
+
+test('writeBundle: a package that paxakos contains prefers that copy to its own', async (t) => {
+  const read = await bundled(t, '@paxakos/core');
+  t.is(read('dist/index.js'), "export * from '_core';\n");
+  const { main } = JSON.parse(read('dist/node_modules/_core/package.json'));
+  t.is(main, '../../../../../paxakos/dist/bundled/core/dist/index.js');
+  t.is(read('dist/node_modules/_core/index.js'), "export * from '../../bundled/core/dist/index.js';\n");
+});
+
+test('writeBundle: another package carries what paxakos lacks, and inherits its dependencies on other projects', async (t) => {
+  const read = await bundled(t, '@paxakos/tool');
+  t.is(read('dist/bundled/cron/dist/index.js'), 'import "_core";\nexport {};\n');
+  t.is(read('dist/bundled/core/dist/index.js'), undefined);
+  const { dependencies, peerDependencies } = JSON.parse(read('package.json'));
+  t.deepEqual([dependencies, peerDependencies], [{ croner: '1' }, undefined]);
+});
+
+test('writeBundle: a package that finds files by import.meta keeps its modules, and offers no CommonJS', async (t) => {
+  const read = await bundled(t, '@paxakos/program');
+  t.is(read('dist/index.js'), findsFiles);
+  t.is(JSON.parse(read('package.json')).exports['.'].require, undefined);
+});
+
+test('bundleManifest: no tarball makes a package manager ask for a name of this project', (t) => {
+  for (const each of publicPackages) {
+    const { dependencies, optionalDependencies, peerDependencies } = bundleManifest(each, publicPackages);
+    t.notRegex(JSON.stringify([dependencies, optionalDependencies, peerDependencies]), /paxakos|workspace:/);
+  }
+});
+
+test('the root package.json describes paxakos, because an installation from git reads it', (t) => {
+  t.is(rootManifestText(), wantedRootManifestText(), 'Run `npm run accept`');
+});
+
+test('an installation from git inlines the same versions of other projects as the tarball', (t) => {
+  const { devDependencies } = JSON.parse(rootManifestText());
+  const needed = inlinedIn('paxakos', publicPackages).flatMap(({ manifest }) => Object.entries(manifest.dependencies));
+  const foreign = Object.fromEntries(needed.filter(([, range]) => !range.startsWith('workspace:')));
+  t.like(devDependencies, foreign);
+});
+
+test('raisePeerRanges: only a package with a new version needs the current version of its peer', (t) => {
+  const workspace = workspaceOf(t);
+  const before = versionsOfPackages(workspace);
+  const pathOf = (name) => join(workspace, 'packages', name, 'package.json');
+  const read = (name) => JSON.parse(readFileSync(pathOf(name), 'utf8'));
+  for (const name of ['core', 'cron']) writeFileSync(pathOf(name), JSON.stringify({ ...read(name), version: '0.2.0' }));
+  raisePeerRanges(before, workspace);
+  t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
+  t.deepEqual(read('tool').peerDependencies, { '@paxakos/core': range });
+});
+
+test('addCarriersChangeset: a tarball gets a new version with each package that it carries', (t) => {
+  const workspace = workspaceOf(t);
+  mkdirSync(join(workspace, '.changeset'));
+  const raisedWith = (...released) =>
+    addCarriersChangeset(released, workspace)
+      ? readFileSync(join(workspace, `.changeset/carriers-${released.length}.md`), 'utf8').match(
+          /(?<=^').*(?=': patch)/gm,
+        )
+      : [];
+  t.deepEqual(raisedWith('@paxakos/core'), ['paxakos']);
+  t.deepEqual(raisedWith('@paxakos/core', '@paxakos/cron'), ['paxakos', '@paxakos/tool']);
+  t.deepEqual(raisedWith('@paxakos/core', 'paxakos', '@paxakos/program'), []);
+});

@@ -1,0 +1,51 @@
+// Proves a release: runs every test with all its cases, and the mutants of changed files. CONTRIBUTING.md explains it.
+import { root } from '../bootstrap.mjs';
+import { interruptionSignal } from '../foreground.mjs';
+import { MergedWorkspace } from '../merged-workspace.mjs';
+import { allMutants } from '../mutants/all-mutants.mjs';
+import { latestRelease } from '../releases/releases.mjs';
+import { isMerged, provideFor } from '../test-steps.mjs';
+import { changedMutants, changedSince } from './changed-mutants.mjs';
+import { stagesOf } from './stages.mjs';
+import { Verification } from './verification.mjs';
+
+/** A variable that is left in the shell, such as `SEEDS=1` or `PAXAKOS_GOLDEN=update`, must not weaken a result that is remembered. */
+function clearVariables() {
+  for (const name of Object.keys(process.env))
+    if (/^(SEEDS?$|FROM$|PAXAKOS_(?!BROWSER$|EXTRA_CA_CERTS$))/.test(name)) delete process.env[name];
+}
+
+function chosenMutants() {
+  const changed = changedSince(root, latestRelease);
+  if (changed !== undefined) return changedMutants(allMutants, changed);
+  console.log(`this clone lacks the release ${latestRelease}, so all mutants run: "git fetch --unshallow" spares most`);
+  return allMutants;
+}
+
+/** @type {(args: string[], merged: MergedWorkspace) => Promise<number>} */
+async function verify(args, merged) {
+  const words = args.filter((arg) => arg !== '--list');
+  const isChosen = ({ name }) => words.length === 0 || words.some((word) => name.includes(word));
+  const all = stagesOf({ mutants: chosenMutants(), mergedFolder: merged.folder });
+  const stages = all.map((stage) => ({ ...stage, tasks: stage.tasks.filter(isChosen) }));
+  const verification = new Verification(stages, { repository: root, print: console.log });
+  const { tasks, open } = verification;
+  const unknown = words.find((word) => !tasks.some(({ name }) => name.includes(word)));
+  if (unknown !== undefined) {
+    console.error(`no task has "${unknown}" in its name\nusage: npm run verify -- [--list] [parts of names ...]`);
+    return 2;
+  }
+  if (args.includes('--list')) {
+    for (const task of tasks) console.log(`${open.includes(task) ? 'open  ' : 'passed'} ${task.name}`);
+    return 0;
+  }
+  if (words.length > 0) console.log('this is only a selection: a release needs the command without arguments');
+  const signal = interruptionSignal();
+  for (const tier of new Set(open.map(({ task = 'test' }) => task))) await provideFor(tier);
+  if (open.some(isMerged)) await merged.write();
+  return (await verification.run(signal)) ? 0 : (signal.reason ?? 1);
+}
+
+clearVariables();
+const merged = new MergedWorkspace();
+process.exitCode = await verify(process.argv.slice(2), merged).finally(() => merged.remove());
