@@ -7,6 +7,7 @@ import { files } from '@paxakos/storage-fs/shared';
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
+import { HeirLine } from '../../src/replica/heir-line.ts';
 import { eventually } from './eventually.ts';
 import { SteeredReplica } from './steered-replica.ts';
 
@@ -24,18 +25,44 @@ test.serial(
     await t.throwsAsync(SteeredReplica.start(t, { storage, tuning: { unknown: 1 } as never }), { message: /^tuning/ });
 
     const dead = places();
+    // They step in one at a time. A reserve takes a socket for dead that is bound but does not listen yet, and becomes a third heir.
+    const [last, ...next] = reserves;
+    for (const { child } of reserves) child.kill('SIGSTOP');
     await Promise.all(heirs.map((heir) => heir.end('SIGKILL')));
-    await eventually('two new heirs', async () => (await areLoaded(reserves)).filter(Boolean).length >= 2);
+    for (const each of next) {
+      each.child.kill('SIGCONT');
+      await eventually('a new heir', async () => (await each.call('status')).threads > 0);
+    }
+    last.child.kill('SIGCONT');
     await until('the removal of the dead sockets', () => !places().some((name) => dead.includes(name)));
-    const loaded = await areLoaded(reserves);
-    const last = reserves[loaded.indexOf(false)] as SteeredReplica;
-    for (const each of reserves) if (each !== last) each.child.kill('SIGSTOP');
     t.is(await last.call('count'), 1);
+    t.deepEqual(await areLoaded([last]), [false]);
+    for (const { child } of next) child.kill('SIGSTOP');
     await host.end('SIGKILL');
     t.is(await last.call('count'), 2);
     await eventually('the new host', async () => (await last.call('status')).isHost);
   },
 );
+
+test.serial('HeirLine: only two of five that enter at once get a place', async (t) => {
+  const [directory, ending] = [dataFolder(t), new AbortController()];
+  t.teardown(() => ending.abort());
+  const roles: string[] = [];
+  const enter = async (at: number) => {
+    const line = new HeirLine(directory, 'options');
+    t.teardown(() => line.leave());
+    // Only a reserve that has found enough heirs asks this.
+    const isVacant = async () => {
+      roles[at] = 'reserve';
+      return false;
+    };
+    await line.enter({ signal: ending.signal, isVacant, onCovered() {} });
+    roles[at] = 'heir';
+  };
+  for (let at = 0; at < 5; at += 1) void enter(at);
+  await until('each has a role', () => roles.filter(Boolean).length === 5);
+  t.deepEqual(roles.toSorted(), ['heir', 'heir', 'reserve', 'reserve', 'reserve']);
+});
 
 test.serial('H100 startReplica: a reserve fails rather than found a new cluster in an emptied directory', async (t) => {
   const storage = dataFolder(t);
