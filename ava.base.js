@@ -43,7 +43,8 @@ const compiled = (path) => `build/${path.replace(/ts$/, 'js')}`;
 
 // In each process, AVA's support for TypeScript takes as long to load as AVA. It only serves to select tests by their sources.
 const { typescript: _, ...untimed } = base;
-const timing = process.argv.includes('--tap') ? [fileURLToPath(new URL('scripts/file-time.mjs', import.meta.url))] : [];
+const timer = fileURLToPath(new URL('scripts/file-time.mjs', import.meta.url));
+const timing = process.argv.includes('--tap') ? [timer] : [];
 const javascript = { ...untimed, require: timing };
 
 /** The first tier, with a process for each file. */

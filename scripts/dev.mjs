@@ -183,9 +183,10 @@ const types = () => turbo(['types', '--output-logs=new-only', '--continue=depend
  * changesets.
  */
 function changesetStatus() {
-  const { stdout } = spawnSync('git', ['describe', '--tags', '--abbrev=0'], { cwd: root, encoding: 'utf8' });
-  const tag = stdout.trim();
-  return run(binPath('changeset'), ['status', ...(tag === '' ? [] : [`--since=${tag}`])]);
+  const git = (...args) => spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout.trim();
+  // The commit that raises the versions has used up the changesets, and gets its tags only after this check.
+  const raised = git('log', '-1', '--format=%H', '--', '*CHANGELOG.md');
+  return run(binPath('changeset'), ['status', ...(git('tag') === '' ? [] : [`--since=${raised}`])]);
 }
 
 /** Returns the names of the packages whose versions the present changesets raise. */
@@ -232,7 +233,7 @@ const commands = {
   lint,
   types,
   format: () => run(binPath('biome'), ['check', '--write', '--diagnostic-level=warn']),
-  verify: (args) => foreground('*', 'scripts/verify/main.mjs', args),
+  verify: (args) => run(process.execPath, [join(root, 'scripts/verify/main.mjs'), ...args]),
   changesets: changesetStatus,
   accept,
   pack,

@@ -2,9 +2,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 
-const requireHere = createRequire(resolve('package.json'));
+const { meta } = createRequire(resolve('package.json'))('ava');
+const name = meta.file.replace(/^.*\/test\/|(\.test)?\.m?js$/g, '');
 
-process.once('exit', () => {
-  const name = requireHere('ava').meta.file.replace(/^.*\/test\/|(\.test)?\.m?js$/g, '');
-  process.stdout.write(`# ${name} took ${Math.round(process.uptime())} s\n`);
-});
+process.once('exit', () => process.stdout.write(`# ${name} took ${Math.round(process.uptime())} s\n`));

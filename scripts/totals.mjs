@@ -20,7 +20,8 @@ export const tail = (text, count) => text.trimEnd().split('\n').slice(-count).jo
  */
 export async function readResults(input) {
   const parser = new Parser();
-  const [failures, skips] = [[], []];
+  const failures = [];
+  const skips = [];
   let [passed, text] = [0, ''];
   parser.on('assert', (result) => {
     if (result.skip || result.todo) skips.push(result.name);

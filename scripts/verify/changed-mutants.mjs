@@ -19,7 +19,8 @@ export function changedSince(repository, commit) {
  * @type {<M extends { file: string, tests?: string[] }>(mutants: M[], changed: string[]) => M[]}
  */
 export function changedMutants(mutants, changed) {
-  const isAffected = ({ file, tests: [folder, ...names] = [] }) => {
+  const isAffected = ({ file, tests }) => {
+    const [folder, ...names] = tests ?? [];
     // Of a pattern such as `lock-{endings,nesting}`, the beginning is enough.
     const starts = names.map((name) => `packages/${folder}/test/${name}.test.ts`.replace(/[{*].*/, ''));
     return changed.some((path) => path === file || starts.some((start) => path.startsWith(start)));

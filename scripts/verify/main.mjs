@@ -1,6 +1,6 @@
 // Proves a release: runs every test with all its cases, and the mutants of changed files. CONTRIBUTING.md explains it.
-import { root } from '../bootstrap.mjs';
-import { interruptionSignal } from '../foreground.mjs';
+import { environment, root, turboPath } from '../bootstrap.mjs';
+import { interruptionSignal, runForeground } from '../foreground.mjs';
 import { MergedWorkspace } from '../merged-workspace.mjs';
 import { allMutants } from '../mutants/all-mutants.mjs';
 import { latestRelease } from '../releases/releases.mjs';
@@ -41,6 +41,12 @@ async function verify(args, merged) {
   }
   if (words.length > 0) console.log('this is only a selection: a release needs the command without arguments');
   const signal = interruptionSignal();
+  // The build follows the reading of the content. Otherwise, an edit during the build would count as tested.
+  const built = await runForeground(turboPath(), ['run', 'build', '--output-logs=errors-only'], {
+    cwd: root,
+    env: environment(),
+  });
+  if (built !== 0) return built;
   for (const tier of new Set(open.map(({ task = 'test' }) => task))) await provideFor(tier);
   if (open.some(isMerged)) await merged.write();
   return (await verification.run(signal)) ? 0 : (signal.reason ?? 1);

@@ -39,15 +39,18 @@ const testTask = (name, step, optionsOf) => ({
   },
 });
 
-/** A test that measures its starvation accepts no timeout here, so it gets the machine for itself. */
+/** These tests accept no timeout here, so they get the machine for themselves: that of the pods, and those that measure their starvation. */
 const isStrict = ({ folder, files }) =>
+  files[0].includes('/kubernetes-guide.') ||
   /\bnew Starvation\(t\)/.test(readFileSync(join(root, folder, files[0]), 'utf8'));
 
-/** One task for the mutants of each source. They run without the switch, so the cases of CI must kill them. */
+/** One task for the mutants of each source. They run without the switch, so a test file must kill them with the cases of CI. */
 const mutantTasks = (mutants) =>
   [...new Set(mutants.map(({ file }) => file))].map((file) => {
     const detectors = mutants.filter((each) => each.file === file).flatMap(detectorsOf);
     const folders = new Set([file.replace(/\/src\/.*/, ''), ...detectors.map(({ folder }) => `packages/${folder}`)]);
+    // The simulator with schedules takes its workload from there.
+    if (folders.has('packages/schedules')) folders.add('tests/integration');
     const all = [...folders].map((folder) => inputsOfTests(folder));
     const inputs = (path) => path.startsWith('scripts/mutants/') || all.some((each) => each(path));
     return programTask(`mutants of ${file}`, inputs, ['scripts/mutants/main.mjs', '--jobs=1', file]);

@@ -5,7 +5,7 @@ import { copyFileSync, readdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { build } from 'esbuild';
 import { loadMember, startNode } from 'paxakos';
@@ -69,8 +69,9 @@ test('bank sample: a process watches the payments of another one', async (t) => 
 
 test('bank sample: runs under tsx', (t) => runsTwice(t, project(t, 'module'), [tsx, 'app.mts']));
 
-test('bank sample: runs with --import tsx, as CommonJS', (t) =>
-  runsTwice(t, project(t, 'commonjs'), ['--import', 'tsx', 'app.mts']));
+if (isVerifying)
+  test('bank sample: runs with --import tsx, as CommonJS', (t) =>
+    runsTwice(t, project(t, 'commonjs'), ['--import', 'tsx', 'app.mts']));
 
 test('bank sample: runs as two bundles, without node_modules', async (t) => {
   const outdir = dataFolder(t);

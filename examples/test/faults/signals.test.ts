@@ -2,7 +2,7 @@
 // If `unshare` is permitted, each process is PID 1, so the kernel ignores every signal that the process does not handle.
 import { execFile, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, livenessMs, withoutSlowness } from '@paxakos/testing';
+import { dataFolder, livenessMs, skipUnless, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
 
@@ -18,7 +18,6 @@ const withoutAbsentPeers = (text: string): string => text.replace(/^paxakos warn
 
 function run(t: ExecutionContext, moment: string, signal: string, program = signalled): Promise<object> {
   const [command, ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
-  if (launcher.length === 0) t.log('unshare is not available, so the process is not PID 1');
   return new Promise((resolve) => {
     execFile(command, args, { timeout: livenessMs, killSignal: 'SIGKILL' }, (error, stdout, stderr) =>
       resolve({
@@ -29,6 +28,14 @@ function run(t: ExecutionContext, moment: string, signal: string, program = sign
     );
   });
 }
+
+skipUnless(
+  launcher.length > 0,
+  'namespaces',
+  test,
+)('the processes of these tests are PID 1', (t) => {
+  t.is(spawnSync('unshare', [...unshare, 'sh', '-c', 'echo $$'], { encoding: 'utf8' }).stdout, '1\n');
+});
 
 for (const [moment, signal, stdout] of [
   ['during startup', 'SIGTERM', 'stops\n'],

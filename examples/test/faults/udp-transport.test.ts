@@ -1,6 +1,7 @@
 import { communicatorCases } from '@paxakos/conformance/communicator';
 import { type TransportCapability, type TransportFixture, transportCases } from '@paxakos/conformance/transport';
 import { freePort } from '@paxakos/servers';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { udpTransport } from '../../src/udp-transport.ts';
 
@@ -24,5 +25,6 @@ const capabilities: TransportCapability[] = ['privateFrames', 'multiCluster', 'r
 
 for (const each of transportCases(fixture, capabilities)) test.serial(each.title, (t) => t.notThrowsAsync(each.run()));
 
-for (const each of communicatorCases(fixture, capabilities))
-  test.serial(`communicator: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
+if (isVerifying)
+  for (const each of communicatorCases(fixture, capabilities))
+    test.serial(`communicator: ${each.title}`, (t) => t.notThrowsAsync(each.run()));

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
-import { cases, casesOf, isVerifying } from '@paxakos/testing';
+import { cases, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
 import { root } from '../../bootstrap.mjs';
@@ -111,11 +111,12 @@ for (const [manager, source, install] of installs) {
   });
 }
 
-test.serial('the form of the first program for three machines hands its job over on Ctrl-C', async (t) => {
-  const project = projectOf('npm', 'git');
-  project.write('machines.js', await machinesProgram());
-  t.deepEqual(await runJob(project.folder, [process.execPath, 'machines.js'], { hasIds: true }), cleanRun);
-});
+if (isVerifying)
+  test.serial('the form of the first program for three machines hands its job over on Ctrl-C', async (t) => {
+    const project = projectOf('npm', 'git');
+    project.write('machines.js', await machinesProgram());
+    t.deepEqual(await runJob(project.folder, [process.execPath, 'machines.js'], { hasIds: true }), cleanRun);
+  });
 
 test.serial('one install: admin, metrics and a recipe work, and load only when they are used', async (t) => {
   const project = projectOf('npm', 'git');
@@ -243,7 +244,8 @@ test.serial('Jest and Vitest: nothing hangs under fake timers from before or aft
   await Promise.all(runs.map(([command, fake]) => runTests(t, command, 3, fake)));
 });
 
-test.serial('ts-jest: finds the code and the types of paxakos', (t) => runTests(t, 'jest --preset ts-jest typed', 1));
+if (isVerifying)
+  test.serial('ts-jest: finds the code and the types of paxakos', (t) => runTests(t, 'jest --preset ts-jest typed', 1));
 
 /** Bundles the README's program with the packages in `from`. Resolves to a folder that contains only the bundle. */
 async function bundle(t, from, bus, options = {}) {
@@ -273,13 +275,14 @@ test.serial(
   },
 );
 
-for (const [name, start] of casesOf({ NATS: natsServer, Redis: redisServer }, 'NATS'))
-  test.serial(`esbuild: a bundle with the banner from the README runs over ${name}`, async (t) => {
-    const server = await start();
-    t.teardown(() => server[Symbol.asyncDispose]());
-    const folder = await bundle(t, complete, server.url, { banner: { js: banner } });
-    t.deepEqual(await runJob(folder, [process.execPath, 'job.mjs'], { hasIds: true, expected }), cleanRun);
-  });
+for (const [name, start] of Object.entries({ NATS: natsServer, Redis: redisServer }))
+  if (isVerifying)
+    test.serial(`esbuild: a bundle with the banner from the README runs over ${name}`, async (t) => {
+      const server = await start();
+      t.teardown(() => server[Symbol.asyncDispose]());
+      const folder = await bundle(t, complete, server.url, { banner: { js: banner } });
+      t.deepEqual(await runJob(folder, [process.execPath, 'job.mjs'], { hasIds: true, expected }), cleanRun);
+    });
 
 test.serial('esbuild: if a bundle lacks the banner or the package for NATS, the error names the remedy', async (t) => {
   const outputOf = async (from) => {

@@ -3,6 +3,7 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { casesOf } from '@paxakos/testing';
 import test from 'ava';
 import { binPath, root } from '../../bootstrap.mjs';
 import { link, packPackages } from '../pack-packages.mjs';
@@ -34,7 +35,8 @@ function withDependencies(name) {
   return found === undefined ? [] : [name, ...Object.keys(found.manifest.dependencies ?? {}).flatMap(withDependencies)];
 }
 
-for (const [name, { beside = [], foreign = [], test: title, prints }] of Object.entries(sampleOutputs)) {
+// The tests of `examples` run each of these samples in the workspace.
+for (const [name, { beside = [], foreign = [], test: title, prints }] of casesOf(sampleOutputs, '@paxakos/releaser')) {
   const together = ['@paxakos/core', ...beside, name];
 
   test.serial(`${together.join(', ')}: the README's sample works with only these packages installed`, async (t) => {

@@ -103,7 +103,8 @@ for (const former of formers) {
   const reversible = reversibleTo(former);
 
   test.serial(`H41: ${former.name}: the nodes of a cluster can be upgraded one at a time under load`, async (t) => {
-    const cluster = await foundedCluster(t, former, former);
+    // CI has only this cluster, so there it also covers the frames with a key.
+    const cluster = await foundedCluster(t, former, former, isVerifying ? undefined : newKey());
     await roll(cluster, former, reversible);
     await rollBack(cluster, former);
     // The members switch to the newer formats with the last restart, and the old client goes on.

@@ -8,13 +8,14 @@ import { memoryNetwork } from '@paxakos/core/memory';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import { startNode } from 'paxakos';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installRelease } from '../../releases/releases.mjs';
+import { runningReleases } from './running-releases.mjs';
 
 const durationMs = 6_000;
 const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-revoke-'));
 const clients = await Promise.all(
-  releasesWith('packages.tar.br').map(async (release) => ({ release, connect: await connectOf(release) })),
+  runningReleases('e08190f3').map(async (release) => ({ release, connect: await connectOf(release) })),
 );
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 

@@ -1,7 +1,9 @@
 import { isVerifying } from '@paxakos/testing';
 import { latestRelease, releasesWith } from '../../releases/releases.mjs';
 
-/** Of the older releases, CI checks the API, the data and the compilation. Only `npm run verify` runs their programs and nodes. */
+/** Of the older releases, CI checks the API, the data and the compilation. `npm run verify` also runs their programs and nodes. */
 export const isRunning = (name) => isVerifying || name === latestRelease;
 
-export const runningReleases = () => releasesWith('packages.tar.br').filter(({ name }) => isRunning(name));
+/** `peculiar` names an older release with a behaviour that the latest one lacks. */
+export const runningReleases = (peculiar) =>
+  releasesWith('packages.tar.br').filter(({ name }) => isRunning(name) || name === peculiar);

@@ -7,10 +7,11 @@ import { pathToFileURL } from 'node:url';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
 import { connect, connectTransport } from 'paxakos';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installRelease } from '../../releases/releases.mjs';
+import { runningReleases } from './running-releases.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-names-'));
-const releases = await Promise.all(releasesWith('packages.tar.br').map(load));
+const releases = await Promise.all(runningReleases('a4d013c6').map(load));
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 
 async function load({ name, path }) {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 /** Runs a function at the end of a test. AVA's `t` implements this interface. */
 export interface TestEnd {
-  teardown(end: () => void): void;
+  teardown(end: () => void | Promise<void>): void;
 }
 
 /** Creates a directory that is deleted after the test. */

@@ -1,6 +1,6 @@
 // Goal: no matter how the demonstration ends, it exits with the right code and leaves no process behind. Method: real processes.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { dataFolder } from '@paxakos/testing';
+import { dataFolder, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import type { StateDocument } from '../../src/demo/calculator/state-text.ts';
 import { appended, DemoRun, endlessLines, killHard, processesOf, survivors } from '../demo-run.ts';
@@ -51,15 +51,16 @@ test.serial('demo: leaves no process behind if its main process is killed during
   t.deepEqual(await survivors(run.pids), []);
 });
 
-test.serial('demo: leaves no process behind if its main process is killed while the nodes start', async (t) => {
-  for (let ms = 0; ms <= 180; ms += 30) {
-    const data = dataFolder(t);
-    const run = new DemoRun(t, ['demo', '--data', data, '--operations', '1000']);
-    while (processesOf(data).length < 2) await sleep(10);
-    await sleep(ms);
-    run.process.kill('SIGKILL');
-    await run.ended();
-    t.deepEqual(await survivors(processesOf(data)), [], `killed ${ms} ms after the first nodes were there`);
-    t.deepEqual(processesOf(data), []);
-  }
-});
+if (isVerifying)
+  test.serial('demo: leaves no process behind if its main process is killed while the nodes start', async (t) => {
+    for (let ms = 0; ms <= 180; ms += 30) {
+      const data = dataFolder(t);
+      const run = new DemoRun(t, ['demo', '--data', data, '--operations', '1000']);
+      while (processesOf(data).length < 2) await sleep(10);
+      await sleep(ms);
+      run.process.kill('SIGKILL');
+      await run.ended();
+      t.deepEqual(await survivors(processesOf(data)), [], `killed ${ms} ms after the first nodes were there`);
+      t.deepEqual(processesOf(data), []);
+    }
+  });

@@ -50,6 +50,12 @@ test.serial('demo --input: reports the line number and the reason for each inval
   t.is(run.result.value, sum);
 });
 
+test.serial('demo --kills: refuses a number of operations', async (t) => {
+  const both = new DemoRun(t, ['demo', '--once', '--kills', '2', '--operations', '5']);
+  t.is(await both.ended(), 2);
+  t.regex(both.err, /--kills 2 cannot be combined with --input or --operations: leave them out/);
+});
+
 if (isVerifying) {
   test.serial(
     'demo --kills: kills the leader several times, and measures the time until appends continue',
@@ -61,9 +67,6 @@ if (isVerifying) {
       t.is(run.err.match(/appends succeed again at/g)?.length, 3);
       t.true(run.result.leaderlessMs > 0 && run.result.leaderlessMs <= run.result.leaderlessMsMax);
       t.log(`${run.result.leaderlessMs} ms, ${run.result.leaderlessMsMax} ms at most`);
-      const both = new DemoRun(t, ['demo', '--once', '--kills', '2', '--operations', '5']);
-      t.is(await both.ended(), 2);
-      t.regex(both.err, /--kills 2 cannot be combined with --input or --operations: leave them out/);
     },
   );
 

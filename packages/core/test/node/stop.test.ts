@@ -133,12 +133,7 @@ test('applied: rejects if the node stops before it applies the entry', async (t)
   applied.catch(() => {});
   cluster.network.cut('a');
   await cluster.stop('a');
-  const error: unknown = await applied.then(
-    () => undefined,
-    (reason: unknown) => reason,
-  );
-  if (error !== undefined) t.like(error, { code: 'PAXAKOS_SHUT_DOWN' });
-  else t.pass();
+  await t.throwsAsync(applied, { code: 'PAXAKOS_SHUT_DOWN' });
   await cluster.stopAll();
 });
 

@@ -3,12 +3,12 @@
 import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { dataFolder } from '@paxakos/testing';
+import { cases, dataFolder } from '@paxakos/testing';
 import test from 'ava';
 
 const program = fileURLToPath(new URL('./short-life.js', import.meta.url));
 
-for (const entrance of ['createNode', 'startNode', 'startNode with locks', 'startReplica'])
+for (const entrance of cases(['createNode', 'startReplica'], ['startNode', 'startNode with locks']))
   test(`H102, H103: ${entrance}: after each kill -9, the state is right, and old log files go away`, async (t) => {
     const directory = dataFolder(t);
     for (let life = 0; life < 3; life += 1) {

@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { cases } from '@paxakos/testing';
 import test from 'ava';
 import { simulate } from '../../src/index.ts';
 
@@ -18,7 +19,7 @@ async function transcriptOf(seed: number): Promise<string> {
 }
 
 test('simulate: a seed always produces the same transcript, byte for byte', async (t) => {
-  for (const seed of [1, 2, 3]) {
+  for (const seed of cases([1], [2, 3])) {
     const first = await transcriptOf(seed);
     t.true(first.length > 5_000);
     t.is(await transcriptOf(seed), first);
@@ -37,6 +38,6 @@ test('simulate: a seed produces the same transcript in another process and along
 });
 
 test('fingerprint: differs between seeds', async (t) => {
-  const results = await Promise.all([11, 12, 13].map((seed) => simulate({ seed })));
-  t.is(new Set(results.map(({ fingerprint }) => fingerprint)).size, 3);
+  const results = await Promise.all(cases([12, 13], [11]).map((seed) => simulate({ seed })));
+  t.is(new Set(results.map(({ fingerprint }) => fingerprint)).size, results.length);
 });

@@ -1,4 +1,4 @@
-// core-suite.test.ts runs core's own tests with the decorations of this module: all of them on each node, in the same order as in the
+// core-suite.verify.test.ts runs core's own tests with the decorations of this module: all of them on each node, in the same order as in the
 // package `paxakos`.
 import type { CatchUp } from '@paxakos/catch-up';
 import { type AnyState, defineDecoration, required } from '@paxakos/core';

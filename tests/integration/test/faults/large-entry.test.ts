@@ -3,7 +3,7 @@
 // broker, and with a proxy in front of each node. Over Redis, many large entries must not overflow the buffers of the server.
 import { volatileStorage } from '@paxakos/core/memory';
 import { freePort, type RedisServer, TcpProxy } from '@paxakos/servers';
-import { freshId, livenessMs, until } from '@paxakos/testing';
+import { casesOf, freshId, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import { backoff, isPaxakosError, type LogEntry, type State, startNode, type Transport } from 'paxakos';
 import { brokers } from './fault-brokers.ts';
@@ -59,7 +59,7 @@ async function appended<C>(append: () => Promise<C>): Promise<C> {
   }
 }
 
-for (const [name, bus] of Object.entries(directBuses)) {
+for (const [name, bus] of casesOf(directBuses, 'TCP')) {
   test(`H83: ${name}: a large entry is committed over slow connections while other appends continue`, async (t) => {
     const ports = await Promise.all(['a', 'b', 'c'].map(freePort));
     const proxies = await Promise.all(ports.map((port) => TcpProxy.start(port)));

@@ -1,7 +1,7 @@
 // Goal: a flood of junk on the bus does not make a node derive a key for each frame. Method: count the derivations.
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
-import { met, type Sent, say, settled, test } from './wire.ts';
+import { met, type Sent, say, settled, test } from '../wire.ts';
 
 let derivations = 0;
 const { hkdfSync, diffieHellman } = crypto;

@@ -12,8 +12,8 @@ import {
   newKey,
   newKeyPair,
   type RejectedFrames,
-} from '../src/index.ts';
-import { settled } from './wire.ts';
+} from '../../src/index.ts';
+import { settled } from '../wire.ts';
 
 const [oldKey, nextKey] = [newKey(), newKey()];
 
