@@ -32,7 +32,8 @@ const slowTierOf = (path) => /^test\/(browser|campaigns|faults|upgrade)\//.exec(
  * Files named `*.verify.test.*` count only with the switch of `npm run verify`.
  */
 export const sourcesOf = (tier, folder = '.', isVerifying = process.env.PAXAKOS_VERIFY === 'true') =>
-  readdirSync(join(folder, 'test'), { recursive: true })
+  // knip loads each configuration in the root, which has no tests.
+  (existsSync(join(folder, 'test')) ? readdirSync(join(folder, 'test'), { recursive: true }) : [])
     .map((path) => `test/${path.replaceAll('\\', '/')}`)
     .filter((path) => /\.test\.(ts|mjs)$/.test(path) && slowTierOf(path) === tier)
     // The files in `runners` are samples for Jest and Vitest.
@@ -48,7 +49,7 @@ const timing = process.argv.includes('--tap') ? [timer] : [];
 const javascript = { ...untimed, require: timing };
 
 /** The first tier, with a process for each file. */
-export default isWhole && existsSync('test') ? { ...javascript, files: sourcesOf().map(compiled) } : base;
+export default isWhole ? { ...javascript, files: sourcesOf().map(compiled) } : base;
 
 /** Hooks and changed globals would reach the tests of other files, and a count of steps misses code that is already optimised. */
 const needsOwnProcess =

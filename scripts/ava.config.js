@@ -1,3 +1,3 @@
 import { uncompiled } from '../ava.base.js';
 
-export default () => uncompiled();
+export default uncompiled();

@@ -1,5 +1,7 @@
 // Goal: an aborted `open` leaves nothing behind, and a later abort does not affect an established connection. Method: fake work
 // that succeeds or fails when the test decides.
+
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect, createServer, Socket } from 'node:net';
 import test from 'ava';
@@ -88,12 +90,14 @@ test('withSocketCleanup: an abort while the client has no error listener raises 
   await once(listener.listen(0, '127.0.0.1'), 'listening');
   const aborting = new AbortController();
   const failures: unknown[] = [];
+  // Only the signal must end this socket. Node.js 24 would announce it to the cleanup if it connected in the context of the work.
+  const outside = AsyncLocalStorage.snapshot();
   const work = async (current: () => AbortSignal | undefined) => {
     const signal = current();
     const socket = new Socket(signal && { signal });
     t.teardown(() => socket.destroy());
     await new Promise<void>((resolve) => {
-      socket.connect((listener.address() as AddressInfo).port, '127.0.0.1', () => {
+      outside(() => socket.connect((listener.address() as AddressInfo).port, '127.0.0.1')).once('connect', () => {
         socket.removeAllListeners();
         resolve();
         aborting.abort();

@@ -8,6 +8,7 @@ import {
   realpathSync,
   rmSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -66,7 +67,7 @@ export class ApplicationFolder {
 
   /** Removes a package. */
   unlink(name: string): void {
-    rmSync(this.#placeOf(name));
+    unlinkSync(this.#placeOf(name));
   }
 
   /** Runs the program `text` in this folder. Returns its standard output, or its standard error if it fails. */

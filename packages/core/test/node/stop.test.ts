@@ -128,6 +128,8 @@ test('H53: stop: each pending append either succeeds, or fails with the correct 
 test('applied: rejects if the node stops before it applies the entry', async (t) => {
   const cluster = await startedCluster();
   const a = cluster.node('a');
+  // A node that becomes the leader with this append would fill the rounds before it.
+  await cluster.append('a', add());
   const commit = await cluster.clock.run(a.append(add(), { round: { from: 900 } }));
   const applied = commit.applied();
   applied.catch(() => {});
