@@ -74,7 +74,7 @@ const ofCalls = [
     failover,
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/remote-map-store.ts',
+    'packages/coordination/src/maps/remote/remote-map-store.ts',
     [
       [
         'P12 the watch of a client repeats changes',
@@ -97,7 +97,7 @@ const ofCalls = [
     ['coordination', 'client-maps'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/remote-map-store.ts',
+    'packages/coordination/src/maps/remote/remote-map-store.ts',
     [
       [
         'P14 the transaction of a client reads any number of keys',
@@ -124,17 +124,17 @@ const ofCalls = [
     ['client', 'connect'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/key-fetcher.ts',
+    'packages/coordination/src/maps/remote/key-fetcher.ts',
     [['P14 each get of a client has a request of its own', 'this.#calls.length >= readKeysMax', 'true']],
     ['coordination', 'map-changes'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/waiting-watches.ts',
+    'packages/coordination/src/maps/watches/waiting-watches.ts',
     [['H37 the version of a quiet watch falls out of the history', '      waiting.end();', '']],
     ['coordination', 'campaigns/map-watches'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/remote-map-store.ts',
+    'packages/coordination/src/maps/remote/remote-map-store.ts',
     [['H19 a client refuses a version that its member has yet to reach', 'of [false, true]', 'of [false]']],
     ['coordination', 'campaigns/map-watches'],
   ),
@@ -222,7 +222,7 @@ const ofOutages = [
 
 const ofAccess = [
   ...mutantsOf(
-    'packages/coordination/src/maps/map-guard.ts',
+    'packages/coordination/src/maps/member/map-guard.ts',
     [
       ['P14 a refused call of a batch takes effect', "refusals[at] === undefined ? call : 'refused'", 'call'],
       ['P14 a client appends the entries of members', 'throw onlyMembers(entry);', 'return entry;'],
@@ -244,7 +244,7 @@ const ofAccess = [
     access,
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/serve-maps.ts',
+    'packages/coordination/src/maps/member/serve-maps.ts',
     [['P14 a client reads a key that is refused', 'refusals[at] === undefined ? key : refusedKey', 'key']],
     access,
   ),
@@ -273,7 +273,7 @@ const ofAccess = [
     ['coordination', 'access'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/map-guard.ts',
+    'packages/coordination/src/maps/member/map-guard.ts',
     [
       ['P14 a batch takes many places in the queue of writers', 'isGranted = true;', ''],
       [
@@ -285,7 +285,7 @@ const ofAccess = [
     ['coordination', 'client-guard'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/map-guard.ts',
+    'packages/coordination/src/maps/member/map-guard.ts',
     [
       [
         'P14 the turns of a batch are bounded only with authorize',

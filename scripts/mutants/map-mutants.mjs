@@ -12,7 +12,7 @@ const growth = ['coordination', 'campaigns/growth'];
 
 const ofChanges = [
   ...mutantsOf(
-    `${maps}/local-map-store.ts`,
+    `${maps}/member/local-map-store.ts`,
     [
       [
         'H51 a repeated change to a map has no ticket',
@@ -66,7 +66,7 @@ const ofChanges = [
     table,
   ),
   ...mutantsOf(
-    `${maps}/map-format.ts`,
+    `${maps}/calls/map-format.ts`,
     [
       [
         'P12 the result of a read shares its bytes with the state',
@@ -77,7 +77,7 @@ const ofChanges = [
     ['coordination', 'maps-options'],
   ),
   ...mutantsOf(
-    `${maps}/change-writer.ts`,
+    `${maps}/calls/change-writer.ts`,
     [
       [
         'P11 a later batch can overtake an earlier one',
@@ -100,17 +100,17 @@ const ofChanges = [
     changes,
   ),
   ...mutantsOf(
-    `${maps}/change-writer.ts`,
+    `${maps}/calls/change-writer.ts`,
     [['P14 any number of changes are in progress at once', 'changes > entryChangesMax || ', '']],
     ['coordination', 'exactly-once'],
   ),
   ...mutantsOf(
-    `${maps}/local-map-store.ts`,
+    `${maps}/member/local-map-store.ts`,
     [['H41 a member writes batches although another one is too old', 'this.format.readByAll', 'wanted']],
     changes,
   ),
   ...mutantsOf(
-    `${maps}/map-transaction.ts`,
+    `${maps}/transactions/map-transaction.ts`,
     [
       ['P12 a transaction ignores ttlMs', "checkedExpiry('set', options)", "checkedExpiry('set', {})"],
       [
@@ -125,7 +125,7 @@ const ofChanges = [
 
 const ofWatches = [
   ...mutantsOf(
-    `${maps}/map-watch.ts`,
+    `${maps}/watches/map-watch.ts`,
     [
       [
         'P12 a reader that is too slow gets a gap',
@@ -136,12 +136,12 @@ const ofWatches = [
     ['coordination', 'watch'],
   ),
   ...mutantsOf(
-    `${maps}/change-feed.ts`,
+    `${maps}/watches/change-feed.ts`,
     [['H37 a watch misses the changes in a snapshot', "['install', 'outdated']", "['outdated']"]],
     ['coordination', 'watch'],
   ),
   ...mutantsOf(
-    `${maps}/change-feed.ts`,
+    `${maps}/watches/change-feed.ts`,
     [
       [
         'H37 a snapshot skips selected changes without an error',
@@ -152,7 +152,7 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${maps}/map-watch.ts`,
+    `${maps}/watches/map-watch.ts`,
     [
       [
         'P12 a watch begins after its call',
@@ -174,7 +174,7 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${maps}/local-map-store.ts`,
+    `${maps}/member/local-map-store.ts`,
     [
       [
         'P12 a watch accepts a version that the cluster has not reached',
@@ -225,12 +225,12 @@ const ofWatches = [
 
 const ofExpiry = [
   ...mutantsOf(
-    `${maps}/key-expirer.ts`,
+    `${maps}/expiry/key-expirer.ts`,
     [['H24 a key expires early', 'this.#due.take(time, ', 'this.#due.take(time + 500, ']],
     ['coordination', 'campaigns/expiry'],
   ),
   ...mutantsOf(
-    `${maps}/majority-clock.ts`,
+    `${maps}/expiry/majority-clock.ts`,
     [
       [
         'H64 time without a majority counts',
@@ -241,7 +241,7 @@ const ofExpiry = [
     expiry,
   ),
   ...mutantsOf(
-    `${maps}/key-expirer.ts`,
+    `${maps}/expiry/key-expirer.ts`,
     [
       ['H25 a restart resets the time to live', 'take(time, timeInLog,', 'take(time, 0,'],
       ['P14 idle maps append ticks', '(this.#observe()?.lifetimes.size ?? 0) === 0 || ', '!this.#observe() || '],
@@ -280,7 +280,7 @@ const ofLargeMaps = [
     ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
-    `${maps}/change-writer.ts`,
+    `${maps}/calls/change-writer.ts`,
     [['H41 keepTtl is written although a member is too old', 'needed <= Math.max(format, batchVersion)', 'needed > 0']],
     ['coordination', 'keep-ttl'],
   ),
@@ -305,7 +305,7 @@ const ofRestores = [
     restore,
   ),
   ...mutantsOf(
-    `${maps}/local-map-store.ts`,
+    `${maps}/member/local-map-store.ts`,
     [
       [
         'H9 a change does not wait for the raise after a restore',

@@ -35,7 +35,7 @@ export const memberMutants = [
     [['H85 a hand-written apply gets every type', 'types.length > 0', 'types.length > 99']],
     ['paxakos', 'new-entry-types'],
   ),
-  ...ofReplica('host-member', [
+  ...ofReplica('hosting/host-member', [
     [
       'H100 an outdated host keeps the directory',
       "if (node.status !== 'outdated') return",

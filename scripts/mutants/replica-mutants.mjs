@@ -5,24 +5,24 @@ const of = (file, ...changes) =>
   mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'faults/replica']);
 
 export const replicaMutants = [
-  ...of('meeting-place', [
+  ...of('folder/meeting-place', [
     'H100 other users reach the socket of a copied directory',
     'files.chmod(folder, 0o700)',
     'files.lstat(folder)',
   ]),
   ...of(
-    'host-member',
+    'hosting/host-member',
     ['H100 a process without a bus hosts the member of a machine', 'id !== node.id', "id === ''"],
     ['H100 an older process fails although a newer one can host', 'isOlder || ', ''],
     ['H66 a takeover fails while the broker is down', "isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||", ''],
   ),
-  ...of('candidacy', [
+  ...of('hosting/candidacy', [
     'H99 a stopping replica asks for the start of the other machines',
     "details.code === 'noMajority'",
     'false',
   ]),
   ...mutantsOf(
-    'packages/paxakos/src/replica/host-member.ts',
+    'packages/paxakos/src/replica/hosting/host-member.ts',
     [['H100 a reserve fails at its first takeover', 'hasWaited || context.connected.aborted', 'hasWaited']],
     ['paxakos', 'faults/replica-heirs'],
   ),
@@ -71,12 +71,12 @@ export const replicaMutants = [
     ['paxakos', 'faults/free-on-death'],
   ),
   ...mutantsOf(
-    'packages/paxakos/src/replica/heir-line.ts',
+    'packages/paxakos/src/replica/folder/heir-line.ts',
     [['H100 paused heirs keep all others from taking over', ' && misses <= missesMax)', ')']],
     ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(
-    'packages/paxakos/src/replica/member-thread.ts',
+    'packages/paxakos/src/replica/thread/member-thread.ts',
     [['H100 a reserve founds a cluster in an emptied directory', 'if (connected.aborted) onConnected();', '']],
     ['paxakos', 'faults/replica-heirs'],
   ),

@@ -10,28 +10,28 @@ const simulated = (file, ...changes) => mutantsOf(`packages/schedules/src/${file
 
 export const scheduleMutants = [
   ...of(
-    'tick-transitions',
+    'record/tick-transitions',
     'schedules',
     ['H26 two runs of a schedule overlap', "schedule.overlap === 'allow' ? lanesMax : 1", 'lanesMax'],
     ['P12 a dropped tick is not counted', 'record.counts.missed + dropped + excess', 'record.counts.missed'],
   ),
-  ...of('run-transitions', 'schedules', [
+  ...of('record/run-transitions', 'schedules', [
     'H51 a claimed tick stays in line',
     'token: claim.token, waiting, running',
     'token: claim.token, running',
   ]),
-  ...of('cron-timetable', 'zone-changes', [
+  ...of('timetable/cron-timetable', 'zone-changes', [
     'H51 a fixed time runs again in the repeated hour',
     'recent ? recent.at - 1 + recent.before',
     'recent ? 0',
   ]),
   ...of(
-    'date-transitions',
+    'record/date-transitions',
     'schedule-dates',
     ['H51 a date runs again after its record has expired', 'date < time.reached - dateAgeMsMax || ', ''],
     ['H51 a former date displaces the present one', 'span[1] >= date', 'false'],
   ),
-  ...of('claim-loop', 'schedule-dates', [
+  ...of('runs/claim-loop', 'schedule-dates', [
     'H51 a paused process repeats a date that was removed',
     'if (this.hasDate && record === undefined) return { record };',
     '',
@@ -49,13 +49,13 @@ export const scheduleMutants = [
     ],
     ['coordination', 'grace'],
   ),
-  ...of('job-call', 'schedules', [
+  ...of('runs/job-call', 'schedules', [
     'P12 the error of a scheduled job is not reported',
     'if (!isExpected)',
     'if (false)',
   ]),
   ...of(
-    'run-transitions',
+    'record/run-transitions',
     'schedule-interruptions',
     ['H51 an interrupted tick always runs again', " || schedule[end.outcome] !== 'retry'", ''],
     [
@@ -70,26 +70,26 @@ export const scheduleMutants = [
     ],
   ),
   ...of(
-    'run-transitions',
+    'record/run-transitions',
     'schedule-failures',
     ['H51 the attempt beside a late success is repeated', 'run.isFinal ? undefined : ', ''],
     ['P12 a failed tick runs again without a backoff', ' + backoffMsOf(schedule, attempt)', ''],
     ['P12 a process whose job fails stays first in line', 'sentBack(record, run.node)', 'record'],
   ),
   ...of(
-    'job-call',
+    'runs/job-call',
     'schedule-failures',
     ['P12 a revocation does not free a sole process', "reasonOf(error) === 'revoked'", 'false'],
     ['P12 a run that never ends causes no warning', 'this.#elapsedMs < this.#warnAfterMs', 'true'],
   ),
   ...of(
-    'claim-loop',
+    'runs/claim-loop',
     'schedule-controls',
     ['P12 an expression outlives its last process', 'clock.now() >= this.#assertsAt && ', 'false && '],
     ['P12 remove forgets a schedule that a process runs', '{ ...record, rollCall: undefined }', 'record'],
   ),
   ...of(
-    'tick-transitions',
+    'record/tick-transitions',
     'schedule-clocks',
     [
       'H24 a tick runs again after the clocks step back',
@@ -104,7 +104,7 @@ export const scheduleMutants = [
     'reached: sorted.at(-1)',
   ]),
   ...of(
-    'tick-transitions',
+    'record/tick-transitions',
     'schedule-operations',
     ['H9 a restored schedule repeats the ticks of the lost cluster', '...record, ...doubtful,', '...record,'],
     ['P12 a new expression has ticks in the past', 'Math.max(settled.cursor, time.reached)', 'settled.cursor'],
@@ -115,17 +115,17 @@ export const scheduleMutants = [
     '',
   ]),
   ...simulated(
-    'tick-transitions',
+    'record/tick-transitions',
     ['H51 a paused schedule runs its ticks', 'spans: [pauseSpan, ...record.spans], ', ''],
     ['H51 a resume runs the ticks of the pause', 'spans, cursor: Math.max(record.cursor, time.reached) }', 'spans }'],
   ),
-  ...simulated('job-call', [
+  ...simulated('runs/job-call', [
     'P12 a timeout does not free its schedule',
     'this.#giveUpAfterGrace();\n    this.#aborting.abort(this.#timeout);',
     'this.#aborting.abort(this.#timeout);',
   ]),
   ...simulated(
-    'run-transitions',
+    'record/run-transitions',
     [
       'P12 a failed tick never runs again',
       "schedule[end.outcome] !== 'retry'",

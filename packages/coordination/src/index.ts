@@ -43,24 +43,10 @@ export type {
   ManagedLocks,
   RevokeOptions,
 } from './locks/locks-api.ts';
-export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
-export type { MapLimitCalls, MapLimitsOptions } from './maps/map-limits.ts';
-export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/map-listing.ts';
-export type { TransactionMap } from './maps/map-transaction.ts';
-export {
-  type ClusterMaps,
-  furtherMap,
-  type MapInputs,
-  type Maps,
-  type MapsOptions,
-  type MapTransactions,
-  maps,
-} from './maps/maps.ts';
-export type { Omissible } from './maps/omissible.ts';
-export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
-export { deferredMap } from './maps/replicated-map.ts';
-export type { TransactionFunction, TransactionOptions } from './maps/transaction-runner.ts';
-export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/value-schema.ts';
+export type { MapLimitCalls, MapLimitsOptions } from './maps/calls/map-limits.ts';
+export type { Omissible } from './maps/calls/omissible.ts';
+export { deferredMap } from './maps/calls/replicated-map.ts';
+export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/calls/value-schema.ts';
 export type {
   ClusterMap,
   DeleteOptions,
@@ -72,7 +58,21 @@ export type {
   SetOptions,
   VersionedMap,
   WatchOptions,
-} from './maps/versioned-map.ts';
+} from './maps/calls/versioned-map.ts';
+export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
+export {
+  type ClusterMaps,
+  furtherMap,
+  type MapInputs,
+  type Maps,
+  type MapsOptions,
+  type MapTransactions,
+  maps,
+} from './maps/maps.ts';
+export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';
+export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
+export type { TransactionMap } from './maps/transactions/map-transaction.ts';
+export type { TransactionFunction, TransactionOptions } from './maps/transactions/transaction-runner.ts';
 export * from './own/index.ts';
 export type { TypeGate } from './own/type-gate.ts';
 export { eachGroupIn, groupsIn, type PresenceGroup } from './presence/group-listing.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { withOneWish } from '../src/maps/map-guard.ts';
+import { withOneWish } from '../src/maps/member/map-guard.ts';
 
 test('client guard: a batch gets at most one place in the queue, and none for a call that only reads', (t) => {
   const step = { kind: 'turn', place: 0, skip: 0, wish: 'wait' } as const;

@@ -110,6 +110,6 @@ export type { MetricsOption, MetricsRegistry, TracingOption } from './preset/loa
 export { type StartNodeOptions, startNode } from './preset/start-node.ts';
 export type { NodeShape, StartedNode } from './preset/started-node.ts';
 export type { DrainOptions } from './preset/stop-on-signals.ts';
-export type { ReplicaHost } from './replica/host-watch.ts';
+export type { ReplicaHost } from './replica/folder/host-watch.ts';
 export type { ReplicaOptions } from './replica/replica-options.ts';
 export { type MemberReplica, type Replica, type ReplicaHealth, startReplica } from './replica/start-replica.ts';

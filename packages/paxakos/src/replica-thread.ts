@@ -1,10 +1,10 @@
 // The program of the thread on which a replica hosts its member. Applications use `startReplica`.
 import { type MessagePort, parentPort } from 'node:worker_threads';
-import { type HostContext, type HostState, hostMember } from './replica/host-member.ts';
-import { portableOf } from './replica/portable-error.ts';
-import { remoteSchemas } from './replica/remote-schemas.ts';
-import { type ThreadMessage, threadVersion } from './replica/thread-messages.ts';
-import type { ThreadTask } from './replica/thread-task.ts';
+import { type HostContext, type HostState, hostMember } from './replica/hosting/host-member.ts';
+import { portableOf } from './replica/thread/portable-error.ts';
+import { remoteSchemas } from './replica/thread/remote-schemas.ts';
+import { type ThreadMessage, threadVersion } from './replica/thread/thread-messages.ts';
+import type { ThreadTask } from './replica/thread/thread-task.ts';
 
 const post = (message: ThreadMessage): void => {
   parentPort?.postMessage(message);

@@ -8,16 +8,17 @@ import {
 } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
-import { ClaimLoop, type LoopParts } from './claim-loop.ts';
-import { ClusterClock, type ClusterTime } from './cluster-clock.ts';
-import { doubtAbout } from './dialects.ts';
-import { checkedSchedule, checkName } from './run-arguments.ts';
-import { historyOf } from './schedule-history.ts';
-import { type ClaimedRun, dateOf, type ScheduleRecord } from './schedule-record.ts';
-import { ScheduleReports } from './schedule-reports.ts';
-import { resultOf, statusOf } from './schedule-status.ts';
-import { lockOf, ScheduleStore } from './schedule-store.ts';
-import type { ScheduleTotals } from './schedule-totals.ts';
+import { historyOf } from './record/schedule-history.ts';
+import { type ClaimedRun, dateOf, type ScheduleRecord } from './record/schedule-record.ts';
+import { lockOf, ScheduleStore } from './record/schedule-store.ts';
+import { paused, resumed } from './record/tick-transitions.ts';
+import { ScheduleReports } from './reports/schedule-reports.ts';
+import { resultOf, statusOf } from './reports/schedule-status.ts';
+import type { ScheduleTotals } from './reports/schedule-totals.ts';
+import { ClaimLoop, type LoopParts } from './runs/claim-loop.ts';
+import { ClusterClock, type ClusterTime } from './runs/cluster-clock.ts';
+import { checkedSchedule, checkName } from './runs/run-arguments.ts';
+import { abortable, Gate } from './runs/waiting.ts';
 import type {
   ManagedSchedules,
   OverviewSource,
@@ -27,8 +28,7 @@ import type {
   ScheduleOverview,
   ScheduleStatus,
 } from './schedules-api.ts';
-import { paused, resumed } from './tick-transitions.ts';
-import { abortable, Gate } from './waiting.ts';
+import { doubtAbout } from './timetable/dialects.ts';
 
 /** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
 const loopsMax = 12_000;

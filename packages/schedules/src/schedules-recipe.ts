@@ -12,12 +12,12 @@ import {
 } from '@paxakos/coordination';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import type { ClusterTime } from './cluster-clock.ts';
-import { checkName } from './run-arguments.ts';
+import { ScheduleStore } from './record/schedule-store.ts';
+import { statusOf } from './reports/schedule-status.ts';
+import { ScheduleTotals } from './reports/schedule-totals.ts';
+import type { ClusterTime } from './runs/cluster-clock.ts';
+import { checkName } from './runs/run-arguments.ts';
 import { ScheduleCalls } from './schedule-calls.ts';
-import { statusOf } from './schedule-status.ts';
-import { ScheduleStore } from './schedule-store.ts';
-import { ScheduleTotals } from './schedule-totals.ts';
 import type { ManagedSchedules } from './schedules-api.ts';
 
 /** The options of `schedules`. */

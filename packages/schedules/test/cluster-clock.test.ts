@@ -1,6 +1,6 @@
 // Goal: a time that was read before a pause is not taken for the present one.
 import test from 'ava';
-import { ClusterClock } from '../src/cluster-clock.ts';
+import { ClusterClock } from '../src/runs/cluster-clock.ts';
 
 test('cluster clock: asks again if the process has paused before the answer', async (t) => {
   let now = 0;

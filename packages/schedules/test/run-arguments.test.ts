@@ -1,7 +1,7 @@
 // Goal: each invalid argument gets an error that names the argument and the remedy.
 import test from 'ava';
 import { schedules } from '../src/index.ts';
-import { checkedSchedule } from '../src/run-arguments.ts';
+import { checkedSchedule } from '../src/runs/run-arguments.ts';
 
 const valid = { name: 'report', expression: '0 3 * * *', job: () => {}, options: {} };
 

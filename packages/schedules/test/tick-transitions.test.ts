@@ -1,6 +1,6 @@
 import test from 'ava';
-import { checkedSchedule } from '../src/run-arguments.ts';
-import { adapted, created, nextTickOf } from '../src/tick-transitions.ts';
+import { adapted, created, nextTickOf } from '../src/record/tick-transitions.ts';
+import { checkedSchedule } from '../src/runs/run-arguments.ts';
 
 test('schedule rules: the ticks that a lost cluster may have run stay taken if the clocks step back', (t) => {
   const schedule = checkedSchedule('report', 1_000, () => {}, {});

@@ -1,9 +1,9 @@
 // Goal: expressions and intervals have the documented ticks, also when daylight saving time begins or ends.
 import test from 'ava';
 import { Cron } from 'croner';
-import { doubtAbout } from '../src/dialects.ts';
 import type { Timetable } from '../src/ticks.ts';
-import { timetableOf } from '../src/timetable.ts';
+import { doubtAbout } from '../src/timetable/dialects.ts';
+import { timetableOf } from '../src/timetable/timetable.ts';
 
 function ticksOf(timetable: Timetable, from: number, count: number): number[] {
   const ticks = [timetable.after(from)];

@@ -5,7 +5,7 @@ import { clientLocks } from '../locks/client-locks.ts';
 import type { LocksOptions } from '../locks/locks.ts';
 import type { ManagedLocks } from '../locks/locks-api.ts';
 import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
-import { RemoteMapStore } from '../maps/remote-map-store.ts';
+import { RemoteMapStore } from '../maps/remote/remote-map-store.ts';
 import { queryCalls } from '../own/query-calls.ts';
 import { defineRecipe } from '../recipe/define-recipe.ts';
 import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../recipe/recipe.ts';

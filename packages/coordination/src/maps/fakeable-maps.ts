@@ -1,8 +1,8 @@
-import type { MapLimitCalls } from './map-limits.ts';
+import type { MapLimitCalls } from './calls/map-limits.ts';
+import type { Omissible } from './calls/omissible.ts';
+import type { InputOf } from './calls/value-schema.ts';
+import type { ClusterMap, DeleteOptions } from './calls/versioned-map.ts';
 import type { MapTransactions } from './maps.ts';
-import type { Omissible } from './omissible.ts';
-import type { InputOf } from './value-schema.ts';
-import type { ClusterMap, DeleteOptions } from './versioned-map.ts';
 
 /** A `ClusterMap`, in whose place a fake may have a mere `VersionedMap`. */
 export interface FakeableMap<Value = unknown, Input = Value>

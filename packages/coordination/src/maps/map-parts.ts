@@ -1,9 +1,9 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { WorkPauses } from '@paxakos/core/plugin-kit';
 import type { Increment, LimitsChange, PrefixDeletion } from '../state/map-entry.ts';
-import type { CallResult, ChangeWriter } from './change-writer.ts';
+import type { CallResult, ChangeWriter } from './calls/change-writer.ts';
 import type { MapStore } from './map-store.ts';
-import type { TransactionRunner } from './transaction-runner.ts';
+import type { TransactionRunner } from './transactions/transaction-runner.ts';
 
 /** What all maps of one process share. */
 export interface MapParts {

@@ -13,21 +13,25 @@ import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
 import type { MapEntry } from '../state/map-entry.ts';
 import { isLibraryMap } from '../state/map-room.ts';
-import { ChangeWriter } from './change-writer.ts';
-import { KeyExpirer } from './key-expirer.ts';
-import { LibraryWriter } from './library-writer.ts';
-import { LocalMapStore } from './local-map-store.ts';
-import { MapFormat } from './map-format.ts';
-import { guardMaps } from './map-guard.ts';
-import { limitCalls, type MapLimitCalls } from './map-limits.ts';
+import { ChangeWriter } from './calls/change-writer.ts';
+import { MapFormat } from './calls/map-format.ts';
+import { limitCalls, type MapLimitCalls } from './calls/map-limits.ts';
+import type { Omissible } from './calls/omissible.ts';
+import { ReplicatedMap } from './calls/replicated-map.ts';
+import type { InputOf, InputSchema, ValueSchema } from './calls/value-schema.ts';
+import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
+import { KeyExpirer } from './expiry/key-expirer.ts';
 import type { MapStore } from './map-store.ts';
-import type { Omissible } from './omissible.ts';
-import { ReplicatedMap } from './replicated-map.ts';
-import { watchRoom } from './room-watch.ts';
-import { serveMaps } from './serve-maps.ts';
-import { type TransactionFunction, type TransactionOptions, TransactionRunner } from './transaction-runner.ts';
-import type { InputOf, InputSchema, ValueSchema } from './value-schema.ts';
-import type { ClusterMap, VersionedMap } from './versioned-map.ts';
+import { LibraryWriter } from './member/library-writer.ts';
+import { LocalMapStore } from './member/local-map-store.ts';
+import { guardMaps } from './member/map-guard.ts';
+import { watchRoom } from './member/room-watch.ts';
+import { serveMaps } from './member/serve-maps.ts';
+import {
+  type TransactionFunction,
+  type TransactionOptions,
+  TransactionRunner,
+} from './transactions/transaction-runner.ts';
 
 /** A node's maps, by name. Each has a schema that validates and types its values, or `true` to allow any value. */
 export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };

@@ -1,10 +1,10 @@
 import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
 import { currentState } from '../state/coordinated.ts';
-import type { TransactionMap } from './map-transaction.ts';
+import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
 import { recipeCodec } from './recipe-codec.ts';
-import type { TransactionOptions } from './transaction-runner.ts';
-import type { ClusterMap, VersionedMap } from './versioned-map.ts';
+import type { TransactionMap } from './transactions/map-transaction.ts';
+import type { TransactionOptions } from './transactions/transaction-runner.ts';
 
 /** A map in which a plugin keeps its data. The values are JSON, whatever the codec. `set` refuses a value that JSON would change. */
 export interface PluginMap {

@@ -13,7 +13,7 @@ import {
   UpgradeError,
 } from '@paxakos/core/contracts';
 import { isAppendError, unlessAborted } from '@paxakos/core/plugin-kit';
-import { mapOutlineIn } from '../maps/map-listing.ts';
+import { mapOutlineIn } from '../maps/member/map-listing.ts';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { CombinedState } from '../state/combined-state.ts';
 import { type HandledTypes, PeerTypes } from './peer-types.ts';

@@ -3,7 +3,7 @@
 import { jsonCodec } from '@paxakos/core';
 import { seeded } from '@paxakos/testing';
 import test from 'ava';
-import { VersionTimes } from '../../src/maps/version-times.ts';
+import { VersionTimes } from '../../src/maps/expiry/version-times.ts';
 import { decodeOutcomes, encodeBatch } from '../../src/state/map-batch.ts';
 import type { CallOperation, MapCall } from '../../src/state/map-entry.ts';
 import { type FrozenMaps, MapTable } from '../../src/state/map-table.ts';

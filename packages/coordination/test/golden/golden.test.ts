@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { coordinated } from '../../src/index.ts';
-import { encodeKeys, encodeResults } from '../../src/maps/key-query.ts';
+import { encodeKeys, encodeResults } from '../../src/maps/remote/key-query.ts';
 import { encodeBatch } from '../../src/state/map-batch.ts';
 
 const goldenOf = (version: number): unknown => JSON.parse(readFileSync(`test/golden/version-${version}.json`, 'utf8'));

@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import type { NodeId, NodeInfo, Transport } from '@paxakos/core';
 import { ByteReader } from '@paxakos/core/plugin-kit';
 import { tcpTransport } from '@paxakos/transport-tcp';
-import { operatorSocketName, placeSocket, type SocketAddress, socketName } from './meeting-place.ts';
-import { type OperatorApi, openOperatorSocket } from './operator-socket.ts';
+import { operatorSocketName, placeSocket, type SocketAddress, socketName } from './folder/meeting-place.ts';
+import { type OperatorApi, openOperatorSocket } from './folder/operator-socket.ts';
 
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];

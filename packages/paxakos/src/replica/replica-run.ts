@@ -6,12 +6,12 @@ import { ProblemLog } from '@paxakos/logging';
 import { type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/shared';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
-import { Candidacy, type Candidate } from './candidacy.ts';
-import type { HostState } from './host-member.ts';
-import { HostWatch } from './host-watch.ts';
+import { HostWatch } from './folder/host-watch.ts';
+import { folderOf, makeFolder, type Notice, noticeIn } from './folder/meeting-place.ts';
+import { MemberAddress } from './folder/member-address.ts';
+import { Candidacy, type Candidate } from './hosting/candidacy.ts';
+import type { HostState } from './hosting/host-member.ts';
 import { isReplica, newReplicaId } from './machine-bus.ts';
-import { folderOf, makeFolder, type Notice, noticeIn } from './meeting-place.ts';
-import { MemberAddress } from './member-address.ts';
 import type { ReplicaParts } from './replica-options.ts';
 
 /** A process that cannot host waits this many milliseconds for the first host of a directory, as a client waits for a member. */

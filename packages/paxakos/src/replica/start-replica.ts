@@ -6,7 +6,7 @@ import { directoryLocator } from '@paxakos/storage-fs/shared';
 import { loadMember } from '../member/load-member.ts';
 import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
 import { stopOnSignals } from '../preset/stop-on-signals.ts';
-import type { ReplicaHost } from './host-watch.ts';
+import type { ReplicaHost } from './folder/host-watch.ts';
 import { platformWarning } from './platform-warning.ts';
 import { directoryOf, type ReplicaOptions, replicaParts } from './replica-options.ts';
 import type { ReplicaRun } from './replica-run.ts';

@@ -7,7 +7,7 @@ import { files } from '@paxakos/storage-fs/shared';
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
-import { HeirLine } from '../../src/replica/heir-line.ts';
+import { HeirLine } from '../../src/replica/folder/heir-line.ts';
 import { eventually } from './eventually.ts';
 import { SteeredReplica } from './steered-replica.ts';
 

@@ -17,9 +17,9 @@ import {
   startNode,
   startReplica,
 } from '../../src/index.ts';
+import { publish } from '../../src/replica/folder/meeting-place.ts';
 import { MachineBus } from '../../src/replica/machine-bus.ts';
-import { publish } from '../../src/replica/meeting-place.ts';
-import type { ThreadMessage } from '../../src/replica/thread-messages.ts';
+import type { ThreadMessage } from '../../src/replica/thread/thread-messages.ts';
 
 let starts = 0;
 

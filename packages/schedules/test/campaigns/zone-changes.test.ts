@@ -1,7 +1,7 @@
 // Goal: around each change of the offset in each zone, the ticks are those that the README promises. Method: an oracle without croner reads
 // the local clock, walks through the minutes, and applies the rules as they are written. `YEARS=1973-2050` widens the search.
 import test from 'ava';
-import { timetableOf } from '../../src/timetable.ts';
+import { timetableOf } from '../../src/timetable/timetable.ts';
 
 const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
 const { YEARS = '2027-2027' } = process.env;

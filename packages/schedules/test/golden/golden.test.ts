@@ -1,12 +1,12 @@
 // Goal: the stored record of a schedule never changes without a new `format`.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
-import { dated } from '../../src/date-transitions.ts';
-import { joined } from '../../src/process-line.ts';
-import { checkedSchedule } from '../../src/run-arguments.ts';
-import { claimed, ended } from '../../src/run-transitions.ts';
-import { isRecord, type ScheduleRecord } from '../../src/schedule-record.ts';
-import { created, offerOf, paused } from '../../src/tick-transitions.ts';
+import { dated } from '../../src/record/date-transitions.ts';
+import { claimed, ended } from '../../src/record/run-transitions.ts';
+import { isRecord, type ScheduleRecord } from '../../src/record/schedule-record.ts';
+import { created, offerOf, paused } from '../../src/record/tick-transitions.ts';
+import { joined } from '../../src/runs/process-line.ts';
+import { checkedSchedule } from '../../src/runs/run-arguments.ts';
 
 const golden = JSON.parse(readFileSync('test/golden/version-1.json', 'utf8'));
 

@@ -1,0 +1,45 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { sumOf } from '../../state/counter-bytes.ts';
+import type { Increment, MapOperation, Transaction } from '../../state/map-entry.ts';
+import { commitStep, type MapParts } from '../map-parts.ts';
+import type { ItemSource } from '../map-store.ts';
+import type { Draft } from '../transactions/transaction-runner.ts';
+import type { MapFormat } from './map-format.ts';
+import { uncountable } from './outcome-errors.ts';
+
+/** Resolves to the sum. If the state cannot compute it, a transaction does. */
+export async function increment(
+  parts: MapParts,
+  format: MapFormat<unknown>,
+  step: Increment,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const outcome = format.isCountedInState ? await commitStep(parts, step, signal) : undefined;
+  if (outcome !== undefined) return outcome.count as number;
+  // An increment must not fail with a conflict. Each conflict is the progress of another process, and an outage ends the attempts.
+  const attemptsMax = Number.POSITIVE_INFINITY;
+  return parts.transactions.carryOut({ draft: (table) => draftOf(format, step, table), attemptsMax, signal });
+}
+
+function draftOf(format: MapFormat<unknown>, step: Increment, table: ItemSource): Draft<number> {
+  const { map, key, by, ttlMs } = step;
+  const item = table.get(map, key);
+  const sum = sumOf(item === undefined ? 0 : format.decoded(item).value, by);
+  if (typeof sum === 'string') throw uncountable(step, sum);
+  const transactionOf = (operation: MapOperation): Transaction => {
+    if (format.decoded({ ...operation, version: 0 }).value === sum)
+      return { conditions: [{ map, key, version: item?.version ?? 0 }], operations: [operation] };
+    throw new InvalidError(
+      `schema of map ${map}`,
+      undefined,
+      'use a transaction',
+      `changes the sum ${sum} of an increment`,
+    );
+  };
+  const operation = format.set(key, sum, { ...step, ttlMs: ttlMs ?? item?.ttlMs });
+  if (!(operation instanceof Promise)) return { transaction: transactionOf(operation), result: sum };
+  const transaction = operation.then(transactionOf);
+  // A client discards its first draft.
+  transaction.catch(() => {});
+  return { transaction, result: sum };
+}

@@ -1,0 +1,63 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
+import type { KeyAddress } from '../../state/key-selection.ts';
+import { defaultLimits, type MapLimits, type MapUsage } from '../../state/map-room.ts';
+import type { MapParts } from '../map-parts.ts';
+import { checkedSignal } from '../shared-call.ts';
+
+/** The options of `getLimits` and `setLimits`. */
+export interface MapLimitsOptions {
+  /** Aborts the call. If the `effect` of the error is `'unknown'`, the limits may still change. */
+  readonly signal?: AbortSignal;
+}
+
+/** The part of `node.maps` that reads and changes the limits of all maps. */
+export interface MapLimitCalls {
+  /** Resolves to the limits and their use. It sees every earlier change. */
+  getLimits(options?: MapLimitsOptions): Promise<MapUsage>;
+  /**
+   * Sets the limits for the whole cluster, and resolves to them. They are part of the state, so they outlast restarts and are in backups. A
+   * limit that you leave out stays. A limit below the present use deletes nothing, but the maps cannot grow.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) unless `keysMax` is from 65,536 to 4,000,000, and `bytesMax` from 64 MiB to 2 GiB.
+   * @throws `AppendError` (`PAXAKOS_UPGRADE`) if a member is too old. Nothing has changed.
+   * @example
+   * ```ts
+   * await node.maps.setLimits({ keysMax: 1_000_000, bytesMax: 1024 ** 3 });
+   * ```
+   */
+  setLimits(limits: Partial<MapLimits>, options?: MapLimitsOptions): Promise<MapUsage>;
+}
+
+/** `authorize` sees the limits as this key, which a client reads or sets. */
+export const limitsKey: KeyAddress = { map: 'paxakos/limits', key: 'maps' };
+
+const highestLimits: MapLimits = { keysMax: 4_000_000, bytesMax: 2 * 1024 ** 3 };
+
+export function limitCalls({ store, writer }: MapParts): MapLimitCalls {
+  const signalOf = (call: string, options: MapLimitsOptions): AbortSignal | undefined => {
+    checkNames(call, options, ['signal']);
+    return checkedSignal(call, options.signal);
+  };
+  return {
+    getLimits: async (options = {}) => store.usage(signalOf('getLimits', options)),
+    async setLimits(limits, options = {}) {
+      const signal = signalOf('setLimits', options);
+      const step = { kind: 'limits', ...checkedLimits(limits) } as const;
+      await writer.commit({ conditions: [], operations: [], step }, signal);
+      // The limits have changed, so a failure of the read must not claim that the call had no effect.
+      return store.usage(signal).catch((error: Error) => Promise.reject(Object.assign(error, { effect: 'unknown' })));
+    },
+  };
+}
+
+function checkedLimits(limits: Partial<MapLimits>): MapLimits {
+  if (limits?.keysMax === undefined && limits?.bytesMax === undefined)
+    throw new InvalidError('setLimits', limits, 'pass keysMax, bytesMax or both, such as { keysMax: 1_000_000 }');
+  checkNames('setLimits', limits, ['keysMax', 'bytesMax']);
+  const checked = (name: keyof MapLimits): number =>
+    limits[name] === undefined
+      ? 0
+      : checkedInteger(`setLimits.${name}`, limits[name], defaultLimits[name], highestLimits[name]);
+  return { keysMax: checked('keysMax'), bytesMax: checked('bytesMax') };
+}

@@ -1,0 +1,42 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { ForbiddenError, MapConflictError, MapFullError } from '@paxakos/errors';
+import type { KeyAddress } from '../../state/key-selection.ts';
+import type { CallOutcome, MapCall, MapCondition } from '../../state/map-entry.ts';
+
+/** Returns the error of a call that has changed nothing. */
+export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'committed' }>): Error {
+  switch (outcome.type) {
+    case 'conflict': {
+      const { map, key } = call.conditions[outcome.condition] as MapCondition;
+      return new MapConflictError(map, key, outcome.version === 0 ? undefined : outcome.version);
+    }
+    case 'full':
+      return new MapFullError();
+    case 'void':
+      return new InvalidError('transaction', undefined, 'use a codec that preserves byte arrays', 'arrived malformed');
+    case 'refused':
+      return new ForbiddenError(textOf(call));
+    case 'noNumber':
+    case 'overflow':
+      return uncountable(call.step as KeyAddress, outcome.type);
+  }
+}
+
+export function uncountable({ map, key }: KeyAddress, reason: 'noNumber' | 'overflow'): InvalidError {
+  const problem = reason === 'noNumber' ? 'is not a number' : 'would leave the range of ±9,007,199,254,740,991';
+  const what = `increment: the value of ${JSON.stringify(key)} in map ${map}`;
+  return new InvalidError(
+    what,
+    undefined,
+    'set the key to a number in the range of safe integers, or delete it',
+    problem,
+  );
+}
+
+function textOf({ operations, step }: MapCall): string {
+  if (step?.kind === 'limits') return 'set the limits of the maps';
+  if (step?.kind === 'prefix') return `delete the keys that begin with ${JSON.stringify(step.key)} of map ${step.map}`;
+  const first = step?.kind === 'increment' ? step : operations[0];
+  const others = operations.length > 1 ? ' together with the other keys of its transaction' : '';
+  return `change key ${JSON.stringify(first?.key)} of map ${first?.map}${others}`;
+}

@@ -1,0 +1,146 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
+import { isCountable } from '../../state/counter-bytes.ts';
+import type { MapOperation, Transaction } from '../../state/map-entry.ts';
+import { keyLengthMax } from '../../state/map-table.ts';
+import type { MapParts } from '../map-parts.ts';
+import type { StoreReadOptions } from '../map-store.ts';
+import { checkedSignal } from '../shared-call.ts';
+import { MapWatch } from '../watches/map-watch.ts';
+import { deletePrefix } from './delete-prefix.ts';
+import { increment } from './increment.ts';
+import { checkedExpiry, type MapFormat } from './map-format.ts';
+import type {
+  ClusterMap,
+  DeleteOptions,
+  IncrementOptions,
+  KeyChange,
+  KeyValue,
+  MapReadOptions,
+  RangeOptions,
+  SetOptions,
+  WatchOptions,
+} from './versioned-map.ts';
+
+const linearizable: StoreReadOptions = { consistency: 'linearizable' };
+const readNames = ['consistency', 'signal'];
+const rangeNames = ['prefix', 'after', 'limit'];
+
+/** Returns a view of a map whose values are functions that decode them, so that a plugin can spread that work. */
+export function deferredMap(map: ClusterMap): Pick<ClusterMap<() => unknown>, 'get' | 'entries' | 'watch'> {
+  // A map that is switched off has no values.
+  return (map as Partial<ReplicatedMap<unknown>>).deferred?.() ?? (map as ClusterMap<() => unknown>);
+}
+
+/** One of the maps in the state of the cluster. */
+export class ReplicatedMap<Value> implements ClusterMap<Value> {
+  readonly #format: MapFormat<Value>;
+  readonly #parts: MapParts;
+
+  constructor(format: MapFormat<Value>, parts: MapParts) {
+    this.#format = format;
+    this.#parts = parts;
+  }
+
+  deferred(): ReplicatedMap<() => Value> {
+    return new ReplicatedMap(this.#format.deferred(), this.#parts);
+  }
+
+  async get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined> {
+    this.#format.checkKey(key);
+    const item = await this.#parts.store.get({ map: this.#format.name, key }, readOptionsOf('get', options));
+    return item && (this.#format.decoded(item) as KeyValue<Value>);
+  }
+
+  async entries(options: RangeOptions = {}): Promise<readonly KeyValue<Value>[]> {
+    const readOptions = readOptionsOf('entries', options, [...readNames, ...rangeNames]);
+    const { prefix = '', after = '', limit = Number.MAX_SAFE_INTEGER } = options;
+    const range = {
+      map: this.#format.name,
+      prefix: checkedText('entries.prefix', prefix),
+      after: checkedText('entries.after', after),
+      limit: checkedInteger('entries.limit', limit, 1, Number.MAX_SAFE_INTEGER),
+    };
+    const { store } = this.#parts;
+    const isRange = rangeNames.some((name) => name in options);
+    const items = await (isRange ? store.range(range, readOptions) : store.items(range.map, readOptions));
+    return items.map((item) => this.#format.decoded(item) as KeyValue<Value>);
+  }
+
+  async set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
+    checkNames('set', options, ['if', 'ttlMs', 'keepTtl', 'signal']);
+    const signal = checkedSignal('set', options.signal);
+    const transactionOf = this.#conditional('set', key, options);
+    const operation = this.#format.set(key, value, checkedExpiry('set', options));
+    const transaction = operation instanceof Promise ? operation.then(transactionOf) : transactionOf(operation);
+    const { version } = await this.#parts.writer.commit(transaction, signal);
+    return { version };
+  }
+
+  async increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number> {
+    this.#format.checkKey(key);
+    if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
+    checkNames('increment', options, ['ttlMs', 'keepTtl', 'signal']);
+    const step = {
+      kind: 'increment',
+      map: this.#format.name,
+      key,
+      by,
+      ...checkedExpiry('increment', options),
+    } as const;
+    return increment(this.#parts, this.#format, step, checkedSignal('increment', options.signal));
+  }
+
+  delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
+  delete(key: string, options?: DeleteOptions): Promise<void>;
+  async delete(key: string | { readonly prefix: string }, options: DeleteOptions = {}): Promise<unknown> {
+    const map = this.#format.name;
+    const isPrefix = typeof key === 'object' && key !== null;
+    checkNames('delete', options, isPrefix ? ['signal'] : ['if', 'signal']);
+    const signal = checkedSignal('delete', options.signal);
+    if (isPrefix) {
+      checkNames('delete', key, ['prefix']);
+      return deletePrefix(this.#parts, { map, key: checkedText('delete.prefix', key.prefix) }, signal);
+    }
+    this.#format.checkKey(key);
+    await this.#parts.writer.commit(this.#conditional('delete', key, options)({ map, key }), signal);
+    return undefined;
+  }
+
+  #conditional(call: string, key: string, options: Pick<SetOptions, 'if'>): (operation: MapOperation) => Transaction {
+    const condition = this.#format.conditionOf(call, key, options);
+    return (operation) => ({ conditions: condition === undefined ? [] : [condition], operations: [operation] });
+  }
+
+  watch(
+    keys: string | { readonly prefix: string } = { prefix: '' },
+    options: WatchOptions<Value> = {},
+  ): AsyncIterableIterator<KeyChange<Value>> {
+    if (typeof keys === 'string') this.#format.checkKey(keys);
+    else checkNames('watch', keys, ['prefix']);
+    if (typeof keys !== 'string' && typeof keys.prefix !== 'string')
+      throw new InvalidError('watch.prefix', keys.prefix, 'pass a string');
+    checkNames('watch', options, ['after', 'signal', 'onReset']);
+    const { after, signal, onReset } = options;
+    checkedSignal('watch', signal);
+    if (onReset !== undefined && typeof onReset !== 'function')
+      throw new InvalidError('watch.onReset', onReset, 'pass a function that receives the items');
+    if (after !== undefined) checkedInteger('watch.after', after, 0, Number.MAX_SAFE_INTEGER);
+    const isPrefix = typeof keys !== 'string';
+    const selection = { map: this.#format.name, key: isPrefix ? keys.prefix : keys, isPrefix };
+    return new MapWatch(this.#parts.store, this.#format, selection, options).changes;
+  }
+}
+
+function checkedText(option: string, text: unknown): string {
+  if (typeof text === 'string' && text.length <= keyLengthMax) return text;
+  throw new InvalidError(option, text, `pass a string of up to ${keyLengthMax} characters`);
+}
+
+function readOptionsOf(call: string, options: MapReadOptions | undefined, names = readNames): StoreReadOptions {
+  if (options === undefined) return linearizable;
+  checkNames(call, options, names);
+  const { consistency = 'linearizable' } = options;
+  const signal = checkedSignal(call, options.signal);
+  return signal === undefined ? { consistency } : { consistency, signal };
+}

@@ -1,0 +1,118 @@
+import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
+import { never, randomId } from '@paxakos/core/plugin-kit';
+import { entryChangesMax } from '../../state/change-history.ts';
+import { currentState } from '../../state/coordinated.ts';
+import type { ExpireEntry, TickEntry } from '../../state/map-entry.ts';
+import type { MapTable } from '../../state/map-table.ts';
+import type { LocalMapStore } from '../member/local-map-store.ts';
+import { DueKeys } from './due-keys.ts';
+import { MajorityClock } from './majority-clock.ts';
+
+/** The interval between checks, in milliseconds. */
+const checkMs = 200;
+/** The interval while more expired keys remain. The pause lets watches read the changes before the history overflows. */
+const busyCheckMs = 20;
+/**
+ * The leader normally appends the entries. If it has deleted no keys for this long, the first of the other members takes over, and each
+ * further member waits one more such interval. This is also the retry delay.
+ */
+const staggerMs = 2_000;
+/** The interval between ticks is this share of the shortest time to live, within the limits below. A restart loses at most one interval. */
+const tickShare = 1 / 16;
+const tickMsMin = 1_000;
+const tickMsMax = 60_000;
+
+/**
+ * Deletes keys whose time to live has elapsed. A key whose time begins anew before its deletion is committed is kept.
+ *
+ * Two measurements never exceed the time for which a key has lived with a majority, and a key expires as soon as one of them says so. The
+ * time since this node first saw the key is precise. The time that ticks have recorded in the log survives restarts and snapshots.
+ */
+export class KeyExpirer {
+  readonly #host: DecorationHost;
+  readonly #store: Pick<LocalMapStore, 'isBatchAllowed' | 'gate'>;
+  readonly #clock: MajorityClock;
+  readonly #due = new DueKeys();
+  /** The time in the log after the last tick, and the time at which this node first saw it. */
+  #tick = { elapsedMs: 0, seenAt: 0 };
+  #tickRetryAt = 0;
+  #expiryRetryAt = 0;
+  /** The time at which a node last deleted expired keys. */
+  #deletedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(host: DecorationHost, store: Pick<LocalMapStore, 'isBatchAllowed' | 'gate'>) {
+    this.#host = host;
+    this.#store = store;
+    this.#clock = new MajorityClock(host, checkMs);
+    host.onEvent('apply', ({ entry }) => {
+      if (entry?.type === 'map/expire') this.#deletedAt = this.#clock.now();
+      // The time until the next check would be lost with each tick.
+      else if (entry?.type === 'map/tick') this.#observe();
+    });
+    host.poll(() => this.#check());
+  }
+
+  /** Appends at most one entry. Returns the time until the next check. */
+  async #check(): Promise<number> {
+    if ((this.#observe()?.lifetimes.size ?? 0) === 0 || !this.#store.gate.isOpen) return checkMs;
+    this.#clock.confirm();
+    const now = this.#clock.now();
+    const delayMs = this.#delayMs();
+    const isWaiting = now - this.#deletedAt < delayMs || now < this.#expiryRetryAt;
+    const keys = isWaiting ? [] : this.#expired(now - delayMs);
+    const ticking = this.#tickIfDue(now, delayMs);
+    if (keys.length > 0 && !(await this.#append({ type: 'map/expire', keys })))
+      this.#expiryRetryAt = this.#clock.now() + staggerMs;
+    await ticking;
+    return !isWaiting && this.#due.hasMore ? busyCheckMs : checkMs;
+  }
+
+  /** Notes the changes and ticks since the last call. Returns the table, if the node has one. */
+  #observe(): MapTable | undefined {
+    const table = currentState(this.#host)?.maps;
+    if (table === undefined) return undefined;
+    const now = this.#clock.now();
+    const { elapsedMs } = table.lifetimes;
+    const isOther = this.#due.observe(table, now);
+    if (isOther || elapsedMs !== this.#tick.elapsedMs) this.#tick = { elapsedMs, seenAt: now };
+    return table;
+  }
+
+  /** Returns the keys that had expired by this time, up to the number that one entry can contain. */
+  #expired(time: number): ExpireEntry['keys'] {
+    const timeInLog = this.#tick.elapsedMs + time - this.#tick.seenAt;
+    return this.#due.take(time, timeInLog, entryChangesMax);
+  }
+
+  async #tickIfDue(now: number, delayMs: number): Promise<void> {
+    const { elapsedMs: from, seenAt } = this.#tick;
+    const intervalMs = Math.min(Math.max((now - this.#due.calmSince) * tickShare, tickMsMin), tickMsMax);
+    if (now - seenAt < intervalMs + delayMs || now < this.#tickRetryAt || !this.#store.isBatchAllowed) return;
+    const isAppended = await this.#append({ type: 'map/tick', version: 2, from, to: from + Math.floor(now - seenAt) });
+    if (!isAppended) this.#tickRetryAt = this.#clock.now() + staggerMs;
+  }
+
+  /** Resolves to false if the entry may not have been applied. */
+  async #append(content: Omit<ExpireEntry, 'id'> | Omit<TickEntry, 'id'>): Promise<boolean> {
+    const { node, random } = this.#host;
+    const leadership = node.status === 'leading' ? 'require' : 'acquire';
+    try {
+      const commit = await node.append({ id: randomId(random), ...content } as AnyLogEntry, {
+        leadership,
+        retry: never,
+      });
+      await commit.applied();
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /** Returns how long this node waits for other nodes to append. */
+  #delayMs(): number {
+    const { id, members, status } = this.#host.node;
+    if (status === 'leading') return 0;
+    const place = members.all.findIndex((member) => member.id === id);
+    return place < 0 || status === 'lagging' ? Number.POSITIVE_INFINITY : staggerMs * (place + 1);
+  }
+}

@@ -1,0 +1,22 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import type { MapCall } from '../../state/map-entry.ts';
+import { type CallResult, ChangeWriter } from '../calls/change-writer.ts';
+import { commitStep } from '../map-parts.ts';
+
+/**
+ * Appends the changes to a map of the library. These maps have room of their own only from format 4 on, and that format closes the way back
+ * to older releases. So the writer asks for it only when the maps are full, with a step that changes no limit.
+ */
+export class LibraryWriter extends ChangeWriter {
+  override async commit(call: MapCall | Promise<MapCall>, signal: AbortSignal | undefined): Promise<CallResult> {
+    const writer = { commit: super.commit.bind(this) };
+    try {
+      return await writer.commit(call, signal);
+    } catch (error) {
+      if (!isPaxakosError(error, 'PAXAKOS_MAP_FULL')) throw error;
+      if ((await commitStep({ writer }, { kind: 'limits', keysMax: 0, bytesMax: 0 }, signal)) === undefined)
+        throw error;
+      return writer.commit(call, signal);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+import {
+  type AnyLogEntry,
+  type Clock,
+  type DecorationHost,
+  type Format,
+  isPaxakosError,
+  type Session,
+  type SessionTicket,
+} from '@paxakos/core/contracts';
+import { TicketQueue, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { MapCompactedError } from '@paxakos/errors';
+import { combinedState, currentState } from '../../state/coordinated.ts';
+import type { KeyAddress, KeyRange, KeySelection } from '../../state/key-selection.ts';
+import { batchVersion, type MapItem, mapsVersion } from '../../state/map-entry.ts';
+import type { MapUsage } from '../../state/map-room.ts';
+import type { MapTable } from '../../state/map-table.ts';
+import { type RestoreGate, restoreGateOf } from '../../state/restore-gate.ts';
+import type { ChangeContent, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from '../map-store.ts';
+import { ChangeFeed } from '../watches/change-feed.ts';
+
+/** The retry interval and the time limit for a transaction with an unknown result or an unfounded cluster, in milliseconds. */
+const repeatMs = 100;
+const repeatMsMax = 30_000;
+
+/** The codes of the errors that end a watch before it has begun. It waits for a state, a founding or a majority. */
+const watchEndCodes: readonly string[] = [
+  'PAXAKOS_MAP_COMPACTED',
+  'PAXAKOS_OUTDATED',
+  'PAXAKOS_INVALID',
+  'PAXAKOS_SHUT_DOWN',
+];
+
+/** Reads and changes the maps of the cluster, on behalf of a member. */
+export class LocalMapStore implements MapStore {
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  readonly feed: ChangeFeed;
+  readonly gate: RestoreGate;
+  readonly format: Format;
+  readonly #host: DecorationHost;
+  readonly #pauses: WorkPauses;
+  readonly #tickets: TicketQueue;
+  #appliedFormat = 1;
+
+  constructor(host: DecorationHost) {
+    this.clock = host.clock;
+    this.signal = host.signal;
+    this.feed = new ChangeFeed(host);
+    this.gate = restoreGateOf(host);
+    this.format = host.format('maps', mapsVersion);
+    this.#host = host;
+    this.#pauses = new WorkPauses(host.clock);
+    this.#tickets = new TicketQueue(host.clock, () => this.#beginSession());
+    whenAborted(host.signal, () => this.#pauses.end());
+  }
+
+  get({ map, key }: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined> {
+    return this.#host.node.read((state) => combinedState(state).maps.get(map, key), options);
+  }
+
+  lookUp<Result>(fn: (table: MapTable) => Result, options: StoreReadOptions): Promise<Result> {
+    return this.#host.node.read((state) => fn(combinedState(state).maps), options);
+  }
+
+  items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]> {
+    return this.lookUp((table) => table.select({ map, key: '', isPrefix: true }), options);
+  }
+
+  range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]> {
+    return this.lookUp((table) => [...table.range(range)], options);
+  }
+
+  usage(signal: AbortSignal | undefined): Promise<MapUsage> {
+    return this.lookUp((table) => table.room.usage, { consistency: 'linearizable', ...(signal && { signal }) });
+  }
+
+  follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void {
+    let isOver = false;
+    let isLatest = start === 'latest';
+    let unsubscribe: (() => void) | undefined;
+    const begin = (table: MapTable): void => {
+      const after = typeof start === 'number' ? start : table.version;
+      if (isOver) return;
+      if (after > table.version) {
+        if (isLatest) throw new MapCompactedError(selection.map, after, 'unreached');
+        // This node may only lag.
+        isLatest = true;
+        return;
+      }
+      const refusal = table.refusalOf(selection, after);
+      if (refusal !== undefined) throw refusal;
+      receiver.begin(typeof start === 'number' ? table.changesIn(selection, after) : table.select(selection));
+      unsubscribe = this.feed.subscribe(table, selection, table.version, receiver);
+    };
+    const run = async (): Promise<void> => {
+      while (unsubscribe === undefined && !isOver && !this.signal.aborted)
+        await this.lookUp(begin, { consistency: isLatest ? 'linearizable' : 'stale' }).catch((error: unknown) => {
+          if (!isPaxakosError(error) || watchEndCodes.includes(error.code)) throw error;
+          return this.#pauses.pause(repeatMs);
+        });
+    };
+    run().catch((error: unknown) => isOver || receiver.fail(error));
+    return () => {
+      isOver = true;
+      unsubscribe?.();
+    };
+  }
+
+  /** Returns the highest version, up to `wanted`, that every member reads, or must read already to apply the log. */
+  allowedUpTo(wanted: number, isFresh = false): number {
+    // A refusal prompts the members whose formats are not known to answer.
+    if (isFresh) this.format.refusalOf(wanted, 'a change');
+    if (this.#appliedFormat < wanted)
+      this.#appliedFormat = Math.max(this.#appliedFormat, currentState(this.#host)?.maps.format ?? 1);
+    if (this.#appliedFormat >= wanted) return wanted;
+    return Math.min(wanted, Math.max(this.#appliedFormat, this.format.readByAll));
+  }
+
+  get isBatchAllowed(): boolean {
+    return this.allowedUpTo(batchVersion) === batchVersion;
+  }
+
+  formatUpTo(wanted: number, isFresh = false): number | Promise<number> {
+    if (isFresh) return this.allowedUpTo(wanted, true);
+    // A new session needs a majority, and the node learns the formats of the members meanwhile.
+    return this.allowedUpTo(wanted) === wanted ? wanted : this.#tickets.run(async () => this.allowedUpTo(wanted));
+  }
+
+  append(content: ChangeContent, signal: AbortSignal | undefined): Promise<unknown> {
+    return this.#tickets.run(async (ticket) => {
+      if (!this.gate.isOpen) await this.gate.opened(signal);
+      return this.#append({ id: `${ticket.session}/${ticket.number}`, ...content }, ticket, signal);
+    }, signal);
+  }
+
+  /** Begins a session. Waits for the founding, because the founders of a new cluster rarely start at the same moment. */
+  async #beginSession(): Promise<Session> {
+    const { clock, node } = this.#host;
+    for (const until = clock.now() + repeatMsMax; ; await this.#pauses.pause(repeatMs)) {
+      try {
+        return await node.session();
+      } catch (error) {
+        if (!isPaxakosError(error, 'PAXAKOS_UNFOUNDED') || clock.now() >= until) throw error;
+      }
+    }
+  }
+
+  /** Appends an entry, and keeps appending copies until the result is known. Because of the ticket, only one copy takes effect. */
+  async #append(entry: AnyLogEntry, session: SessionTicket, signal: AbortSignal | undefined): Promise<unknown> {
+    const { clock, node } = this.#host;
+    const until = clock.now() + repeatMsMax;
+    for (let doubt: unknown; ; await this.#pauses.pause(repeatMs)) {
+      try {
+        const commit = await node.append(entry, signal === undefined ? { session } : { session, signal });
+        return await commit.applied();
+      } catch (error) {
+        if (isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED')) throw error;
+        if (isPaxakosError(error) && 'effect' in error && error.effect === 'unknown') doubt ??= error;
+        // Even if this attempt certainly had no effect, an earlier one may have taken effect.
+        if (doubt === undefined || this.signal.aborted || signal?.aborted || clock.now() >= until) throw doubt ?? error;
+      }
+    }
+  }
+}

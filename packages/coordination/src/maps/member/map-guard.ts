@@ -1,0 +1,105 @@
+import { type AnyLogEntry, type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
+import type { ForbiddenError } from '@paxakos/errors';
+import { type ClientAccess, type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
+import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../../shared/guard-entries.ts';
+import { idOf } from '../../state/key-selection.ts';
+import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../state/map-batch.ts';
+import {
+  type BatchEntry,
+  batchVersion,
+  type MapCall,
+  type MapEntry,
+  mapsVersion,
+  type Transaction,
+} from '../../state/map-entry.ts';
+import { isTransaction } from '../../state/map-table.ts';
+import { limitsKey } from '../calls/map-limits.ts';
+import type { LocalMapStore } from './local-map-store.ts';
+
+/** Checks every entry of maps that a client sends. */
+export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
+  const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
+    if (entry.type === 'map/batch') return checkedBatch(store, entry, caller);
+    if (entry.type !== 'map/transact') throw onlyMembers(entry);
+    checkRequest(entry, isTransaction(entry));
+    if (caller.isRestricted) await demandChange(caller, entry);
+    return ofFirstVersion(entry);
+  };
+  guardEntries(host, (type) => !type.startsWith('lease/'), check);
+}
+
+async function demandChange(caller: ClientCaller, transaction: Transaction): Promise<void> {
+  checkRequest(transaction, isTransaction(transaction));
+  const { conditions, operations } = transaction;
+  const changed = new Set(operations.map(idOf));
+  await caller.demand([
+    ...operations.map(
+      ({ map, key, value }): ClientAccess => ({ operation: value === undefined ? 'delete' : 'set', name: map, key }),
+    ),
+    // The outcome of a condition reveals the version of its key.
+    ...conditions
+      .filter((each) => !changed.has(idOf(each)))
+      .map(({ map, key }): ClientAccess => ({ operation: 'read', name: map, key })),
+  ]);
+}
+
+async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
+  const { step } = call;
+  if (step === undefined || step.kind === 'turn') return demandChange(caller, call);
+  // A step that changes no limit only gives the library's maps their room, which a client with schedules may need.
+  if (step.kind === 'limits' && step.keysMax === 0 && step.bytesMax === 0) return;
+  const { map: name, key } = step.kind === 'limits' ? limitsKey : step;
+  if (step.kind === 'limits') return caller.demand([{ operation: 'set', name, key }]);
+  if (step.kind === 'prefix') return caller.demand([{ operation: 'delete', name, key, isPrefix: true }]);
+  // An increment reveals the value. It needs the same rights if it has to run as a transaction.
+  return caller.demand([
+    { operation: 'set', name, key },
+    { operation: 'read', name, key },
+  ]);
+}
+
+/** Replaces the calls that are not allowed, so that the other calls of the batch still succeed. */
+async function allowedCalls(calls: readonly MapCall[], caller: ClientCaller): Promise<readonly BatchCall[]> {
+  const refusals = await refusalsOf(calls, (call) => demandCall(caller, call));
+  if (!refusals.includes(undefined)) throw refusals[0];
+  return calls.map((call, at): BatchCall => (refusals[at] === undefined ? call : 'refused'));
+}
+
+async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> {
+  const version = batchVersionOf(entry.bytes) ?? 0;
+  if (version < batchVersion || version > mapsVersion) throw tooNew(version);
+  if (store.allowedUpTo(version) < version) {
+    // Another member has told the client that all members read batches. The log may prove it.
+    await store.lookUp(() => {}, { consistency: 'linearizable', signal: caller.signal });
+    const refusal = store.allowedUpTo(version) < version ? store.format.refusalOf(version, 'a batch') : undefined;
+    if (refusal !== undefined) throw refusal;
+  }
+  const calls = decodeBatch(entry.bytes) ?? [];
+  checkRequest(entry, calls.length > 0 && !calls.includes('refused'));
+  const checked = withOneWish(caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller) : calls);
+  if (checked.every((call, at) => call === calls[at])) return entry;
+  return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;
+}
+
+/** A place in the queue delays other writers. A process needs only one, and only for a transaction that changes something. */
+export function withOneWish(calls: readonly BatchCall[]): readonly BatchCall[] {
+  let isGranted = false;
+  return calls.map((call) => {
+    if (call === 'refused' || call.step?.kind !== 'turn' || call.step.wish === 'none') return call;
+    if (isGranted || call.operations.length === 0) return { ...call, step: { ...call.step, wish: 'none' } };
+    isGranted = true;
+    return call;
+  });
+}
+
+/** Resolves to the `ForbiddenError` of each part of a request, or to `undefined` for a part that is allowed. */
+export function refusalsOf<Part>(
+  parts: readonly Part[],
+  demand: (part: Part) => Promise<void>,
+): Promise<readonly (ForbiddenError | undefined)[]> {
+  const refusalOf = (error: unknown): ForbiddenError => {
+    if (isPaxakosError(error, 'PAXAKOS_FORBIDDEN')) return error;
+    throw error;
+  };
+  return Promise.all(parts.map((part) => demand(part).then(() => undefined, refusalOf)));
+}

@@ -1,0 +1,74 @@
+import { type DecorationHost, type DecorationProblem, showText } from '@paxakos/core/contracts';
+import type { LimitUse } from '@paxakos/link';
+import { currentState } from '../../state/coordinated.ts';
+import { isLibraryMap } from '../../state/map-room.ts';
+import type { MapTable } from '../../state/map-table.ts';
+
+const checkMs = 500;
+/** The shares of a limit at which a member warns. It warns of one again only after the use has fallen by `calmShare`. */
+const warnedShares = [0.8, 0.99];
+const calmShare = 0.1;
+const namedMax = 3;
+
+const remedy = 'delete keys, give them a ttlMs, or raise the limits with maps.setLimits() or "paxakos map limits"';
+
+/** The limit of which the greatest share is in use. */
+interface Tightest extends LimitUse {
+  readonly unit: 'keys' | 'bytes';
+  readonly isLibrary: boolean;
+}
+
+/** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
+export function watchRoom(host: DecorationHost): void {
+  let warned = 0;
+  host.problems?.add((): DecorationProblem | undefined => {
+    const table = currentState(host)?.maps;
+    const use = table && tightestOf(table);
+    if (use === undefined || levelOf(shareOf(use)) === 0) return undefined;
+    // Every client can read this text, so only the warning names maps.
+    return { code: 'mapsNearlyFull', message: textOf(use), remedy, isTolerated: true };
+  });
+  host.poll(async () => {
+    const table = currentState(host)?.maps;
+    if (table === undefined) return checkMs;
+    const use = tightestOf(table);
+    const level = levelOf(shareOf(use));
+    if (level > warned)
+      host.reportTrouble({
+        type: 'warning',
+        reason: `${textOf(use)}; the largest are ${largestOf(table, use)}: ${remedy}`,
+      });
+    warned = Math.max(level, Math.min(warned, levelOf(shareOf(use) + calmShare)));
+    return checkMs;
+  });
+}
+
+const shareOf = ({ used, max }: LimitUse): number => used / max;
+const levelOf = (share: number): number => warnedShares.filter((each) => share >= each).length;
+
+function tightestOf({ room }: MapTable): Tightest {
+  const all = [false, true].flatMap((isLibrary) =>
+    (['keys', 'bytes'] as const).map((unit) => ({ ...room.useOf(isLibrary)[unit], unit, isLibrary })),
+  );
+  return all.reduce((tightest, use) => (shareOf(use) > shareOf(tightest) ? use : tightest));
+}
+
+function amountOf(count: number, unit: Tightest['unit']): string {
+  return unit === 'keys' ? `${count.toLocaleString('en')} keys` : `${(count / 2 ** 20).toFixed(1)} MiB`;
+}
+
+function textOf(use: Tightest): string {
+  const maps = use.isLibrary ? 'the maps of schedules' : 'the maps';
+  return `${maps} use ${Math.floor(100 * shareOf(use))} % of their limit of ${amountOf(use.max, use.unit)}`;
+}
+
+function largestOf(table: MapTable, { unit, isLibrary }: Tightest): string {
+  const isShared = table.room.limits === undefined;
+  return [...table.names()]
+    .filter((name) => isShared || isLibraryMap(name) === isLibrary)
+    .map((name) => ({ name, size: unit === 'keys' ? table.sizeOf(name) : table.bytesIn(name) }))
+    .sort((one, other) => other.size - one.size)
+    .slice(0, namedMax)
+    .map(({ name, size }) => `${showText(name)} (${amountOf(size, unit)})`)
+    .join(', ');
+}

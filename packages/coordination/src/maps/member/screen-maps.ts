@@ -1,0 +1,55 @@
+// Removes the keys that `authorize` denies from the answers for a prefix. A client continues after the last item that it gets, so an empty
+// page would hold it up for ever. The member therefore skips such a page itself.
+import type { AnswerScreen, ClientAccess } from '@paxakos/link';
+import type { KeyAddress, KeySelection } from '../../state/key-selection.ts';
+import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../remote/map-pages.ts';
+import type { ChangeBatch } from '../watches/waiting-watches.ts';
+
+/** After a page of denied keys, the member looks at this many keys at least. */
+const skipMin = 256;
+
+export function accessTo(
+  { map, key, isPrefix = false }: KeyAddress & Partial<KeySelection>,
+  isWatch = false,
+): ClientAccess {
+  return { operation: isWatch ? 'watch' : 'read', name: map, key, ...(isPrefix && { isPrefix }) };
+}
+
+async function shownOf<Item extends { readonly key: string } | string>(
+  listing: ClientAccess,
+  items: readonly Item[],
+  screen: AnswerScreen,
+): Promise<readonly Item[]> {
+  const { operation, name, isPrefix } = listing;
+  if (isPrefix !== true) return items;
+  return screen.shown(listing, items, (item) => [{ operation, name, key: typeof item === 'string' ? item : item.key }]);
+}
+
+export async function screenPage(page: ItemPage, request: SelectionRequest, screen: AnswerScreen): Promise<ItemPage> {
+  const listing = accessTo(request, request.isWatch);
+  const items = await shownOf(listing, page.items, screen);
+  const last = page.items.at(-1);
+  if (items.length > 0 || page.isLast || last === undefined)
+    return { ...page, items, outdated: page.outdated && (await shownOf(listing, page.outdated, screen)) };
+  const next = { ...request, after: last.version, ...(request.after === 0 && { since: page.version }) };
+  return screenPage((await screen.ask(next)) as ItemPage, next, screen);
+}
+
+export async function screenRange(page: RangePage, request: RangeRequest, screen: AnswerScreen): Promise<RangePage> {
+  const listing = accessTo({ map: request.map, key: request.prefix, isPrefix: true });
+  const items = await shownOf(listing, page.items, screen);
+  const last = page.items.at(-1);
+  if (items.length > 0 || page.isLast || last === undefined)
+    return { ...page, items, changes: page.changes && (await shownOf(listing, page.changes, screen)) };
+  const since = request.since || page.version;
+  const next = { ...request, after: last.key, since, limit: Math.max(request.limit, skipMin) };
+  return screenRange((await screen.ask(next)) as RangePage, next, screen);
+}
+
+export async function screenChanges(
+  batch: ChangeBatch,
+  request: SelectionRequest,
+  screen: AnswerScreen,
+): Promise<ChangeBatch> {
+  return { ...batch, changes: batch.changes && (await shownOf(accessTo(request, true), batch.changes, screen)) };
+}

@@ -1,0 +1,179 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import {
+  type AnswerScreen,
+  type ClientAccess,
+  type ClientCaller,
+  type ClientService,
+  type ClientServices,
+  checkRequest,
+  type QueryWait,
+} from '@paxakos/link';
+import { bytesOf } from '../../state/change-history.ts';
+import { combinedState } from '../../state/coordinated.ts';
+import type { KeyAddress } from '../../state/key-selection.ts';
+import { type MapItem, mapsVersion } from '../../state/map-entry.ts';
+import type { MapTable } from '../../state/map-table.ts';
+import { limitsKey } from '../calls/map-limits.ts';
+import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../remote/key-query.ts';
+import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../remote/map-pages.ts';
+import { WaitingWatches } from '../watches/waiting-watches.ts';
+import type { LocalMapStore } from './local-map-store.ts';
+import { refusalsOf } from './map-guard.ts';
+import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
+
+/** The maximum size of the keys that one transaction of a client can read, in bytes. */
+const readBytesMax = 8 * 1024 * 1024;
+/** A page ends once it has reached this size, in bytes. */
+const pageBytes = 1024 * 1024;
+/** So many items always exceed the size of a page. */
+const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));
+/** Takes the place of a key that the client may not read. No map has this name. */
+const refusedKey: KeyAddress = { map: '', key: '' };
+
+/** Lets clients read and watch maps. */
+export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
+  const watches = new WaitingWatches(store.feed, store.clock);
+  const serve = <Request>(
+    name: string,
+    check: (request: unknown) => Request,
+    accessesOf: (request: Request) => readonly ClientAccess[],
+    prepare: (request: Request, wait: QueryWait) => (table: MapTable) => unknown,
+    screen?: (answer: never, request: Request, screen: AnswerScreen) => Promise<unknown>,
+  ): void =>
+    clients.serve(name, {
+      ...(screen && { screen: (answer, request, tools) => screen(answer as never, check(request), tools) }),
+      isAffectedBy: () => false,
+      authorize: async (request, caller) => caller.demand(accessesOf(check(request))).then(() => request),
+      prepare: (request, wait: QueryWait) => {
+        const answer = prepare(check(request), wait);
+        return (state) => answer(combinedState(state).maps);
+      },
+    });
+  const reading = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, request.isWatch)];
+  const watching = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, true)];
+  serve(
+    'maps/keys',
+    checkedKeys,
+    (keys) => keys.map(([map, key]) => accessTo({ map, key })),
+    (keys) => (table) => itemsAt(table, keys),
+  );
+  serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request), screenPage);
+  serve(
+    'maps/range',
+    checkedRange,
+    ({ map, prefix }) => [accessTo({ map, key: prefix, isPrefix: true })],
+    (request) => (table) => rangePageOf(table, request),
+    screenRange,
+  );
+  serve(
+    'maps/changes',
+    checkedSelection,
+    watching,
+    (request, wait) => watches.prepare(request, request.after, wait),
+    screenChanges,
+  );
+  // Answers with the version of the entries that all members read.
+  serve(
+    'maps/format',
+    (request) => request === true,
+    () => [],
+    (isFresh) => () => store.allowedUpTo(mapsVersion, isFresh),
+  );
+  serve(
+    'maps/usage',
+    () => {},
+    () => [accessTo(limitsKey)],
+    () => (table) => table.room.usage,
+  );
+  clients.serve('maps/get', getService);
+}
+
+const getService: ClientService = {
+  isBinary: true,
+  isAffectedBy: () => false,
+  async authorize(request, caller: ClientCaller): Promise<Uint8Array> {
+    const keys = checkedKeyBytes(request);
+    const refusals = await refusalsOf(keys, (key) => caller.demand([accessTo(key)]));
+    // The error has the reason, for which the answer has no room.
+    if (keys.length === 1 && refusals[0] !== undefined) throw refusals[0];
+    return encodeKeys(keys.map((key, at) => (refusals[at] === undefined ? key : refusedKey)));
+  },
+  prepare(request) {
+    const keys = checkedKeyBytes(request);
+    return (state) => {
+      const { maps } = combinedState(state);
+      const resultOf = ({ map, key }: KeyAddress): KeyResult =>
+        map === refusedKey.map ? 'refused' : (maps.get(map, key) ?? 'absent');
+      return encodeResults(keys.map(resultOf), pageBytes);
+    };
+  },
+};
+
+function checkedKeyBytes(request: unknown): readonly KeyAddress[] {
+  const keys = decodeKeys(request as Uint8Array) ?? [];
+  checkRequest(request, keys.length > 0);
+  return keys;
+}
+
+function checkedKeys(request: unknown): readonly (readonly [map: string, key: string])[] {
+  const isPair = (pair: unknown): boolean =>
+    Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === 'string');
+  checkRequest(request, Array.isArray(request) && request.length <= readKeysMax && request.every(isPair));
+  return request as never;
+}
+
+function checkedSelection(request: unknown): SelectionRequest {
+  const { map, key, isPrefix, after, since = 0, isWatch } = (request ?? {}) as SelectionRequest;
+  checkRequest(
+    request,
+    typeof map === 'string' && typeof key === 'string' && [after, since].every(Number.isSafeInteger),
+  );
+  return { map, key, isPrefix: isPrefix === true, after, since, isWatch: isWatch === true };
+}
+
+function checkedRange(request: unknown): RangeRequest {
+  const { map, prefix, after, limit, since } = (request ?? {}) as RangeRequest;
+  const isTexts = [map, prefix, after].every((each) => typeof each === 'string');
+  checkRequest(request, isTexts && [limit, since].every(Number.isSafeInteger) && limit > 0);
+  return { map, prefix, after, limit, since };
+}
+
+function itemsAt(table: MapTable, keys: readonly (readonly [string, string])[]): readonly (MapItem | null)[] {
+  const items = keys.map(([map, key]) => table.get(map, key) ?? null);
+  const bytes = items.reduce((sum, item) => sum + (item === null ? 0 : bytesOf(item)), 0);
+  if (bytes <= readBytesMax) return items;
+  throw new InvalidError('transaction', undefined, 'on a client, it can read up to 8 MiB', `reads ${bytes} bytes`);
+}
+
+function pageOf(table: MapTable, request: SelectionRequest): ItemPage {
+  const { version } = table;
+  const { after, since = 0 } = request;
+  if (after > 0 && table.refusalOf(request, since) !== undefined)
+    return { version, items: [], outdated: null, isLast: true };
+  const outdated = after === 0 ? [] : table.changesIn(request, since).map(({ key }) => key);
+  const items: MapItem[] = [];
+  let bytes = 0;
+  for (const item of after < version ? table.selectAfter(request, after, pageItemsMax) : []) {
+    if (bytes >= pageBytes) return { version, items, outdated, isLast: false };
+    items.push(item);
+    bytes += bytesOf(item);
+  }
+  return { version, items, outdated, isLast: true };
+}
+
+function rangePageOf(table: MapTable, request: RangeRequest): RangePage {
+  const { version } = table;
+  const { map, prefix, after, limit, since } = request;
+  const selection = { map, key: prefix, isPrefix: true };
+  if (since > 0 && table.refusalOf(selection, since) !== undefined)
+    return { version, items: [], changes: null, isLast: true };
+  const changes = since === 0 ? [] : table.changesIn(selection, since).filter(({ key }) => key <= after);
+  const items: MapItem[] = [];
+  let bytes = 0;
+  for (const item of table.range(request)) {
+    if (bytes >= pageBytes) return { version, items, changes, isLast: false };
+    items.push(item);
+    bytes += bytesOf(item);
+  }
+  return { version, items, changes, isLast: items.length < limit };
+}

@@ -1,0 +1,48 @@
+import { ByteWriter } from '@paxakos/core/plugin-kit';
+import type { KeyAddress } from '../../state/key-selection.ts';
+import { type KeyReader, KeyWriter, readItems } from '../../state/map-batch.ts';
+import { batchVersion, type MapItem } from '../../state/map-entry.ts';
+
+// The bytes of the service `maps/get`. A request is the version of the format, and then keys. An answer has a result for each of the
+// first keys: a tag, and for an item its version and its value.
+
+/** The maximum number of keys in one request, and in one transaction of a client. */
+export const readKeysMax = 4_096;
+
+/** Each tag is encoded as its index. */
+const tags = ['absent', 'item', 'refused'] as const;
+
+export type KeyResult = Pick<MapItem, 'version' | 'value'> | 'absent' | 'refused';
+
+export function encodeKeys(keys: readonly KeyAddress[]): Uint8Array {
+  const writer = new KeyWriter();
+  writer.u8(batchVersion);
+  for (const key of keys) writer.key(key);
+  return writer.view();
+}
+
+export function decodeKeys(bytes: Uint8Array): readonly KeyAddress[] | undefined {
+  return bytes[0] === batchVersion ? readItems(bytes, 1, readKeysMax, (reader) => reader.key()) : undefined;
+}
+
+/** Encodes results until the answer has `bytesMax` bytes. */
+export function encodeResults(results: readonly KeyResult[], bytesMax: number): Uint8Array {
+  const writer = new ByteWriter();
+  for (const result of results) {
+    if (writer.length >= bytesMax) break;
+    writer.u8(tags.indexOf(typeof result === 'string' ? result : 'item'));
+    if (typeof result === 'string') continue;
+    writer.varint(result.version);
+    writer.block(result.value);
+  }
+  return writer.view();
+}
+
+/** The values are views of `bytes`. */
+export function decodeResults(bytes: unknown): readonly KeyResult[] | undefined {
+  const readResult = (reader: KeyReader): KeyResult => {
+    const tag = tags[reader.u8()] ?? 'refused';
+    return tag === 'item' ? { version: reader.varint(), value: reader.block() } : tag;
+  };
+  return readItems(bytes, 0, readKeysMax, readResult);
+}

@@ -1,0 +1,34 @@
+// The requests and the answers with which a client reads many keys.
+import type { KeyRange, KeySelection } from '../../state/key-selection.ts';
+import type { MapChange, MapItem } from '../../state/map-entry.ts';
+
+/** Asks for the selected items or changes with a version greater than `after`. */
+export interface SelectionRequest extends KeySelection {
+  readonly after: number;
+  /** For a page other than the first: the version of the table at the previous page. */
+  readonly since?: number;
+  /** True if a page belongs to a watch. */
+  readonly isWatch?: boolean;
+}
+
+/** Some items of a map, in the order of their versions. */
+export interface ItemPage {
+  /** The version of the table. */
+  readonly version: number;
+  readonly items: readonly MapItem[];
+  /** The keys that have changed since the previous page; `null` if the table no longer remembers them. */
+  readonly outdated: readonly string[] | null;
+  readonly isLast: boolean;
+}
+
+/** Asks for the first items of a range. */
+export interface RangeRequest extends KeyRange {
+  /** The version of the table at the previous page; 0 for the first page. */
+  readonly since: number;
+}
+
+/** The first items of a range, in the order of their keys. */
+export interface RangePage extends Omit<ItemPage, 'outdated'> {
+  /** The changes to the keys up to `after` since the previous page; `null` if the table no longer remembers them. */
+  readonly changes: readonly MapChange[] | null;
+}

@@ -1,0 +1,111 @@
+import type { Clock } from '@paxakos/core/contracts';
+import type { QueryWait } from '@paxakos/link';
+import { bytesOf, changeBytesMax } from '../../state/change-history.ts';
+import type { KeySelection } from '../../state/key-selection.ts';
+import type { MapChange } from '../../state/map-entry.ts';
+import type { MapTable } from '../../state/map-table.ts';
+import type { ChangeFeed } from './change-feed.ts';
+
+/** A watch is due for an empty answer after this many changes to other keys, or this many bytes. */
+const skippedChangesMax = 128;
+const skippedBytesMax = 256 * 1024;
+/** A member sends at most one empty answer for each change, and one in this many milliseconds, apart from a burst. */
+const emptyAnswerMs = 4;
+const burstMax = 128;
+
+/** The selected changes up to a version of the table; `null` if the watch cannot continue. */
+export interface ChangeBatch {
+  readonly version: number;
+  readonly changes: readonly MapChange[] | null;
+  /** True if the cluster has never had the requested version. */
+  readonly isUnreached?: boolean;
+}
+
+interface Waiting {
+  readonly after: number;
+  /** The size of all changes before the query began to wait. */
+  readonly bytesBefore: number;
+  end(): void;
+}
+
+/**
+ * The queries with which clients wait for changes. Only a selected change wakes a query.
+ *
+ * The client of a quiet watch keeps an old version, for which another member may be unable to vouch. So the queries that have waited
+ * longest get an empty answer now and then, at a rate that does not depend on their number.
+ */
+export class WaitingWatches {
+  readonly #feed: ChangeFeed;
+  readonly #clock: Clock;
+  /** The query that has waited longest comes first. */
+  readonly #waiting = new Set<Waiting>();
+  #bytes = 0;
+  /** The time up to which the rate of empty answers is used up. */
+  #usedUntil = Number.NEGATIVE_INFINITY;
+
+  constructor(feed: ChangeFeed, clock: Clock) {
+    this.#feed = feed;
+    this.#clock = clock;
+    feed.onChanges = (changes) => this.#onChanges(changes);
+  }
+
+  /** Returns the function that reads the answer of one query. */
+  prepare(selection: KeySelection, after: number, wait: QueryWait): (table: MapTable) => ChangeBatch | undefined {
+    const changes: MapChange[] = [];
+    let bytes = 0;
+    let isDue = false;
+    /** The answer, if it can no longer grow. */
+    let final: ChangeBatch | undefined;
+    let unsubscribe: (() => void) | undefined;
+    const end = (): void => {
+      isDue = true;
+      this.#waiting.delete(waiting);
+      wait.wake();
+    };
+    const waiting = { after, bytesBefore: this.#bytes, end };
+    const add = (change: MapChange): void => {
+      if (final !== undefined) return;
+      changes.push(change);
+      bytes += bytesOf(change);
+      if (bytes >= changeBytesMax) final = { version: change.version, changes };
+      if (!isDue) end();
+    };
+    const fail = (): void => {
+      final ??= { version: changes.at(-1)?.version ?? after, changes: changes.length > 0 ? changes : null };
+      end();
+    };
+    wait.onEnd(() => {
+      this.#waiting.delete(waiting);
+      unsubscribe?.();
+    });
+    return (table) => {
+      if (unsubscribe !== undefined)
+        return isDue ? (final ?? { version: Math.max(after, this.#feed.version), changes }) : undefined;
+      const refusal = table.refusalOf(selection, after);
+      if (refusal !== undefined)
+        return { version: table.version, changes: null, isUnreached: refusal.reason === 'unreached' };
+      const known = table.changesIn(selection, after);
+      if (known.length > 0) return { version: table.version, changes: known };
+      unsubscribe = this.#feed.subscribe(table, selection, Math.max(after, table.version), { add, fail });
+      this.#waiting.add(waiting);
+      return undefined;
+    };
+  }
+
+  #onChanges(changes: readonly MapChange[]): void {
+    if (this.#waiting.size === 0) return;
+    for (const change of changes) this.#bytes += bytesOf(change);
+    const now = this.#clock.now();
+    this.#usedUntil = Math.max(this.#usedUntil, now - burstMax * emptyAnswerMs);
+    let left = Math.min(changes.length, Math.floor((now - this.#usedUntil) / emptyAnswerMs));
+    if (left === 0) return;
+    for (const waiting of this.#waiting) {
+      const isDue =
+        this.#feed.version - waiting.after >= skippedChangesMax || this.#bytes - waiting.bytesBefore >= skippedBytesMax;
+      if (!isDue || left === 0) return;
+      left -= 1;
+      this.#usedUntil += emptyAnswerMs;
+      waiting.end();
+    }
+  }
+}

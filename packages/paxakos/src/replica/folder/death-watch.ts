@@ -1,0 +1,62 @@
+// The host's part of `locks.freeOnDeath`.
+
+import { join } from 'node:path';
+import type { PaxakosNode } from '@paxakos/core';
+import { pause } from '@paxakos/core/plugin-kit';
+import type { PortableLeases } from '@paxakos/leaser';
+import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/shared';
+import { realTimers } from '../../preset/real-timers.ts';
+import { folderOf } from './meeting-place.ts';
+
+/** The time between two looks at a socket that has hung up, in milliseconds. */
+const lookMs = 100;
+/**
+ * A socket that refuses is deleted after this many looks. Meanwhile, its process may finish dying, and its last claim may still reach the
+ * table. Later, the claims expire like any others.
+ */
+const looksMax = 30;
+
+/** Ends the lease sessions of each process of this machine whose life socket proves its death. */
+export class DeathWatch {
+  readonly #folder: string;
+  readonly #leases: PortableLeases | undefined;
+  readonly #signal: AbortSignal;
+  readonly #watched = new Set<string>();
+  #isFirstLook = true;
+
+  constructor(directory: string, node: PaxakosNode & { readonly locks?: object }, signal: AbortSignal) {
+    this.#folder = folderOf(directory);
+    this.#leases = node.locks && Reflect.get(node.locks, Symbol.for('paxakos.portable'));
+    this.#signal = signal;
+  }
+
+  /** Begins to watch the life sockets among the files of the folder. */
+  look(names: readonly string[]): void {
+    for (const name of names) {
+      if (!isLifeSocket(name) || this.#watched.has(name)) continue;
+      this.#watched.add(name);
+      // After an error, the next look begins again.
+      const forget = (): void => void this.#watched.delete(name);
+      this.#watch(name, this.#isFirstLook).then(forget, forget);
+    }
+    this.#isFirstLook = false;
+  }
+
+  /** `isOld`: the socket is older than this host. If its process is dead too, no claim is on its way, and a loop of crashes leaves no files. */
+  async #watch(name: string, isOld: boolean): Promise<void> {
+    const signal = this.#signal;
+    for (let looks = 0, looksLeft = isOld ? 1 : looksMax; looks < looksLeft; ) {
+      const state = await lifeStateOf(this.#folder, name);
+      if (state === 'dead') await this.#leases?.endAllOf?.(name, signal);
+      else if (state !== 'void') looksLeft = looksMax;
+      // The end of this connection only tells when to look again.
+      if (state === 'running') await watchSocket(this.#folder, name, signal);
+      else looks += 1;
+      if (looks < looksLeft) await pause(realTimers, lookMs, signal);
+      if (signal.aborted) return;
+      // A missing socket counts as running.
+      await files.lstat(join(this.#folder, name));
+    }
+    await files.unlink(join(this.#folder, name));
+  }
+}

@@ -1,0 +1,98 @@
+import type { ClientProblem } from '@paxakos/client';
+import { holderOf } from '@paxakos/storage-fs/shared';
+import type { HostState } from '../hosting/host-member.ts';
+import { type Notice, noticeIn, noticeNow, starterIn } from './meeting-place.ts';
+
+/** The process that holds the directory of a member. */
+export interface ReplicaHost {
+  readonly pid: number;
+  readonly hostname: string;
+}
+
+/** Knows which process hosts the member of a directory, and explains why that member does not answer. */
+export class HostWatch {
+  host: ReplicaHost | undefined;
+  notice: Notice | undefined;
+  /** The state of this process as a host; `undefined` if it cannot host. */
+  state: HostState | undefined;
+  /** False while the client knows that it has no connection to the member. */
+  isConnected = false;
+  readonly #directory: string;
+  #starter: number | undefined;
+  #reading: Promise<void> = Promise.resolve();
+  #next: Promise<void> | undefined;
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /** True while this process or another one starts the member. */
+  get isStarting(): boolean {
+    return this.state?.type === 'starting' || (this.host !== undefined && this.host.pid === this.#starter);
+  }
+
+  /** Reads the directory again. At most one read runs, and one waits. */
+  refresh(): Promise<void> {
+    this.#next ??= this.#reading.then(() => {
+      this.#next = undefined;
+      this.#reading = this.#read();
+      return this.#reading;
+    });
+    return this.#next;
+  }
+
+  /** Resolves to true if no process has the directory. Reads nothing while the client has a connection. */
+  async isVacant(): Promise<boolean> {
+    if (!this.isConnected) await this.refresh();
+    return !this.isConnected && this.host === undefined;
+  }
+
+  async #read(): Promise<void> {
+    const nothing = (): undefined => undefined;
+    const directory = this.#directory;
+    [this.host, this.notice, this.#starter] = await Promise.all([
+      holderOf(directory).catch(nothing),
+      noticeIn(directory).catch(nothing),
+      starterIn(directory).catch(nothing),
+    ]);
+  }
+
+  explain(problem: ClientProblem): ClientProblem {
+    const notice = this.host === undefined || this.isStarting ? undefined : noticeNow(this.#directory);
+    const told = notice?.pid === this.host?.pid ? notice?.problem : undefined;
+    if (told !== undefined && (problem.code === 'noMajority' || problem.code === 'noAnswer'))
+      return { ...problem, message: `the member in ${this.#directory} reports: ${told.message}`, remedy: told.remedy };
+    if (problem.code === 'noMajority') {
+      const remedy = 'check that a majority of the machines runs, and that their members reach each other';
+      return { ...problem, message: `the member in ${this.#directory} answers, but completes no call`, remedy };
+    }
+    return problem.code === 'noAnswer' ? { ...problem, ...this.#silence(problem) } : problem;
+  }
+
+  #silence(problem: ClientProblem): Pick<ClientProblem, 'message' | 'remedy'> {
+    const { host, state } = this;
+    const directory = this.#directory;
+    if (state !== undefined && 'error' in state && host === undefined)
+      return {
+        message: `no process hosts the member in ${directory}, and this one cannot: ${state.error.message}`,
+        remedy: 'remove that cause, or start a process that can host the member',
+      };
+    if (state?.type === 'waiting' && state.reason === 'mayBeInUse')
+      return { message: 'this process cannot take the member over', remedy: state.refusal };
+    if (host === undefined) {
+      const remedy = state === undefined ? 'start one without canHost: false' : 'wait until a standby has taken over';
+      return { message: `no process hosts the member in ${directory}`, remedy };
+    }
+    const who = `process ${host.pid} on ${host.hostname}`;
+    if (this.isStarting)
+      return { message: `${who} is starting the member in ${directory}`, remedy: 'wait until it has read its log' };
+    const founders = 'a new cluster works once all its founders have started';
+    return {
+      message: `${who} holds ${directory}, but its member does not answer (${problem.message})`,
+      remedy:
+        state?.type === 'hosting'
+          ? founders
+          : `if SIGSTOP or a debugger has paused that process, resume or end it. It must use startReplica with the same id and cluster, and ${founders}`,
+    };
+  }
+}

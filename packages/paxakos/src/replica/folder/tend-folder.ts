@@ -1,0 +1,54 @@
+// What a host does in the folder `replicas` while its member runs.
+
+import type { PaxakosNode } from '@paxakos/core';
+import { pause } from '@paxakos/core/plugin-kit';
+import { files } from '@paxakos/storage-fs/shared';
+import { realTimers } from '../../preset/real-timers.ts';
+import { DeathWatch } from './death-watch.ts';
+import { folderOf, type Notice, noticeName, publish } from './meeting-place.ts';
+
+/** The time between two looks at the folder, in milliseconds. */
+const lookMs = 250;
+
+/** A member that has started, and how the other processes reach it. */
+export interface Hosted {
+  readonly node: PaxakosNode;
+  readonly notice: Notice;
+  /** Opens the sockets again that are not among these names. */
+  readmit(names: readonly string[]): Promise<void>;
+}
+
+/** Until `signal` is aborted: puts back what a cleaner of old files has deleted, publishes the member's problem, and watches for deaths. */
+export async function tendFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
+  const { node, notice } = hosted;
+  const deaths = new DeathWatch(directory, node, signal);
+  let published = notice.problem?.message;
+  const look = async (): Promise<void> => {
+    const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
+    deaths.look(names);
+    const problem = await problemOf(node);
+    if (signal.aborted) return;
+    if (problem?.message !== published || !names.includes(noticeName)) await publish(directory, { ...notice, problem });
+    published = problem?.message;
+    await hosted.readmit(names);
+  };
+  while (!signal.aborted) {
+    // The storage reports a directory that is lost.
+    await look().catch(() => {});
+    await pause(realTimers, lookMs, signal);
+  }
+}
+
+/** After another error, such as a lack of descriptors, the sockets still work. Opening them anew would disconnect every replica. */
+function noneIfMissing(error: NodeJS.ErrnoException): string[] {
+  if (error.code !== 'ENOENT') throw error;
+  return [];
+}
+
+/** Resolves to the reason why the member serves nobody, if its replicas would otherwise blame the member itself, or a majority. */
+export async function problemOf(node: PaxakosNode): Promise<Notice['problem']> {
+  if (node.waitingFor.length === 0 && node.members.all.some(({ id }) => id === node.id)) return undefined;
+  const { details } = await node.health({ waitMs: 1 });
+  const found = details.find(({ code }) => ['notMember', 'unfounded', 'unjoined'].includes(code));
+  return found && { message: found.message, remedy: found.remedy };
+}

@@ -1,0 +1,93 @@
+// A process that a reload starts must not report that it is ready if it could never take the member over.
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@paxakos/core';
+import { cleanNames, pause } from '@paxakos/core/plugin-kit';
+import { holderOf } from '@paxakos/storage-fs/shared';
+import { connectTransport, isAddress } from '../../bus/connect-transport.ts';
+import { realTimers } from '../../preset/real-timers.ts';
+import { type Notice, noticeIn } from '../folder/meeting-place.ts';
+import type { MemberOptions } from '../replica-options.ts';
+
+/** Another process may try the same port at this moment, or may take the member over. So a port is taken only after this many attempts. */
+const attemptsMax = 6;
+const pauseMsMax = 200;
+
+/** Returns the fields of the notice that `tryPorts` compares. */
+export function busNotice(member: MemberOptions, bus: Transport | undefined): Pick<Notice, 'bus' | 'busPort'> {
+  const { address, endpoint } = (bus ?? {}) as { readonly address?: unknown; readonly endpoint?: unknown };
+  return { bus: digestOf(member), busPort: portOf(address ?? endpoint) };
+}
+
+/**
+ * Opens the bus and the admin port for a moment, if they differ from those of the running host. Rejects as a start without that host
+ * would. The notice of an earlier release tells too little for this check.
+ */
+export async function tryPorts(directory: string, member: MemberOptions, signal: AbortSignal): Promise<void> {
+  for (let attempt = 1; !signal.aborted; attempt += 1) {
+    const notice = await noticeIn(directory).catch(() => undefined);
+    if (notice?.pid === undefined) return;
+    const { port = 0, host = '127.0.0.1' } = (member.admin || {}) as { readonly port?: number; readonly host?: string };
+    const isNewPort = port !== 0 && port !== portOf(notice.adminUrl) && member.flags?.['admin'] !== false;
+    const isNewBus = isAddress(member.transport) && notice.bus !== digestOf(member);
+    if (!(isNewPort || isNewBus) || (await holderOf(directory).catch(() => undefined))?.pid !== notice.pid) return;
+    const error =
+      (isNewBus && (await busError(member, notice))) || (isNewPort && (await adminError(host, port, notice)));
+    if (!error) return;
+    if (attempt === attemptsMax || !isInUse(error.cause)) throw error;
+    await pause(realTimers, Math.random() * pauseMsMax, signal);
+  }
+}
+
+async function busError(member: MemberOptions, notice: Notice): Promise<Error | undefined> {
+  const {
+    id,
+    members,
+    cluster = 'paxakos',
+  } = cleanNames(member as { id: string; members: NodeInfo[]; cluster?: string });
+  const address = member.address ?? members.find((each) => each.id === id)?.address;
+  const bus = await connectTransport(member.transport as string);
+  try {
+    await bus.open({ id, ...(address !== undefined && { address }) }, () => {}, cluster);
+    return undefined;
+  } catch (error) {
+    // The member itself reports a bad option.
+    if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT')) return undefined;
+    const cause = (error.cause ?? {}) as { readonly port?: number; readonly address?: string };
+    // The host may listen there itself. Node.js reports the port -1 for a Unix socket.
+    const port = cause.port ?? portOf(cause.address) ?? -1;
+    return isInUse(cause) && (port === -1 || isOfHost(port, notice)) ? undefined : error;
+  } finally {
+    await bus.close();
+  }
+}
+
+async function adminError(host: string, port: number, notice: Notice): Promise<Error | undefined> {
+  const server = createServer((socket) => socket.destroy());
+  try {
+    await once(server.listen({ host, port, exclusive: true }), 'listening');
+    return void (await once(server.close(), 'close'));
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    if ((code !== 'EADDRINUSE' && code !== 'EACCES') || isOfHost(port, notice)) return undefined;
+    const remedy = `this process could not listen there if it became the host (${code}); pass a free port`;
+    return Object.assign(new InvalidError('admin.port', port, remedy), { cause });
+  }
+}
+
+const isInUse = (cause: unknown): boolean => (cause as NodeJS.ErrnoException | undefined)?.code === 'EADDRINUSE';
+
+const isOfHost = (port: number, { busPort, adminUrl }: Notice): boolean =>
+  port === busPort || port === portOf(adminUrl);
+
+function portOf(address: unknown): number | undefined {
+  const [, port] = /^\w+:\/\/[^/]*:(\d+)\/?$/.exec(String(address)) ?? [];
+  return port === undefined ? undefined : Number(port);
+}
+
+/** The address may contain a password. */
+function digestOf({ transport, address, members }: MemberOptions): string {
+  const text = JSON.stringify([isAddress(transport) && transport, address, members]);
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+}

@@ -1,0 +1,184 @@
+import { isAbsolute, join } from 'node:path';
+import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
+import { PaxakosError } from '@paxakos/core';
+import { pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { loadMsMax } from '../../member/load-member.ts';
+import { realTimers } from '../../preset/real-timers.ts';
+import type { HostContext, HostState } from '../hosting/host-member.ts';
+import { errorOf } from './portable-error.ts';
+import { answerForSchemas } from './remote-schemas.ts';
+import { type ThreadMessage, threadVersion } from './thread-messages.ts';
+import { moduleLoader, moduleSettings } from './thread-module.ts';
+import { connectionFlags, tlsDefaults } from './thread-settings.ts';
+import type { ThreadTask } from './thread-task.ts';
+
+/**
+ * This is text, like the program of the threads for files, so that no bundler rewrites it: webpack drops a call of `createRequire`. Jest
+ * finds the CommonJS copy of the module.
+ */
+const program = `
+const { setEnvironmentData, workerData } = require('node:worker_threads');
+const { from, version, task, script, isUntracked, tls, memberModule, schemaPort } = workerData;
+setEnvironmentData('paxakos.hasMemberModule', memberModule !== undefined);
+setEnvironmentData('paxakos.untracked', isUntracked);
+if (script !== undefined) process.argv[1] = script;
+Object.assign(require('node:tls'), tls);
+const ownUrl = () => require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/replica-thread')).href;
+const loading = memberModule ? (${moduleLoader})(memberModule) : import(ownUrl()).then((program) => ({ program }));
+loading.then(({ program, definition }) => (program.runThread ?? program.default.runThread)(version, task, { definition, schemaPort }));
+`;
+
+/** By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts. */
+const resourceLimits = { codeRangeSizeMb: 64 };
+
+/** A thread that has not loaded the member module after this many milliseconds is reported. */
+const slowLoadMs = 10_000;
+const topLevelRemedy = 'make sure that each top-level await in the module and its imports also ends on a worker thread';
+
+/**
+ * Runs `hostMember` on a new thread, and resolves once that thread has ended. If the thread cannot be loaded, resolves to the reason, and
+ * the directory is untouched.
+ */
+export async function hostOnThread(task: ThreadTask, maps: object, context: HostContext): Promise<string | undefined> {
+  const { signal, connected, report, log } = context;
+  let worker: Worker;
+  try {
+    worker = newThread(task, maps);
+  } catch (error) {
+    return notLoaded(error);
+  }
+  let isLoaded = false;
+  let hasFailed = false;
+  let end: { readonly error: Error | undefined } | undefined;
+  let crash: Error | undefined;
+  let abandon = (): void => {};
+  const loading = new AbortController();
+  if (task.moduleUrl !== undefined) void watchLoad(worker, task.moduleUrl, loading.signal, context);
+  worker.on('message', (message: ThreadMessage) => {
+    isLoaded ||= message?.type === 'loaded';
+    if (isLoaded) loading.abort();
+    // With `--watch`, Node.js sends messages of its own.
+    if (message?.type !== 'state' && message?.type !== 'log' && message?.type !== 'ended') return;
+    const error = message.error && errorOf(message.error);
+    hasFailed ||= message.type === 'state' && message.state.type === 'failed';
+    if (message.type === 'state') report({ ...message.state, ...(error && { error }) } as HostState);
+    else if (message.type === 'log') log(message.level, message.message, { ...message.details, err: error });
+    else {
+      end = { error };
+      void worker.terminate();
+      // A thread cannot exit while a call to the disk hangs.
+      if (error !== undefined || hasFailed) abandon();
+    }
+  });
+  worker.on('error', (error) => {
+    crash = error;
+  });
+  const stop = (): void => worker.postMessage('stop');
+  const unwatch = whenAborted(signal, stop);
+  const onConnected = (): void => worker.postMessage('connected');
+  // The replica of a reserve has connected long before its thread starts.
+  if (connected.aborted) onConnected();
+  whenAborted(connected, onConnected);
+  await new Promise((resolve) => {
+    abandon = () => resolve(worker.unref());
+    worker.once('exit', resolve);
+  });
+  unwatch();
+  loading.abort();
+  if (!isLoaded && signal.aborted) return undefined;
+  if (!isLoaded && crash === undefined && task.moduleUrl !== undefined)
+    return `the thread has never finished loading the member module ${task.moduleUrl}: ${topLevelRemedy}`;
+  crash ??= new Error('it has exited');
+  if (!isLoaded) return notLoaded(crash, task.moduleUrl !== undefined);
+  if (end?.error !== undefined) throw end.error;
+  if (end === undefined) report({ type: 'failed', error: threadEnded(crash) });
+  return undefined;
+}
+
+/**
+ * Reports a module that has loaded on the main thread, but hangs on the member's thread. Such a thread hears no `stop`, so this function
+ * ends it at a stop, or after `loadMsMax`. `loading` is aborted when the thread has loaded the module, or has exited.
+ */
+async function watchLoad(
+  worker: Worker,
+  url: string,
+  loading: AbortSignal,
+  { log, signal }: HostContext,
+): Promise<void> {
+  const hasEnded = async (): Promise<boolean> => {
+    // After a block of the event loop, a timer fires before the waiting message of the thread is read.
+    await pause(realTimers, 1, loading);
+    return loading.aborted;
+  };
+  await pause(realTimers, slowLoadMs, loading);
+  if (await hasEnded()) return;
+  const problem = `the member's thread has not loaded the member module after ${slowLoadMs / 1_000} s`;
+  log('warn', `${problem} (${url}): ${topLevelRemedy}`, { code: 'slowLoad' });
+  const waiting = new AbortController();
+  const unwatches = [loading, signal].map((each) => whenAborted(each, () => waiting.abort()));
+  if (!signal.aborted) await pause(realTimers, loadMsMax - slowLoadMs, waiting.signal);
+  for (const unwatch of unwatches) unwatch();
+  if (!(await hasEnded())) await worker.terminate();
+}
+
+function threadEnded(cause: Error): PaxakosError {
+  const isFull = codeOf(cause) === 'ERR_WORKER_OUT_OF_MEMORY';
+  const remedy = isFull ? 'raise --max-old-space-size, and restart this process' : 'restart this process';
+  const message = `the member's thread has ended (${reasonOf(cause)}): ${remedy}`;
+  return new PaxakosError('PAXAKOS_THREAD_ENDED', message, { cause });
+}
+
+function newThread(task: ThreadTask, maps: object): Worker {
+  if ((process as { permission?: object }).permission !== undefined)
+    throw Object.assign(new Error('a thread would escape the limits of --permission'), { code: 'ERR_ACCESS_DENIED' });
+  // The loaders and agents of the application must not run here.
+  const { NODE_OPTIONS: _, ...env } = process.env;
+  const ofProcess = { from: ownFile(), script: process.argv[1], isUntracked: isMainThread, tls: tlsDefaults() };
+  const { memberModule, moduleFlags } = moduleSettings(task.moduleUrl);
+  const startWith = (execArgv: string[]): Worker => {
+    const { port1, port2: schemaPort } = new MessageChannel();
+    const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
+    // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
+    const options = { eval: true, workerData, env, trackUnmanagedFds: false, resourceLimits };
+    const worker = new Worker(program, { ...options, execArgv, transferList: [schemaPort] });
+    answerForSchemas(port1, maps);
+    return worker;
+  };
+  const execArgv = [...connectionFlags(), ...moduleFlags];
+  try {
+    return startWith(execArgv);
+  } catch (error) {
+    if (codeOf(error) !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
+    // In Node.js 22, this flag applies to all threads, and a thread refuses it.
+    return startWith(execArgv.filter((flag) => !flag.endsWith('use-system-ca')));
+  }
+}
+
+/** Returns the file that contains this code. `import.meta` would break Jest and CommonJS bundles. */
+function ownFile(): string {
+  const { prepareStackTrace, stackTraceLimit } = Error as { prepareStackTrace?: unknown; stackTraceLimit: number };
+  try {
+    Object.assign(Error, { stackTraceLimit: 1, prepareStackTrace: (_: Error, sites: unknown) => sites });
+    const [site] = new Error('here').stack as unknown as readonly NodeJS.CallSite[];
+    const file = site?.getFileName?.() ?? '';
+    // A development server evaluates its modules from texts.
+    return file.startsWith('file:') || isAbsolute(file) ? file : join(process.cwd(), 'x');
+  } finally {
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
+}
+
+const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
+
+function notLoaded(error: unknown, hasModule = false): string {
+  const problem = `its thread cannot be loaded (${reasonOf(error)})`;
+  if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
+  if (['ERR_WORKER_INIT_FAILED', 'EAGAIN', 'EMFILE', 'ENFILE'].includes(codeOf(error)))
+    return `${problem}. Raise the limits on threads and open files (ulimit -u and -n)`;
+  if (hasModule)
+    return `the thread cannot load the member module (${reasonOf(error)}). It has no loader but tsx, so compile the module, and keep its file`;
+  return `${problem}. Keep paxakos out of the bundle, or install it beside the bundle`;
+}
+
+const reasonOf = (error: unknown): string =>
+  String((error as Error | undefined)?.message ?? error).split('\n')[0] ?? '';

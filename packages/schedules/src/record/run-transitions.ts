@@ -1,0 +1,84 @@
+// The changes of a record when a run begins or ends. The functions are pure, and return the same record if nothing changes.
+import { overtakenBy, sentBack } from '../runs/process-line.ts';
+import { backoffMsOf, type Schedule } from '../runs/run-arguments.ts';
+import { historyOf, packedHistory } from './schedule-history.ts';
+import type { ClaimedRun, RunEnd, ScheduleRecord, WaitingRun } from './schedule-record.ts';
+
+/** Lets the first waiting run begin. Returns `undefined` if a later holder of a lock has already made a claim. */
+export function claimed(record: ScheduleRecord, claim: Omit<ClaimedRun, keyof WaitingRun>): ScheduleRecord | undefined {
+  const [run, ...waiting] = record.waiting;
+  if (run === undefined || claim.token <= record.token) return undefined;
+  const running = [...record.running, { ...run, ...claim }];
+  return overtakenBy({ ...record, token: claim.token, waiting, running }, claim.node);
+}
+
+/** Ends the run with this token, if it is still in progress. A run whose job was never called waits again. */
+export function ended(
+  record: ScheduleRecord,
+  schedule: Schedule,
+  token: number,
+  end: RunEnd | 'unstarted',
+  historyBytes: number,
+): ScheduleRecord {
+  const run = record.running.find((each) => each.token === token);
+  if (run === undefined) return record;
+  const running = record.running.filter((each) => each !== run);
+  const next = run.isFinal ? undefined : nextAttemptOf(run, schedule, end);
+  const waiting = next === undefined ? record.waiting : [next, ...record.waiting];
+  if (end === 'unstarted') return { ...record, running, waiting };
+  const last = { ...run, ...end };
+  return {
+    ...(end.outcome === 'succeeded' ? record : sentBack(record, run.node)),
+    running,
+    waiting,
+    last,
+    counts: { ...record.counts, [end.outcome]: record.counts[end.outcome] + 1 },
+    history: packedHistory([last, ...historyOf(record)], historyBytes),
+  };
+}
+
+function nextAttemptOf(run: ClaimedRun, schedule: Schedule, end: RunEnd | 'unstarted'): WaitingRun | undefined {
+  const { scheduledAt, attempt, isTriggered, firstStartedAt } = run;
+  const same = { scheduledAt, attempt, isTriggered, firstStartedAt };
+  if (end === 'unstarted') return same;
+  if (end.outcome === 'succeeded' || schedule[end.outcome] !== 'retry') return undefined;
+  if (attempt >= schedule.attemptsMax) return undefined;
+  const next = { ...same, attempt: attempt + 1 };
+  if (end.outcome === 'interrupted') return next;
+  // Only after a failure: an outage may follow an interruption, and `missed` decides about its ticks.
+  if (schedule.overlap === 'skip') next.firstStartedAt ??= run.startedAt;
+  return { ...next, notBefore: run.startedAt + (end.durationMs ?? 0) + backoffMsOf(schedule, attempt) };
+}
+
+/** Returns true if `other` is a later attempt at the tick or the trigger of `run`. */
+export const repeats = (other: WaitingRun, run: WaitingRun): boolean =>
+  other.scheduledAt === run.scheduledAt && other.isTriggered === run.isTriggered && other.attempt > run.attempt;
+
+/**
+ * Records the success of a run that was given up, and ends the attempts at its tick. If the history no longer has the run, `countedAs`
+ * tells which count to correct. Without it, none changes.
+ */
+export function succeededLate(
+  record: ScheduleRecord,
+  run: ClaimedRun,
+  end: RunEnd,
+  countedAs: RunEnd['outcome'] | undefined,
+  historyBytes: number,
+): ScheduleRecord {
+  const history = historyOf(record);
+  const former = history.find(({ token }) => token === run.token)?.outcome ?? countedAs;
+  if (former === 'succeeded') return record;
+  const { counts, last } = record;
+  const corrected = history.map((each) => (each.token === run.token ? { ...each, ...end } : each));
+  return {
+    ...record,
+    waiting: record.waiting.filter((other) => !repeats(other, run)),
+    running: record.running.map((other) => (repeats(other, run) ? { ...other, isFinal: true } : other)),
+    last: last?.token === run.token ? { ...last, ...end } : last,
+    counts:
+      former !== undefined && counts[former] > 0
+        ? { ...counts, [former]: counts[former] - 1, succeeded: counts.succeeded + 1 }
+        : counts,
+    history: packedHistory(corrected, historyBytes),
+  };
+}

@@ -1,0 +1,117 @@
+import type { ClusterId, NodeId } from '@paxakos/core/contracts';
+import type { RunResult, ScheduleStatus } from '../schedules-api.ts';
+
+/** A run that has not started yet. Times are milliseconds since 1970. */
+export interface WaitingRun {
+  readonly scheduledAt: number;
+  readonly attempt: number;
+  readonly isTriggered: boolean;
+  /** The end of the backoff after a failure. */
+  readonly notBefore?: number;
+  /** For `overlap: 'skip'`: the start of the first attempt that has failed. */
+  readonly firstStartedAt?: number | undefined;
+}
+
+/** A run that a process has claimed. The process holds the lock of its lane, with this token. */
+export interface ClaimedRun extends WaitingRun {
+  readonly startedAt: number;
+  readonly node: NodeId;
+  readonly token: number;
+  readonly lane: number;
+  readonly overdueAt?: number;
+  /** True if an earlier attempt has succeeded meanwhile, so that none follows. */
+  readonly isFinal?: boolean;
+}
+
+export type RunEnd = Pick<RunResult, 'outcome' | 'durationMs' | 'error'>;
+
+/** A run in the history. It is a tuple, because each change of a record writes the whole history. */
+export type PastRun = readonly [
+  token: number,
+  scheduledAt: number,
+  startedAt: number,
+  node: NodeId,
+  attempt: number,
+  isTriggered: boolean,
+  outcome: RunEnd['outcome'],
+  durationMs: number | null,
+  error: string | null,
+];
+
+/** No tick from the first to the last of these times is ever taken again. */
+export type Span = readonly [first: number, last: number];
+
+/**
+ * The value that the cluster stores for a schedule. A process refuses another `format`, but keeps the fields that it does not know. So an
+ * optional field that older processes may ignore needs no new `format`, and each other change does.
+ */
+export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'timeZone' | 'counts'> {
+  readonly format: 1;
+  /** The cluster in which the record was written. It differs after a restore. */
+  readonly cluster: ClusterId;
+  /** Each tick up to this time was taken or missed. The cursor moves back if the time of the cluster does. */
+  readonly cursor: number;
+  /** Contain all ticks that were ever taken, in order. */
+  readonly spans: readonly Span[];
+  readonly nextAt: number | null;
+  /** The token of the last claim. */
+  readonly token: number;
+  readonly waiting: readonly WaitingRun[];
+  readonly running: readonly ClaimedRun[];
+  readonly last: (ClaimedRun & RunEnd) | null;
+  /** The latest run comes first. */
+  readonly history?: readonly PastRun[] | undefined;
+  /** The processes, in the order in which they try to claim a run. Some may be dead. */
+  readonly line?: readonly NodeId[];
+  /** Set by `remove`. Each process that runs the schedule clears it. */
+  readonly rollCall?: number | undefined;
+  /** The timetable that the present one has displaced, and when. */
+  readonly rival?: Pick<ScheduleStatus, 'expression' | 'timeZone'> & { readonly at: number };
+}
+
+/** A pause is a span that contains all ticks. So the processes of releases without `pause` obey it too. */
+export const pauseSpan: Span = [0, 221_845_392_000_000];
+export const isPauseSpan = ([, last]: Span): boolean => last === pauseSpan[1];
+export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPauseSpan);
+
+/** Returns the date of a schedule that runs once. Its expression is the ISO string, and no cron expression has a colon. */
+export const dateOf = ({ expression }: Pick<ScheduleRecord, 'expression'>): number | undefined =>
+  typeof expression === 'string' && expression.includes(':') ? Date.parse(expression) : undefined;
+
+/** Returns true if the date of a schedule was taken or missed, and no run is left. */
+export const hasEnded = (record: ScheduleRecord): boolean =>
+  record.cursor >= (dateOf(record) ?? Number.POSITIVE_INFINITY) && record.waiting.length + record.running.length === 0;
+
+/** The time to live of a record that has ended, in milliseconds. Meanwhile, it keeps a restarted process from repeating the run. */
+export const endedKeptMs: number = 8 * 86_400_000;
+
+const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) <= 8.64e15;
+const isListOf = <Item>(list: readonly Item[], fits: (item: Item) => boolean): boolean =>
+  Array.isArray(list) && list.every(fits);
+const isWaiting = (run: WaitingRun | undefined): boolean =>
+  Number.isInteger(run?.attempt) && [run?.scheduledAt, run?.notBefore ?? 0, run?.firstStartedAt ?? 0].every(isTime);
+const isClaimed = (run: ClaimedRun): boolean =>
+  isWaiting(run) &&
+  [run.startedAt, run.overdueAt ?? 0].every(isTime) &&
+  [run.token, run.lane].every(Number.isSafeInteger) &&
+  run.lane >= 0;
+
+/** Returns true if a stored value is a record that this release can read. */
+export function isRecord(value: unknown): value is ScheduleRecord {
+  const record = value as ScheduleRecord;
+  return (
+    record?.format === 1 &&
+    isTime(record.cursor) &&
+    isListOf(record.spans, (span) => isListOf(span, isTime) && span.length === 2) &&
+    (record.nextAt === null || isTime(record.nextAt)) &&
+    Number.isSafeInteger(record.token) &&
+    isListOf(record.waiting, isWaiting) &&
+    isListOf(record.running, isClaimed) &&
+    (record.last === null || isClaimed(record.last)) &&
+    isListOf(record.history ?? [], (run) => Array.isArray(run) && isTime(run[1]) && isTime(run[2])) &&
+    isListOf(record.line ?? [], (id) => typeof id === 'string') &&
+    (['succeeded', 'failed', 'interrupted', 'missed'] as const).every((name) => Number.isFinite(record.counts?.[name]))
+  );
+}
+
+export const isoOf = (time: number): string => new Date(time).toISOString();

@@ -1,0 +1,223 @@
+// The changes of a record that concern its ticks. The functions are pure, and return the same record if nothing changes.
+import type { ClusterTime } from '../runs/cluster-clock.ts';
+import { backoffMsOf, type Schedule, waitingMax } from '../runs/run-arguments.ts';
+import type { Timetable } from '../ticks.ts';
+import { timetableOf } from '../timetable/timetable.ts';
+import {
+  type ClaimedRun,
+  dateOf,
+  isPaused,
+  isPauseSpan,
+  pauseSpan,
+  type ScheduleRecord,
+  type Span,
+  type WaitingRun,
+} from './schedule-record.ts';
+
+/** A step of the cluster's time by more than this many milliseconds can be undone. After a smaller step back, a schedule waits. */
+const stepMs = 10_000;
+/** With more spans, the earliest ones are joined. The ticks between them can then no longer run. */
+const spansMax = 8;
+/** The number of runs that may overlap. Further ticks wait. */
+const lanesMax = 16;
+
+/** Returns the record of a new schedule. Its first tick is the first one after `time`. */
+export function created({ timetable }: Schedule, time: ClusterTime, spans: readonly Span[]): ScheduleRecord {
+  const { cluster, reached: cursor } = time;
+  const counts = { succeeded: 0, failed: 0, interrupted: 0, missed: 0 };
+  const record = { cluster, cursor, spans, token: 0, waiting: [], running: [], last: null, counts };
+  const { expression, timeZone } = timetable;
+  return following({ format: 1, expression, timeZone, nextAt: null, ...record }, timetable, time);
+}
+
+/** Adapts a record to a restore, and to a time that has gone back. */
+export function adapted(record: ScheduleRecord, schedule: Schedule, time: ClusterTime): ScheduleRecord {
+  const { cluster, ceiling } = time;
+  if (record.cluster !== cluster) {
+    // The lost cluster may have started any tick since the backup.
+    const doubtful = schedule.interrupted === 'skip' && { ...coveredUntil(record, ceiling), waiting: [] };
+    return following({ ...record, ...doubtful, cluster }, schedule.timetable, time);
+  }
+  // A date that was taken or missed stays so.
+  return record.cursor > ceiling + stepMs && dateOf(record) === undefined
+    ? following({ ...record, cursor: ceiling }, schedule.timetable, time)
+    : record;
+}
+
+/** Marks the ticks from the cursor up to `end` as taken. The span keeps them so if the clocks step back. */
+function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<ScheduleRecord, 'cursor' | 'spans'> {
+  if (end <= cursor) return { cursor, spans };
+  const [earlier, later] = [spans.filter(([first]) => first <= cursor), spans.filter(([first]) => first > cursor)];
+  const [first, last] = earlier.findLast((span) => !isPauseSpan(span)) ?? [cursor, cursor];
+  const others = earlier.filter((span) => isPauseSpan(span) || span[0] !== first);
+  return { cursor: end, spans: [...others, [first, Math.max(last, end)], ...later] };
+}
+
+/**
+ * Switches a record to the timetable of a process that begins to run it. If that is new, the former one decides which ticks are due until
+ * now. A rival is not new for `turnMs`, or while a run may block its process.
+ */
+export function redefined(
+  record: ScheduleRecord,
+  schedule: Schedule,
+  time: ClusterTime,
+  turnMs: number,
+): ScheduleRecord {
+  const { timetable } = schedule;
+  if (hasTimetable(record, timetable)) return record;
+  const { rival, running } = record;
+  if (
+    rival &&
+    hasTimetable(rival, timetable) &&
+    (Math.abs(time.reached - rival.at) <= turnMs || running.some(({ startedAt }) => startedAt <= rival.at))
+  )
+    return following(record, timetable, time);
+  const settled = withDueTicks(
+    record,
+    { ...schedule, timetable: storedTimetable(record) ?? timetable },
+    time,
+    waitingMax,
+  );
+  return following({ ...settled, cursor: Math.max(settled.cursor, time.reached) }, timetable, time);
+}
+
+export const hasTimetable = (
+  { expression, timeZone }: Pick<Timetable, 'expression' | 'timeZone'>,
+  timetable: Timetable,
+): boolean => expression === timetable.expression && timeZone === timetable.timeZone;
+
+/** Stops the ticks. Those that are due already count as missed. */
+export function paused(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+  if (isPaused(record)) return record;
+  const due = storedTimetable(record)?.count(positionOf(record, time), time.reached) ?? 0;
+  const waiting = record.waiting.filter(({ attempt, isTriggered }) => isTriggered || attempt > 1);
+  const counts = { ...record.counts, missed: record.counts.missed + due + record.waiting.length - waiting.length };
+  return { ...record, spans: [pauseSpan, ...record.spans], nextAt: null, waiting, counts };
+}
+
+/** Continues with the first tick after `time`. */
+export function resumed(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+  if (!isPaused(record)) return record;
+  const spans = record.spans.filter((span) => !isPauseSpan(span));
+  const open = { ...record, spans, cursor: Math.max(record.cursor, time.reached) };
+  const timetable = storedTimetable(record);
+  return timetable === undefined ? open : following(open, timetable, time);
+}
+
+export function storedTimetable({ expression, timeZone }: ScheduleRecord): Timetable | undefined {
+  try {
+    const date = dateOf({ expression });
+    return timetableOf(date === undefined ? expression : new Date(date), timeZone);
+  } catch {
+    // Another runtime may know more time zones.
+    return undefined;
+  }
+}
+
+/** Returns the time after which the next tick lies. It is never inside a span, so no tick is taken twice. */
+function positionOf({ cursor, spans }: ScheduleRecord, { reached }: ClusterTime): number {
+  return spans.reduce((position, [first, last]) => (first <= reached ? Math.max(position, last) : position), cursor);
+}
+
+export function nextTickOf(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): number {
+  return isPaused(record) ? Number.POSITIVE_INFINITY : timetable.after(positionOf(record, time));
+}
+
+/** Records the timetable, its next tick, and the timetable that it displaces. */
+export function following(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): ScheduleRecord {
+  const next = nextTickOf(record, timetable, time);
+  const { expression, timeZone } = timetable;
+  const rival = { expression: record.expression, timeZone: record.timeZone, at: time.reached };
+  const displaced = !hasTimetable(record, timetable) && { rival };
+  return { ...record, ...displaced, expression, timeZone, nextAt: Number.isFinite(next) ? next : null };
+}
+
+/** Lets up to `countMax` due ticks wait, and counts those that the options drop. */
+function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterTime, countMax: number): ScheduleRecord {
+  const { timetable, missed, missedMax, lateMs } = schedule;
+  const { reached } = time;
+  const position = positionOf(record, time);
+  const first = nextTickOf(record, timetable, time);
+  if (first > reached) return record;
+  const from = Math.max(position, overlapEndOf(record, schedule, first));
+  const due = timetable
+    .latest(from, reached, missed === 'all' ? missedMax : 1)
+    .filter((tick) => missed !== 'skip' || reached - tick <= lateMs)
+    .slice(0, countMax);
+  const dropped = timetable.count(position, due[0] === undefined ? reached : due[0] - 1);
+  const runs = due.map((scheduledAt) => ({ scheduledAt, attempt: 1, isTriggered: false }));
+  const waiting = [...record.waiting, ...runs];
+  const excess = Math.max(0, waiting.length - waitingMax);
+  const changes = {
+    cursor: due.at(-1) ?? reached,
+    spans: due.reduce((spans, tick) => withTick(spans, tick, timetable), record.spans),
+    waiting: waiting.slice(excess),
+    counts: { ...record.counts, missed: record.counts.missed + dropped + excess },
+  };
+  return following({ ...record, ...changes }, timetable, time);
+}
+
+/** Returns the time up to which `overlap` drops ticks. It drops none while older ticks wait. */
+function overlapEndOf({ last }: ScheduleRecord, { overlap }: Schedule, firstDue: number): number {
+  if (overlap !== 'skip' || last === null || firstDue <= (last.firstStartedAt ?? last.startedAt))
+    return Number.NEGATIVE_INFINITY;
+  return last.startedAt + (last.durationMs ?? 0);
+}
+
+/** Adds a tick. If it follows many missed ones, it begins a new span: the time may have jumped, and those ticks run if it returns. */
+function withTick(spans: readonly Span[], tick: number, timetable: Timetable): readonly Span[] {
+  const earlier = spans.filter(([first]) => first < tick);
+  const later = spans.slice(earlier.length);
+  const previous = earlier.at(-1);
+  if (previous !== undefined && (tick - previous[1] <= stepMs || timetable.after(previous[1]) === tick))
+    return [...earlier.slice(0, -1), [previous[0], tick], ...later];
+  const all: Span[] = [...earlier, [tick, tick], ...later];
+  if (all.length <= spansMax) return all;
+  // The ticks that come next must stay outside the spans.
+  const at = earlier.length > 0 ? 0 : 1;
+  return all.toSpliced(at, 2, [(all[at] as Span)[0], (all[at + 1] as Span)[1]]);
+}
+
+/** The next step of a schedule. If it has a `lane`, the holder of that lane's lock may claim the first waiting run of `record`. */
+export interface Offer {
+  readonly record: ScheduleRecord;
+  readonly lane?: number;
+  readonly usesTrigger?: boolean;
+}
+
+/** `busy` contains the runs whose jobs have not ended in this process. The record may have given them up already. */
+export function offerOf(
+  record: ScheduleRecord,
+  schedule: Schedule,
+  time: ClusterTime,
+  { hasTrigger, busy }: { readonly hasTrigger: boolean; readonly busy: Iterable<ClaimedRun> },
+): Offer {
+  const used = new Set([...record.running, ...busy].map(({ lane }) => lane));
+  const lanes = schedule.overlap === 'allow' ? lanesMax : 1;
+  if (used.size >= lanes) return { record };
+  let lane = 0;
+  while (used.has(lane)) lane += 1;
+  const { waiting } = record;
+  const ready = waiting.find((run) => waitMsOf(run, record, schedule, time) === 0);
+  if (ready !== undefined) return { record: withFirst(record, ready), lane };
+  // A tick keeps its lane between its attempts. So ticks stay in order, and retries do not pile up.
+  const ticked = used.size + waiting.length >= lanes ? record : withDueTicks(record, schedule, time, 1);
+  const tick = ticked.waiting[waiting.length];
+  // Ticks and triggers take turns, so that neither starves the other.
+  if (!hasTrigger || waiting.length >= waitingMax || (tick !== undefined && record.last?.isTriggered !== false))
+    return tick === undefined ? { record: ticked } : { record: withFirst(ticked, tick), lane };
+  const triggered = { scheduledAt: time.reached, attempt: 1, isTriggered: true };
+  return { record: withFirst(tick === undefined ? ticked : record, triggered), lane, usesTrigger: true };
+}
+
+function withFirst(record: ScheduleRecord, run: WaitingRun): ScheduleRecord {
+  return { ...record, waiting: [run, ...record.waiting.filter((each) => each !== run)] };
+}
+
+/** Returns the time until a waiting run may start, in milliseconds. During a pause, only a trigger may. */
+export function waitMsOf(run: WaitingRun, record: ScheduleRecord, schedule: Schedule, time: ClusterTime): number {
+  if (isPaused(record) && !run.isTriggered) return Number.POSITIVE_INFINITY;
+  const leftMs = (run.notBefore ?? time.reached) - time.reached;
+  // A longer wait means that the clocks have gone back.
+  return leftMs > backoffMsOf(schedule, run.attempt) + stepMs ? 0 : Math.max(0, leftMs);
+}

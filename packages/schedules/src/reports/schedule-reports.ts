@@ -1,0 +1,109 @@
+import { type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
+import { frameOf, textOf } from '../runs/error-text.ts';
+import type { Schedule } from '../runs/run-arguments.ts';
+import { repeats } from '../record/run-transitions.ts';
+import { type ClaimedRun, dateOf, isoOf, type ScheduleRecord } from '../record/schedule-record.ts';
+import { lockOf } from '../record/schedule-store.ts';
+
+const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
+
+/** Turns what goes wrong in the schedules of one process into `trouble` events. */
+export class ScheduleReports {
+  readonly #reportTrouble: (trouble: CommunicatorTrouble) => void;
+
+  constructor(reportTrouble: (trouble: CommunicatorTrouble) => void) {
+    this.#reportTrouble = reportTrouble;
+  }
+
+  /** Reports a change that this process has made to a record. */
+  changed({ name }: Schedule, before: ScheduleRecord, after: ScheduleRecord): void {
+    if (after.cluster !== before.cluster && after.cursor > before.cursor)
+      this.#warn(
+        name,
+        `skips its ticks up to ${isoOf(after.cursor)}, because the lost cluster may have run them`,
+        true,
+      );
+    if (after.cursor < before.cursor && dateOf(after) === undefined) {
+      const problem = `finds that the members' clocks went back from ${isoOf(before.cursor)} to ${isoOf(after.cursor)}`;
+      this.#warn(name, `${problem}. Ticks that have run do not run again. Check these clocks`);
+    }
+    const missed = after.counts.missed - before.counts.missed;
+    if (missed > 0)
+      this.#warn(name, `has missed ${missed} of its ticks, as the options missed and overlap allow`, true);
+  }
+
+  /** `record` is the one that the first step of `run` has left, and does not have the date. */
+  dateIgnored({ name, timetable }: Schedule, record: ScheduleRecord | undefined): void {
+    const cause =
+      record === undefined ? 'it is more than 7 days ago' : 'that or a later date has run, or it is too old';
+    const remedy = 'Pass a later date, or delete the call';
+    this.#warn(name, `ignores the date ${timetable.expression}, because ${cause}. It may have run. ${remedy}`);
+  }
+
+  ambiguous({ name }: Schedule, doubt: string): void {
+    this.#warn(name, doubt);
+  }
+
+  /** `record` has the end of the run. */
+  interrupted(schedule: Schedule, run: ClaimedRun, record: ScheduleRecord): void {
+    const problem = `was interrupted in its run for ${isoOf(run.scheduledAt)} on ${JSON.stringify(run.node)}`;
+    const isAgain = record.waiting.some((other) => repeats(other, run));
+    const hasSucceeded = record.last?.isFinal === true;
+    const remedy =
+      schedule.interrupted === 'skip' ? "Set interrupted: 'retry' to change that" : 'It has had attemptsMax attempts';
+    const sequel = isAgain
+      ? 'and repeats it'
+      : `and does not repeat it. ${hasSucceeded ? 'An earlier attempt has succeeded' : remedy}`;
+    const hint =
+      record.last?.durationMs === null
+        ? '. If that process lives, and the job blocks its event loop, raise durationMs'
+        : '';
+    this.#warn(schedule.name, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
+  }
+
+  succeededLate({ name }: Schedule, run: ClaimedRun): void {
+    const text = `has succeeded in its run for ${isoOf(run.scheduledAt)} after that run was given up. No further attempt starts`;
+    this.#warn(name, text, true);
+  }
+
+  blocked({ name }: Schedule, run: ClaimedRun, blockedMs: number): void {
+    const problem = `has lost the lock of its run for ${isoOf(run.scheduledAt)}`;
+    const cause = `the event loop was blocked, or the process paused, for ${secondsOf(blockedMs)}`;
+    const remedy = `Pass durationMs: ${Math.ceil(blockedMs / 1_000) * 2_000} to run(), or move the work into a worker thread`;
+    this.#warn(name, `${problem}: ${cause}. Another process may have started a run meanwhile. ${remedy}`);
+  }
+
+  overdue({ name }: Schedule, run: ClaimedRun, elapsedMs: number, hasLock: boolean): void {
+    const problem = `is overdue: its run for ${isoOf(run.scheduledAt)} has not ended after ${secondsOf(elapsedMs)}`;
+    const remedy = hasLock ? `revoke the lock ${JSON.stringify(lockOf(name, run.lane))}` : 'restart this process';
+    this.#warn(name, `${problem}, and later ticks may be lost. Set timeoutMs. To give up this run, ${remedy}`);
+  }
+
+  timedOut({ name, timeoutMs }: Schedule, error: Error): void {
+    const problem = `aborts a run that has taken longer than timeoutMs (${timeoutMs} ms)`;
+    this.#warn(name, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, error);
+  }
+
+  jobFailed({ name, origin }: Schedule, error: unknown): void {
+    // A job such as `() => fetch(url)` leaves no frame of its own.
+    const place = frameOf(error) ?? frameOf(origin)?.replace(/^at/, 'scheduled at');
+    const text = [textOf(error), place].filter(Boolean).join(', ');
+    // Without the tick, so that the log can leave out repetitions.
+    this.#warn(name, `continues, although its job has failed (${text})`, false, error);
+  }
+
+  /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */
+  delayed({ name }: Schedule, error: unknown): void {
+    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(name, `is delayed (${textOf(error)})`, false, error);
+  }
+
+  #warn(name: string, text: string, isHarmless = false, error?: unknown): void {
+    const reason = `the schedule ${JSON.stringify(name)} ${text}`;
+    this.#reportTrouble({
+      type: 'warning',
+      reason,
+      ...(isHarmless && { isHarmless }),
+      ...(error !== undefined && { error }),
+    });
+  }
+}

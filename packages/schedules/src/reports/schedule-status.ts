@@ -1,0 +1,60 @@
+// What `list`, `history` and the metrics tell about a record.
+import type { Schedule } from '../runs/run-arguments.ts';
+import { type EndedRun, historyOf } from '../record/schedule-history.ts';
+import { type ClaimedRun, isoOf, isPaused, type ScheduleRecord } from '../record/schedule-record.ts';
+import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
+import { storedTimetable } from '../record/tick-transitions.ts';
+
+/** The range of the time after which a run without `timeoutMs` is overdue, unless earlier runs were that slow, in milliseconds. */
+const patienceMsMin = 5_000;
+const patienceMsMax = 3_600_000;
+/** A schedule without a run is overdue if its tick is late by this many milliseconds. */
+const unclaimedMsMax = 60_000;
+
+const patienceOf = (startedAt: number, nextAt: number): number =>
+  Math.max(patienceMsMin, Math.min(nextAt - startedAt, patienceMsMax));
+
+/** Returns the time at which a run that starts now becomes overdue. */
+export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedAt: number): number {
+  const { timeoutMs, graceMs, timetable } = schedule;
+  if (Number.isFinite(timeoutMs)) return startedAt + Math.ceil(timeoutMs + graceMs) + patienceMsMin;
+  const usual = historyOf(record).map(({ outcome, durationMs }) => (outcome === 'succeeded' && durationMs) || 0);
+  return startedAt + Math.max(patienceOf(startedAt, timetable.after(startedAt)), 2 * Math.max(0, ...usual));
+}
+
+/** Returns the time from which a schedule is overdue, unless its record changes. It may be infinite. */
+export function overdueFrom(record: ScheduleRecord): number {
+  const { running } = record;
+  const nextAt = record.nextAt ?? Number.POSITIVE_INFINITY;
+  if (running.length === 0) return isPaused(record) ? Number.POSITIVE_INFINITY : nextAt + unclaimedMsMax;
+  // The claim of an older release has no `overdueAt`.
+  return Math.min(...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + patienceOf(startedAt, nextAt)));
+}
+
+function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {
+  const { scheduledAt, startedAt, node, token, attempt, isTriggered } = run;
+  return { scheduledAt: isoOf(scheduledAt), startedAt: isoOf(startedAt), node, token, attempt, isTriggered };
+}
+
+export function resultOf(run: EndedRun): RunResult {
+  return { ...runStatusOf(run), outcome: run.outcome, durationMs: run.durationMs, error: run.error };
+}
+
+export function statusOf(name: string, record: ScheduleRecord, now: number): ScheduleStatus {
+  const { expression, timeZone, running, last, counts } = record;
+  const nextAt = isPaused(record) ? null : record.nextAt;
+  const isOverdue = now >= overdueFrom(record);
+  const isHeldUp = nextAt !== null && running.length > 0 && isOverdue;
+  return {
+    name,
+    expression,
+    timeZone,
+    nextAt: nextAt === null ? null : isoOf(nextAt),
+    running: running.map(runStatusOf),
+    last: last && resultOf(last),
+    counts,
+    isPaused: isPaused(record),
+    isOverdue,
+    blockedTicks: (isHeldUp && storedTimetable(record)?.count(nextAt - 1, now)) || 0,
+  };
+}

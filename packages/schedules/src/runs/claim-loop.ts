@@ -1,0 +1,388 @@
+import type { Lock } from '@paxakos/coordination';
+import { InvalidError, isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
+import { endWithin, pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { dated, isOver, withStoredDate } from '../record/date-transitions.ts';
+import { claimed } from '../record/run-transitions.ts';
+import { type ClaimedRun, dateOf, hasEnded, type ScheduleRecord, type Span } from '../record/schedule-record.ts';
+import { type Change, type Changed, lockOf, type Stored } from '../record/schedule-store.ts';
+import {
+  adapted,
+  created,
+  following,
+  hasTimetable,
+  nextTickOf,
+  type Offer,
+  offerOf,
+  redefined,
+  waitMsOf,
+} from '../record/tick-transitions.ts';
+import { overdueAtOf } from '../reports/schedule-status.ts';
+import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
+import { followFakeTime, type Sleeper } from './fake-advance.ts';
+import { joined, placeOf, rejoined } from './process-line.ts';
+import type { Schedule } from './run-arguments.ts';
+import { type RunParts, RunSupervisor } from './run-supervisor.ts';
+import { Alarm, abortable } from './waiting.ts';
+
+/** The parts of a member or a client that its schedules use. */
+export interface LoopParts extends RunParts {
+  readonly id: NodeId;
+  readonly random: Random;
+  readonly clusterClock: ClusterClock;
+  /** Aborted when the process begins to stop. */
+  readonly stopping: AbortSignal;
+}
+
+type Write = (name: string, change: (stored: Stored) => Change) => Promise<Changed>;
+
+/** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
+const headStartMs = 250;
+/** The time for which a loop waits after an error, and for the news of its own change, in milliseconds. */
+const errorMs = 1_000;
+const newsMs = 100;
+/** A bid leaves its gate after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
+const gateMsMax = 5_000;
+/** The range of the time for which a loop leaves another expression in the record, in milliseconds. It doubles with each turn. */
+const rivalMsMin = 250;
+const rivalMsMax = 4_000;
+/** With many schedules, that time grows by this many milliseconds for each, to limit the rate of entries. */
+const rivalMsEach = 10;
+
+/** The codes of the errors that end `run`, and of those that end it only before the schedule is registered. */
+const finalCodes: readonly string[] = [
+  'PAXAKOS_DECORATION_DISABLED',
+  'PAXAKOS_FORBIDDEN',
+  'PAXAKOS_OCCUPIED',
+  'PAXAKOS_EXILED',
+  'PAXAKOS_OUTDATED',
+];
+const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
+
+function otherKind(name: string, hasDate: boolean): InvalidError {
+  const problem = `a schedule of this name ${hasDate ? 'repeats' : 'has a date'}`;
+  return new InvalidError('run: the name', name, `${problem}; choose another name, or call remove() first`);
+}
+
+/**
+ * Takes part in one schedule. Each turn compares the record with the time, and then sleeps, updates the record or claims a
+ * run. The watch only tells when to act: each change reads the record, and decides again.
+ */
+export class ClaimLoop implements Sleeper {
+  /** Resolves once the cluster knows the schedule, or when the loop has ended. */
+  readonly registered: Promise<void>;
+  readonly hasDate: boolean;
+  readonly #parts: LoopParts;
+  readonly #schedule: Schedule;
+  readonly #ending = new AbortController();
+  readonly #alarm: Alarm;
+  readonly #runs: RunSupervisor;
+  #onRegistered: (() => void) | undefined;
+  #isWatching = false;
+  #seen: Stored | undefined;
+  /** The content for which this process has already given the head start. */
+  #deferred: Stored | undefined;
+  /** Outlives a removal of the record, so that the removal repeats no tick. */
+  #spans: readonly Span[] = [];
+  /** Ends the wait for a lock. */
+  #bidding: AbortController | undefined;
+  /** Chooses the place of this process in the line. */
+  readonly #fraction: number;
+  /** False if the maps have no room for this process in the line. */
+  #joins = true;
+  /** While the record has another expression: the time on the process's clock at which this loop writes its own. */
+  #assertsAt = Number.POSITIVE_INFINITY;
+  /** Set while the loop sleeps with nothing to do. */
+  #wakeAt: number | undefined;
+  #rivalMs = rivalMsMin;
+  #failure: { readonly error: unknown } | undefined;
+
+  constructor(parts: LoopParts, schedule: Schedule) {
+    this.#parts = parts;
+    this.#schedule = schedule;
+    this.hasDate = dateOf(schedule.timetable) !== undefined;
+    this.#fraction = parts.random();
+    this.#alarm = new Alarm(parts.clock);
+    this.#runs = new RunSupervisor(parts, schedule, async (error) =>
+      error === undefined ? this.wake() : this.#onError(error),
+    );
+    this.registered = new Promise((resolve) => {
+      this.#onRegistered = resolve;
+    });
+  }
+
+  get isEnding(): boolean {
+    return this.#ending.signal.aborted;
+  }
+
+  get wakeAt(): number | undefined {
+    return this.#runs.isRecording ? undefined : this.#wakeAt;
+  }
+
+  get jobs(): Iterable<object> {
+    return this.#runs.calls;
+  }
+
+  readonly wake = (): void => {
+    this.#wakeAt = undefined;
+    this.#alarm.ring();
+  };
+
+  get #isNew(): boolean {
+    return this.#onRegistered !== undefined;
+  }
+
+  async run(): Promise<void> {
+    const { clusterClock, stopping } = this.#parts;
+    const ends = [stopping, this.#schedule.signal].map((signal) =>
+      whenAborted(signal, () => this.#end(signal?.reason)),
+    );
+    ends.push(clusterClock.follow(this.wake), followFakeTime(this));
+    while (!this.isEnding)
+      await this.#turn().then(
+        (ms) => this.#alarm.sleep(this.isEnding ? 0 : ms),
+        (error: unknown) => this.#onError(error),
+      );
+    for (const end of ends) end();
+    this.#noteRegistered();
+    await this.#runs.close();
+    if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
+  /** Ends the loop, and aborts the signals of its runs, because its schedule is removed or over. */
+  cancel(): void {
+    this.#end(undefined);
+  }
+
+  #end(reason: unknown): void {
+    this.#ending.abort(reason);
+    this.#onNews();
+  }
+
+  #onNews(): void {
+    this.#bidding?.abort(null);
+    this.wake();
+  }
+
+  #noteRegistered(): void {
+    this.#onRegistered?.();
+    this.#onRegistered = undefined;
+  }
+
+  async #onError(error: unknown): Promise<void> {
+    if (this.isEnding || isPaxakosError(error, 'PAXAKOS_ABORTED')) return;
+    if (this.#joins && isPaxakosError(error, 'PAXAKOS_MAP_FULL')) {
+      this.#joins = false;
+      return;
+    }
+    if (!isPaxakosError(error) || finalCodes.includes(error.code) || (this.#isNew && setupCodes.includes(error.code))) {
+      this.#failure = { error };
+      return this.#end(error);
+    }
+    this.#parts.reports.delayed(this.#schedule, error);
+    await pause(this.#parts.clock, errorMs, this.#ending.signal);
+  }
+
+  readTime(): Promise<ClusterTime> {
+    return abortable(this.#parts.clusterClock.read(), this.#ending.signal);
+  }
+
+  /** Resolves to the time until the next turn, in milliseconds. */
+  async #turn(): Promise<number> {
+    this.#wakeAt = undefined;
+    if (!this.#isWatching) await this.#watch();
+    const seen = this.#seen;
+    if (seen === undefined) return Number.POSITIVE_INFINITY;
+    this.#runs.follow(seen);
+    if (this.#needsRead(seen)) return this.#reread(seen);
+    const estimate = this.#parts.clusterClock.estimate();
+    const expected = this.#offerOf(seen, estimate);
+    if (expected.lane === undefined && expected.record === seen.record) return this.#idle(expected.record, estimate);
+    if (expected.lane !== undefined && this.#defers(seen, expected.record)) return this.#headStart(expected.record);
+    const time = await this.readTime();
+    if (this.#seen !== seen) return 0;
+    const { lane, record } = this.#offerOf(seen, time);
+    if (lane !== undefined) await this.#bid(lane);
+    else if (record === seen.record) return this.#idle(record, time);
+    else await this.#update();
+    return newsMs;
+  }
+
+  /** The watch may lag. So only a read tells whether a date has to be stored, or whether the loop has to end. */
+  #needsRead({ record, hasTrigger }: Stored): boolean {
+    return this.#isOtherKind(record) || (this.hasDate && (this.#isNew || isOver(record, hasTrigger)));
+  }
+
+  #isOtherKind(record: ScheduleRecord | undefined): boolean {
+    return record !== undefined && (dateOf(record) !== undefined) !== this.hasDate;
+  }
+
+  async #reread({ hasTrigger }: Stored): Promise<number> {
+    const wasNew = this.#isNew;
+    const record = await this.#update();
+    if (!this.hasDate) return newsMs;
+    if (wasNew && record?.expression !== this.#schedule.timetable.expression)
+      this.#parts.reports.dateIgnored(this.#schedule, record);
+    if (this.#isOtherKind(record) || isOver(record, hasTrigger)) this.cancel();
+    return newsMs;
+  }
+
+  /** Resolves to the record afterwards. */
+  #update(): Promise<ScheduleRecord | undefined> {
+    const { signal } = this.#ending;
+    const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
+    const { gates, store } = this.#parts;
+    const write: Write = (name, change) => store.update(name, change, signal);
+    return gates.updates.pass(async () => this.#change(write, await this.readTime(), choose), signal);
+  }
+
+  async #watch(): Promise<void> {
+    // The time is known only once all members can apply the entries of schedules.
+    await this.readTime();
+    this.#isWatching = true;
+    const onChange = (stored: Stored): void => {
+      this.#seen = stored;
+      this.#spans = stored.record?.spans ?? this.#spans;
+      this.#noteExpression(stored.record);
+      this.#onNews();
+    };
+    this.#parts.store.follow(this.#schedule.name, this.#ending.signal, onChange).catch(async (error: unknown) => {
+      this.#seen = undefined;
+      await this.#onError(error);
+      this.#isWatching = false;
+      this.#onNews();
+    });
+  }
+
+  /**
+   * The processes of different expressions take turns in the record. So an expression leaves the record soon after its last process, and
+   * the next process that starts does not take its ticks for missed ones.
+   */
+  #noteExpression(record: ScheduleRecord | undefined): void {
+    const { clock, scheduleCount } = this.#parts;
+    if (record === undefined || this.hasDate || hasTimetable(record, this.#schedule.timetable))
+      this.#assertsAt = Number.POSITIVE_INFINITY;
+    else if (!Number.isFinite(this.#assertsAt)) {
+      this.#assertsAt = clock.now() + Math.max(this.#rivalMs, scheduleCount() * rivalMsEach);
+      this.#rivalMs = Math.min(this.#rivalMs * 2, rivalMsMax);
+    }
+  }
+
+  /** The offer has no lane until the record is up to date, so that an update never waits for a lock. */
+  #offerOf({ record: stored, hasTrigger }: Stored, time: ClusterTime): Offer {
+    const record = this.#updated(stored ?? created(this.#schedule, time, this.#spans), time);
+    if (record !== stored) return { record };
+    if (!this.hasDate) this.#noteRegistered();
+    return offerOf(record, this.#scheduleIn(record), time, { hasTrigger, busy: this.#runs.own });
+  }
+
+  #scheduleIn(record: ScheduleRecord): Schedule {
+    return this.hasDate ? withStoredDate(this.#schedule, record) : this.#schedule;
+  }
+
+  #updated(stored: ScheduleRecord, time: ClusterTime): ScheduleRecord {
+    if (hasEnded(stored)) return stored;
+    const { clock, id, scheduleCount } = this.#parts;
+    const schedule = this.#scheduleIn(stored);
+    const isNew = this.#isNew;
+    let record = adapted(stored, schedule, time);
+    if (isNew) record = redefined(record, schedule, time, 2 * rivalMsMax + scheduleCount() * rivalMsEach);
+    else if (clock.now() >= this.#assertsAt && !hasTimetable(record, schedule.timetable))
+      record = following(record, schedule.timetable, time);
+    if (this.#joins) record = isNew ? joined(record, id, this.#fraction) : rejoined(record, id);
+    return record.rollCall === undefined ? record : { ...record, rollCall: undefined };
+  }
+
+  #idle(record: ScheduleRecord, time: ClusterTime): number {
+    const times = [
+      nextTickOf(record, this.#scheduleIn(record).timetable, time) - time.reached,
+      Math.max(1, this.#assertsAt - this.#parts.clock.now()),
+      ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
+    ];
+    // A tick that is due waits for the end of a run.
+    const sleepMs = Math.min(...times.filter((ms) => ms > 0));
+    this.#wakeAt = time.reached + sleepMs;
+    return sleepMs;
+  }
+
+  #defers(seen: Stored, record: ScheduleRecord): boolean {
+    if (this.#deferred === seen || placeOf(record, this.#parts.id) === 0) return false;
+    this.#deferred = seen;
+    return true;
+  }
+
+  #headStart(record: ScheduleRecord): number {
+    const { id, random } = this.#parts;
+    const { expression } = this.#schedule.timetable;
+    const msMax = typeof expression === 'number' ? Math.min(expression / 4, headStartMs) : headStartMs;
+    return msMax * (0.4 + 0.6 * (placeOf(record, id) ?? random()));
+  }
+
+  /** Waits for the lock of a lane, unless the record changes first. Then claims a run, if one is still due. */
+  async #bid(lane: number): Promise<void> {
+    const { clock, gates, locks } = this.#parts;
+    const { name, graceMs, durationMs } = this.#schedule;
+    this.#bidding = new AbortController();
+    const { signal } = this.#bidding;
+    const options = { signal, endSignal: this.#ending.signal, graceMs, ...(durationMs && { durationMs }) };
+    let starting: Promise<void> | undefined;
+    await gates.claims.pass(async () => {
+      starting = locks.take(lockOf(name, lane), options).then((lock) => this.#start(lane, lock));
+      await endWithin(clock, gateMsMax, starting);
+    }, signal);
+    await starting;
+  }
+
+  async #start(lane: number, lock: Lock): Promise<void> {
+    let run: ClaimedRun | undefined;
+    try {
+      run = await this.#claim(lane, lock);
+    } catch (error) {
+      if (isPaxakosError(error) && 'effect' in error && error.effect === 'unknown') this.#runs.abandon(lock.token);
+      throw error;
+    } finally {
+      if (run === undefined) await lock.release();
+      else this.#runs.start(run, lock, this.#ending.signal);
+    }
+  }
+
+  async #claim(lane: number, lock: Lock): Promise<ClaimedRun | undefined> {
+    const { token } = lock;
+    // The wait for the lock may have been long.
+    const time = await abortable(this.#parts.clusterClock.read(), lock.signal);
+    const write: Write = (name, change) => this.#parts.store.change(name, change);
+    const record = await this.#change(write, time, (offer) => {
+      if (offer.lane !== lane || !lock.isHeld) return undefined;
+      const overdueAt = overdueAtOf(offer.record, this.#schedule, time.reached);
+      const record = claimed(offer.record, { startedAt: time.reached, node: this.#parts.id, token, lane, overdueAt });
+      return record && { ...offer, record };
+    });
+    return record?.running.find((run) => run.token === token);
+  }
+
+  /** Writes what `choose` makes of the current offer, if anything. Resolves to the record afterwards. */
+  async #change(
+    write: Write,
+    time: ClusterTime,
+    choose: (offer: Offer) => Change | undefined,
+  ): Promise<ScheduleRecord | undefined> {
+    const { clock, reports } = this.#parts;
+    const readAt = clock.now();
+    const change = (stored: Stored): Change => {
+      if (this.#isOtherKind(stored.record)) {
+        // The date was removed, and the name has got another schedule before this process has noticed.
+        if (this.hasDate && !this.#isNew) return { record: stored.record };
+        throw otherKind(this.#schedule.name, this.hasDate);
+      }
+      const record = this.hasDate && this.#isNew ? dated(stored.record, this.#schedule, time) : stored.record;
+      // A process that has missed the run of a date and the removal of its record must not repeat that run.
+      if (this.hasDate && record === undefined) return { record };
+      // Otherwise, a slow transaction would take the progress of other processes for a step of the clocks.
+      const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
+      return choose(this.#offerOf({ ...stored, record }, { ...time, ceiling })) ?? { record };
+    };
+    const { before, record } = await write(this.#schedule.name, change);
+    this.#noteRegistered();
+    if (before !== undefined && record !== undefined) reports.changed(this.#schedule, before, record);
+    return record;
+  }
+}

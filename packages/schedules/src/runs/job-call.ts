@@ -1,0 +1,158 @@
+import { type Lock, type Probe, type RecipeContext, runJobOf } from '@paxakos/coordination';
+import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
+import type { ScheduleReports } from '../reports/schedule-reports.ts';
+import { textOf } from './error-text.ts';
+import type { Schedule } from './run-arguments.ts';
+
+/** The parts of a member or a client that the call of a job uses. */
+export interface CallParts extends Pick<RecipeContext, 'record'> {
+  readonly clock: Clock;
+  readonly reports: ScheduleReports;
+  readonly probe: Probe;
+}
+
+/** The interval at which a call looks at the clock, in milliseconds. A gap of twice this time counts as a block of the event loop. */
+const beatMs = 250;
+
+/** One call of a job. It aborts the job after `timeoutMs`, and gives up a job that does not end although it must. */
+export class JobCall {
+  /** Resolves when the job has ended or is given up. */
+  readonly outcome: Promise<RunEnd>;
+  /** Resolves when the job has ended, which may be never. */
+  readonly end: Promise<RunEnd>;
+  readonly #parts: CallParts;
+  readonly #schedule: Schedule;
+  readonly #run: ClaimedRun;
+  readonly #lock: Lock;
+  readonly #aborting = new AbortController();
+  readonly #startedAt: number;
+  readonly #timers = new Map<'beat' | 'timeout' | 'grace', () => void>();
+  #settle: ((end: RunEnd) => void) | undefined;
+  #timeout: Error | undefined;
+  #beatAt: number;
+  #blockedMs = 0;
+  #warnAfterMs: number;
+
+  /** `ending` is aborted when the process stops or withdraws. */
+  constructor(parts: CallParts, schedule: Schedule, run: ClaimedRun, lock: Lock, ending: AbortSignal) {
+    this.#parts = parts;
+    this.#schedule = schedule;
+    this.#run = run;
+    this.#lock = lock;
+    this.#startedAt = parts.clock.now();
+    this.#beatAt = this.#startedAt;
+    this.#warnAfterMs = (run.overdueAt ?? Number.POSITIVE_INFINITY) - run.startedAt;
+    const unwatch = whenAborted(ending, () => this.#onEnding());
+    this.outcome = new Promise<RunEnd>((resolve) => {
+      this.#settle = resolve;
+    }).finally(unwatch);
+    const { signal } = lock;
+    whenAborted(signal, () => this.#onLockEnd(signal.reason));
+    this.#after('beat', beatMs, () => this.#beat());
+    if (Number.isFinite(schedule.timeoutMs)) this.#after('timeout', schedule.timeoutMs, () => this.#timeOut());
+    this.end = this.#call();
+  }
+
+  get #elapsedMs(): number {
+    return Math.max(0, this.#parts.clock.now() - this.#startedAt);
+  }
+
+  async #call(): Promise<RunEnd> {
+    const { probe, reports } = this.#parts;
+    const { name, job, timeoutMs } = this.#schedule;
+    const { token, attempt, isTriggered } = this.#run;
+    const { signal } = this.#aborting;
+    const check = (): void => {
+      // The timer is late if the job has blocked the event loop.
+      if (this.#elapsedMs >= timeoutMs) this.#timeOut();
+      this.#lock.check();
+      signal.throwIfAborted();
+    };
+    try {
+      const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
+      await probe.observe({ type: 'run', ...given }, () => runJobOf(this.#lock, () => job(given)));
+      return this.#conclude('succeeded', null);
+    } catch (error) {
+      const { isHeld } = this.#lock;
+      const isExpected = signal.aborted && (error === signal.reason || isInterruption(error));
+      if (!isExpected) reports.jobFailed(this.#schedule, error);
+      if (this.#timeout !== undefined) return this.#conclude('failed', textOf(this.#timeout));
+      return this.#conclude(isHeld ? 'failed' : 'interrupted', textOf(error));
+    }
+  }
+
+  #conclude(outcome: RunEnd['outcome'], error: string | null): RunEnd {
+    const { record, reports } = this.#parts;
+    const end = { outcome, durationMs: Math.round(this.#elapsedMs), error };
+    const settle = this.#settle;
+    if (settle === undefined) return end;
+    this.#settle = undefined;
+    for (const cancel of this.#timers.values()) cancel();
+    if (this.#timers.has('beat')) this.#measureBlock();
+    if (reasonOf(this.#lock.signal.reason) === 'lost' && this.#blockedMs >= 2 * beatMs)
+      reports.blocked(this.#schedule, this.#run, this.#blockedMs);
+    record('schedule_run_duration_seconds', this.#elapsedMs);
+    record('schedule_runs_total', 1, outcome);
+    settle(end);
+    return end;
+  }
+
+  #after(timer: 'beat' | 'timeout' | 'grace', ms: number, callback: () => void): void {
+    if (this.#settle !== undefined) this.#timers.set(timer, this.#parts.clock.after(ms, callback));
+  }
+
+  #measureBlock(): void {
+    const now = this.#parts.clock.now();
+    this.#blockedMs = Math.max(this.#blockedMs, now - this.#beatAt);
+    this.#beatAt = now;
+  }
+
+  #beat(): void {
+    this.#measureBlock();
+    this.#after('beat', beatMs, () => this.#beat());
+    if (this.#elapsedMs < this.#warnAfterMs) return;
+    this.#warnAfterMs = this.#elapsedMs * 2;
+    this.#parts.reports.overdue(this.#schedule, this.#run, this.#elapsedMs, this.#lock.isHeld);
+  }
+
+  #timeOut(): void {
+    if (this.#timeout !== undefined || this.#settle === undefined) return;
+    const message = `the run has taken longer than timeoutMs (${this.#schedule.timeoutMs} ms)`;
+    this.#timeout = Object.assign(new Error(message), { name: 'TimeoutError' });
+    this.#parts.reports.timedOut(this.#schedule, this.#timeout);
+    this.#giveUpAfterGrace();
+    this.#aborting.abort(this.#timeout);
+  }
+
+  #onLockEnd(error: unknown): void {
+    if (reasonOf(error) === 'revoked') this.#giveUpAfterGrace();
+    this.#aborting.abort(error);
+  }
+
+  /** No timer may outlast a stop. Without `timeoutMs`, `run` waits for the job, however long that takes. */
+  #onEnding(): void {
+    for (const timer of ['beat', 'timeout'] as const) {
+      this.#timers.get(timer)?.();
+      this.#timers.delete(timer);
+    }
+    if (Number.isFinite(this.#schedule.timeoutMs)) this.#giveUpAfterGrace();
+  }
+
+  #giveUpAfterGrace(): void {
+    if (this.#timers.has('grace')) return;
+    this.#after('grace', this.#schedule.graceMs, () =>
+      this.#conclude(this.#timeout ? 'failed' : 'interrupted', textOf(this.#timeout ?? this.#lock.signal.reason)),
+    );
+  }
+}
+
+const reasonOf = (error: unknown): string | undefined =>
+  isPaxakosError(error, 'PAXAKOS_LEASE_LOST') ? (error as { readonly reason?: string }).reason : undefined;
+
+/** Returns true for the errors with which an aborted signal or a stop ends a job. */
+function isInterruption(error: unknown): boolean {
+  if (!isPaxakosError(error)) return (error as Error | undefined)?.name === 'AbortError';
+  return ['PAXAKOS_LEASE_LOST', 'PAXAKOS_ABORTED', 'PAXAKOS_STOPPED', 'PAXAKOS_SHUT_DOWN'].includes(error.code);
+}

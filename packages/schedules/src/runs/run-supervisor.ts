@@ -1,0 +1,165 @@
+import type { Lock, Locks } from '@paxakos/coordination';
+import { pause } from '@paxakos/core/plugin-kit';
+import { ended, succeededLate } from '../record/run-transitions.ts';
+import { historyBytesOf } from '../record/schedule-history.ts';
+import type { ClaimedRun, RunEnd, ScheduleRecord } from '../record/schedule-record.ts';
+import { lockOf, type ScheduleStore, type Stored } from '../record/schedule-store.ts';
+import { type CallParts, JobCall } from './job-call.ts';
+import type { Schedule } from './run-arguments.ts';
+import type { Gate } from './waiting.ts';
+
+/** The parts of a member or a client that the runs of its schedules use. */
+export interface RunParts extends CallParts {
+  readonly locks: Locks;
+  readonly store: ScheduleStore;
+  /** Leave room for the other calls of the process. Each kind of work has its own gate, so that new schedules delay no run. */
+  readonly gates: Readonly<Record<'updates' | 'claims' | 'ends', Gate>>;
+  /** Returns the number of schedules in the cluster, as far as the process knows it. */
+  scheduleCount(this: void): number;
+}
+
+/** The end of a run of this process. */
+interface OwnEnd {
+  readonly end: RunEnd | 'unstarted';
+  /** Only for a success, which is recorded even if the run was given up. */
+  readonly run?: ClaimedRun;
+  /** The outcome of the run if it was given up. Absent once a write may have corrected that count. */
+  countedAs?: RunEnd['outcome'] | undefined;
+}
+
+/** After this many milliseconds, a process waits in line for the lock of another one's run. Shorter runs cost the others nothing. */
+const suspectMs = 500;
+const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };
+
+/** Sees the claimed runs of one schedule to their end: calls the job for those of this process, and notices if another process dies. */
+export class RunSupervisor {
+  readonly #parts: RunParts;
+  readonly #schedule: Schedule;
+  readonly #onEnd: (error?: unknown) => Promise<void>;
+  /** The calls of jobs that have neither ended nor been given up. */
+  readonly calls: Set<JobCall> = new Set();
+  readonly #own = new Map<number, ClaimedRun>();
+  /** The ends of this process's runs that the record may still lack, by token. */
+  readonly #ends = new Map<number, OwnEnd>();
+  /** Each controller ends the wait for a run whose job is not in progress here. */
+  readonly #suspects = new Map<number, AbortController>();
+  readonly #tasks = new Set<Promise<void>>();
+
+  /** `onEnd` is called after each piece of work, with its error if it has failed. */
+  constructor(parts: RunParts, schedule: Schedule, onEnd: (error?: unknown) => Promise<void>) {
+    this.#parts = parts;
+    this.#schedule = schedule;
+    this.#onEnd = onEnd;
+  }
+
+  /** The runs that are in progress in this process. */
+  get own(): Iterable<ClaimedRun> {
+    return this.#own.values();
+  }
+
+  /** True while this process records the end of a run, or releases its lock. */
+  get isRecording(): boolean {
+    return this.#own.size > this.calls.size;
+  }
+
+  /** Calls the job for a run that this process has claimed, records the end, and releases the lock. */
+  start(run: ClaimedRun, lock: Lock, ending: AbortSignal): void {
+    this.#own.set(run.token, run);
+    const work = async (): Promise<void> => {
+      const call = lock.isHeld ? new JobCall(this.#parts, this.#schedule, run, lock, ending) : undefined;
+      if (call !== undefined) this.calls.add(call);
+      const end = (await call?.outcome) ?? 'unstarted';
+      if (call !== undefined) this.calls.delete(call);
+      const isSuccess = end !== 'unstarted' && end.outcome === 'succeeded';
+      try {
+        this.#ends.set(run.token, isSuccess ? { end, run, countedAs: 'interrupted' } : { end });
+        await this.#record(run);
+      } finally {
+        await lock.release();
+        this.#own.delete(run.token);
+        if (end !== 'unstarted' && !isSuccess) void call?.end.then((late) => this.#onLateEnd(run, late, end));
+      }
+    };
+    this.#track(work());
+  }
+
+  #onLateEnd(run: ClaimedRun, end: RunEnd, recorded: RunEnd): void {
+    if (end.outcome !== 'succeeded') return;
+    this.#ends.set(run.token, { end, run, countedAs: recorded.outcome });
+    this.#pursue(run);
+  }
+
+  /** Notes a claim that may take effect, although its job will not be called. */
+  abandon(token: number): void {
+    this.#ends.set(token, { end: 'unstarted' });
+  }
+
+  /** Begins to wait for the end of each run in the record, and stops waiting for those that it no longer lists. */
+  follow({ record }: Stored): void {
+    const running = record?.running ?? [];
+    const isOver = (token: number): boolean => !running.some((run) => run.token === token);
+    for (const [token, waiting] of this.#suspects) if (isOver(token)) waiting.abort(null);
+    for (const [token, { run }] of this.#ends)
+      if (run !== undefined) this.#pursue(run);
+      else if (isOver(token) && !this.#own.has(token) && token <= (record?.token ?? 0)) this.#ends.delete(token);
+    for (const run of running) this.#pursue(run);
+  }
+
+  #pursue(run: ClaimedRun): void {
+    if (this.#own.has(run.token) || this.#suspects.has(run.token)) return;
+    const waiting = new AbortController();
+    this.#suspects.set(run.token, waiting);
+    this.#track(this.#outlive(run, waiting.signal), () => this.#suspects.delete(run.token));
+  }
+
+  /** Resolves once the jobs of this process have ended, or are given up. */
+  async close(): Promise<void> {
+    for (const waiting of this.#suspects.values()) waiting.abort(null);
+    await Promise.all(this.#tasks);
+  }
+
+  #track(work: Promise<void>, forget?: () => void): void {
+    const task = work.catch(this.#onEnd).then(() => {
+      this.#tasks.delete(task);
+      forget?.();
+      return this.#onEnd();
+    });
+    this.#tasks.add(task);
+  }
+
+  /** A process records the end of a run before it releases the lock. So the next holder knows that a run is interrupted if it finds one. */
+  async #outlive(run: ClaimedRun, signal: AbortSignal): Promise<void> {
+    const { clock, locks } = this.#parts;
+    if (this.#ends.has(run.token)) return this.#record(run);
+    await pause(clock, suspectMs, signal);
+    if (signal.aborted) return;
+    const lock = await locks.take(lockOf(this.#schedule.name, run.lane), { signal });
+    try {
+      await this.#record(run);
+    } finally {
+      await lock.release();
+    }
+  }
+
+  async #record(run: ClaimedRun): Promise<void> {
+    const { gates, reports, scheduleCount, store } = this.#parts;
+    const schedule = this.#schedule;
+    const own = this.#ends.get(run.token);
+    const { end = unreported, countedAs } = own ?? {};
+    if (own !== undefined) own.countedAs = undefined;
+    const isListed = (record: ScheduleRecord): boolean => record.running.some(({ token }) => token === run.token);
+    const change = (record: ScheduleRecord): ScheduleRecord => {
+      const bytes = historyBytesOf(scheduleCount());
+      return isListed(record) || end === 'unstarted' || end.outcome !== 'succeeded'
+        ? ended(record, schedule, run.token, end, bytes)
+        : succeededLate(record, run, end, countedAs, bytes);
+    };
+    const { before, record } = await gates.ends.pass(() =>
+      store.change(schedule.name, (stored) => ({ record: stored.record && change(stored.record) })),
+    );
+    if (this.#ends.get(run.token) === own) this.#ends.delete(run.token);
+    if (record === before || record === undefined || before === undefined || end === 'unstarted') return;
+    if (end.outcome === 'interrupted') reports.interrupted(schedule, run, record);
+    else if (!isListed(before)) reports.succeededLate(schedule, run);
+  }
+}

@@ -1,0 +1,175 @@
+import { Cron, CronPattern } from 'croner';
+import type { Timetable } from '../ticks.ts';
+import { changeIn, offsetOf } from './zone-offset.ts';
+
+const dayMs = 86_400_000;
+/** `count` takes a step for each day with ticks, and two more for each change of the offset. Then it returns what it has. */
+const countStepsMax = 4_000;
+/** An expression has no further tick if this many steps find none, because each of its times lies in a gap. */
+const searchStepsMax = 200;
+
+/** Croner only finds the local times that match. Its own rules for zones lose the tick of a gap that ends at midnight. */
+interface Parsed {
+  readonly cron: Cron;
+  readonly pattern: CronPattern;
+}
+
+/** A parsed expression takes 160 kB, so the process keeps only the latest ones. */
+const parsedMax = 16;
+const parsed = new Map<string, Parsed>();
+
+function parse(expression: string): Parsed {
+  // With this rule, `30 2,14 * * *` has fixed times too.
+  const options = { fixedTimeRule: 'no-wildcard', sloppyRanges: true } as const;
+  const result = parsed.get(expression) ?? {
+    cron: new Cron(expression, { ...options, utcOffset: 0 }),
+    pattern: new CronPattern(expression, undefined, options),
+  };
+  parsed.set(expression, result);
+  if (parsed.size > parsedMax) parsed.delete(parsed.keys().next().value as string);
+  return result;
+}
+
+/** A time, and the first tick after it. That is also the first tick after each time in between. */
+type Gap = readonly [from: number, tick: number];
+
+/** A recent gap of each valid timetable, so that the start of many schedules parses each expression once. A full cache starts anew. */
+const gaps = new Map<string, Gap>();
+const gapsMax = 16_384;
+
+/** The ticks of a cron expression in a time zone. */
+export class CronTimetable implements Timetable {
+  readonly expression: string;
+  readonly timeZone: string;
+  /** The last results of `after`. Without them, each run of a backlog would compute all ticks of the backlog again. */
+  readonly #known = new Map<number, number>();
+  #knownMax = 4;
+  readonly #key: string;
+
+  constructor(expression: string, timeZone: string) {
+    this.expression = expression;
+    this.timeZone = timeZone;
+    this.#key = `${timeZone} ${expression}`;
+  }
+
+  /** Returns the reason why the expression is invalid, if it is. */
+  problem(): string | undefined {
+    // To croner, a string with a colon is a single date.
+    if (this.expression.includes(':')) return 'it has a colon';
+    if (gaps.has(this.#key)) return undefined;
+    try {
+      // The clock of the process only guesses which gap is needed next.
+      if (Number.isFinite(this.#next(Date.now() - 1_000))) return undefined;
+      return Number.isFinite(this.#matchAfter(0)) ? undefined : 'no date matches it';
+    } catch (error) {
+      return (error as Error).message.replace(/^CronPattern: |\.$/g, '');
+    }
+  }
+
+  /** Returns the expression in words. */
+  describe(): string {
+    return String(parse(this.expression).cron.describe());
+  }
+
+  after(time: number): number {
+    const tick = this.#known.get(time) ?? this.#next(time);
+    this.#known.set(time, tick);
+    if (this.#known.size > this.#knownMax) this.#known.delete(this.#known.keys().next().value as number);
+    return tick;
+  }
+
+  #next(time: number): number {
+    const gap = gaps.get(this.#key);
+    if (gap !== undefined && gap[0] <= time && time < gap[1]) return gap[1];
+    const tick = parse(this.expression).pattern.isFixedTime ? this.#nextFixed(time) : this.#nextShown(time);
+    if (gaps.size >= gapsMax) gaps.clear();
+    if (Number.isFinite(tick)) gaps.set(this.#key, [time, tick]);
+    return tick;
+  }
+
+  /** Returns the first local time after `local` that matches. */
+  #matchAfter(local: number): number {
+    return parse(this.expression).cron.nextRun(new Date(local))?.getTime() ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** A fixed time is due when the local clock first reaches or passes it. */
+  #nextFixed(time: number): number {
+    const { timeZone } = this;
+    const recent = changeIn(timeZone, time - dayMs, time);
+    const highest = Math.max(time + offsetOf(timeZone, time), recent ? recent.at - 1 + recent.before : -Infinity);
+    const local = this.#matchAfter(highest);
+    if (!Number.isFinite(local)) return local;
+    const change = changeIn(timeZone, local - dayMs, local + dayMs);
+    if (change === undefined) return local - offsetOf(timeZone, local);
+    return local - change.before < change.at ? local - change.before : Math.max(change.at, local - change.after);
+  }
+
+  /** Any other time is due whenever the local clock shows it. */
+  #nextShown(time: number): number {
+    let from = time;
+    for (let steps = 0; steps < searchStepsMax; steps += 1) {
+      const offset = offsetOf(this.timeZone, from + 1);
+      const tick = this.#matchAfter(from + offset) - offset;
+      const seenTo = Math.min(tick, from + 3 * dayMs);
+      const change = changeIn(this.timeZone, from + 1, seenTo);
+      if (change !== undefined) from = change.at - 1;
+      else if (tick === seenTo || !Number.isFinite(tick)) return tick;
+      // Two offsets differ by less than two days, so no tick lies earlier.
+      else from = tick - 2 * dayMs;
+    }
+    return Number.POSITIVE_INFINITY;
+  }
+
+  #earliest(from: number, to: number, count: number): readonly number[] {
+    const ticks: number[] = [];
+    for (let tick = this.after(from); tick <= to && ticks.length < count; tick = this.after(tick)) ticks.push(tick);
+    return ticks;
+  }
+
+  latest(from: number, to: number, count: number): readonly number[] {
+    const ticks = this.#earliest(from, to, count + 1);
+    this.#knownMax = Math.max(ticks.length * 2, 4);
+    if (ticks.length <= count) return ticks;
+    const start = this.#startBefore(from, to, count);
+    return this.#earliest(start, to, Number.POSITIVE_INFINITY).slice(-count);
+  }
+
+  /** Returns a time after which `count` to twice as many ticks follow until `to`. More than `count` must follow after `from`. */
+  #startBefore(from: number, to: number, count: number): number {
+    let [earlier, later] = [from, to];
+    for (let spanMs = 1_000; later - earlier > 1; spanMs *= 4) {
+      const start = Math.max(to - spanMs, Math.floor((earlier + later) / 2));
+      const found = this.count(start, to);
+      if (found < count) later = start;
+      else if (found > 2 * count) earlier = start;
+      else return start;
+    }
+    return earlier;
+  }
+
+  /** From each tick, it counts the rest of the local day at once, or the part of it before a change of the offset. */
+  count(from: number, to: number): number {
+    const { expression, timeZone } = this;
+    let count = 0;
+    for (let tick = this.after(from), steps = 0; tick <= to && steps < countStepsMax; steps += 1) {
+      const { pattern } = parse(expression);
+      const offset = offsetOf(timeZone, tick);
+      const dayEnd = Math.min(to, (Math.floor((tick + offset) / dayMs) + 1) * dayMs - offset - 1);
+      // The tick at the end of a gap may belong to the day before, so it tells nothing about its own day.
+      const change = changeIn(timeZone, tick - 1, dayEnd);
+      const end = change === undefined ? dayEnd : Math.max(tick, change.at - 1);
+      count += 1 + ticksOfDayUpTo(pattern, end + offset) - ticksOfDayUpTo(pattern, tick + offset);
+      tick = this.#next(end);
+    }
+    return count;
+  }
+}
+
+/** Returns the number of times of day that match, from midnight up to this local time. */
+function ticksOfDayUpTo({ hour, minute, second }: CronPattern, local: number): number {
+  const date = new Date(local);
+  const [h, m, s] = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()];
+  const below = (flags: readonly number[], end: number): number => flags.slice(0, end).filter(Boolean).length;
+  const minutes = below(hour, h) * below(minute, 60) + (hour[h] ? below(minute, m) : 0);
+  return minutes * below(second, 60) + (hour[h] && minute[m] ? below(second, s + 1) : 0);
+}

@@ -1,0 +1,80 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { checkedInteger } from '@paxakos/core/plugin-kit';
+import type { Timetable } from '../ticks.ts';
+import { CronTimetable } from './cron-timetable.ts';
+import { ownSpellingOf } from './dialects.ts';
+
+const intervalMsMin = 10;
+const intervalMsMax = 366 * 24 * 3_600_000;
+/** The span of a pause ends in the year 9000. */
+const dateMax = Date.UTC(8999, 11, 31);
+const expressionLengthMax = 255;
+const usualRemedy = "pass a cron expression such as '0 3 * * *', an interval as a number of milliseconds, or a Date";
+
+/** Throws an `InvalidError` if the expression or the time zone is invalid, or if the expression has no tick at all. */
+export function timetableOf(expression: unknown, timeZone?: unknown): Timetable {
+  if (timeZone !== undefined) checkZone('run.timeZone', timeZone);
+  // `instanceof` fails for a date from another realm, such as a test of Jest.
+  if (Object.prototype.toString.call(expression) === '[object Date]') return dateTimetable(expression as Date);
+  if (typeof expression === 'number' && expression > 1e12 && expression <= dateMax)
+    throw new InvalidError('run: the interval in ms', expression, 'to run once at this time, pass it as a Date');
+  if (typeof expression === 'number')
+    return intervalTimetable(checkedInteger('run: the interval in ms', expression, intervalMsMin, intervalMsMax));
+  const refusal = (remedy: string): InvalidError => new InvalidError('run: the expression', expression, remedy);
+  if (typeof expression !== 'string' || expression.length > expressionLengthMax) throw refusal(usualRemedy);
+  const spaced = expression.trim().split(/\s+/).join(' ');
+  const [, ownZone, text = spaced] = /^(?:CRON_)?TZ=["']?([^ "']*)["']? (.*)/.exec(spaced) ?? [];
+  if (ownZone !== undefined) checkZone('run: the zone in the expression', ownZone);
+  if (ownZone !== undefined && timeZone !== undefined && timeZone !== ownZone)
+    throw refusal(`it names another zone than the option timeZone; pass '${text}', and only that option`);
+  const timetable = new CronTimetable(text, ownZone ?? timeZone ?? 'UTC');
+  const problem = timetable.problem();
+  if (problem === undefined) return timetable;
+  const spelling = ownSpellingOf(text);
+  throw refusal(spelling === undefined ? `${problem}; ${usualRemedy}` : `write it as ${spelling}`);
+}
+
+/** The check of a zone costs more than the rest of a registration. The bound exceeds the number of zones, but not of their spellings. */
+const validZones = new Set(['UTC']);
+const validZonesMax = 1_000;
+
+function checkZone(option: string, timeZone: unknown): asserts timeZone is string {
+  if (validZones.has(timeZone as string)) return;
+  try {
+    if (typeof timeZone !== 'string') throw new TypeError('no string');
+    new Intl.DateTimeFormat('en', { timeZone });
+    if (validZones.size < validZonesMax) validZones.add(timeZone);
+  } catch {
+    throw new InvalidError(option, timeZone, "pass a name of the IANA database, such as 'Europe/Berlin'");
+  }
+}
+
+function dateTimetable(date: Date): Timetable {
+  const tick = date.getTime();
+  if (!(tick >= 0 && tick <= dateMax))
+    throw new InvalidError('run: the date', String(date), 'pass a valid Date of the years 1970 to 8999');
+  const count = (from: number, to: number): number => Number(from < tick && tick <= to);
+  return {
+    expression: date.toISOString(),
+    timeZone: 'UTC',
+    after: (time) => (time < tick ? tick : Number.POSITIVE_INFINITY),
+    latest: (from, to) => (count(from, to) === 0 ? [] : [tick]),
+    count,
+  };
+}
+
+/** The ticks are the multiples of the interval, so that they do not depend on the start of any process. */
+function intervalTimetable(intervalMs: number): Timetable {
+  const indexOf = (time: number): number => Math.floor(time / intervalMs);
+  const count = (from: number, to: number): number => Math.max(0, indexOf(to) - indexOf(from));
+  return {
+    expression: intervalMs,
+    timeZone: 'UTC',
+    after: (time) => (indexOf(time) + 1) * intervalMs,
+    latest: (from, to, countMax) => {
+      const length = Math.min(count(from, to), countMax);
+      return Array.from({ length }, (_, at) => (indexOf(to) - length + 1 + at) * intervalMs);
+    },
+    count,
+  };
+}
