@@ -87,13 +87,25 @@ function heartbeatsFor<S extends AnyState>({
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if a feature is unknown, or if one of its options is invalid.
  */
 export async function loadFeatures<S extends AnyState>(features: Features<S>): Promise<readonly FeatureDecoration[]> {
+  const { below, above } = await loadFeatureLayers(features);
+  return [...below, ...above];
+}
+
+/** Like `loadFeatures`, in two parts. `above` has the features through which clients and the application append. */
+export async function loadFeatureLayers<S extends AnyState>(
+  features: Features<S>,
+): Promise<Readonly<Record<'below' | 'above', readonly FeatureDecoration[]>>> {
   const checked = checkedFeatures(features);
-  const decorations: FeatureDecoration[] = [];
+  const loaded: Record<string, FeatureDecoration> = {};
   for (const [name, load] of Object.entries(loaders)) {
     const given = checked[name as keyof Features];
     if (given === undefined || given === false) continue;
     const make = await load();
-    decorations.push(make((given === true ? {} : given) as never) as FeatureDecoration);
+    loaded[name] = make((given === true ? {} : given) as never) as FeatureDecoration;
   }
-  return [...decorations, ...(await loadEarlyFeatures(features))];
+  const { clients, ...below } = loaded;
+  return {
+    below: Object.values(below),
+    above: [...(clients ? [clients] : []), ...(await loadEarlyFeatures(features))],
+  };
 }

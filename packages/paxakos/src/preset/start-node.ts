@@ -34,7 +34,7 @@ import type {
 import type { FeatureApis, Features, FeaturesOf } from './features.ts';
 import { type AdminDecoration, type AdminOption, type AdminSetting, loadAdmin } from './load-admin.ts';
 import { loadCoordination } from './load-coordination.ts';
-import { featureNames, loadFeatures } from './load-features.ts';
+import { loadFeatureLayers } from './load-features.ts';
 import { loadMetrics, loadTracing, type MetricsOption, type TracingOption } from './load-monitoring.ts';
 import { storageOf, storageWait, withRemedies } from './node-storage.ts';
 import type { StartedNode } from './started-node.ts';
@@ -268,7 +268,9 @@ async function startWith(
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
   const store = storageOf(storage, wait && { ...wait, onLock: async () => [await wait.onLock?.(), await listen()] });
-  const isImplied = admin !== undefined && !decorations.some((each) => each?.name === 'metrics');
+  // A program may bring its own metrics, logging or admin.
+  const isBrought = (name: string): boolean => decorations.some((each) => each?.name === name);
+  const isImplied = admin !== undefined && !isBrought('metrics');
   const metrics = setting === undefined ? isImplied : setting;
   const measured = await loadMetrics(
     metrics,
@@ -276,22 +278,23 @@ async function startWith(
     admin?.metricsPackage,
   );
   const traced = await loadTracing(tracing);
-  const monitoring = [...measured.above, ...(traced ? [traced.decoration] : [])];
+  const featured = await loadFeatureLayers(features as Features);
+  const operated = admin ?? (isBrought('admin') ? undefined : operatorAdmin);
   const all = [
-    ...(await loadFeatures(features as Features)),
+    ...featured.below,
+    ...measured.below,
+    ...own.below,
+    // Every layer through which clients and other decorations append must be above the schemas.
+    ...(byType === undefined ? [] : [schemas(byType as EntrySchemas) as never]),
+    ...featured.above,
     ...coordination.decorations,
     ...own.above,
-    ...monitoring,
+    ...measured.above,
+    ...(traced ? [traced.decoration] : []),
     ...decorations,
+    ...(isBrought('logging') ? [] : [logging({ logger }) as never]),
+    ...(operated === undefined ? [] : [operated as never]),
   ];
-  // Every layer through which clients and other decorations append must be above the schemas.
-  const above = all.findIndex((each) => each?.name === 'clients' || !featureNames.includes(each?.name));
-  const checks = byType === undefined ? [] : [schemas(byType as EntrySchemas) as never];
-  all.splice(above < 0 ? all.length : above, 0, ...measured.below, ...own.below, ...checks);
-  // A program may bring its own decoration of this name.
-  if (!all.some((decoration) => decoration?.name === 'logging')) all.push(logging({ logger }) as never);
-  const operated = admin ?? (all.some((each) => each?.name === 'admin') ? undefined : operatorAdmin);
-  if (operated !== undefined) all.push(operated as never);
   const switches = checkedFlags(flags, all);
   // Probes must be answered while the bus connects and the log is read.
   if (wait === undefined) await listen();
