@@ -92,6 +92,8 @@ export type {
   Snapshot,
   SnapshotSource,
   Stability,
+  Standby,
+  Standbys,
   State,
   StateFactory,
   StateReader,

@@ -123,3 +123,26 @@ test('a type that finds no room for its record is refused, because older code wo
   await cluster.clock.run(filler.delete('00'));
   await cluster.clock.run(a.append(fee('ada')));
 });
+
+test('H106: a new type waits for a standby of any member, until that standby has gone', async (t) => {
+  const cluster = await new MemberCluster().startAll(newer);
+  const listeners: (() => void)[] = [];
+  const onChange = (listener: () => void): (() => void) => {
+    listeners.push(listener);
+    return () => {};
+  };
+  const all: object[] = [];
+  await cluster.restart('c', newer, { standbys: { all, onChange } });
+  const become = async (...standbys: object[]): Promise<void> => {
+    all.splice(0, all.length, ...standbys);
+    for (const listener of listeners) listener();
+    await cluster.clock.pass(100);
+  };
+  await become({ name: 'process 7', reads: () => 254, handles: (type: string) => type !== 'fee' });
+  await cluster.clock.run(cluster.node('a').append(pay('ada', 5)));
+  t.like(await cluster.clock.failure(cluster.node('a').append(fee('ada'))), { code: 'PAXAKOS_UPGRADE' });
+  t.regex(String(await cluster.clock.failure(cluster.node('c').append(fee('ada')))), /process 7$/);
+  await become();
+  await cluster.clock.run(cluster.node('a').append(fee('ada')));
+  t.deepEqual(await balances(cluster), [4, 4, 4]);
+});

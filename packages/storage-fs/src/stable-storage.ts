@@ -10,6 +10,7 @@ import type {
   StoredSnapshot,
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
+import { notePath, readNote, writeNote } from './directory/note-file.ts';
 import type { DirectoryLock, FileSystem } from './files/file-system.ts';
 import { makeDirectories } from './files/make-directories.ts';
 import { type DirectoryWait, waitForLock } from './lock/directory-wait.ts';
@@ -75,6 +76,8 @@ export class StableStorage implements Storage {
   #hasBackup = false;
   /** Resolves when the last snapshot is stored. Snapshots are stored one after another. */
   #saving: Promise<void> = Promise.resolve();
+  /** The same for notes, which need not wait for a snapshot. */
+  #noting: Promise<void> = Promise.resolve();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
   readonly #dropped = new Set<Segment>();
 
@@ -174,6 +177,18 @@ export class StableStorage implements Storage {
       return [...(await skipped.index).blocks(rounds), ...blocks];
     };
     return { segment, blocks: withSkipped };
+  }
+
+  async writeNote(name: string, bytes: Uint8Array): Promise<void> {
+    const [{ files }, path] = [this.#opened(), notePath(this.#directory, name)];
+    const written = this.#noting.then(() => writeNote(files, path, bytes));
+    this.#noting = written.catch(() => {});
+    await written;
+  }
+
+  async readNote(name: string): Promise<Uint8Array | undefined> {
+    await this.#noting;
+    return await readNote(this.#opened().files, notePath(this.#directory, name));
   }
 
   close(): Promise<void> {
@@ -325,6 +340,7 @@ export class StableStorage implements Storage {
     const log = this.#log;
     if (log === undefined) return;
     await this.#saving;
+    await this.#noting;
     await log.writer.close();
     await log.lock.release();
   }

@@ -16,6 +16,7 @@ interface Kept {
 
 /** A simulated disk. Everything that a storage has written remains on it after a crash. */
 export class TestDisk {
+  readonly notes: Map<string, Uint8Array> = new Map();
   snapshot: StoredSnapshot | undefined;
   readonly records: Kept[] = [];
   /** The number of records that the snapshot covers. */
@@ -56,6 +57,14 @@ class DiskStorage implements Storage {
 
   die(): void {
     this.#isDead = true;
+  }
+
+  async writeNote(name: string, bytes: Uint8Array): Promise<void> {
+    if (!this.#isDead) this.#disk.notes.set(name, bytes);
+  }
+
+  async readNote(name: string): Promise<Uint8Array | undefined> {
+    return this.#disk.notes.get(name);
   }
 
   async open(): Promise<StoredLog> {

@@ -4,3 +4,4 @@ export { queryCalls } from './query-calls.ts';
 export { ownQueries } from './serve-queries.ts';
 export { typeGate } from './type-gate.ts';
 export { untilReloaded } from './until-reloaded.ts';
+export { type LogUsage, usedBy } from './used-by.ts';

@@ -44,18 +44,25 @@ export function decodeTypesMessage(bytes: Uint8Array): TypesMessage | undefined 
   }
 }
 
-/** Knows which types of entries the other members handle. Each member tells the others when it starts, and whenever it is asked. */
+/**
+ * Knows which types of entries the members handle, together with all their standbys (H106). Each member tells the others when it starts,
+ * when that changes, and whenever it is asked.
+ */
 export class PeerTypes {
   readonly #host: DecorationHost;
-  readonly #own: HandledTypes;
+  #own: HandledTypes;
   readonly #channel: Channel;
   readonly #pauses: WorkPauses;
   /** The last answer of each member. It outlasts that member, which may return with the same code. */
   readonly #heard = new Map<NodeId, HandledTypes>();
 
-  constructor(host: DecorationHost, own: HandledTypes) {
+  constructor(host: DecorationHost, ofCode: HandledTypes) {
     this.#host = host;
-    this.#own = own;
+    const { standbys } = host;
+    const common = (): HandledTypes => ofCode?.filter((type) => standbys.all.every((each) => each.handles(type)));
+    this.#own = common();
+    const unwatch = standbys.onChange(() => this.#revise(common()));
+    whenAborted(host.signal, unwatch);
     const format = host.format('entryTypes', version);
     this.#channel = host.channel('types');
     this.#pauses = new WorkPauses(host.clock);
@@ -64,7 +71,7 @@ export class PeerTypes {
       const message = format.accepts(sender.id, bytes[0]) ? decodeTypesMessage(bytes) : undefined;
       if (message === undefined || !host.node.members.all.some(({ id }) => id === sender.id)) return;
       this.#heard.set(sender.id, message.types);
-      if (message.isQuestion) this.#channel.send([sender], encodeTypesMessage({ isQuestion: false, types: own }));
+      if (message.isQuestion) this.#channel.send([sender], encodeTypesMessage({ isQuestion: false, types: this.#own }));
     });
     host.poll(async () => {
       // A node drops these messages until it belongs to a cluster.
@@ -81,7 +88,8 @@ export class PeerTypes {
    */
   async lacking(type: string, needsDefinition: boolean): Promise<readonly NodeId[]> {
     const { node } = this.#host;
-    const older = (): NodeInfo[] => node.members.all.filter(({ id }) => this.#heard.get(id)?.includes(type) === false);
+    const typesOf = (id: NodeId): HandledTypes => (id === node.id ? this.#own : this.#heard.get(id));
+    const older = (): NodeInfo[] => node.members.all.filter(({ id }) => typesOf(id)?.includes(type) === false);
     const known = older();
     // The application's later entries wait behind this one, so a refusal must be quick. The answers serve the next attempt.
     if (known.length > 0) {
@@ -95,8 +103,15 @@ export class PeerTypes {
     return [...older().map(({ id }) => id), ...unheard.filter(runs)];
   }
 
+  #revise(types: HandledTypes): void {
+    if (JSON.stringify(types) === JSON.stringify(this.#own)) return;
+    this.#own = types;
+    this.#question(this.#host.node.members.all);
+  }
+
   #question(members: readonly NodeInfo[]): void {
-    this.#channel.send(members, encodeTypesMessage({ isQuestion: true, types: this.#own }));
+    const others = members.filter(({ id }) => id !== this.#host.node.id);
+    this.#channel.send(others, encodeTypesMessage({ isQuestion: true, types: this.#own }));
   }
 
   /** Asks the members that have never answered, and resolves to those that stay silent. */

@@ -13,18 +13,10 @@ import {
   UpgradeError,
 } from '@paxakos/core/contracts';
 import { isAppendError, unlessAborted } from '@paxakos/core/plugin-kit';
-import { mapOutlineIn } from '../maps/member/map-listing.ts';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { CombinedState } from '../state/combined-state.ts';
 import { type HandledTypes, PeerTypes } from './peer-types.ts';
-
-/** This map has a key for each type that the log may contain. It is an ordinary map, so every release reads it, and snapshots keep it. */
-const usedTypesMap = 'paxakos/entry-types';
-
-function usedTypesIn(state: unknown): readonly string[] {
-  if (!(state instanceof CombinedState)) return [];
-  return mapOutlineIn(state, usedTypesMap, Number.MAX_SAFE_INTEGER).first.map(({ key }) => key);
-}
+import { usedTypesIn, usedTypesMap } from './used-by.ts';
 
 /** The parts of a member that let a new type of entry wait for all members. */
 export interface TypeGate {
@@ -111,10 +103,17 @@ async function admitType(
   await record(type);
 }
 
-function tooOld(type: string, older: readonly NodeId[], { node: { versions } }: DecorationHost): UpgradeError {
+function tooOld(
+  type: string,
+  older: readonly NodeId[],
+  { node: { versions }, standbys }: DecorationHost,
+): UpgradeError {
   const error = new UpgradeError(type, versions.own, new Map(older.map((id) => [id, versions.members.get(id) ?? 1])));
   const names = older.map((id) => showText(id)).join(', ');
   error.message = `entries of type ${showText(type)} need every member, but the code of ${names} does not handle them: reload these members with the new member definition, or remove those that are gone`;
+  const processes = standbys.all.filter((standby) => !standby.handles(type)).map(({ name }) => name);
+  if (processes.length > 0)
+    error.message += `. Reload the older code that could host this member: ${processes.join(', ')}`;
   return error;
 }
 

@@ -5,7 +5,7 @@ import type { Codec } from './codec.ts';
 import type { CommunicatorTrouble } from './communicator.ts';
 import type { EarlyValue } from './early-names.ts';
 import type { EventOfType, PaxakosEvent } from './event.ts';
-import type { Format } from './format.ts';
+import type { Format, Standbys } from './format.ts';
 import type { DecorationProblem } from './health.ts';
 import type { AnyLogEntry } from './log-entry.ts';
 import type { NodeInfo, Sender } from './node-info.ts';
@@ -214,6 +214,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly clusterName: string;
   /** The round of the backup from which the cluster was founded; `undefined` if it began empty, or if this node has not joined it yet. */
   readonly restoredRound: RoundNum | undefined;
+  /** The `standbys` option of the node. The results of `format` already take it into account. */
+  readonly standbys: Standbys;
   /** Identifies this run's hold on the storage, and the one before it; `undefined` if the storage cannot do that. */
   readonly storageHolders: StorageHolders | undefined;
   /**

@@ -18,3 +18,20 @@ export interface Format {
   /** Returns true if this node reads the version of a message. Otherwise, emits a `trouble` event with both versions. */
   accepts(sender: NodeId, version: number | undefined): boolean;
 }
+
+/** A process that could take the storage of a node over. */
+export interface Standby {
+  /** Names it in messages, such as `process 4711`. */
+  readonly name: string;
+  /** Returns the highest version that it reads of one of the state's `formats`. The name `'version'` asks for its option `version`. */
+  reads(format: string): number;
+  /** Returns false if it is known to lack this type of the application's entries. */
+  handles(type: string): boolean;
+}
+
+/** The standbys of a node. The node declares only what all of them read, so that each one can continue its log. */
+export interface Standbys {
+  readonly all: readonly Standby[];
+  /** Calls `listener` after each change of `all`. Returns a function that ends that. */
+  onChange(listener: () => void): () => void;
+}

@@ -66,7 +66,7 @@ export {
   UnfoundedError,
 } from './errors.ts';
 export type { EventOfType, PaxakosEvent } from './event.ts';
-export type { Format } from './format.ts';
+export type { Format, Standby, Standbys } from './format.ts';
 export type {
   DecorationProblem,
   DecorationProblemCode,

@@ -126,6 +126,13 @@ export interface Storage {
    * listener immediately.
    */
   onTrouble?(listener: (trouble: StorageTrouble) => void): void;
+  /**
+   * Replaces a note: a few bytes beside the log, which a power cut may lose or damage. A failure does not poison the storage. `name` consists of
+   * lower-case letters and hyphens. Without notes, a node that restarts forgets which formats the members read that are down.
+   */
+  writeNote?(name: string, bytes: Uint8Array): Promise<void>;
+  /** Resolves to the note that was written last under this name, or to `undefined`. */
+  readNote?(name: string): Promise<Uint8Array | undefined>;
   /** Makes all appended records durable and releases the storage. Idempotent. */
   close(): Promise<void>;
 }

@@ -23,6 +23,7 @@ import type {
   ReadFunction,
   RoundNum,
   RoutedAppend,
+  Standbys,
   StorageHolders,
   StoredSnapshot,
   TravellingAppend,
@@ -90,6 +91,10 @@ export class CoreDecorationHost implements DecorationHost {
 
   get clusterName(): string {
     return this.#core.options.cluster;
+  }
+
+  get standbys(): Standbys {
+    return this.#core.options.standbys;
   }
 
   get restoredRound(): RoundNum | undefined {

@@ -123,7 +123,7 @@ export class NodeCore {
       feed: (input) => this.driver.feed(input),
       onTrouble: (trouble) => this.reportTrouble(trouble),
     };
-    this.versions = new MemberVersions(parts);
+    this.versions = new MemberVersions(parts, () => this.formats);
     this.formats = new MemberFormats(parts, this.versions);
     this.moved = new MovedNodes(parts, this.contacts);
     this.applier = new Applier({

@@ -43,6 +43,7 @@ export async function startCore(
     // The node must not answer from records that are not durable.
     if (storage.deferChanges !== undefined) await storage.append([]);
     await core.snapshots.storeIfMissed();
+    core.stopHooks.listeners.add(await core.formats.start());
     core.start();
     hintAtLiteralNames(core, options);
     return core;

@@ -14,6 +14,7 @@ const askMsMin = 150;
 const askMsMax = 10_000;
 /** A peer that keeps sending, but leaves this many questions unanswered, is from a release that reads only version 1. */
 const unansweredMax = 4;
+const noVersions: ReadonlyMap<string, number> = /* @__PURE__ */ new Map();
 
 interface PeerFormats {
   readonly life: LifeId;
@@ -21,6 +22,8 @@ interface PeerFormats {
   /** The number of questions so far. Each one followed a message from the peer. */
   unanswered: number;
   askAt: number;
+  /** True until the peer has answered, and again if one of the two sides may have changed since. */
+  isDue: boolean;
 }
 
 /** Returns the text that reports a version which this process cannot read. `what` names the data, such as "a frame". */
@@ -38,13 +41,13 @@ export function markedVersionOf(bytes: Uint8Array): number | undefined {
 }
 
 /**
- * Learns which versions of each format the peers read, and answers their questions. What a peer has said holds for one life of it, because
+ * Learns which versions of each format the peers read, and answers their questions. What a peer has said holds for at most one life of it, because
  * a restart can install another release. The exchange has no timer: a question is repeated when the peer sends something else.
  */
 export class FormatExchange {
   readonly #clock: Clock;
   readonly #send: (peer: NodeId, bytes: Uint8Array) => void;
-  /** The formats of which this process reads more than version 1. Without any, it has nothing to ask. */
+  /** The formats of which this process has declared more than version 1. Without any, it has nothing to ask. */
   readonly #own = new Map<string, number>();
   readonly #peers = new Map<NodeId, PeerFormats>();
 
@@ -58,22 +61,49 @@ export class FormatExchange {
     if (version > this.own(name)) this.#own.set(name, version);
   }
 
+  /** Raises or lowers declared formats at any time, and tells the peers. */
+  revise(versions: ReadonlyMap<string, number>): void {
+    const changed = [...versions].filter(([name, version]) => version !== this.own(name));
+    if (changed.length === 0) return;
+    for (const [name, version] of changed) this.#own.set(name, version);
+    for (const id of this.#peers.keys()) {
+      this.doubt(id);
+      this.#send(id, this.#encoded(true));
+    }
+  }
+
+  /** Asks a peer again after its next message. Its last answer holds meanwhile. */
+  doubt(id: NodeId): void {
+    const peer = this.#peers.get(id);
+    if (peer !== undefined) peer.isDue = true;
+  }
+
+  /** Returns true if any message of this peer has been recorded. */
+  hasHeard(id: NodeId): boolean {
+    return this.#peers.has(id);
+  }
+
+  /** Returns the formats that a peer has named; `undefined` if they are not known yet. */
+  versionsOf(id: NodeId): ReadonlyMap<string, number> | undefined {
+    const peer = this.#peers.get(id);
+    return peer?.versions ?? ((peer?.unanswered ?? 0) > unansweredMax ? noVersions : undefined);
+  }
+
   own(name: string): number {
     return this.#own.get(name) ?? 1;
   }
 
   /** Returns the highest version that a peer reads; `undefined` if that is not known yet. */
   versionOf(id: NodeId, name: string): number | undefined {
-    const peer = this.#peers.get(id);
-    if (peer?.versions !== undefined) return peer.versions.get(name) ?? 1;
-    return (peer?.unanswered ?? 0) > unansweredMax ? 1 : undefined;
+    const versions = this.versionsOf(id);
+    return versions && (versions.get(name) ?? 1);
   }
 
   /** Returns true if a message from this sender changes nothing, so that `note` need not be called. */
   isSettled({ id, life }: Sender): boolean {
     if (this.#own.size === 0) return true;
     const peer = this.#peers.get(id);
-    return peer?.life === life && peer.versions !== undefined;
+    return peer?.life === life && !peer.isDue;
   }
 
   /** Records any message from a peer. The caller must limit the number of peers, and `forget` former ones. */
@@ -91,7 +121,7 @@ export class FormatExchange {
   receive(sender: Sender, bytes: Uint8Array, isPeer: boolean): void {
     const message = decoded(bytes);
     if (message === undefined) return;
-    if (isPeer) this.#peerOf(sender).versions = message.versions;
+    if (isPeer) Object.assign(this.#peerOf(sender), { versions: message.versions, unanswered: 0, isDue: false });
     if (message.isQuestion) this.#send(sender.id, this.#encoded(false));
   }
 
@@ -103,7 +133,7 @@ export class FormatExchange {
   #peerOf({ id, life }: Sender): PeerFormats {
     const known = this.#peers.get(id);
     if (known?.life === life) return known;
-    const peer = { life, versions: undefined, unanswered: 0, askAt: Number.NEGATIVE_INFINITY };
+    const peer = { life, versions: undefined, unanswered: 0, askAt: Number.NEGATIVE_INFINITY, isDue: true };
     this.#peers.set(id, peer);
     return peer;
   }

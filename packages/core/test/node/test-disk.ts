@@ -21,6 +21,7 @@ export type DiskMode = 'works' | 'fails' | 'failsSnapshots' | 'throws' | 'hangs'
 
 /** An in-memory disk that keeps all synced records if its node crashes, and that can fail or hang. */
 export class TestDisk {
+  readonly notes: Map<string, Uint8Array> = new Map();
   mode: DiskMode = 'works';
   /** The number of appends that have been synced. */
   syncs = 0;
@@ -107,6 +108,14 @@ class DiskStorage implements Storage {
 
   die(): void {
     this.#isDead = true;
+  }
+
+  async writeNote(name: string, bytes: Uint8Array): Promise<void> {
+    if (!this.#isDead) this.#disk.notes.set(name, bytes);
+  }
+
+  async readNote(name: string): Promise<Uint8Array | undefined> {
+    return this.#disk.notes.get(name);
   }
 
   async open(): Promise<StoredLog> {

@@ -66,6 +66,7 @@ test("append: refuses a new entry type until the node knows every member's versi
   const cluster = await startedCluster({ disks: true }, second);
   await cluster.append('a', add());
   cluster.network.cut('c');
+  cluster.disks.get('b')?.notes.clear();
   const b = await cluster.restart('b', second);
   await cluster.clock.pass(1_000);
   t.deepEqual(versionsOf(cluster, 'b'), { own: 2, lowest: undefined, a: 2, b: 2, c: undefined });

@@ -11,6 +11,7 @@ import type {
   NodeId,
   Random,
   SnapshotSource,
+  Standbys,
   StateFactory,
   Storage,
   Transport,
@@ -90,6 +91,11 @@ export interface NodeOptions<S extends AnyState> {
    * @defaultValue no limit; the cluster writes a new format as soon as every member reads it
    */
   readonly formatVersionMax?: number;
+  /**
+   * The other processes that could take the storage over. `startReplica` sets this option.
+   * @defaultValue none
+   */
+  readonly standbys?: Standbys;
   /**
    * The name of the cluster: 1 to 255 bytes of UTF-8. Frames from clusters with a different name are dropped.
    * @defaultValue `'paxakos'`
@@ -234,6 +240,7 @@ export function checkedOptions(options: Given): CheckedOptions {
     version,
     entryVersions,
     formatVersionMax: options.formatVersionMax ?? Number.MAX_SAFE_INTEGER,
+    standbys: options.standbys ?? { all: [], onChange: () => () => {} },
     cluster,
     clusterId: cleanClusterId(options.clusterId),
     transport,
@@ -298,6 +305,10 @@ const rules: { readonly [Name in keyof Given]-?: Rule } = {
     fits: (value) => isObject(value) && Object.values(value as object).every(isVersion),
   },
   formatVersionMax: { remedy: 'pass an integer, 1 or more', fits: isVersion },
+  standbys: {
+    remedy: 'pass an object with the array all and the method onChange',
+    fits: (value) => Array.isArray(Object(value).all) && typeof Object(value).onChange === 'function',
+  },
   cluster: {
     remedy: `pass a string of 1 to ${clusterBytesMax} bytes`,
     fits: (value) => isText(value, clusterBytesMax),

@@ -4,14 +4,21 @@ import type { Format, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { InvalidError, UpgradeError } from '../../contracts/index.ts';
 import { formatNameBytesMax, formatsMax } from '../../plugin-kit/format-exchange.ts';
 import { checkedInteger, FormatExchange, formatsChannel, unknownVersionText } from '../../plugin-kit/index.ts';
+import { FormatMemory } from './format-memory.ts';
 import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
 
-/** Knows which versions of each format this node and the other members read. */
+/** The application numbers these formats, so neither the limit of a version nor `formatVersionMax` applies. */
+const ofApplication: readonly string[] = ['version', 'memberVersion'];
+
+/** Knows which versions of each format this node and the other members read. A member reads only what all its standbys read (H106). */
 export class MemberFormats {
   readonly #parts: NodeParts;
   readonly #versions: MemberVersions;
   readonly #exchange: FormatExchange;
+  readonly #memory: FormatMemory;
+  /** The formats of the log and of snapshots. Those of messages do not outlast a process, and so do not concern its standbys. */
+  readonly #stored: readonly string[];
   readonly #troubles: TroubleCounter;
   /** The versions that the code of this node reads. The `formatVersionMax` option lowers only those that it tells its peers. */
   readonly #readable = new Map<string, number>();
@@ -24,18 +31,42 @@ export class MemberFormats {
     this.#exchange = new FormatExchange(options.clock, (id, bytes) =>
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
     );
-    for (const [name, version] of Object.entries(options.state.formats ?? {})) this.declare(name, version);
+    this.#memory = new FormatMemory(parts);
+    const stored = { ...options.state.formats, ...(options.version > 1 && { version: options.version }) };
+    this.#stored = Object.keys(stored);
+    for (const [name, version] of Object.entries(stored)) this.declare(name, version);
+  }
+
+  /** Call it once all formats are declared. Resolves to a function that ends the watch of the standbys. */
+  async start(): Promise<() => void> {
+    const { standbys } = this.#parts.options;
+    const readByAll = (name: string): number =>
+      Math.min(this.#offered(name), ...standbys.all.map((standby) => standby.reads(name)));
+    const revise = (): void => this.#exchange.revise(new Map(this.#stored.map((name) => [name, readByAll(name)])));
+    await this.#memory.load();
+    revise();
+    return standbys.onChange(revise);
+  }
+
+  /** Returns the lowest option `version` of a member and its standbys; `undefined` if the member has not declared it. */
+  declaredVersionOf(member: NodeId): number | undefined {
+    return member === this.#parts.view.self.id ? this.#exchange.own('version') : this.#toldBy(member)?.get('version');
+  }
+
+  /** Asks a member again when it next sends something. The message with which it has raised a format may be lost. */
+  doubt(member: NodeId): void {
+    this.#exchange.doubt(member);
   }
 
   /** Declares that this node reads a format up to `version`, and returns the format. */
   declare(name: string, version = 1): Format {
     if (!isText(name, formatNameBytesMax))
       throw new InvalidError('format: name', name, `pass a string of 1 to ${formatNameBytesMax} bytes`);
-    checkedInteger(`format ${name}: version`, version, 1, 254);
+    checkedInteger(`format ${name}: version`, version, 1, ofApplication.includes(name) ? Number.MAX_SAFE_INTEGER : 254);
     if (!this.#readable.has(name) && this.#readable.size >= formatsMax)
       throw new InvalidError('format: name', name, `a node has at most ${formatsMax} formats; use fewer`);
     this.#readable.set(name, Math.max(version, this.#readable.get(name) ?? 1));
-    this.#exchange.declare(name, Math.min(version, this.#parts.options.formatVersionMax));
+    this.#exchange.declare(name, this.#offered(name));
     const readBy = (member: NodeId): number => this.#versionOf(member, name) ?? 1;
     const readByAll = (): number => Math.min(this.#exchange.own(name), ...this.#versions.started.map(readBy));
     return {
@@ -59,13 +90,25 @@ export class MemberFormats {
     // A client may ask before it knows the id of the cluster.
     if (isOwn && (sender.cluster ?? clusterId) === clusterId) this.#exchange.receive(sender, message.bytes, isPeer);
     else if (isPeer) this.#exchange.note(sender);
+    const told = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
+    if (told) this.#memory.keep(sender.id, new Map([...told].filter(([name]) => this.#stored.includes(name))));
     return isOwn;
   }
 
+  /** Returns the version that this node would declare without standbys. */
+  #offered(name: string): number {
+    const readable = this.#readable.get(name) ?? 1;
+    return ofApplication.includes(name) ? readable : Math.min(readable, this.#parts.options.formatVersionMax);
+  }
+
+  #toldBy(member: NodeId): ReadonlyMap<string, number> | undefined {
+    return (this.#exchange.hasHeard(member) ? this.#exchange : this.#memory).versionsOf(member);
+  }
+
   #versionOf(member: NodeId, name: string): number | undefined {
-    const own = this.#exchange.own(name);
-    const version = member === this.#parts.view.self.id ? own : this.#exchange.versionOf(member, name);
-    return version && Math.min(version, own);
+    if (member === this.#parts.view.self.id) return this.#exchange.own(name);
+    const told = this.#stored.includes(name) ? this.#toldBy(member) : this.#exchange.versionsOf(member);
+    return told && Math.min(told.get(name) ?? 1, this.#offered(name));
   }
 
   #refusalOf(name: string, needed: number, what: string): UpgradeError | undefined {
@@ -77,7 +120,8 @@ export class MemberFormats {
     if (older.size === 0) return undefined;
     // Each answer to a probe leads to a question.
     this.#versions.probe([...older.keys()]);
-    return new UpgradeError(what, needed, older, name);
+    const refusal = new UpgradeError(what, needed, older, name);
+    return this.#stored.includes(name) ? this.#versions.withStandbys(refusal, name) : refusal;
   }
 
   #accepts(name: string, sender: NodeId, version: number | undefined): boolean {

@@ -2,16 +2,24 @@ import type { NodeId, Sender, Versions } from '../../contracts/index.ts';
 import { UpgradeError } from '../../contracts/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
+/** What the exchange of formats adds to the frames: the versions of standbys, and those of members that are down. */
+interface Declarations {
+  declaredVersionOf(member: NodeId): number | undefined;
+  doubt(member: NodeId): void;
+}
+
 /** Learns from each frame which version of the application its sender runs. Refuses entries that a member's code might not handle. */
 export class MemberVersions implements Versions {
   readonly #parts: NodeParts;
+  readonly #declarations: () => Declarations;
   /** The version that each entry type requires. */
   readonly #needed: ReadonlyMap<string, number | undefined>;
   readonly #heard = new Map<NodeId, number>();
   #askedAt = Number.NEGATIVE_INFINITY;
   #used = 1;
 
-  constructor(parts: NodeParts) {
+  constructor(parts: NodeParts, declarations: () => Declarations) {
+    this.#declarations = declarations;
     this.#parts = parts;
     this.#needed = new Map(Object.entries(parts.options.entryVersions));
   }
@@ -78,10 +86,20 @@ export class MemberVersions implements Versions {
   refusalOf(type: unknown): UpgradeError | undefined {
     const version = this.#needed.get(type as string);
     if (version === undefined || version <= this.#used) return undefined;
-    const older = [...this.members].filter(([, runs]) => runs === undefined || runs < version);
+    const older = [...this.members]
+      .map(([id, heard]) => [id, this.#declarations().declaredVersionOf(id) ?? heard] as const)
+      .filter(([, runs]) => runs === undefined || runs < version);
     if (older.length === 0) return undefined;
     this.probe(older.map(([id]) => id));
-    return new UpgradeError(type as string, version, new Map(older));
+    return this.withStandbys(new UpgradeError(type as string, version, new Map(older)), 'version');
+  }
+
+  /** Adds the standbys that cause a refusal to its message. */
+  withStandbys(refusal: UpgradeError, format: string): UpgradeError {
+    const older = this.#parts.options.standbys.all.filter((standby) => standby.reads(format) < refusal.version);
+    const names = older.map(({ name }) => name).join(', ');
+    if (names !== '') refusal.message += `. Reload the older code that could host this member: ${names}`;
+    return refusal;
   }
 
   /** Prompts these members to answer, because the frames that carried their versions may have been lost. */
@@ -89,6 +107,9 @@ export class MemberVersions implements Versions {
     const now = this.#parts.clock.now();
     if (now < this.#askedAt + this.#parts.view.settings.tuning.retransmitMs) return;
     this.#askedAt = now;
-    for (const node of members) this.#parts.feed({ type: 'probe', node });
+    for (const node of members) {
+      this.#declarations().doubt(node);
+      this.#parts.feed({ type: 'probe', node });
+    }
   }
 }

@@ -1,0 +1,55 @@
+import type { NodeId } from '../../contracts/index.ts';
+import { jsonCodec } from '../../values/json-codec.ts';
+import type { NodeParts } from './node-parts.ts';
+
+type FormatVersions = ReadonlyMap<string, number>;
+
+interface FormatsNote {
+  readonly version: 1;
+  readonly members: readonly (readonly [NodeId, readonly (readonly [string, number])[]])[];
+}
+
+const noteName = 'peer-formats';
+/** A member that runs gets this many milliseconds after the start to speak for itself, because it may have been downgraded. */
+const silenceMs = 1_000;
+
+/** Keeps what the other members have last declared in a note of the storage, so that one that is down blocks no format after a restart. */
+export class FormatMemory {
+  readonly #parts: NodeParts;
+  #members = new Map<NodeId, FormatVersions>();
+  #holdsFrom = Number.POSITIVE_INFINITY;
+
+  constructor(parts: NodeParts) {
+    this.#parts = parts;
+  }
+
+  async load(): Promise<void> {
+    const { clock, options } = this.#parts;
+    try {
+      const bytes = await options.storage.readNote?.(noteName);
+      const note = bytes && (jsonCodec.decode(bytes) as FormatsNote);
+      if (note?.version !== 1) return;
+      this.#members = new Map(note.members.map(([id, versions]) => [id, new Map(versions)]));
+      this.#holdsFrom = clock.now() + silenceMs;
+    } catch {
+      // A damaged note counts as a missing one: each member must answer again.
+    }
+  }
+
+  versionsOf(member: NodeId): FormatVersions | undefined {
+    return this.#parts.clock.now() < this.#holdsFrom ? undefined : this.#members.get(member);
+  }
+
+  /** Writes only if something has changed. */
+  keep(member: NodeId, versions: FormatVersions): void {
+    const { options, view } = this.#parts;
+    if (String([...versions]) === String([...(this.#members.get(member) ?? [])])) return;
+    this.#members.set(member, versions);
+    for (const known of this.#members.keys())
+      if (!view.audience.some(({ id }) => id === known)) this.#members.delete(known);
+    const members = Array.from(this.#members, ([id, each]) => [id, [...each]] as const);
+    const note: FormatsNote = { version: 1, members };
+    // The log reports a disk that fails.
+    options.storage.writeNote?.(noteName, jsonCodec.encode(note)).catch(() => {});
+  }
+}
