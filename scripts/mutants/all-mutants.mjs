@@ -3,6 +3,7 @@ import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
 import { delegationMutants } from './delegation-mutants.mjs';
+import { environmentMutants } from './environment-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
@@ -48,5 +49,6 @@ export const allMutants = [
   ...memberMutants,
   ...scheduleMutants,
   ...adminMutants,
+  ...environmentMutants,
   ...storageMutants,
 ];

@@ -92,6 +92,12 @@ export {
   zmqTransport,
 } from './bus/early-zmq.ts';
 export { type ClientOptions, connect, type MemberClient } from './client/connect.ts';
+export {
+  type ClusterOfClient,
+  type ClusterOfMember,
+  clusterFromEnvironment,
+} from './environment/cluster-from-environment.ts';
+export type { Environment } from './environment/setting-source.ts';
 export { defineMember } from './member/define-member.ts';
 export { type LoadedMember, loadMember } from './member/load-member.ts';
 export type {

@@ -1,8 +1,9 @@
 import { hostname } from 'node:os';
 import type { Member } from '@paxakos/core';
-import { hostText, isLoopback, readHost, showText } from '@paxakos/settings';
+import { isLoopback, readHost, showText } from '@paxakos/settings';
+import { clusterSettingsOf, SettingSource } from 'paxakos/environment';
 import { pathOf } from '../cli/options.ts';
-import { integerOf, membersOf, type Setting, secretOf, settingOf, variableOf } from '../cli/settings.ts';
+import { integerOf, type Setting, settingOf, withUsageErrors } from '../cli/settings.ts';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
 import { UsageError } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
@@ -48,86 +49,35 @@ export interface MemberSettings {
   };
 }
 
-type Place = Pick<MemberSettings, 'id' | 'members' | 'address'> & { readonly busDefault: string | undefined };
-
-const busPortDefault = 7_000;
-
 /** Reads the settings from the options, or else from the environment. Throws a `UsageError` if one is missing or invalid. */
-export function settingsOf(given: ServeArguments, host: string = hostname()): MemberSettings {
-  const service = settingOf('--service', given.service);
-  const { busDefault, ...place } = service === undefined ? listedPlace(given) : podPlace(given, service, host);
+export const settingsOf: (given: ServeArguments, host?: string) => MemberSettings = withUsageErrors(readSettings);
+
+/** Commander calls the value of `--bus-file` `busFile`. */
+const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+
+function readSettings(given: ServeArguments, host: string = hostname()): MemberSettings {
+  const flags = Object.entries(given).map(([name, value]) => [flagOf(name), value]);
+  const source = new SettingSource(process.env, Object.fromEntries(flags));
+  const { bus, busDefault, ...place } = clusterSettingsOf(source, host);
+  const [list, replicas] = [source.get('--members'), source.get('--replicas')];
+  if (list !== undefined && replicas !== undefined)
+    say(`warning: ${replicas.name} has no effect without --service: list all founders in ${list.name}`);
   const module = settingOf('--member', given.member);
   const member = module && { file: given.member ?? pathOf(module.name, module.text), busDefault };
-  const transport = secretOf('--bus', given.bus, given.busFile)?.text ?? (member ? undefined : busDefault);
+  const transport = bus?.text ?? (member ? undefined : busDefault);
   if (transport === undefined && member === undefined)
-    throw missing('--bus', `a bus such as nats://host:4222, or set the --address of ${place.id}`);
+    throw source.missing('--bus', `a bus such as nats://host:4222, or set the --address of ${place.id}`);
   if (/^memory:/i.test(transport ?? ''))
     throw new UsageError('the bus is memory:, which no other process can reach: use paxakos dev');
   const data = settingOf('--data', given.data);
-  if (data === undefined) throw missing('--data', 'a directory that outlasts the process');
-  const cluster = settingOf('--cluster', given.cluster)?.text;
-  const version = settingOf('--format-version-max', given.formatVersionMax);
+  if (data === undefined) throw source.missing('--data', 'a directory that outlasts the process');
   return {
     ...place,
     ...(transport !== undefined && { transport }),
     ...(member && { member }),
     storage: given.data ?? pathOf(data.name, data.text),
-    ...(cluster !== undefined && { cluster }),
-    ...(version !== undefined && { formatVersionMax: integerOf(version, 1, 254) }),
     rules: rulesOf(given.rules),
-    admin: adminOf(given, service),
-  };
-}
-
-function missing(option: string, what: string): UsageError {
-  return new UsageError(`${option} is missing: set it, or ${variableOf(option)}, to ${what}`);
-}
-
-function listedPlace(given: ServeArguments): Place {
-  const id = settingOf('--id', given.id)?.text;
-  if (id === undefined) throw missing('--id', 'the id of this member; in a StatefulSet, set --service instead');
-  const list = settingOf('--members', given.members);
-  if (list === undefined)
-    throw missing('--members', 'all founders, such as a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000');
-  const members = membersOf(list);
-  const replicas = settingOf('--replicas', given.replicas);
-  if (replicas !== undefined)
-    say(`warning: ${replicas.name} has no effect without --service: list all founders in ${list.name}`);
-  const address = settingOf('--address', given.address)?.text ?? members.find((member) => member.id === id)?.address;
-  return {
-    id,
-    members,
-    ...(address !== undefined && { address }),
-    busDefault: /^tcp:/i.test(address ?? '') ? address : undefined,
-  };
-}
-
-/** A StatefulSet calls its pods NAME-0, NAME-1 and so on, and its headless Service gives each the DNS name POD.SERVICE. */
-function podPlace(given: ServeArguments, service: Setting, host: string): Place {
-  const list = settingOf('--members', given.members);
-  if (list !== undefined) throw new UsageError(`${list.name} and ${service.name} are both set: set only one of them`);
-  const read = readHost(service.text);
-  if (read === undefined)
-    throw new UsageError(`${service.name} is ${showText(service.text)}: name the headless Service, as in paxakos:7000`);
-  const port = read.port ?? busPortDefault;
-  const id = settingOf('--id', given.id)?.text ?? host.split('.')[0] ?? '';
-  const [, name] = /^(.+)-\d+$/.exec(id) ?? [];
-  if (name === undefined)
-    throw new UsageError(
-      `${service.name} is set, but ${showText(id)} is no name of a pod of a StatefulSet, such as paxakos-0: set --members instead`,
-    );
-  const addressOf = (pod: string): string => `tcp://${hostText(`${pod}.${read.host}`, port)}`;
-  const replicas = settingOf('--replicas', given.replicas);
-  const pods = Array.from(
-    { length: replicas === undefined ? 3 : integerOf(replicas, 1, 99) },
-    (_, at) => `${name}-${at}`,
-  );
-  return {
-    id,
-    members: pods.map((pod) => ({ id: pod, address: addressOf(pod) })),
-    address: settingOf('--address', given.address)?.text ?? addressOf(id),
-    // The name of a pod may not resolve yet, or may still have its former address.
-    busDefault: `tcp://0.0.0.0:${port}`,
+    admin: adminOf(given, source.get('--service')),
   };
 }
 

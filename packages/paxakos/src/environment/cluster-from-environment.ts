@@ -1,0 +1,91 @@
+import { hostname } from 'node:os';
+import { InvalidError, type Member } from '@paxakos/core';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { splitAddress } from '@paxakos/settings';
+import { clusterNameOf, clusterSettingsOf, formatLimitOf, foundersOf } from './cluster-settings.ts';
+import { type Environment, type Setting, SettingSource } from './setting-source.ts';
+
+/** The options with which a client finds its cluster. */
+export interface ClusterOfClient {
+  /** From `PAXAKOS_MEMBERS`. For a member, `PAXAKOS_SERVICE` and `PAXAKOS_REPLICAS` can stand for it. */
+  readonly members: readonly Member[];
+  /** From `PAXAKOS_BUS` or `PAXAKOS_BUS_FILE`; by default TCP, if the members have addresses. */
+  readonly transport: string;
+  /** From `PAXAKOS_CLUSTER`. */
+  readonly cluster?: string;
+}
+
+/** The options that place a replica or a node in its cluster. */
+export interface ClusterOfMember extends ClusterOfClient {
+  /** From `PAXAKOS_ID`, or the name of the pod. */
+  readonly id: string;
+  /** From `PAXAKOS_ADDRESS`, or the address in `members`. */
+  readonly address?: string;
+  /** From `PAXAKOS_DATA`. */
+  readonly storage?: string;
+  /** From `PAXAKOS_FORMAT_VERSION_MAX`. */
+  readonly formatVersionMax?: number;
+}
+
+/** Each of these settings shows that a cluster is meant. A process that ran alone instead would grant every lock a second time. */
+const signs = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
+
+const busForms = 'a bus such as nats://host:4222, redis://host:6379 or tcp://a@host:7000,b@host:7000';
+
+/**
+ * Reads the variables of `paxakos serve`, such as `PAXAKOS_ID`, `PAXAKOS_MEMBERS` and `PAXAKOS_BUS`. Spread the result after the options that
+ * apply without them.
+ *
+ * @returns The options for these variables; an empty object if none is set.
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if a variable is invalid, or needs another one. Its `option` is the name of that variable.
+ * @example
+ * ```ts
+ * const replica = await startReplica({ storage: 'data', ...clusterFromEnvironment(process.env) });
+ * ```
+ */
+export function clusterFromEnvironment(environment: Environment): Partial<ClusterOfMember>;
+/** Reads the options of a replica or a node that must not run without its variables. */
+export function clusterFromEnvironment(environment: Environment, options: { readonly as: 'member' }): ClusterOfMember;
+/** Reads the options of `connect`. Ignores the variables of a single member, so a client can run in the environment of any member. */
+export function clusterFromEnvironment(environment: Environment, options: { readonly as: 'client' }): ClusterOfClient;
+export function clusterFromEnvironment(
+  environment: Environment,
+  options: { readonly as?: string } = {},
+): Partial<ClusterOfMember> {
+  if (typeof environment !== 'object' || environment === null)
+    throw new InvalidError('environment', undefined, 'pass process.env', 'is not an object');
+  if (typeof options !== 'object' || options === null || ![undefined, 'member', 'client'].includes(options.as))
+    throw new InvalidError('as', options?.as ?? options, "pass { as: 'member' } or { as: 'client' }");
+  checkNames('clusterFromEnvironment', options, ['as']);
+  const source = new SettingSource(environment);
+  if (options.as === 'client') return ofClient(source);
+  const isAlone = options.as === undefined && signs.every((flag) => source.get(flag) === undefined);
+  const data = source.get('--data');
+  return { ...(isAlone ? formatLimitOf(source) : ofMember(source)), ...(data && { storage: data.text }) };
+}
+
+function ofMember(source: SettingSource): ClusterOfMember {
+  if ((source.get('--id') ?? source.get('--service')) === undefined)
+    throw source.missing('--id', "the id of this member. For connect(), pass { as: 'client' } as the second argument");
+  const { bus, busDefault, ...settings } = clusterSettingsOf(source, hostname());
+  return { ...settings, transport: checkedBus(source, bus, busDefault) };
+}
+
+function ofClient(source: SettingSource): ClusterOfClient {
+  const members = foundersOf(source);
+  const bus = source.secret('--bus');
+  const listed = members.flatMap(({ id, address = '' }) =>
+    /^tcp:\/\//i.test(address) ? `${encodeURIComponent(id)}@${address.slice('tcp://'.length).replace(/\/$/, '')}` : [],
+  );
+  const list = listed.length === 0 ? undefined : `tcp://${listed.join()}`;
+  // `tcp://host:port` is where a member listens. A client must not take that port, but needs the keys in the parameters.
+  const transport = checkedBus(source, bus, list).replace(/^tcp:\/\/[^@?]*(?=\?|$)/i, (own) => list ?? own);
+  return { members, transport, ...clusterNameOf(source) };
+}
+
+function checkedBus(source: SettingSource, bus: Setting | undefined, busDefault: string | undefined): string {
+  if (bus !== undefined) splitAddress(bus.text, { option: bus.name, remedy: `name ${busForms}` });
+  const address = bus?.text ?? busDefault;
+  if (address === undefined) throw source.missing('--bus', busForms);
+  return address;
+}

@@ -1,0 +1,109 @@
+// The settings that place a member in its cluster.
+import { InvalidError, type Member } from '@paxakos/core/contracts';
+import { cleanSetting, hostText, readHost, showText } from '@paxakos/settings';
+import { bothSet, integerOf, type Setting, type SettingSource, withoutLogin, wrongSetting } from './setting-source.ts';
+
+/** The place of a member in its cluster. */
+export interface ClusterSettings {
+  readonly id: string;
+  readonly members: readonly Member[];
+  readonly address?: string;
+  readonly cluster?: string;
+  readonly formatVersionMax?: number;
+  readonly bus: Setting | undefined;
+  /** The TCP bus that follows from the address of the member. */
+  readonly busDefault: string | undefined;
+}
+
+type Place = Pick<ClusterSettings, 'id' | 'members' | 'address' | 'busDefault'>;
+
+const busPortDefault = 7_000;
+const listRemedy = 'write a=tcp://host:7000,b=tcp://host:7000, or a,b,c';
+
+/** What remains in an id of a JSON array, another separator, a comment, half a pair of quotes, or a variable that nothing has expanded. */
+const leftover = /^[[("'$]|[\])"']$|[;|]|\s#|\$[{(]/;
+
+/** Reads the settings of a member on the machine `host`. Throws an `InvalidError` if one is missing or invalid. */
+export function clusterSettingsOf(source: SettingSource, host: string): ClusterSettings {
+  const service = source.get('--service');
+  return {
+    ...(service === undefined ? listedPlace(source) : podPlace(source, service, host)),
+    bus: source.secret('--bus'),
+    ...clusterNameOf(source),
+    ...formatLimitOf(source),
+  };
+}
+
+export function clusterNameOf(source: SettingSource): Pick<ClusterSettings, 'cluster'> {
+  const name = source.get('--cluster');
+  return name === undefined ? {} : { cluster: name.text };
+}
+
+export function formatLimitOf(source: SettingSource): Pick<ClusterSettings, 'formatVersionMax'> {
+  const version = source.get('--format-version-max');
+  return version === undefined ? {} : { formatVersionMax: integerOf(version, 1, 254) };
+}
+
+/** Reads a list such as `a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000`, or `a,b,c` for a bus that needs no addresses. */
+export function membersOf({ name, text }: Setting): Member[] {
+  const items = text.replace(/,\s*$/, '').split(',');
+  return items.map((item) => {
+    const [, id, address] = /^([^=@:\s]+)(?:\s*=\s*(\S+))?$/.exec(cleanSetting(item)) ?? [];
+    if (id !== undefined) return { id, ...(address !== undefined && { address }) };
+    // A password can contain a comma.
+    throw wrongSetting({ name, text: withoutLogin(text) === text ? item : text }, listRemedy, 'contains');
+  });
+}
+
+/** Returns the founders. A process that is not among them waits for them, so a misread name would keep it waiting for ever. */
+export function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
+  const list = source.get('--members');
+  if (list === undefined)
+    throw source.missing('--members', 'all founders, such as a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000');
+  const members = membersOf(list);
+  if (members.some(({ id }) => id === own?.text)) return members;
+  const misread = members.find(({ id }) => leftover.test(id));
+  if (misread !== undefined) throw wrongSetting({ name: list.name, text: misread.id }, listRemedy, 'contains');
+  if (own !== undefined && leftover.test(own.text)) throw wrongSetting(own, 'write only the id, such as a');
+  return members;
+}
+
+function listedPlace(source: SettingSource): Place {
+  const own = source.get('--id');
+  if (own === undefined)
+    throw source.missing('--id', `the id of this member; in a StatefulSet, set ${source.nameOf('--service')} instead`);
+  const members = foundersOf(source, own);
+  const address = source.get('--address')?.text ?? members.find(({ id }) => id === own.text)?.address;
+  return {
+    id: own.text,
+    members,
+    ...(address !== undefined && { address }),
+    busDefault: /^tcp:/i.test(address ?? '') ? address : undefined,
+  };
+}
+
+/** A StatefulSet calls its pods NAME-0, NAME-1 and so on, and its headless Service gives each the DNS name POD.SERVICE. */
+function podPlace(source: SettingSource, service: Setting, host: string): Place {
+  const list = source.get('--members');
+  if (list !== undefined) throw bothSet(list, service);
+  const read = readHost(service.text);
+  if (read === undefined) throw wrongSetting(service, 'name the headless Service, as in paxakos:7000');
+  const port = read.port ?? busPortDefault;
+  const id = source.get('--id')?.text ?? host.split('.')[0] ?? '';
+  const [, name] = /^(.+)-\d+$/.exec(id) ?? [];
+  if (name === undefined) {
+    const problem = `is set, but ${showText(id)} is no name of a pod of a StatefulSet, such as paxakos-0`;
+    throw new InvalidError(service.name, undefined, `set ${source.nameOf('--members')} instead`, problem);
+  }
+  const addressOf = (pod: string): string => `tcp://${hostText(`${pod}.${read.host}`, port)}`;
+  const replicas = source.get('--replicas');
+  const length = replicas === undefined ? 3 : integerOf(replicas, 1, 99);
+  const pods = Array.from({ length }, (_, at) => `${name}-${at}`);
+  return {
+    id,
+    members: pods.map((pod) => ({ id: pod, address: addressOf(pod) })),
+    address: source.get('--address')?.text ?? addressOf(id),
+    // The name of a pod may not resolve yet, or may still have its former address.
+    busDefault: `tcp://0.0.0.0:${port}`,
+  };
+}

@@ -1,0 +1,97 @@
+import { readFileSync } from 'node:fs';
+import { InvalidError } from '@paxakos/core/contracts';
+import { cleanSetting, showPath, showText } from '@paxakos/settings';
+
+/** Variables by name, such as `process.env`. */
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** A value, and the flag or variable from which it came. */
+export interface Setting {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Returns the variable of a flag. `--admin-port` has `PAXAKOS_ADMIN_PORT`. */
+const variableOf = (flag: string): string => `PAXAKOS_${flag.slice(2).replaceAll('-', '_').toUpperCase()}`;
+
+/** Reads each setting from its flag, or else from its variable. Without `flags`, the errors name only variables. */
+export class SettingSource {
+  readonly #environment: Environment;
+  readonly #flags: Environment | undefined;
+
+  constructor(environment: Environment, flags?: Environment) {
+    this.#environment = environment;
+    this.#flags = flags;
+  }
+
+  /** An empty variable counts as absent. */
+  get(flag: string): Setting | undefined {
+    const given = this.#flags?.[flag];
+    if (given !== undefined) return { name: flag, text: given };
+    const name = variableOf(flag);
+    // A library that validates the environment may have turned a value into a number or an array.
+    const text = cleanSetting(String(this.#environment[name] ?? ''));
+    return text === '' ? undefined : { name, text };
+  }
+
+  /** Returns a setting that may also be in a file, as with `--token` and `--token-file`. Both flags come before both variables. */
+  secret(flag: string): Setting | undefined {
+    const both = [flag, `${flag}-file`];
+    const given = both.filter((each) => this.#flags?.[each] !== undefined);
+    const [plain, file] = both.map((each) => (given.length === 0 || given.includes(each) ? this.get(each) : undefined));
+    if (file === undefined) return plain;
+    if (plain !== undefined) throw bothSet(plain, file);
+    const text = cleanSetting(contentOf(file));
+    if (text !== '') return { name: file.name, text };
+    throw new InvalidError(
+      file.name,
+      undefined,
+      'write the secret into it',
+      `is ${showText(file.text)}, which is empty`,
+    );
+  }
+
+  /** Returns the name under which the user would give a setting. */
+  nameOf(flag: string): string {
+    return this.#flags === undefined ? variableOf(flag) : flag;
+  }
+
+  /** Returns the error for an absent setting. `what` describes its value. */
+  missing(flag: string, what: string): InvalidError {
+    const other = this.#flags === undefined ? '' : `, or ${variableOf(flag)},`;
+    return new InvalidError(this.nameOf(flag), undefined, `set it${other} to ${what}`, 'is missing');
+  }
+}
+
+export function bothSet(one: Setting, other: Setting): InvalidError {
+  return new InvalidError(one.name, undefined, 'set only one of them', `and ${other.name} are both set`);
+}
+
+/** Returns the error for a wrong value. The address of a broker may stand there by mistake, so a login is left out. */
+export function wrongSetting({ name, text }: Setting, remedy: string, verb = 'is'): InvalidError {
+  return new InvalidError(name, undefined, remedy, `${verb} ${showText(withoutLogin(text))}`);
+}
+
+export const withoutLogin = (text: string): string => text.replace(/:(\/\/)?.*@/s, ':$1…@');
+
+/** Returns the text of the file that a setting names. */
+export function contentOf({ name, text }: Setting): string {
+  try {
+    const bytes = readFileSync(text);
+    // Windows PowerShell and Notepad write UTF-16, with a byte order mark.
+    if (bytes[0] === 0xfe && bytes[1] === 0xff && bytes.length % 2 === 0) bytes.swap16();
+    return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+  } catch (error) {
+    // The error of the system is no cause, because it repeats the name, which may be the secret itself.
+    const problem = `cannot be read (${(error as NodeJS.ErrnoException).code} for ${showPath(text)})`;
+    throw new InvalidError(name, undefined, 'name a readable file', problem);
+  }
+}
+
+/** Returns a setting as a whole number from `min` to `max`. */
+export function integerOf(setting: Setting, min: number, max: number = Number.MAX_SAFE_INTEGER): number {
+  const value = /^\d+$/.test(setting.text) ? Number(setting.text) : Number.NaN;
+  if (value >= min && value <= max) return value;
+  const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
+  throw wrongSetting(setting, `use a whole number ${range}`);
+}

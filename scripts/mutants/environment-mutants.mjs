@@ -1,0 +1,14 @@
+import { mutantsOf } from './mutants-of.mjs';
+
+export const environmentMutants = [
+  ...mutantsOf(
+    'packages/paxakos/src/environment/cluster-from-environment.ts',
+    [['H104 a process without PAXAKOS_ID runs alone', 'signs.every(', 'signs.slice(0, 1).every(']],
+    ['paxakos', 'cluster-from-environment'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/environment/cluster-settings.ts',
+    [['H104 a JSON array counts as a list of ids', '({ id }) => leftover.test(id)', "({ id }) => id === ''"]],
+    ['paxakos', 'cluster-from-environment'],
+  ),
+];
