@@ -4,28 +4,61 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, ...changes) =>
   mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'faults/replica']);
 
+const ofRules = (file, ...changes) =>
+  mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'hosting/transcripts']);
+
 export const replicaMutants = [
   ...of('folder/meeting-place', [
     'H100 other users reach the socket of a copied directory',
     'files.chmod(folder, 0o700)',
     'files.lstat(folder)',
   ]),
-  ...of(
-    'hosting/host-member',
-    ['H100 a process without a bus hosts the member of a machine', 'id !== node.id', "id === ''"],
-    ['H100 an older process fails although a newer one can host', 'isOlder || ', ''],
-    ['H66 a takeover fails while the broker is down', "isPaxakosError(error, 'PAXAKOS_TRANSPORT') ||", ''],
-  ),
+  ...of('hosting/host-member', [
+    'H100 a process without a bus hosts the member of a machine',
+    'id !== node.id',
+    "id === ''",
+  ]),
   ...of('hosting/candidacy', [
     'H99 a stopping replica asks for the start of the other machines',
     "details.code === 'noMajority'",
     'false',
   ]),
-  ...mutantsOf(
-    'packages/paxakos/src/replica/hosting/host-member.ts',
-    [['H100 a reserve fails at its first takeover', 'hasWaited || context.connected.aborted', 'hasWaited']],
-    ['paxakos', 'faults/replica-heirs'],
+  ...ofRules(
+    'hosting/failure-policy',
+    [
+      'H66 a takeover fails while the broker is down',
+      "isOutage, load: 'retry', takeover: 'retry'",
+      "isOutage, load: 'retry', takeover: 'fail'",
+    ],
+    [
+      'H100 a takeover fails for a lack of descriptors',
+      "isShortage, load: 'retry', takeover: 'retry'",
+      "isShortage, load: 'retry', takeover: 'fail'",
+    ],
+    ['H100 a reserve that cannot load fails', "= { load: 'retry'", "= { load: 'fail'"],
+    ['H100 an older process fails although a newer one can host', "'PAXAKOS_STORAGE_VERSION'", "'PAXAKOS_OUTDATED'"],
   ),
+  ...ofRules(
+    'hosting/takeover',
+    ['H100 a refused port is tried for ever', '< refusalsMax', '< refusalsMax * never'],
+    [
+      'H100 a reserve fails at its first takeover',
+      'this.#hasPredecessor = true;\n        return undefined;',
+      'return undefined;',
+    ],
+  ),
+  ...ofRules(
+    'hosting/standby',
+    ['H100 stuck heirs keep all others from taking over', "word !== 'stuck'", 'word.length > 0'],
+    ['H100 paused heirs keep all others from taking over', '&& misses <= missesMax', '&& misses >= 0'],
+    ['H100 loading heirs block the start of a reserve', '=== loadingLooksMax', '=== -loadingLooksMax'],
+    ['H100 an unfit process waits for a host for ever', '>= msMax)', ">= msMax && this.stage !== 'running')"],
+  ),
+  ...ofRules('folder/heir-line', [
+    'H100 a new module relies on the heirs of the old one',
+    'options + moduleStamp',
+    'options + moduleStamp.slice(0, 0)',
+  ]),
   ...mutantsOf(
     'packages/storage-fs/src/lock/life-socket.ts',
     [
@@ -69,11 +102,6 @@ export const replicaMutants = [
       ],
     ],
     ['paxakos', 'faults/free-on-death'],
-  ),
-  ...mutantsOf(
-    'packages/paxakos/src/replica/folder/heir-line.ts',
-    [['H100 paused heirs keep all others from taking over', ' && misses <= missesMax)', ')']],
-    ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(
     'packages/paxakos/src/replica/thread/member-thread.ts',

@@ -1,6 +1,7 @@
 // The program of the thread on which a replica hosts its member. Applications use `startReplica`.
 import { type MessagePort, parentPort } from 'node:worker_threads';
-import { type HostContext, type HostState, hostMember } from './replica/hosting/host-member.ts';
+import { type HostContext, hostMember } from './replica/hosting/host-member.ts';
+import type { TakeoverState } from './replica/hosting/takeover.ts';
 import { portableOf } from './replica/thread/portable-error.ts';
 import { remoteSchemas } from './replica/thread/remote-schemas.ts';
 import { type ThreadMessage, threadVersion } from './replica/thread/thread-messages.ts';
@@ -20,7 +21,7 @@ export async function runThread(version: number, task: unknown, functions?: obje
   post({ type: 'loaded' });
   const log: HostContext['log'] = (level, message, { code, peer, err }) =>
     post({ type: 'log', level, message, details: { code, peer }, error: portable(err) });
-  const report = ({ error, ...state }: HostState & { readonly error?: Error }): void =>
+  const report = ({ error, ...state }: TakeoverState & { readonly error?: Error }): void =>
     post({ type: 'state', state, error: portable(error) });
   const context = { log, signal: stopping.signal, connected: connected.signal, report };
   const { checkedMaps, member, ...place } = task as ThreadTask;

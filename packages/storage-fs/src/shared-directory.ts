@@ -5,6 +5,7 @@ import type * as calls from './files/file-calls.ts';
 import { chmod, lstat, mkdir, readdir, readText, rename, stat, unlink, writeFile } from './files/file-calls.ts';
 import { makeDirectories } from './files/make-directories.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
+import { segmentNumber } from './log/segment.ts';
 import type { Located } from './stable-storage.ts';
 
 export { isOfGroup, shareFile } from './files/share-file.ts';
@@ -22,6 +23,10 @@ export const files: Pick<
 
 /** Creates a directory and its parents, as a storage does. */
 export const makeDirectory = (directory: string): Promise<void> => makeDirectories(nodeFileSystem, directory);
+
+/** Resolves to true if the directory contains a file of a log. */
+export const hasLog = async (directory: string): Promise<boolean> =>
+  (await readdir(directory)).some((name) => segmentNumber(name) !== undefined);
 
 /** Returns a function that finds the directory for the option `directory`. A relative path begins at the directory that is current now. */
 export function directoryLocator(option: string): { readonly expected: string; locate(this: void): Promise<Located> } {

@@ -10,14 +10,12 @@ import { HostWatch } from './folder/host-watch.ts';
 import { folderOf, makeFolder, type Notice, noticeIn } from './folder/meeting-place.ts';
 import { MemberAddress } from './folder/member-address.ts';
 import { Candidacy, type Candidate } from './hosting/candidacy.ts';
-import type { HostState } from './hosting/host-member.ts';
+import type { Stage, StandbyState } from './hosting/standby-terms.ts';
 import { isReplica, newReplicaId } from './machine-bus.ts';
 import type { ReplicaParts } from './replica-options.ts';
 
 /** A process that cannot host waits this many milliseconds for the first host of a directory, as a client waits for a member. */
 const firstHostMs = 30_000;
-/** A process that is unfit to host fails if no other one has the directory for this many milliseconds: during its start, and later. */
-const successorMs = { starting: 5_000, running: 60_000 };
 const pollMs = 100;
 
 /** One replica: a client of the member in a directory, and a candidate for hosting that member. */
@@ -33,14 +31,11 @@ export class ReplicaRun implements Candidate {
   #candidacy: Candidacy | undefined;
   #socket: MemberAddress | undefined;
   #life: LifeSocket | undefined;
-  #successorCheck: NodeJS.Timeout | undefined;
-  #hasStarted = false;
-  #isClosed = false;
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
     this.log = new ProblemLog(parts.client.logger, systemClock, String(parts.member.id));
-    this.watch = new HostWatch(parts.directory);
+    this.watch = new HostWatch(parts.directory, () => this.#candidacy?.standby.state);
   }
 
   get isHost(): boolean {
@@ -72,40 +67,29 @@ export class ReplicaRun implements Candidate {
 
   /** Stops the member if this process hosts it. Stop the client first, which may need the member to hand its locks over. */
   async close(): Promise<void> {
-    this.#isClosed = true;
-    realTime.clearTimeout(this.#successorCheck);
     await Promise.all([this.#socket?.release(), this.#life?.close(), this.#candidacy?.leave(this)]);
   }
 
-  onState(state: HostState): void {
-    this.watch.state = state;
-    if (state.type !== 'starting') this.#onSettled();
-    if (state.type === 'failed') this.#fail(state.error);
-    else void this.watch.refresh();
-    if (state.type === 'retrying') {
-      const line = `this process cannot take the member over, and will try again: ${state.error.message}`;
-      this.log.limited('warn', line, { code: 'takeover', err: state.error });
-    }
-    if (state.type !== 'unfit') return;
-    this.log.always('warn', `this process leaves the member to another one: ${state.error.message}`, {
-      code: 'unfit',
-      err: state.error,
-    });
-    this.#expectSuccessor(state.error, realTime.now());
+  onState(state: StandbyState): void {
+    if (state.name === 'failed') return this.#fail(state.error);
+    void this.watch.refresh();
+    const err = 'error' in state ? state.error : undefined;
+    if (err === undefined) return;
+    if (state.name === 'unfit')
+      return this.log.always('warn', `this process leaves the member to another one: ${err.message}`, {
+        code: 'unfit',
+        err,
+      });
+    const line = `this process cannot take the member over, and will try again: ${err.message}`;
+    this.log.limited('warn', line, { code: 'takeover', err });
+  }
+
+  onStage(stage: Stage): void {
+    if (stage !== 'checking') this.#onSettled();
   }
 
   isVacant(): Promise<boolean> {
     return this.watch.isVacant();
-  }
-
-  #expectSuccessor(error: Error, since: number): void {
-    const check = async (): Promise<void> => {
-      const isHosted = !(await this.isVacant());
-      const msMax = successorMs[this.#hasStarted ? 'running' : 'starting'];
-      if (!isHosted && realTime.now() - since >= msMax) this.#fail(error);
-      else this.#expectSuccessor(error, isHosted ? realTime.now() : since);
-    };
-    if (!this.#isClosed) this.#successorCheck = realTime.setTimeout(() => void check(), pollMs * 10);
   }
 
   #fail(error: Error): void {
@@ -191,8 +175,7 @@ export class ReplicaRun implements Candidate {
             return client.onEvent?.(event, own);
           },
         });
-        this.#hasStarted = true;
-        this.#candidacy?.connected.abort();
+        this.#candidacy?.standby.feed({ type: 'connected' });
         await watch.refresh();
         return connected;
       } catch (error) {

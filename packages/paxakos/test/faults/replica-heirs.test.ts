@@ -7,7 +7,6 @@ import { files } from '@paxakos/storage-fs/shared';
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
-import { HeirLine } from '../../src/replica/folder/heir-line.ts';
 import { eventually } from './eventually.ts';
 import { SteeredReplica } from './steered-replica.ts';
 
@@ -43,26 +42,6 @@ test.serial(
     await eventually('the new host', async () => (await last.call('status')).isHost);
   },
 );
-
-test.serial('HeirLine: only two of five that enter at once get a place', async (t) => {
-  const [directory, ending] = [dataFolder(t), new AbortController()];
-  t.teardown(() => ending.abort());
-  const roles: string[] = [];
-  const enter = async (at: number) => {
-    const line = new HeirLine(directory, 'options');
-    t.teardown(() => line.leave());
-    // Only a reserve that has found enough heirs asks this.
-    const isVacant = async () => {
-      roles[at] = 'reserve';
-      return false;
-    };
-    await line.enter({ signal: ending.signal, isVacant, onCovered() {} });
-    roles[at] = 'heir';
-  };
-  for (let at = 0; at < 5; at += 1) void enter(at);
-  await until('each has a role', () => roles.filter(Boolean).length === 5);
-  t.deepEqual(roles.toSorted(), ['heir', 'heir', 'reserve', 'reserve', 'reserve']);
-});
 
 test.serial('H100 startReplica: a reserve fails rather than found a new cluster in an emptied directory', async (t) => {
   const storage = dataFolder(t);

@@ -1,6 +1,6 @@
 import type { ClientProblem } from '@paxakos/client';
 import { holderOf } from '@paxakos/storage-fs/shared';
-import type { HostState } from '../hosting/host-member.ts';
+import type { StandbyState } from '../hosting/standby-terms.ts';
 import { type Notice, noticeIn, noticeNow, starterIn } from './meeting-place.ts';
 
 /** The process that holds the directory of a member. */
@@ -13,22 +13,24 @@ export interface ReplicaHost {
 export class HostWatch {
   host: ReplicaHost | undefined;
   notice: Notice | undefined;
-  /** The state of this process as a host; `undefined` if it cannot host. */
-  state: HostState | undefined;
   /** False while the client knows that it has no connection to the member. */
   isConnected = false;
   readonly #directory: string;
+  /** The state of this process; `undefined` with `canHost: false`. */
+  readonly #state: () => StandbyState | undefined;
   #starter: number | undefined;
   #reading: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
 
-  constructor(directory: string) {
+  constructor(directory: string, state: () => StandbyState | undefined) {
+    this.#state = state;
     this.#directory = directory;
   }
 
   /** True while this process or another one starts the member. */
   get isStarting(): boolean {
-    return this.state?.type === 'starting' || (this.host !== undefined && this.host.pid === this.#starter);
+    const state = this.#state();
+    return (state?.name === 'host' && state.isStarting) || (this.host !== undefined && this.host.pid === this.#starter);
   }
 
   /** Reads the directory again. At most one read runs, and one waits. */
@@ -70,15 +72,16 @@ export class HostWatch {
   }
 
   #silence(problem: ClientProblem): Pick<ClientProblem, 'message' | 'remedy'> {
-    const { host, state } = this;
+    const { host } = this;
+    const state = this.#state();
     const directory = this.#directory;
     if (state !== undefined && 'error' in state && host === undefined)
       return {
         message: `no process hosts the member in ${directory}, and this one cannot: ${state.error.message}`,
         remedy: 'remove that cause, or start a process that can host the member',
       };
-    if (state?.type === 'waiting' && state.reason === 'mayBeInUse')
-      return { message: 'this process cannot take the member over', remedy: state.refusal };
+    if (state?.name === 'heir' && state.doubt !== undefined)
+      return { message: 'this process cannot take the member over', remedy: state.doubt };
     if (host === undefined) {
       const remedy = state === undefined ? 'start one without canHost: false' : 'wait until a standby has taken over';
       return { message: `no process hosts the member in ${directory}`, remedy };
@@ -90,7 +93,7 @@ export class HostWatch {
     return {
       message: `${who} holds ${directory}, but its member does not answer (${problem.message})`,
       remedy:
-        state?.type === 'hosting'
+        state?.name === 'host'
           ? founders
           : `if SIGSTOP or a debugger has paused that process, resume or end it. It must use startReplica with the same id and cluster, and ${founders}`,
     };

@@ -4,7 +4,8 @@ import { PaxakosError } from '@paxakos/core';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import { loadMsMax } from '../../member/load-member.ts';
 import { realTimers } from '../../preset/real-timers.ts';
-import type { HostContext, HostState } from '../hosting/host-member.ts';
+import type { HostContext } from '../hosting/host-member.ts';
+import type { TakeoverState } from '../hosting/takeover.ts';
 import { errorOf } from './portable-error.ts';
 import { answerForSchemas } from './remote-schemas.ts';
 import { type ThreadMessage, threadVersion } from './thread-messages.ts';
@@ -60,8 +61,8 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
     // With `--watch`, Node.js sends messages of its own.
     if (message?.type !== 'state' && message?.type !== 'log' && message?.type !== 'ended') return;
     const error = message.error && errorOf(message.error);
-    hasFailed ||= message.type === 'state' && message.state.type === 'failed';
-    if (message.type === 'state') report({ ...message.state, ...(error && { error }) } as HostState);
+    hasFailed ||= message.type === 'state' && message.state.type === 'ended';
+    if (message.type === 'state') report({ ...message.state, ...(error && { error }) } as TakeoverState);
     else if (message.type === 'log') log(message.level, message.message, { ...message.details, err: error });
     else {
       end = { error };
@@ -91,7 +92,7 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   crash ??= new Error('it has exited');
   if (!isLoaded) return notLoaded(crash, task.moduleUrl !== undefined);
   if (end?.error !== undefined) throw end.error;
-  if (end === undefined) report({ type: 'failed', error: threadEnded(crash) });
+  if (end === undefined) report({ type: 'ended', error: threadEnded(crash) });
   return undefined;
 }
 

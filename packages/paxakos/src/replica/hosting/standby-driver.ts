@@ -1,0 +1,111 @@
+import type { Clock } from '@paxakos/core';
+import type { Line } from '../folder/heir-line.ts';
+import { never } from './failure-policy.ts';
+import { Standby } from './standby.ts';
+import type { Stage, StandbyEffect, StandbyInput, StandbyState } from './standby-terms.ts';
+import type { TakeoverContext } from './takeover-driver.ts';
+
+/** The surroundings of a process. */
+export interface StandbyParts {
+  /** Its timer keeps the process of a reserve alive. */
+  readonly clock: Clock;
+  readonly uptimeMs: number;
+  /** A member on the main thread has no line, because its options cannot be compared, and it saves no thread. */
+  readonly line: Line | undefined;
+  /** Resolves to true if no process has the directory. */
+  isVacant(): Promise<boolean>;
+  /** Loads the member, and resolves once it has ended. Rejects only if its stop fails. */
+  load(context: TakeoverContext): Promise<void>;
+  onState(state: StandbyState): void;
+  onStage(stage: Stage): void;
+}
+
+/** Feeds `Standby` with the news of the folder, the member and the timer, and carries out its effects. It decides nothing. */
+export class StandbyDriver {
+  readonly #parts: StandbyParts;
+  readonly #standby: Standby;
+  readonly #connected = new AbortController();
+  #unloading = new AbortController();
+  #loaded: Promise<void> = Promise.resolve();
+  /** The survey or the claim in progress, which must not create files after the stop. */
+  #inLine: Promise<void> = Promise.resolve();
+  #cancelTimer = (): void => {};
+  #isStopped = false;
+
+  constructor(parts: StandbyParts) {
+    this.#parts = parts;
+    this.#standby = new Standby(parts.clock.now() - parts.uptimeMs);
+  }
+
+  get state(): StandbyState {
+    return this.#standby.state;
+  }
+
+  get stage(): Stage {
+    return this.#standby.stage;
+  }
+
+  feed(input: StandbyInput): void {
+    if (this.#isStopped) return;
+    const { clock } = this.#parts;
+    const effects = this.#standby.step(input, clock.now());
+    const { dueAt } = this.#standby;
+    this.#cancelTimer();
+    if (dueAt !== never)
+      this.#cancelTimer = clock.after(Math.max(dueAt - clock.now(), 0), () => this.feed({ type: 'time' }));
+    for (const effect of effects) this.#carryOut(effect);
+  }
+
+  /** Resolves once the member has stopped, and the directory is free. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#cancelTimer();
+    this.#parts.line?.leave();
+    this.#unloading.abort();
+    await this.#inLine;
+    await this.#loaded;
+  }
+
+  #carryOut(effect: StandbyEffect): void {
+    const { line } = this.#parts;
+    switch (effect.type) {
+      case 'survey':
+        return this.#answer(line?.survey((news) => this.feed(news)).then(() => 'surveyed'));
+      case 'claim':
+        return this.#answer(line?.claim().then((isPlaced) => (isPlaced ? 'placed' : 'outrun')));
+      case 'leave':
+        return line?.leave();
+      case 'ask':
+        return line?.ask(effect.heir);
+      case 'tell':
+        return line?.tell(effect.word);
+      case 'look':
+        return void this.#parts.isVacant().then((isVacant) => this.feed({ type: 'looked', isVacant }));
+      case 'load':
+        return this.#load();
+      case 'unload':
+        return this.#unloading.abort();
+      case 'state':
+        return this.#parts.onState(effect.state);
+      case 'stage':
+        if (effect.stage === 'running') this.#connected.abort();
+        return this.#parts.onStage(effect.stage);
+    }
+  }
+
+  /** A folder that cannot be used is like no line. The storage reports what is wrong with the directory. */
+  #answer(result: Promise<'surveyed' | 'placed' | 'outrun'> = Promise.resolve('placed')): void {
+    this.#inLine = result.catch(() => 'placed' as const).then((type) => this.feed({ type }));
+  }
+
+  #load(): void {
+    this.#unloading = new AbortController();
+    const { signal } = this.#unloading;
+    const report: TakeoverContext['report'] = (state) => {
+      if (!signal.aborted) this.feed({ type: 'member', state });
+    };
+    this.#loaded = this.#parts.load({ signal, connected: this.#connected.signal, report });
+    // `stop` passes the error on.
+    this.#loaded.catch(() => {});
+  }
+}

@@ -1,0 +1,57 @@
+import { isRefusal, never, refusalsMax, retryMs, verdictOn } from './failure-policy.ts';
+
+/**
+ * - `waiting`: another process has the directory. `doubt` is the advice of the storage if it cannot tell whether that process still runs.
+ * - `starting`, `hosting`: this one has it.
+ * - `retrying`: a start has failed for a reason that may pass.
+ * - `ended`: this load of the member is over. `Standby` decides what that means for the process.
+ */
+export type TakeoverState =
+  | { readonly type: 'waiting'; readonly doubt: string | undefined }
+  | { readonly type: 'starting' | 'hosting' }
+  | { readonly type: 'retrying' | 'ended'; readonly error: Error };
+
+export type TakeoverInput =
+  | { readonly type: 'time' | 'connected' | 'locked' | 'started' }
+  | { readonly type: 'refused'; readonly doubt: string | undefined }
+  /** `canRepeat` is false if the member has run, or if its transport opens only once. */
+  | { readonly type: 'failed'; readonly error: Error; readonly canRepeat: boolean };
+
+/** Decides whether a loaded member starts again. It is pure, and runs beside the member, whose thread must never wait for its parent. */
+export class Takeover {
+  /** The time of the next attempt, which begins with the input `time`. */
+  dueAt: number = never;
+  /** True once another process has had the directory. */
+  #hasPredecessor = false;
+  #refusals = 0;
+
+  /** Returns the new state, if there is one. */
+  step(input: TakeoverInput, now: number): TakeoverState | undefined {
+    switch (input.type) {
+      case 'time':
+        this.dueAt = never;
+        return undefined;
+      case 'connected':
+        // A reserve may find the directory free at its first attempt, although its application has long been running.
+        this.#hasPredecessor = true;
+        return undefined;
+      case 'refused':
+        this.#hasPredecessor = true;
+        return { type: 'waiting', doubt: input.doubt };
+      case 'locked':
+        return { type: 'starting' };
+      case 'started':
+        return { type: 'hosting' };
+      case 'failed':
+        return this.#onFailure(input.error, input.canRepeat, now);
+    }
+  }
+
+  #onFailure(error: Error, canRepeat: boolean, now: number): TakeoverState {
+    this.#refusals = isRefusal(error) ? this.#refusals + 1 : 0;
+    const isTakeover = this.#hasPredecessor && canRepeat && this.#refusals < refusalsMax;
+    if (verdictOn(error, isTakeover ? 'takeover' : 'otherwise') !== 'retry') return { type: 'ended', error };
+    this.dueAt = now + retryMs;
+    return { type: 'retrying', error };
+  }
+}
