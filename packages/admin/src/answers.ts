@@ -28,6 +28,19 @@ export interface ProbeAnswer {
   readonly warnings?: readonly Problem[];
 }
 
+/** A process that could host a member of replicas. A process of paxakos 0.4 or older tells at most its id, and may be unable to host. */
+export interface ProcessStatus {
+  readonly pid: number | null;
+  readonly hostname: string | null;
+  readonly role: 'host' | 'heir' | 'reserve' | 'loading' | 'resting' | 'unfit' | 'failed' | 'unknown';
+  /** The version of its package `paxakos`. */
+  readonly release: string | null;
+  /** The `version` of its member definition; `null` without a state of its own. */
+  readonly version: number | null;
+  /** What it would need to continue the log, such as `the type "fee"`. */
+  readonly lacks: string | null;
+}
+
 /** A node, as it sees itself. */
 export interface NodeStatus {
   readonly id: NodeId;
@@ -45,6 +58,8 @@ export interface NodeStatus {
   readonly lagRounds: number;
   /** The members that have just answered this node directly. An older release leaves it out. */
   readonly hears?: readonly NodeId[];
+  /** For a member of replicas: up to 128 processes of its machine, the host first. */
+  readonly processes?: readonly ProcessStatus[];
   readonly problems: readonly Problem[];
 }
 
@@ -67,6 +82,8 @@ export interface MemberStatus {
   readonly lagRounds: number | null;
   /** The time since its last message, or since the answering node started, in milliseconds. */
   readonly silentMs: number;
+  /** As in its `NodeStatus`. */
+  readonly processes?: readonly ProcessStatus[];
   readonly problems: readonly Problem[];
 }
 
@@ -205,6 +222,8 @@ export interface Overview {
   readonly recentProblems: readonly RecentProblem[];
   /** True if the request had the token. */
   readonly showsValues: boolean;
+  /** False if the node has no token that a request could send. An older release leaves it out. */
+  readonly takesToken?: boolean;
 }
 
 /** The lines that any stream can have. `alive` comes once a second, and `error` ends the stream. */

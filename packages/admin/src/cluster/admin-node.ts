@@ -3,7 +3,7 @@ import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxak
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import type { Schedules } from '@paxakos/schedules';
-import type { NodeStatus } from '../answers.ts';
+import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
 import { lackingAddress } from './member-conflicts.ts';
@@ -22,7 +22,7 @@ export type AdminNeeds = {
   readonly presence: Need<object, true>;
   readonly schedules: Need<Schedules, true>;
   /** Exists on the member of replicas. */
-  readonly sharedMember: Need<{ readonly hasBus?: boolean }, true>;
+  readonly sharedMember: Need<{ readonly hasBus?: boolean; processes?(): readonly ProcessStatus[] }, true>;
 };
 
 type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
@@ -172,6 +172,7 @@ export class AdminNode {
     const heard = health.members.filter(({ hasAnswered, silentMs }) => hasAnswered && silentMs <= recentMs);
     const { committed, clusterId, id, members } = this.host.node;
     const isVoter = members.all.some((member) => member.id === id && member.votes !== false);
+    const processes = this.host.uses.sharedMember?.processes?.();
     const votes =
       participation.type === 'partiallyActive' ? participation.from <= committed + 1 : participation.type === 'active';
     return {
@@ -186,6 +187,7 @@ export class AdminNode {
       appliedRound: round,
       lagRounds,
       hears: heard.map((member) => member.id),
+      ...(processes && { processes }),
       problems: details,
     };
   }

@@ -121,5 +121,6 @@ const isStatus = (value: unknown): value is NodeStatus =>
   [value.isVoting, value.isStopping].every((flag) => typeof flag === 'boolean') &&
   [value.appliedRound, value.lagRounds].every(Number.isSafeInteger) &&
   Array.isArray(value.hears ?? []) &&
+  (value.processes === undefined || (Array.isArray(value.processes) && value.processes.every(isPlain))) &&
   Array.isArray(value.problems) &&
   value.problems.every(isProblem);

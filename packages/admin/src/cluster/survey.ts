@@ -178,6 +178,7 @@ export class Survey {
       appliedRound,
       lagRounds,
       silentMs: Math.round(peer?.silentMs ?? 0),
+      ...(report?.processes && { processes: report.processes }),
       problems: isReachable ? problemsOf(report, votes !== false) : [this.#absence(id, peer)],
     };
   }

@@ -14,7 +14,7 @@ import { Refusal } from './refusal.ts';
 export type Access = 'open' | 'local' | 'token';
 
 /** Decides which requests an endpoint admits. */
-export type Admission = Pick<Guard, 'checkSite' | 'admit'>;
+export type Admission = Pick<Guard, 'checkSite' | 'admit'> & { readonly takesToken?: boolean };
 
 /** Digests have one length, so the time of a comparison says nothing about the token. */
 const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
@@ -37,6 +37,10 @@ export class Guard {
     this.#options = options;
     this.#digest = options.token === undefined ? undefined : digestOf(options.token);
     this.#isPrivate = options.port !== undefined && isLocalName(options.host);
+  }
+
+  get takesToken(): boolean {
+    return this.#digest !== undefined;
   }
 
   /** Refuses a request that a page of another site has caused, also under a name that the site has pointed at this machine. */

@@ -11,6 +11,8 @@ export interface Call {
   readonly installed: AdminNode | undefined;
   readonly fields: Fields;
   readonly hasToken: boolean;
+  /** False if the endpoint has no token that a request could send. */
+  readonly takesToken: boolean;
   readonly acceptsJson: boolean;
   /** Aborted when the time is up, the connection closes, or the node stops. */
   readonly signal: AbortSignal;

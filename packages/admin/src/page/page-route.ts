@@ -18,6 +18,7 @@ const html = `<!doctype html>
 <section id="summary" hidden></section>
 <section id="problems" hidden></section>
 <section id="members" hidden></section>
+<section id="processes" hidden></section>
 <section id="locks" hidden></section>
 <section id="elections" hidden></section>
 <section id="schedules" hidden></section>

@@ -65,6 +65,7 @@ function showSummary({ canLose, clusterId, hasMajority, leader, members, node },
   const [tone, title, detail] =
     clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not founded or joined a cluster yet.']
     : !hasMajority ? ['bad', 'No majority', 'Node ' + node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
+    : isWhole && members.length === 1 ? ['good', 'Running on one machine', 'Its only member is up. Backups protect its data.']
     : [isWhole ? 'good' : 'warn', margin, isWhole ? 'All members run and have caught up.' : 'The cluster works, but not all members are ready.'];
   const verdict = h('div.' + tone, h('div', h('h2', title), h('p.soft', detail)));
   verdict.id = 'verdict';
@@ -95,6 +96,17 @@ function showMembers({ members }) {
     member.canStop ? 'yes' : 'no',
   ]);
   fill('members', '', h('div.title', h('h2', 'Members')), table(['Member', 'State', 'Address', 'Applied round', 'Lag', 'Can stop'], rows));
+}
+function showProcesses({ members }) {
+  const tones = { host: 'lead', unfit: 'bad', failed: 'bad', resting: 'warn' };
+  const rows = members.flatMap(({ id, processes = [] }) => processes.map(({ hostname, lacks, pid, release, role, version }) => [
+    [pid ?? '?', hostname && soft(' on ' + hostname)],
+    id,
+    [chip(role, tones[role]), lacks && soft(' lacks ' + lacks)],
+    release ?? '0.4 or older',
+    version ?? soft('–'),
+  ]));
+  fill('processes', '', rows.length > 0 && [h('div.title', h('h2', 'Processes')), table(['Process', 'Member', 'Role', 'Release', 'Version'], rows)]);
 }
 const problemRow = (mark, message, remedy) =>
   h('div.problem', mark, h('div', h('p', message), remedy && h('p.soft', sentence(remedy) + '.')));
@@ -153,7 +165,7 @@ const scheduleRow = ({ blockedTicks, counts, expression, isOverdue, isPaused, la
 ];
 const groupRow = ({ entries, name }) => [name, entries.length, some(entries, entries.length, ({ node, value }) => [node, valueOf(value)])];
 const mapItem = ({ key, value, valueBytes }) => [key, valueOf(value) || soft(' ' + number(valueBytes) + '\u00a0bytes')];
-const mapRow = ({ first, keyCount, name }) => [name, number(keyCount), keyCount > 0 && first.length === 0 ? h('span.none', 'needs the token') : some(first, keyCount, mapItem)];
+const mapRow = ({ first, keyCount, name }, at, part, { takesToken }) => [name, number(keyCount), keyCount > 0 && first.length === 0 ? h('span.none', takesToken ? 'needs the token' : 'not shown') : some(first, keyCount, mapItem)];
 const parts = {
   locks: ['locks', ['Lock', 'Holders', 'Waiters'], lockRow, 'No lock is held.'],
   elections: ['elections', ['Election', 'Elected', 'Candidates'], lockRow, 'No election has a candidate.'],
@@ -168,7 +180,7 @@ function showPart(name, overview) {
   const part = (lastOf[name] = overview[name] ?? (lastOf[name] && { ...lastOf[name], isStale: true }));
   const items = part?.[key] ?? [];
   const title = h('div.title', h('h2', sentence(name)), items.length > 0 && chip((part.hasMore ? 'the first ' : '') + items.length), part?.isStale && chip('may be stale', 'warn'));
-  fill(name, '', title, items.length > 0 ? table(labels, items.map((item, at) => rowOf(item, at, part))) : h('p.empty', part ? empty : 'The node cannot read this now.'));
+  fill(name, '', title, items.length > 0 ? table(labels, items.map((item, at) => rowOf(item, at, part, overview))) : h('p.empty', part ? empty : 'The node cannot read this now.'));
 }
 `;
 
@@ -195,9 +207,10 @@ function show(status, answer) {
   fill('live', 'chip good', 'live');
   fill('notice', '');
   byId('main').className = '';
-  byId('login').hidden = answer.showsValues;
+  byId('login').hidden = answer.showsValues || !answer.takesToken;
   showSummary(answer.cluster, answer.clusterName ?? 'paxakos');
   showMembers(answer.cluster);
+  showProcesses(answer.cluster);
   showProblems(answer);
   for (const name of Object.keys(parts)) showPart(name, answer);
 }

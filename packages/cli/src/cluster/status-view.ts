@@ -1,7 +1,7 @@
 import type { ClusterStatus, MemberStatus } from '@paxakos/admin';
 import { tableOf } from '../terminal/output.ts';
 
-/** Returns the lines that show a cluster: one table of all members, a summary, and the problems. */
+/** Returns the lines that show a cluster: one table of all members, one of their processes, a summary, and the problems. */
 export function statusLines(cluster: ClusterStatus): string[] {
   const rows = cluster.members.map((member) => [
     member.id,
@@ -19,9 +19,26 @@ export function statusLines(cluster: ClusterStatus): string[] {
   return [
     ...tableOf([['ID', 'ROLE', 'STATE', 'ROUND', 'LAG', 'CAN STOP', 'ADDRESS'], ...rows]),
     '',
+    ...processLines(cluster),
     summaryOf(cluster),
     ...problems,
   ];
+}
+
+function processLines({ members }: ClusterStatus): string[] {
+  const rows = members.flatMap(({ id, processes = [] }) =>
+    processes.map(({ hostname, lacks, pid, release, role, version }) => [
+      `${pid ?? '?'}`,
+      id,
+      lacks ? `${role}: lacks ${lacks}` : role,
+      release ?? '0.4 or older',
+      `${version ?? '-'}`,
+      hostname ?? '-',
+    ]),
+  );
+  return rows.length === 0
+    ? []
+    : [...tableOf([['PID', 'MEMBER', 'ROLE', 'RELEASE', 'VERSION', 'HOSTNAME'], ...rows]), ''];
 }
 
 function stateOf({ isCaughtUp, isReachable, isVoting, role }: MemberStatus): string {
@@ -30,7 +47,8 @@ function stateOf({ isCaughtUp, isReachable, isVoting, role }: MemberStatus): str
   return isVoting || role === 'learner' ? 'up' : 'not voting';
 }
 
-function summaryOf({ canLose, hasMajority, leader, node }: ClusterStatus): string {
+function summaryOf({ canLose, hasMajority, leader, members, node }: ClusterStatus): string {
   if (!hasMajority) return `no majority, as ${node} sees it`;
+  if (members.length === 1) return `running on one machine; ${node} is the only member`;
   return `${leader === null ? 'no leader' : `leader ${leader}`}; can lose ${canLose} more member${canLose === 1 ? '' : 's'}`;
 }
