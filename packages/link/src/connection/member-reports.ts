@@ -10,6 +10,8 @@ export interface ClientProblem {
     | 'otherCluster'
     | 'noMajority'
     | 'memberDown'
+    /** This replica cannot host the member. Its calls work while another process does. */
+    | 'unfit'
     | 'failed'
     | 'stopped'
     | DecorationProblemCode;

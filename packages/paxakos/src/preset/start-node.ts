@@ -267,7 +267,10 @@ async function startWith(
   const own = await loadOwn(member, state);
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
-  const store = storageOf(storage, wait && { ...wait, onLock: async () => [await wait.onLock?.(), await listen()] });
+  const store = storageOf(
+    storage,
+    wait && { ...wait, onLock: async (lock) => [await wait.onLock?.(lock), await listen()] },
+  );
   // A program may bring its own metrics, logging or admin.
   const isBrought = (name: string): boolean => decorations.some((each) => each?.name === name);
   const isImplied = admin !== undefined && !isBrought('metrics');

@@ -14,8 +14,11 @@ export interface DirectoryWait {
   readonly signal?: AbortSignal | undefined;
   /** Called when the wait begins, and when the directory has another holder. The message of `refusal` names the holder. */
   readonly onWait?: ((refusal: StorageError) => void) | undefined;
-  /** Called once the storage holds the directory, and before it reads the log. If the function fails, `open` releases the directory. */
-  readonly onLock?: (() => unknown) | undefined;
+  /**
+   * Called once the storage holds the directory, and before it reads the log. If the function fails, `open` releases the directory.
+   * `olderWaiters` is always the current number of processes of paxakos 0.4 or older that wait for the directory.
+   */
+  readonly onLock?: ((lock?: { readonly olderWaiters: number }) => unknown) | undefined;
 }
 
 /** The limits of the pause between two attempts, in milliseconds. It applies if no socket shows the end of the holder. */
@@ -66,7 +69,11 @@ export async function waitForLock(
 
 async function announced(lock: DirectoryLock, onLock: DirectoryWait['onLock']): Promise<DirectoryLock> {
   try {
-    await onLock?.();
+    await onLock?.({
+      get olderWaiters() {
+        return lock.olderWaiters ?? 0;
+      },
+    });
     return lock;
   } catch (error) {
     await lock.release().catch(() => {});

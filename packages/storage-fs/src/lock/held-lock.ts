@@ -39,6 +39,10 @@ export class HeldLock implements DirectoryLock {
     this.#watch();
   }
 
+  get olderWaiters(): number {
+    return this.#socket.silentWatchers;
+  }
+
   async keep(): Promise<void> {
     await this.check();
     const names = await readdir(this.#directory);

@@ -50,6 +50,11 @@ export class HolderSocket {
     return this.#server !== undefined;
   }
 
+  /** The number of connections that have sent nothing. A waiter sends a byte, unless it is of paxakos 0.4 or older. */
+  get silentWatchers(): number {
+    return [...(this.#server?.watchers ?? [])].filter(({ bytesRead }) => bytesRead === 0).length;
+  }
+
   /** Resolves to the `fileIdOf` the socket, or to an empty string. */
   fileId(): Promise<string> {
     return lstat(join(this.#directory, this.#name)).then(fileIdOf, () => '');
@@ -110,5 +115,5 @@ export async function probeSocket(directory: string, id?: string): Promise<Socke
 
 /** Resolves when the holder hangs up, cannot be reached, or `signal` is aborted. The holders of earlier releases hang up at once. */
 export function watchHolder(directory: string, signal: AbortSignal): Promise<void> {
-  return watchSocket(directory, holderName, signal);
+  return watchSocket(directory, holderName, signal, (socket) => socket.write('w'));
 }
