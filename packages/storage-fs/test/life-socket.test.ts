@@ -1,10 +1,11 @@
 // Goal: a life socket proves the death of its process, and nothing else passes for that proof. Method: real processes and sockets.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdir, rename } from 'node:fs/promises';
+import fs, { mkdir, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import test, { type ExecutionContext } from 'ava';
+import { fileThreads } from '../src/files/file-threads.ts';
 import { lifeStateOf, openLifeSocket } from '../src/lock/life-socket.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
@@ -50,5 +51,41 @@ test('H26 a life socket that its process closes leaves no proof', async (t) => {
   const socket = await openLifeSocket(directory);
   t.deepEqual(await readdir(directory), [socket?.name]);
   await socket?.close();
+  t.deepEqual(await readdir(directory), []);
+});
+
+/** Returns a directory in which the draft of a life socket has a short path, but not the socket. Like macOS, the system then has no `/proc`. */
+async function withoutProc(t: ExecutionContext, more: Partial<typeof fs> = {}): Promise<string> {
+  const directory = join(await temporaryDirectory(t), 'd').padEnd(75, 'd');
+  await mkdir(directory);
+  const [{ stat, symlink }, { env }, { usesPool }] = [fs, process, fileThreads];
+  Object.assign(fs, more, {
+    stat: (path: string, options: object) => stat(path.replace(/^\/proc\/self\/fd/, '/none'), options),
+  });
+  fileThreads.usesPool = true;
+  const former = env['TMPDIR'];
+  env['TMPDIR'] = directory;
+  t.teardown(() => {
+    Object.assign(fs, { stat, symlink });
+    fileThreads.usesPool = usesPool;
+    if (former === undefined) delete env['TMPDIR'];
+    else env['TMPDIR'] = former;
+  });
+  return directory;
+}
+
+test.serial(
+  'H107 a life socket proves a death without /proc, although the paths of its directory and of TMPDIR are long',
+  async (t) => {
+    const directory = await withoutProc(t);
+    const { name, kill } = await living(t, directory);
+    await kill();
+    t.is(await lifeStateOf(directory, name), 'dead');
+  },
+);
+
+test.serial('H107 a life socket that nobody could reach is refused at the start, and leaves no proof', async (t) => {
+  const directory = await withoutProc(t, { symlink: () => Promise.reject(new Error('no links')) });
+  await t.throwsAsync(openLifeSocket(directory), { message: 'no links' });
   t.deepEqual(await readdir(directory), []);
 });

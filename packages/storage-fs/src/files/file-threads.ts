@@ -1,9 +1,12 @@
 import { realTime } from '@paxakos/core/plugin-kit';
+import { hasAddressRoom } from './address-room.ts';
 import { type FileCall, FileThread } from './file-thread.ts';
 import { PoolProbe } from './pool-probe.ts';
 
 /** Each thread takes about 9 MB. If this many are busy, calls wait in order. */
 const threadsMax = 8;
+/** A thread takes about 90 MB of addresses, and must leave some for the heap of the process. */
+const addressesMb = 160;
 /** Another thread starts if a call has waited this many milliseconds. The log must not wait for the syncs of a snapshot. */
 const patienceMs = 2;
 /** At this interval, in milliseconds, the threads end that have had no call since the last time. */
@@ -69,7 +72,7 @@ export class FileThreads {
   }
 
   async #add(): Promise<void> {
-    const thread = await FileThread.start().catch(() => undefined);
+    const thread = hasAddressRoom(addressesMb) ? await FileThread.start().catch(() => undefined) : undefined;
     if (thread !== undefined) {
       this.#count += 1;
       this.#release(thread);

@@ -16,7 +16,7 @@ import {
   write,
 } from './file-calls.ts';
 import type { FileSystem, OpenFile } from './file-system.ts';
-import { shareFile } from './share-file.ts';
+import { shareDirectory, shareFile } from './share-file.ts';
 
 const flags = { read: 'r', write: 'r+', create: 'w+' };
 
@@ -74,7 +74,7 @@ export const nodeFileSystem: FileSystem = {
   async makeDirectory(path) {
     try {
       await mkdir(path);
-      await shareFile(path, 'folder');
+      await shareDirectory(path);
       return true;
     } catch (error) {
       if ((error as { code?: string }).code !== 'EEXIST') throw error;

@@ -18,14 +18,41 @@ export async function isOfGroup(directory: string): Promise<boolean> {
  * Never rejects: many volumes and containers allow neither change, and this process can use the file anyway.
  */
 export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'): Promise<void> {
-  const directory = dirname(path);
   try {
-    const isRoot = process.geteuid?.() === 0;
-    if (await isOfGroup(directory)) await (isRoot ? chmodUnlessLink : chmod)(path, kind === 'folder' ? 0o2770 : 0o660);
-    const owner = isRoot ? await ownerOf(directory) : undefined;
+    if (await isOfGroup(dirname(path)))
+      await (isRoot() ? chmodUnlessLink : chmod)(path, kind === 'folder' ? 0o2770 : 0o660);
+  } catch {
+    // The file keeps its mode.
+  }
+  await giveToOwner(path);
+}
+
+/**
+ * Like `shareFile`, for a new directory of a node or one of its parents. That keeps the mode of the umask, because the group of a project's
+ * folder need not be trusted with the data. Only a volume with `fsGroup` opens it, unless the umask shuts the group out.
+ */
+export async function shareDirectory(path: string): Promise<void> {
+  const isShared = async (): Promise<boolean> =>
+    (Number((await stat(path)).mode) & constants.S_IRGRP) !== 0 && (await isInGroupVolume(dirname(path)));
+  await ((await isShared().catch(() => false)) ? shareFile(path, 'folder') : giveToOwner(path));
+}
+
+/** Resolves to true if the group shares each folder from this one up to a mount point of root. */
+async function isInGroupVolume(folder: string): Promise<boolean> {
+  if (dirname(folder) === folder || !(await isOfGroup(folder))) return false;
+  const [own, parent] = [await lstat(folder), await stat(dirname(folder))];
+  return own.dev === parent.dev ? await isInGroupVolume(dirname(folder)) : own.uid === 0n;
+}
+
+const isRoot = (): boolean => process.geteuid?.() === 0;
+
+/** If this process is root, gives its new file to the owner of the log in `directory`, or else of that directory. Never rejects. */
+export async function giveToOwner(path: string, directory: string = dirname(path)): Promise<void> {
+  try {
+    const owner = isRoot() ? await ownerOf(directory) : undefined;
     if (owner !== undefined) await lchown(path, Number(owner.uid), Number(owner.gid));
   } catch {
-    // The file keeps its owner and its mode.
+    // The file keeps its owner.
   }
 }
 

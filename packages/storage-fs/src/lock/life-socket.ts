@@ -36,6 +36,22 @@ export const isLifeSocket = (name: string): boolean => lifeName.test(name);
 
 /** Opens the socket of this process. Resolves to `undefined` if this system or this volume could not prove its death. */
 export async function openLifeSocket(directory: string): Promise<LifeSocket | undefined> {
+  const socket = await listenForLife(directory);
+  if (socket === undefined) return undefined;
+  try {
+    // Tries both parts of the proof as a host will: the final path is longer, and on some volumes a renamed file is another one.
+    const [, pid, digest] = lifeName.exec(socket.name) ?? [];
+    const isReached = (await stateOf(directory, socket.name)) === 'answers';
+    if (isReached && digest === (await digestOf(directory, socket.name, Number(pid)))) return socket;
+  } catch (error) {
+    await socket.close();
+    throw error;
+  }
+  await socket.close();
+  return undefined;
+}
+
+async function listenForLife(directory: string): Promise<LifeSocket | undefined> {
   const draft = `${randomBytes(8).toString('hex')}.s`;
   const server = await listenIn(directory, draft);
   if (server === undefined) return undefined;

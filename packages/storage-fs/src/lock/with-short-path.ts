@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { close, fstat, mkdtemp, open, removeTree, stat, symlink } from '../files/file-calls.ts';
 
 /** The path of a socket has at most 103 bytes on macOS, and 107 on Linux. Node.js silently truncates a longer path. */
@@ -17,13 +17,12 @@ export async function withShortPath<T>(directory: string, name: string, use: (pa
   } finally {
     await close(descriptor);
   }
-  const folder = await mkdtemp(join(tmpdir(), 'paxakos-'));
+  // The temporary directory of macOS takes half of the bytes.
+  const parent = isShort(join(tmpdir(), 'paxakos-XXXXXX', 'd', name)) ? tmpdir() : '/tmp';
+  const folder = await mkdtemp(join(parent, 'paxakos-'));
   try {
-    const path = join(folder, 'd', name);
-    if (!isShort(path))
-      throw new Error(`its path and that of ${tmpdir()} are too long for a socket; shorten one of them`);
-    await symlink(directory, join(folder, 'd'));
-    return await use(path);
+    await symlink(resolve(directory), join(folder, 'd'));
+    return await use(join(folder, 'd', name));
   } finally {
     await removeTree(folder);
   }

@@ -1,0 +1,17 @@
+import { readFileSync } from 'node:fs';
+
+/**
+ * Returns false if `ulimit -v` leaves this process fewer megabytes of addresses. V8 aborts the whole process if a new thread does not get
+ * its own. These reads wait neither for a disk nor for libuv's pool.
+ */
+export function hasAddressRoom(megabytes: number): boolean {
+  try {
+    const limit = /^Max address space +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
+    if (limit === undefined) return true;
+    const usedKb = /^VmSize:\s*(\d+)/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? 0;
+    return Number(limit) / 1_024 - Number(usedKb) >= megabytes * 1_024;
+  } catch {
+    // Only Linux has these files.
+    return true;
+  }
+}
