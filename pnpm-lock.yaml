@@ -1152,6 +1152,9 @@ importers:
       '@paxakos/leaser':
         specifier: workspace:^
         version: link:../decorations/leaser
+      '@paxakos/testing':
+        specifier: workspace:^
+        version: link:../../tests/testing
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
