@@ -17,12 +17,14 @@ const importTimes: number[] = [];
 
 type Writer = { readonly maps: { readonly m: { set(key: string, value: number): Promise<unknown> } } };
 
-/** Prints the costs of replicas. `PAXAKOS_MODULE` may name the `index.js` of another release, which their processes then use. */
+/** Prints the costs of replicas. If `PAXAKOS_MODULE` names the `index.js` of another release, compares the two instead. */
 export async function printReplicas({ scale }: BenchOptions): Promise<void> {
+  const other = process.env['PAXAKOS_MODULE'];
+  if (other !== undefined) return await printComparison(other, scale);
   await printHandOvers(scale);
   await printCrowd();
   console.log(`import: ${summary(importTimes)}`);
-  if (process.env['PAXAKOS_MODULE'] === undefined) await printDeaths(scale);
+  await printDeaths(scale);
 }
 
 function summary(times: readonly number[]): string {
@@ -50,6 +52,38 @@ async function printHandOvers(scale: number): Promise<void> {
       }
       console.log(`${members.length} member(s), ${signal}: ${summary(times)}`);
     }
+  }
+}
+
+/** Lets a machine of each release take turns, so that the noise affects both alike. Each has a host, two heirs and a reserve. */
+async function printComparison(other: string, scale: number): Promise<void> {
+  const figures = new Map<string, [number[], number[]]>();
+  for (let turn = 0; turn < 40 * scale; turn += 1) {
+    const note = (name: string, value: number): void => {
+      if (!figures.has(name)) figures.set(name, [[], []]);
+      figures.get(name)?.[turn % 2]?.push(value);
+    };
+    await using scope = new Scope();
+    const storage = scope.newDirectory();
+    const crowd: ChildProcess[] = [];
+    while (crowd.length < 4) crowd.push(await start(scope, { storage }, turn % 2 === 0 ? 'paxakos' : other));
+    for (const [at, role] of ['host', 'heir', 'heir', 'reserve'].entries())
+      note(`${role}, MB resident`, (await ask(crowd[at] as ChildProcess, 'memory')) / 1e6);
+    for (const ms of importTimes.splice(0)) note('import, ms', ms);
+    await using writer = await startReplica<{ m: number }>({
+      storage,
+      canHost: false,
+      maps: { m: true },
+      logger: false,
+    });
+    for (const signal of ['SIGTERM', 'SIGKILL'] as const) {
+      const { host } = await writer.health();
+      note(`${signal}, ms`, await pauseMs(writer, crowd.find(({ pid }) => pid === host?.pid) as ChildProcess, signal));
+    }
+  }
+  for (const [name, both] of figures) {
+    const [own = 0, others = 0] = both.map((all) => all.toSorted((x, y) => x - y)[all.length >> 1]);
+    console.log(`${name}: median ${own.toFixed(0)} against ${others.toFixed(0)}, ratio ${(own / others).toFixed(2)}`);
   }
 }
 
@@ -117,8 +151,12 @@ export async function ask(child: ChildProcess, question: string): Promise<number
   return (await once(child, 'message'))[0];
 }
 
-export async function start(scope: Scope, options: ReplicaOptions): Promise<ChildProcess> {
-  const child = fork(program, [JSON.stringify(options)]);
+export async function start(
+  scope: Scope,
+  options: ReplicaOptions,
+  module: string | undefined = process.env['PAXAKOS_MODULE'],
+): Promise<ChildProcess> {
+  const child = fork(program, [JSON.stringify(options)], { env: { ...process.env, PAXAKOS_MODULE: module } });
   scope.own({ [Symbol.asyncDispose]: async () => void (child.kill('SIGKILL') && (await once(child, 'exit'))) });
   const [importMs] = await once(child, 'message', { signal: AbortSignal.timeout(60_000) });
   importTimes.push(importMs);
