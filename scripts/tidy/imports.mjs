@@ -31,9 +31,9 @@ function importRule({ title, where, refuses, bad, good = [] }) {
 
 /**
  * Creates a rule for a module of core. The module may import its own files, the modules in `values`, and types from the modules in
- * `types`. It must not import any package.
+ * `types`, and single `files` of others. It must not import any package.
  */
-function coreRule(module, { values = [], types = [] }) {
+function coreRule(module, { values = [], types = [], files = [] }) {
   const may = [module, ...values];
   const extra = types.length > 0 ? ` and types of ${types.join(', ')}` : '';
   return importRule({
@@ -41,7 +41,7 @@ function coreRule(module, { values = [], types = [] }) {
     where: isIn(module),
     refuses: ({ target, isType }) => {
       const from = target === undefined ? undefined : moduleOf(target);
-      return !may.includes(from) && !(isType && types.includes(from));
+      return !may.includes(from) && !files.includes(target) && !(isType && types.includes(from));
     },
     bad: [
       [`${core}${module}/a.ts`, "import { b } from '../elsewhere/b.ts';"],
@@ -108,7 +108,11 @@ export const importRules = [
   coreRule('connect', { values: ['contracts', 'memory', 'plugin-kit'] }),
   coreRule('bytes', { values: ['contracts'] }),
   coreRule('values', { values: ['contracts', 'bytes'] }),
-  coreRule('plugin-kit', { values: ['contracts', 'bytes', 'platform'] }),
+  // The protocol imports no values, so the queue that it shares with the transports lies there.
+  coreRule('plugin-kit', {
+    values: ['contracts', 'bytes', 'platform'],
+    files: [`${core}protocol/collections/fifo.ts`],
+  }),
   coreRule('formats', { values: ['contracts', 'bytes', 'values', 'plugin-kit', 'protocol'] }),
   coreRule('communicator', { values: ['contracts', 'bytes', 'formats', 'platform', 'plugin-kit'] }),
   coreRule('platform', { values: ['contracts'] }),

@@ -4,7 +4,7 @@
 // Between its frames, the sender publishes `mark BYTES SENDER` to the receiver's control channel. The mark arrives behind these frames.
 // The receiver answers with `read BYTES RECEIVER`. Lost frames need no special handling, because the next answer covers them too.
 import type { NodeId } from '@paxakos/core/contracts';
-import type { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
+import { Fifo, type ReceiverGroups, type TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { Channels } from './channels.ts';
 import { overheadBytes, type Publisher } from './publisher.ts';
 
@@ -32,7 +32,7 @@ interface Peer {
   sent: number;
   marked: number;
   read: number;
-  readonly waiting: Buffer[];
+  readonly waiting: Fifo<Buffer>;
   waitingBytes: number;
 }
 
@@ -87,7 +87,7 @@ export class FlowControl {
     if (peer !== undefined) return peer;
     const [oldest] = this.#peers.values();
     if (this.#peers.size === peersMax && oldest !== undefined) this.#forget(oldest, 'there are too many receivers');
-    peer = { id, sent: 0, marked: 0, read: 0, waiting: [], waitingBytes: 0 };
+    peer = { id, sent: 0, marked: 0, read: 0, waiting: new Fifo(), waitingBytes: 0 };
     this.#peers.set(id, peer);
     return peer;
   }
@@ -143,9 +143,10 @@ export class FlowControl {
   }
 
   #shift(peer: Peer): Buffer | undefined {
-    const frame = peer.waiting.shift();
+    const frame = peer.waiting.first;
+    peer.waiting.shift();
     if (frame !== undefined) this.#resize(peer, -frame.length - overheadBytes);
-    if (peer.waiting.length === 0) this.#slow.delete(peer);
+    if (peer.waiting.size === 0) this.#slow.delete(peer);
     return frame;
   }
 
@@ -160,5 +161,5 @@ function hasRoom({ sent, read }: Peer): boolean {
 }
 
 function isReady(peer: Peer): boolean {
-  return peer.waiting.length === 0 && hasRoom(peer);
+  return peer.waiting.size === 0 && hasRoom(peer);
 }

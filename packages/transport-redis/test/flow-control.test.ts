@@ -95,3 +95,22 @@ test('FlowControl: drops and reports the waiting frames if the connection is los
   send(['b'], 1);
   t.deepEqual([frames('node:b'), dropped('b')], [[0, 1, 2, 3, 6], 2]);
 });
+
+test.serial('FlowControl: a send does not move the frames of a long queue', (t) => {
+  const { flow, send, dropped } = sender();
+  send(['b'], 4);
+  const { shift } = Array.prototype;
+  let moved = 0;
+  Array.prototype.shift = function () {
+    moved += this.length;
+    return shift.call(this);
+  };
+  const sends = 20_000;
+  try {
+    for (let count = 0; count < sends; count += 1) flow.send(['b'], Buffer.alloc(1));
+  } finally {
+    Array.prototype.shift = shift;
+  }
+  t.true(dropped('b') > 1_000, 'the queue is full');
+  t.true(moved <= sends, `${moved} frames have moved`);
+});

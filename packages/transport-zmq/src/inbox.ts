@@ -1,13 +1,15 @@
+import { Fifo } from '@paxakos/core/plugin-kit';
+
 const bytesMax = 64 * 1024 * 1024;
 const messagesMax = 10_000;
 
 /** The received messages that wait for delivery, limited in both total size and number. The oldest messages are dropped first. */
 export class Inbox {
-  readonly #messages: Buffer[][] = [];
+  readonly #messages = new Fifo<Buffer[]>();
   #bytes = 0;
 
   get length(): number {
-    return this.#messages.length;
+    return this.#messages.size;
   }
 
   /** Adds a message of any size. Returns the number of older messages that were dropped to make space. */
@@ -21,7 +23,8 @@ export class Inbox {
 
   /** Removes and returns the oldest message. */
   shift(): Buffer[] | undefined {
-    const parts = this.#messages.shift();
+    const parts = this.#messages.first;
+    this.#messages.shift();
     if (parts !== undefined) this.#bytes -= sizeOf(parts);
     return parts;
   }

@@ -1,11 +1,11 @@
+import { Fifo } from '@paxakos/core/plugin-kit';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 
 /** The frames queued for one peer, limited in both total size and number. The oldest frames are dropped first. */
 export class SendQueue {
   readonly #bytesMax: number;
   readonly #framesMax: number;
-  #frames: Uint8Array[] = [];
-  #head = 0;
+  readonly #frames = new Fifo<Uint8Array>();
   #bytes = 0;
 
   constructor(bytesMax: number, framesMax: number) {
@@ -14,7 +14,7 @@ export class SendQueue {
   }
 
   get length(): number {
-    return this.#frames.length - this.#head;
+    return this.#frames.size;
   }
 
   /** Adds a frame. Returns the number of older frames that were dropped to make space. */
@@ -31,35 +31,23 @@ export class SendQueue {
 
   /** Removes and returns the frames of the next message. Returns at least one frame, unless the queue is empty. */
   take(): Uint8Array[] {
-    const last = Math.min(this.#frames.length, this.#head + batchFramesMax);
+    const taken: Uint8Array[] = [];
     let bytes = 0;
-    let end = this.#head;
-    for (; end < last; end += 1) {
-      const next = this.#frames[end]?.byteLength ?? 0;
-      if (end > this.#head && bytes + next > batchBytesMax) break;
-      bytes += next;
+    for (
+      let next = this.#frames.first;
+      next !== undefined && taken.length < batchFramesMax;
+      next = this.#frames.first
+    ) {
+      bytes += next.byteLength;
+      if (taken.length > 0 && bytes > batchBytesMax) break;
+      taken.push(next);
+      this.#shift();
     }
-    const taken = this.#frames.slice(this.#head, end);
-    this.#bytes -= bytes;
-    this.#frames.fill(emptyFrame, this.#head, end); // frees the bytes immediately
-    this.#head = end;
-    this.#compact();
     return taken;
   }
 
   #shift(): void {
-    this.#bytes -= this.#frames[this.#head]?.byteLength ?? 0;
-    this.#frames[this.#head] = emptyFrame;
-    this.#head += 1;
-    this.#compact();
-  }
-
-  /** Keeps at least half of the array in use, so that the cost per frame does not depend on the length of the queue. */
-  #compact(): void {
-    if (this.#head * 2 < this.#frames.length) return;
-    this.#frames = this.#frames.slice(this.#head);
-    this.#head = 0;
+    this.#bytes -= this.#frames.first?.byteLength ?? 0;
+    this.#frames.shift();
   }
 }
-
-const emptyFrame = new Uint8Array(0);

@@ -8,6 +8,7 @@ export { markImmutable } from '../contracts/immutable-mark.ts';
 export { majorityOf } from '../contracts/majority.ts';
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
 export { type RealTime, realTime } from '../platform/real-time.ts';
+export { Fifo } from '../protocol/collections/fifo.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
 export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checked-ms.ts';
