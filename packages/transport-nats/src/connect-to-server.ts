@@ -145,20 +145,23 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
   if (tlsCodes.test(text)) {
     const remedy =
       'set tls.ca or tls.caFile to its certificate authority, or leave out tls if the server does not offer it';
-    return `no trusted TLS connection to the NATS server at ${at}: ${remedy} (${firstLine(text)})`;
+    return `no trusted TLS connection to the NATS server at ${at}: ${remedy}${/ERR_SSL\w*_ALERT_/.test(text) ? certificateRemedy(client) : ''} (${firstLine(text)})`;
   }
   if (/InvalidArgumentError|TypeError/.test(text))
     return `the NATS client does not accept these options: ${firstLine(text)}`;
   return undefined;
 }
 
+function certificateRemedy({ tls }: NodeConnectionOptions): string {
+  const lacksCertificate = tls && tls.cert === undefined && tls.certFile === undefined;
+  return lacksCertificate ? ', or set tls.certFile and tls.keyFile if it requires a certificate' : '';
+}
+
 function unreachable(client: NodeConnectionOptions, timeMsMax: number, cause: unknown): TransportError {
   const why = firstLine(describeCauses(cause));
-  const { tls } = client;
   // If a server requires a client certificate and gets none, it closes the connection without saying why.
   const isEnded = !/ENOTFOUND|EAI_AGAIN|ECONNREFUSED/.test(why);
-  const lacksCertificate = isEnded && tls && tls.cert === undefined && tls.certFile === undefined;
-  const also = lacksCertificate ? ', or set tls.certFile and tls.keyFile if it requires a certificate' : '';
+  const also = isEnded ? certificateRemedy(client) : '';
   return new TransportError(
     `no NATS server answered at ${addressOf(client)} within ${timeMsMax} ms (${why}): start it, or check the servers option${also}`,
     { cause },

@@ -64,7 +64,7 @@ export class RedisConnection {
     });
     this.redis = redis;
     this.#settings = new AttemptSettings(redis.options);
-    redis.on('ready', () => this.#onReady());
+    redis.on('ready', () => this.#awaitLogin());
     redis.on('error', (error: Error) => this.#onError(error));
     redis.on('end', () => this.#onLost());
     this.#probeTimer = setInterval(() => this.#onProbeTimer(), probeMs).unref();
@@ -120,6 +120,17 @@ export class RedisConnection {
     // needed, because it also closes the connections to them.
     if (isOpen || hasSentinels(redis.options)) redis.disconnect();
     if (isOpen) await ended;
+  }
+
+  /** ioredis 5, which negotiates no protocol, is ready before the server has answered the login. Any later answer shows the result. */
+  #awaitLogin(): void {
+    const { redis } = this;
+    const { stream, condition } = redis;
+    if (!condition?.auth || condition.protocol !== undefined) return this.#onReady();
+    const onAnswer = (): void => {
+      if (stream === redis.stream && stream.writable) this.#onReady();
+    };
+    redis.ping().then(onAnswer, onAnswer);
   }
 
   #onReady(): void {
