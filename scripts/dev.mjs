@@ -197,9 +197,20 @@ function plannedReleases() {
   return releases.filter(({ type }) => type !== 'none').map(({ name }) => name);
 }
 
+/** Takes the place of `changeset publish`. The release workflow reads the new tags from the output. */
+async function publish(flags) {
+  const { publishPackages } = await import('./pack/publish.mjs');
+  await publishPackages(flags.filter((flag) => flag !== '--no-git-tag'));
+  return flags.includes('--no-git-tag') || flags.includes('--dry-run') ? 0 : run(binPath('changeset'), ['tag']);
+}
+
 /** Runs changesets. If it raises versions, also raises the tarballs that carry these packages, and updates the manifests. */
 async function changeset(args) {
-  const { addCarriersChangeset, raisePeerRanges, versionsOfPackages } = await import('./versions.mjs');
+  const built = ['version', 'publish'].includes(args[0]) ? await build('./packages/**') : 0;
+  if (built !== 0) return built;
+  if (args[0] === 'publish') return publish(args.slice(1));
+  const { raisePeerRanges } = await import('./peer-ranges.mjs');
+  const { addCarriersChangeset, versionsOfPackages } = await import('./versions.mjs');
   const before = versionsOfPackages();
   // A raised carrier may be carried too.
   for (let isOpen = args[0] === 'version'; isOpen; ) isOpen = addCarriersChangeset(plannedReleases());

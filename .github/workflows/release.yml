@@ -63,5 +63,4 @@ jobs:
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-          # changesets publishes with pnpm, which ignores NPM_CONFIG_PROVENANCE.
-          PNPM_CONFIG_PROVENANCE: true
+          NPM_CONFIG_PROVENANCE: true

@@ -1,5 +1,5 @@
 // The `postpack` script of each public package. `npm pack` leaves the `workspace:` ranges in a tarball, so nobody can install it. This
-// script replaces that tarball by the one of `npm run pack`. It does nothing under pnpm, with which changesets publishes.
+// script replaces that tarball by the one of `npm run pack`. It also keeps a package manager from publishing the folder.
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -12,7 +12,12 @@ const name = tarballNameOf(manifest);
 const written = resolve(env.INIT_CWD ?? '.', env.npm_config_pack_destination ?? '.', name);
 const isNpmPack = env.npm_command === 'pack' && env.npm_execpath?.endsWith('npm-cli.js');
 
-if (isNpmPack && env.npm_config_dry_run !== 'true' && existsSync(written)) {
+if (env.npm_command === 'publish') {
+  console.error(
+    `the folder of ${manifest.name} lacks what the packer adds: run "npm run changeset -- publish" in the root`,
+  );
+  process.exitCode = 1;
+} else if (isNpmPack && env.npm_config_dry_run !== 'true' && existsSync(written)) {
   const scratch = mkdtempSync(join(tmpdir(), 'paxakos-pack-'));
   try {
     mustRun(process.execPath, ['scripts/dev.mjs', 'pack', scratch, manifest.name], root);

@@ -3,7 +3,15 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statS
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../bootstrap.mjs';
-import { bundleManifest, contentsOf, holdersBefore, needsPreset } from './contents.mjs';
+import { replacedModulesOf } from './carried.mjs';
+import {
+  bundleManifest,
+  contentsOf,
+  holdersBefore,
+  isReplaceable,
+  needsPreset,
+  registryManifest,
+} from './contents.mjs';
 import { inlinedFiles, inlinedIn, inlinedPathOf } from './inlined.mjs';
 import { commonJsLinkOf, linkFiles, linkNameOf } from './links.mjs';
 import { commonJsCopies, mergedModules } from './scripts-of.mjs';
@@ -104,8 +112,9 @@ function writeLocated(path, content, locate, mode) {
 }
 
 /** Copies the files of a package to `home`. */
-async function copyPackage(each, home, locate) {
-  const merged = isMovable(each) ? await mergedOf(each) : undefined;
+async function copyPackage(each, home, locate, replaced) {
+  const merge = () => (replaced ? mergedModules(each.folder, rootModulesOf(each), replaced) : mergedOf(each));
+  const merged = isMovable(each) ? await merge() : undefined;
   const copy = (file, content, mode) => writeLocated(join(home, file), content, locate, mode);
   for (const [file, text] of merged ?? []) copy(file, text);
   for (const file of filesOf(each).filter((path) => merged === undefined || !isModule(path)))
@@ -164,9 +173,12 @@ export async function writeCode(own, packages, target) {
   }
 
   if (shared.includes(own))
-    for (const { specifier, file } of entryPointsOf(own)) writeReExport(join(target, file), locate(specifier));
+    for (const { specifier, file } of entryPointsOf(own)) {
+      const path = join(target, file);
+      writeReExport(path, isReplaceable(name) ? relativeSpecifier(path, join(homeOf(own), file)) : locate(specifier));
+    }
   for (const each of carried) {
-    await copyPackage(each, homeOf(each), locate);
+    await copyPackage(each, homeOf(each), locate, replacedModulesOf(each, packages));
     if (homeOf(each) !== target) writeInnerFiles(each, homeOf(each));
   }
 
@@ -181,9 +193,10 @@ export async function writeCode(own, packages, target) {
 }
 
 /** Writes all files of the tarball of a package into `target`. */
-export async function writeBundle(own, packages, target) {
+export async function writeBundle(own, packages, target, { isForRegistry = false } = {}) {
   const hasCommonJs = contentsOf(own.manifest.name, packages).carried.every(isMovable);
-  write(join(target, 'package.json'), `${JSON.stringify(bundleManifest(own, packages, hasCommonJs), null, 2)}\n`);
+  const manifest = (isForRegistry ? registryManifest : bundleManifest)(own, packages, hasCommonJs);
+  write(join(target, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   await writeCode(own, packages, target);
   cpSync(join(own.folder, 'README.md'), join(target, 'README.md'));
   cpSync(join(root, 'LICENSE'), join(target, 'LICENSE'));

@@ -19,6 +19,32 @@ const core = '@paxakos/core';
 /** Most plugins need these small packages, so the tarball of core carries them. */
 const besideCore = [core, '@paxakos/errors', '@paxakos/requests', '@paxakos/settings'];
 
+/** The driver of each transport that `paxakos` inlines, and the names that the transport imports from it. */
+export const drivers = {
+  '@paxakos/transport-nats': {
+    driver: '@nats-io/transport-node',
+    names: ['connect', 'credsAuthenticator', 'nkeyAuthenticator'],
+  },
+  '@paxakos/transport-redis': { driver: 'ioredis', names: ['Redis'] },
+  '@paxakos/transport-zmq': { driver: 'zeromq', names: ['Context', 'Pull', 'Push', 'Reply', 'curveKeyPair'] },
+};
+
+/** `loadFeatures` loads these decorations, and no other package shares their classes. So a process may have two copies of them. */
+const replaceable = [
+  'autofill',
+  'catch-up',
+  'delegation',
+  'ensure-leadership',
+  'heartbeats',
+  'leadership',
+  'master-leases',
+  'track-leadership',
+  'verify',
+];
+
+/** Returns true if the tarball of a package exports its own code, which `paxakos` prefers to an older copy. */
+export const isReplaceable = (name) => replaceable.includes(name.replace('@paxakos/', ''));
+
 /** Returns true if a package cannot work without `paxakos`. Its tarball imports all shared code from there. */
 export const needsPreset = (name, packages) => name !== 'paxakos' && closureOf(name, packages).has('paxakos');
 
@@ -84,6 +110,16 @@ const typesVersionsOf = (exports) => ({
   ),
 });
 
+/** Returns the range of each package of this project that a package needs. That of a dependency begins at its current version. */
+function needsOf({ dependencies, peerDependencies }, packages) {
+  const ranges = Object.entries({ ...dependencies, ...peerDependencies }).flatMap(([name, range]) => {
+    const { version } = packages.find(({ manifest }) => manifest.name === name)?.manifest ?? {};
+    const current = `>=${version} <${Number.parseInt(version, 10) + 1}.0.0`;
+    return version === undefined ? [] : [[name, range === 'workspace:^' ? current : range.replace('workspace:', '')]];
+  });
+  return Object.fromEntries(ranges);
+}
+
 /** Returns the manifest in the tarball of a package. */
 export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
   const { scripts: _scripts, devDependencies: _tools, publishConfig: _publishing, ...kept } = manifest;
@@ -98,11 +134,13 @@ export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
   const isHolder = manifest.name === 'paxakos' || carried.some((each) => shared.includes(each));
   // npm asks the registry even for an optional peer. It ignores a peer that only `peerDependenciesMeta` names, and pnpm links such a peer.
   const unasked = [...holders, ...ownPeers];
+  if (manifest.name === 'paxakos') unasked.push(...Object.values(drivers).map(({ driver }) => driver));
   const exports = { ...manifest.exports, ...(isHolder && bundledExports) };
   const offered = Object.entries(exports).map(([path, target]) => [path, hasCommonJs ? withCommonJs(target) : target]);
   return {
     ...kept,
     private: true,
+    paxakos: isReplaceable(manifest.name) ? { needs: needsOf(manifest, packages) } : undefined,
     exports: Object.fromEntries(offered),
     types: exports['.']?.types,
     typesVersions: typesVersionsOf(exports),
@@ -113,6 +151,19 @@ export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
       ...merged(carried, 'peerDependenciesMeta', isForeign),
       ...Object.fromEntries(unasked.map((name) => [name, { optional: true }])),
     }),
+  };
+}
+
+/** Returns the manifest for a registry. It has our names, so peers get their ranges, and a package that needs `paxakos` brings it along. */
+export function registryManifest(own, packages, hasCommonJs) {
+  const { private: _, ...manifest } = bundleManifest(own, packages, hasCommonJs);
+  const optional = { ...manifest.peerDependenciesMeta };
+  const ranges = Object.entries(needsOf(own.manifest, packages)).filter(([name]) => name in optional);
+  if (ranges.some(([name]) => name === 'paxakos')) delete optional.paxakos;
+  return {
+    ...manifest,
+    peerDependencies: unlessEmpty({ ...manifest.peerDependencies, ...Object.fromEntries(ranges) }),
+    peerDependenciesMeta: unlessEmpty(optional),
   };
 }
 

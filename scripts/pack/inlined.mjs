@@ -1,12 +1,31 @@
 // Writes the tools of an operator into the tarball of `paxakos`, so that one install is enough. `paxakos` cannot depend on them: the command
 // line depends on `paxakos`, and prom-client with its dependencies is as large as the whole tarball. So they become a few scripts with only
-// the code that they use, which nothing loads until it is needed.
+// the code that they use, which nothing loads until it is needed. So do the transports, whose drivers the application installs.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { drivers } from './contents.mjs';
 import { generate } from './scripts-of.mjs';
 
 /** The scripts lie two folders below the manifest, like the modules of the command line that look for it and for `bin`. */
 const folder = 'dist/inlined';
+
+/** The transports. Their `source` is generated: it exports the transport, and `useDriver`. */
+export const adapters = Object.entries(drivers).map(([name, driver]) => ({
+  name,
+  ...driver,
+  specifier: `${name}/carried`,
+  source: 'dist/carried.js',
+  script: name.replace('@paxakos/', ''),
+}));
+
+/** Returns `[path, text]` for the entry point of an adapter, and for the module that takes the place of its driver. */
+const adapterModules = ({ source, names }) => [
+  [source, "export { transportFromUrl } from './index.js';\nexport { useDriver } from './driver.js';"],
+  [
+    'dist/driver.js',
+    `export let ${names};\nexport function useDriver(exportOf) { [${names}] = ${JSON.stringify(names)}.map(exportOf); }`,
+  ],
+];
 
 /** Each group is built on its own. Only `libraries` gets a CommonJS copy, because `programs` uses `import.meta`. */
 const groups = {
@@ -14,6 +33,7 @@ const groups = {
     { name: '@paxakos/admin', specifier: '@paxakos/admin', source: 'dist/index.js', script: 'admin' },
     { name: '@paxakos/admin', specifier: '@paxakos/admin/local', source: 'dist/local.js', script: 'admin-local' },
     { name: '@paxakos/metrics', specifier: '@paxakos/metrics', source: 'dist/index.js', script: 'metrics' },
+    ...adapters,
   ],
   programs: [
     { name: '@paxakos/cli', source: 'dist/cli/run-cli.js', script: 'cli' },
@@ -45,8 +65,16 @@ async function build(group, inlined) {
   const homeOf = (name) => inlined.find(({ manifest }) => manifest.name === name).folder;
   const sourceOf = ({ name, source }) => join(homeOf(name), source);
   const foreign = new Set();
+  const generated = new Map([
+    [join(homeOf('@paxakos/metrics'), 'registry.js'), onlyRegistry],
+    ...adapters.flatMap((each) => adapterModules(each).map(([path, text]) => [join(homeOf(each.name), path), text])),
+  ]);
   const plugin = {
-    resolveId(specifier) {
+    resolveId(specifier, importer = '/') {
+      const path = resolve(dirname(importer), specifier);
+      if (generated.has(path)) return path;
+      const driven = adapters.find(({ driver }) => driver === specifier);
+      if (driven !== undefined) return join(homeOf(driven.name), 'dist/driver.js');
       if (specifier === 'prom-client') return join(homeOf('@paxakos/metrics'), 'registry.js');
       const own = group.find((each) => each.specifier === specifier);
       if (own !== undefined) return sourceOf(own);
@@ -55,7 +83,7 @@ async function build(group, inlined) {
     load(path) {
       const [home] = /^.*node_modules[/\\](@[^/\\]+[/\\])?[^/\\]+/.exec(path) ?? [];
       if (home !== undefined) foreign.add(home);
-      return path === join(homeOf('@paxakos/metrics'), 'registry.js') ? onlyRegistry : null;
+      return generated.get(path) ?? null;
     },
   };
   const options = {

@@ -16,7 +16,7 @@ function commonJsText({ holders, folder, isCarried, needed }) {
     (holder) =>
       `  try { return require('${holder}/${folder}'); } catch (error) { if (error.code !== 'MODULE_NOT_FOUND') throw error; }\n`,
   );
-  const problem = `${needed} is not installed: run "npm run pack" in a clone of paxakos, and install its tarball. Never install it by name`;
+  const problem = `${needed} is not installed: install it from the same source as this package (see docs/packages.md)`;
   const last = isCarried ? `return require('../${folder}/index.cjs')` : `throw new Error('${problem}')`;
   return `module.exports = (() => {\n${attempts.join('')}  ${last};\n})();\n`;
 }

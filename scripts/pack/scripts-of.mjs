@@ -27,13 +27,21 @@ const ownModules = (folder, files) => ({
   external: (specifier, _importer, isResolved) => !isResolved && /^[\w@]/.test(specifier) && !/^\w:/.test(specifier),
 });
 
-/** Merges the modules of a package, because each file takes up a whole block of the disk. */
-export const mergedModules = (folder, files) =>
-  generate(ownModules(folder, files), {
-    format: 'esm',
-    chunkFileNames: posix.join('dist', 'shared-[name].js'),
-    minifyInternalExports: false,
-  });
+const replacing = (texts) =>
+  Object.entries(texts).map(([path, text]) => ({
+    load: { filter: { id: new RegExp(`/${path}$`) }, handler: () => text },
+  }));
+
+/** Merges the modules of a package, because each file takes up a whole block of the disk. `replaced` has other texts for some paths. */
+export const mergedModules = (folder, files, replaced = {}) =>
+  generate(
+    { ...ownModules(folder, files), plugins: replacing(replaced) },
+    {
+      format: 'esm',
+      chunkFileNames: posix.join('dist', 'shared-[name].js'),
+      minifyInternalExports: false,
+    },
+  );
 
 /** Converts each module into a `.cjs` file beside it. Jest has no `import()` by default, so that becomes `require` too. */
 export const commonJsCopies = (folder, files) =>

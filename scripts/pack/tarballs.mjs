@@ -17,7 +17,7 @@ export function writeArchive(file, folder, options) {
 }
 
 /** Writes the tarball of each public package into `destination`, or only those of `names`. Resolves to their paths. */
-export async function writeTarballs(destination, names = []) {
+export async function writeTarballs(destination, names = [], options = {}) {
   mkdirSync(destination, { recursive: true });
   const packages = publicPackagesOf(root);
   const wanted = packages.filter(({ manifest }) => names.length === 0 || names.includes(manifest.name));
@@ -25,7 +25,7 @@ export async function writeTarballs(destination, names = []) {
     const file = join(destination, tarballNameOf(each.manifest));
     const folder = mkdtempSync(join(tmpdir(), 'paxakos-pack-'));
     try {
-      await writeBundle(each, packages, folder);
+      await writeBundle(each, packages, folder, options);
       writeArchive(file, folder, { gzip: true, prefix: 'package' });
       return file;
     } finally {

@@ -24,7 +24,7 @@ function unpack({ folder, manifest }, tarball, consumer, own) {
 }
 
 /**
- * Packs every public package as changesets publishes it, unpacks them in the folder `consumer`, and adds the paths of their tarballs to
+ * Packs every public package without the code that its tarball carries, unpacks them in the folder `consumer`, and adds the paths of their tarballs to
  * the map `tarballs`.
  */
 export async function packPackages(t, { consumer, tarballs = new Map() }) {

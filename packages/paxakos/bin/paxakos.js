@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { loadPackage } from '../dist/bus/load-package.js';
 
-// Only the tarball and an installation from git have this copy.
+// The packer adds this copy, so only the workspace lacks it.
 const inlined = new URL('../dist/inlined/cli.js', import.meta.url);
 const cli =
   (await loadPackage(['@paxakos/cli']))?.exports ?? (existsSync(inlined) ? await import(inlined.href) : undefined);
 if (cli === undefined) {
   console.error(
-    'paxakos: the program is a package of its own: run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/cli',
+    'paxakos: the program is a package of its own: install @paxakos/cli from the same source as paxakos (see docs/packages.md)',
   );
   process.exitCode = 1;
 } else await cli.runCli(process.argv.slice(2));

@@ -1,15 +1,17 @@
 // Goal: the tarballs of `npm run pack` name no package of this project as a dependency, and share one copy of the code. Method: bundle a
 // small artificial workspace. `faults/installed.test.mjs` installs the real tarballs.
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import test from 'ava';
 import { publicPackagesOf } from '../../bootstrap.mjs';
 import { writeBundle } from '../../pack/bundle.mjs';
-import { bundleManifest } from '../../pack/contents.mjs';
+import { bundleManifest, drivers } from '../../pack/contents.mjs';
 import { inlinedIn } from '../../pack/inlined.mjs';
 import { rootManifestText, wantedRootManifestText } from '../../pack/root-manifest.mjs';
-import { addCarriersChangeset, raisePeerRanges, versionsOfPackages } from '../../versions.mjs';
+import { writeArchive } from '../../pack/tarballs.mjs';
+import { raisePeerRanges } from '../../peer-ranges.mjs';
+import { addCarriersChangeset, versionsOfPackages } from '../../versions.mjs';
 import { publicPackages } from '../workspace.mjs';
 
 const range = 'workspace:>=0.1.0 <1.0.0';
@@ -101,19 +103,37 @@ test('the root package.json describes paxakos, because an installation from git 
 
 test('an installation from git inlines the same versions of other projects as the tarball', (t) => {
   const { devDependencies } = JSON.parse(rootManifestText());
-  const needed = inlinedIn('paxakos', publicPackages).flatMap(({ manifest }) => Object.entries(manifest.dependencies));
+  const needed = inlinedIn('paxakos', publicPackages).flatMap(({ manifest }) =>
+    manifest.name in drivers ? [] : Object.entries(manifest.dependencies),
+  );
   const foreign = Object.fromEntries(needed.filter(([, range]) => !range.startsWith('workspace:')));
   t.like(devDependencies, foreign);
 });
 
-test('raisePeerRanges: only a package with a new version needs the current version of its peer', (t) => {
+test('raisePeerRanges: a range rises only to the first version that has what the package uses', (t) => {
   const workspace = workspaceOf(t);
   const before = versionsOfPackages(workspace);
-  const pathOf = (name) => join(workspace, 'packages', name, 'package.json');
+  const pathOf = (name, file = 'package.json') => join(workspace, 'packages', name, file);
   const read = (name) => JSON.parse(readFileSync(pathOf(name), 'utf8'));
-  for (const name of ['core', 'cron']) writeFileSync(pathOf(name), JSON.stringify({ ...read(name), version: '0.2.0' }));
-  raisePeerRanges(before, workspace);
-  t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
+  const raise = (name, version) => writeFileSync(pathOf(name), JSON.stringify({ ...read(name), version }));
+  const archives = ['a: 1', 'a: 1, b: 1', 'a: 1, b: 1, c: 1'].map((members, at) => {
+    raise('core', `0.${at + 1}.0`);
+    writeFileSync(pathOf('core', 'dist/index.d.ts'), `export declare const host: { ${members} };`);
+    cpSync(pathOf('core', '.'), join(workspace, 'release/@paxakos/core'), { recursive: true });
+    const path = join(workspace, `${at}.tar`);
+    writeArchive(path, join(workspace, 'release'));
+    return { path };
+  });
+  raise('cron', '0.1.1');
+  writeFileSync(
+    pathOf('cron', 'tsconfig.json'),
+    '{"compilerOptions":{"rootDir":".","lib":["es5"]},"files":["cron.ts"]}',
+  );
+  for (const [member, from] of Object.entries({ a: '0.1.0', b: '0.2.0', c: '0.3.0' })) {
+    writeFileSync(pathOf('cron', 'cron.ts'), `import { host } from '@paxakos/core';\nhost.${member};`);
+    raisePeerRanges(before, workspace, archives.slice(0, 2));
+    t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': `workspace:>=${from} <1.0.0` });
+  }
   t.deepEqual(read('tool').peerDependencies, { '@paxakos/core': range });
 });
 

@@ -12,9 +12,9 @@ import test from 'ava';
 import { build } from 'esbuild';
 import { root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
-import { packPackages } from '../pack-packages.mjs';
 import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
+import { changeBuses, countProgram } from './bus-changes.mjs';
 import { firstProgram, machinesProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { createNodePage, followTutorial, tutorialPage } from './tutorial.mjs';
@@ -81,7 +81,7 @@ function assertIsLean(t, project) {
   t.log(`${bytes} bytes in ${files.length} files`);
   t.true(bytes < 5_000_000);
   t.deepEqual(
-    files.filter((path) => /\.(node|gyp)$|transport-(zmq|nats|redis)/.test(path)),
+    files.filter((path) => /\.(node|gyp)$|node_modules.(ioredis|zeromq|@nats-io)/.test(path)),
     [],
   );
   for (const path of files.filter((each) => basename(each) === 'package.json'))
@@ -142,12 +142,71 @@ test.serial('one install: the commands of an operator reach the first program th
   t.regex(await cli('schedules list'), /^report .*paused/m);
   await cli('backup report.backup');
   t.regex(await project.run(t, 'npx paxakos inspect report.backup'), /backup/);
-  t.regex(
-    await project.run(t, '! npx paxakos simulate'),
-    /simulator is not installed: .* the tarball of @paxakos\/cli/,
-  );
+  t.regex(await project.run(t, '! npx paxakos simulate'), /simulator is not installed: install @paxakos\/cli from/);
   t.deepEqual(proxy.asked, []);
 });
+
+const connects = `import { connectTransport } from 'paxakos';
+  for (const bus of ['redis://:hush@127.0.0.1:1', 'nats://hush@127.0.0.1:1', 'zmq+tcp://127.0.0.1:1'])
+    console.log(await connectTransport(bus).then(() => 'loads', (error) => error.message));`;
+
+for (const project of cases([projectOf('npm', 'git')], [projectOf('pnpm', 'git')])) {
+  const { manager, folder } = project;
+
+  test.serial(`H104 drivers, ${manager}: a missing or unfit one gets the command that mends it`, async (t) => {
+    project.write('connects.js', connects);
+    await project.run(t, 'npm install ioredis@4.28.5');
+    const output = await project.run(t, 'node connects.js');
+    t.regex(
+      output,
+      /^Redis needs ioredis >=.*, but 4\.28\.5 is installed.*\nNATS .* not installed.*\nZeroMQ .* not installed/,
+    );
+    t.notRegex(output, /hush/);
+    const commands = output.match(new RegExp(`(?<=run ")${manager} [^"]+`, 'g'));
+    await project.run(t, ...commands);
+    t.is(await project.run(t, 'node connects.js'), 'loads\n'.repeat(3));
+    t.deepEqual(proxy.asked, []);
+  });
+
+  test.serial(`drivers, ${manager}: one program keeps its data on three members over each bus in turn`, async (t) => {
+    project.write('count.js', countProgram);
+    await changeBuses(t, folder, { program: 'count.js', order: ['tcp', 'nats', 'redis', 'zmq'] });
+  });
+}
+
+if (isVerifying) {
+  const { folder } = projectOf('npm', 'git');
+
+  test.serial(
+    'drivers: paxakos serve and its clients change the bus, with and without addresses in the log',
+    async (t) => {
+      for (const order of [
+        ['redis', 'addressed', 'nats'],
+        ['addressed', 'nats', 'zmq', 'tcp'],
+      ])
+        await changeBuses(t, folder, { program: 'count.js', order, serves: true });
+    },
+  );
+
+  test.serial('drivers: the CommonJS copy, which Jest loads, finds them too', async (t) => {
+    const project = projectOf('npm', 'git');
+    project.write(
+      'connects.cjs',
+      `(async () => { ${connects.replace(/import (.*) from (.*);/, 'const $1 = require($2);')} })();`,
+    );
+    t.is(await project.run(t, 'node --no-experimental-require-module connects.cjs'), 'loads\n'.repeat(3));
+  });
+
+  for (const [format, program] of Object.entries({ esm: 'count.mjs', cjs: 'count.cjs' }))
+    test.serial(`drivers: a bundle as ${format} changes the bus, with only ZeroMQ installed beside it`, async (t) => {
+      const target = new UserProject(join(scratch, `drivers-${format}`), { ...user, manager: 'npm' });
+      const options = { format, outfile: join(target.folder, program), banner: format === 'esm' ? { js: banner } : {} };
+      for (const resolveDir of [application, folder])
+        await bundle(t, resolveDir, undefined, { ...options, stdin: { contents: countProgram, resolveDir } });
+      await target.run(t, init, 'npm install zeromq@6');
+      await changeBuses(t, target.folder, { program, order: ['nats', 'zmq', 'redis', 'tcp'] });
+    });
+}
 
 /** Each way and each package manager occurs once in these two projects. */
 for (const project of cases([projectOf('pnpm', 'tarball')], [projectOf('npm', 'git')])) {
@@ -290,21 +349,5 @@ test.serial('esbuild: if a bundle lacks the banner or the package for NATS, the 
     return (await run(process.execPath, ['job.mjs'], { cwd, env: { NODE_PATH: '' } })).output;
   };
   t.true((await outputOf(complete)).includes(`: bundle with --banner:js="${banner}"`));
-  t.regex(await outputOf(application), /is not installed: .* the tarball of @paxakos\/transport-nats/);
+  t.regex(await outputOf(application), /is not installed: run "npm install @nats-io\/transport-node@3/);
 });
-
-if (isVerifying)
-  test.serial('npm and pnpm: install the separate packages that changesets publishes, without a warning', async (t) => {
-    const [tarballs, consumer] = [new Map(), join(scratch, 'consumer')];
-    await packPackages(t, { consumer, tarballs });
-    proxy.publish(tarballs, consumer);
-    for (const manager of ['npm', 'pnpm']) {
-      const project = projectOf(manager, 'registry');
-      await project.run(t, init, setType);
-      t.notRegex(await project.run(t, 'npm install paxakos'), /warn|script/i);
-      assertIsLean(t, project);
-      project.write('report.js', firstProgram());
-      t.deepEqual(await runJob(project.folder, [process.execPath, 'report.js']), cleanRun);
-    }
-    t.true(proxy.asked.includes('/paxakos'), 'the registry records the requests');
-  });

@@ -48,7 +48,7 @@ test.serial('docs/packages.md: one program with core, storage and transports run
   const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs', 'docs/packages.md'));
   const connects = `import { connectTransport } from '@paxakos/core/connect';
     for (const bus of ['nats://127.0.0.1:1', 'natz://127.0.0.1:1']) await connectTransport(bus).catch((error) => console.log(error.message));`;
-  t.regex(await outputOf(t, project, connects), /tarball of @paxakos\/transport-nats\n.*unknown scheme "natz"/);
+  t.regex(await outputOf(t, project, connects), /install @paxakos\/transport-nats from .*\n.*unknown scheme "natz"/);
   project.write('sum.ts', `${textOf('examples/src/only-core.ts')}export { nodes };`);
   await project.run(t, `${compile} sum.ts`, install('transport-nats', 'transport-redis', 'transport-zmq'));
   const servers = [await natsServer(), await redisServer()];
@@ -144,12 +144,58 @@ test.serial(
   },
 );
 
+for (const manager of cases(['npm'], ['pnpm']))
+  test.serial(`H104 ${manager}: a newer plugin beside paxakos runs, or each entrance says why not`, async (t) => {
+    const project = await projectWith(
+      t,
+      manager,
+      `${install('heartbeats', 'autofill', 'verify', 'leaser')} ./vendor/paxakos-0.*.tgz`,
+    );
+    function edit(name, file, change) {
+      const path = join('node_modules/@paxakos', name, file);
+      const text = change(readFileSync(join(project.folder, path), 'utf8'));
+      // With pnpm, the file is a hard link into the store.
+      rmSync(join(project.folder, path));
+      project.write(path, text);
+    }
+    const version = '0.100.0';
+    const needy = { version, paxakos: { needs: { '@paxakos/core': '>=0.99.0 <1.0.0' } } };
+    for (const [name, fields] of Object.entries({
+      heartbeats: { version },
+      autofill: needy,
+      verify: {},
+      leaser: { version },
+    })) {
+      edit(name, 'package.json', (text) => JSON.stringify({ ...JSON.parse(text), ...fields }));
+      edit(name, `dist/bundled/${name}/dist/index.js`, (text) => `${text}console.log('own ${name}');`);
+    }
+    for (const start of [
+      "startNode({ id: 'a', members: ['a'], transport: 'memory:', locks: true })",
+      "startReplica({ storage: 'data' })",
+    ]) {
+      const output = await outputOf(
+        t,
+        project,
+        `import * as paxakos from 'paxakos';\nawait (await paxakos.${start}).stop();`,
+      );
+      t.deepEqual(output.match(/^own .*|\w+(?= 0.100.0 is installed)/gm).sort(), [
+        'autofill',
+        'leaser',
+        'own heartbeats',
+      ]);
+      t.regex(output, /autofill 0.100.0 .* needs @paxakos\/core >=0.99.0 <1.0.0, and paxakos has 0\./);
+    }
+    const files = { entryPoints: [join(project.folder, 'program.js')], outfile: join(project.folder, 'bundle.js') };
+    await build({ ...files, bundle: true, platform: 'node', format: 'esm' });
+    t.regex(await project.run(t, 'node bundle.js'), /heartbeats 0.100.0 .* a second core/);
+  });
+
 test.serial('a plugin without core names the tarball that it needs', async (t) => {
   const project = await projectWith(t, 'npm', install('heartbeats'));
   project.write('program.js', "import { heartbeats } from '@paxakos/heartbeats';");
   t.regex(
     await project.run(t, '! node program.js'),
-    /^Error: @paxakos\/core is not installed: .* install its tarball/m,
+    /^Error: @paxakos\/core is not installed: install it from the same source/m,
   );
 });
 

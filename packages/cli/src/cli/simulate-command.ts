@@ -6,7 +6,7 @@ import { addPath, addSwitch, addText } from './options.ts';
 /** The tarball of `paxakos` has this program, but not the simulator. */
 function withoutSimulator(cause: NodeJS.ErrnoException): never {
   if (cause.code !== 'ERR_MODULE_NOT_FOUND') throw cause;
-  const remedy = 'run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/cli';
+  const remedy = 'install @paxakos/cli from the same source as paxakos (see docs/packages.md)';
   throw new CommandError(`the simulator is not installed: ${remedy}`, { cause });
 }
 

@@ -26,6 +26,6 @@ test.serial('demo: if the package for a bus is missing, prints the command that 
   t.is(status, 1);
   t.is(
     stderr,
-    'paxakos demo: --bus cannot be used: the package for nats: addresses is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/transport-nats\n',
+    'paxakos demo: --bus cannot be used: the package for nats: addresses is not installed: install @paxakos/transport-nats from the same source as @paxakos/core (see docs/packages.md)\n',
   );
 });

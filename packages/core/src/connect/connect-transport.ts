@@ -62,7 +62,7 @@ async function packageFor(
   if (known !== undefined) {
     // The packages are not on npm yet, so `npm install` with this name could fetch the package of a stranger.
     throw new TransportError(
-      `the package for ${scheme}: addresses is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of ${known}`,
+      `the package for ${scheme}: addresses is not installed: install ${known} from the same source as @paxakos/core (see docs/packages.md)`,
     );
   }
   // The message must not name a package: anyone can publish one under the name that a mistyped scheme leads to.

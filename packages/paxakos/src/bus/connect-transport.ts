@@ -2,6 +2,7 @@ import type { Transport } from '@paxakos/core';
 import { connectTransport as connectWith } from '@paxakos/core/connect';
 import { isUrl, splitAddress } from '@paxakos/settings';
 import { transportFromUrl } from '@paxakos/transport-tcp';
+import { loadAdapter } from './load-adapter.ts';
 import { loadPackage } from './load-package.ts';
 
 const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
@@ -10,8 +11,8 @@ const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379,
  * Creates the transport for a bus address. The node opens the transport when it starts. White space and quotes around the address are
  * ignored.
  *
- * `tcp:` and `tcp+unix:` addresses need no other package. `nats:` addresses need `@paxakos/transport-nats`, `redis:` addresses need
- * `@paxakos/transport-redis`, and `zmq+…:` addresses need `@paxakos/transport-zmq`. `memory:NAME` is a network within this process,
+ * `tcp:` and `tcp+unix:` addresses need no other package. `nats:` addresses need `@nats-io/transport-node`, `redis:` addresses need
+ * `ioredis`, and `zmq+…:` addresses need `zeromq`. `memory:NAME` is a network within this process,
  * and each name is a separate network. Any other scheme, such as `foo:` or `foo+x:`, is known only if `paxakos-transport-foo` or
  * `@paxakos/transport-foo` is installed, and exports `transportFromUrl`. These packages can be installed next to `paxakos` or in the
  * application.
@@ -32,7 +33,9 @@ export async function connectTransport(address: string | URL): Promise<Transport
 }
 
 async function load(name: string): Promise<object | undefined> {
-  return name === '@paxakos/transport-tcp' ? { transportFromUrl } : (await loadPackage([name]))?.exports;
+  if (name === '@paxakos/transport-tcp') return { transportFromUrl };
+  // An installed transport comes first, because it has its own driver.
+  return (await loadPackage([name]))?.exports ?? (await loadAdapter(name));
 }
 
 /** Returns true if the `transport` option is a bus address, and not a transport. */

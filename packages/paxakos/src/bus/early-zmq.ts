@@ -1,6 +1,6 @@
 // The early release exported ZeroMQ from this package. The types are copies, because the compiler must not need an optional package.
 import { type NodeId, type NodeInfo, type Transport, TransportError } from '@paxakos/core';
-import { requireForApplication } from './load-package.ts';
+import { installRemedy, requireForApplication } from './load-package.ts';
 
 /** @deprecated Import it from `@paxakos/transport-zmq`. */
 export interface CurveKeyPair {
@@ -43,7 +43,7 @@ function zmq(): ZmqPackage {
   const loaded = requireForApplication('@paxakos/transport-zmq');
   if (loaded !== undefined) return loaded as unknown as ZmqPackage;
   throw new TransportError(
-    'paxakos does not contain ZeroMQ: run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/transport-zmq',
+    `zmqTransport() and curveKeyPair() need their package: pass a zmq+tcp:// address, or ${installRemedy('@paxakos/transport-zmq')}`,
   );
 }
 

@@ -1,8 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
+import { folderOf, placesOfApplication } from '../packages/installed-packages.ts';
+
+/** Names no command, because on a registry without this project, `npm install` with our name could fetch the package of a stranger. */
+export const installRemedy = (name: string): string =>
+  `install ${name} from the same source as paxakos (see docs/packages.md)`;
 
 /** The name of a loaded package, and its exports. */
 interface LoadedPackage {
@@ -43,6 +48,8 @@ async function importBeside(name: string): Promise<LoadedPackage['exports'] | un
     if (name === '@paxakos/transport-redis') return await import('@paxakos/transport-redis');
     if (name === '@paxakos/metrics') return await import('@paxakos/metrics');
     if (name === '@paxakos/tracing') return await import('@paxakos/tracing');
+    if (name === 'ioredis') return await import('ioredis' as string);
+    if (name === '@nats-io/transport-node') return await import('@nats-io/transport-node' as string);
     // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
     if ('bun' in process.versions && !name.startsWith('@paxakos/')) return undefined;
     return (await import(name)) as LoadedPackage['exports'];
@@ -57,7 +64,7 @@ async function importBeside(name: string): Promise<LoadedPackage['exports'] | un
  * elsewhere, for example globally.
  */
 async function importForApplication(name: string): Promise<LoadedPackage['exports'] | undefined> {
-  const found = folderInApplication(name);
+  const found = folderOf(name, placesOfApplication());
   if (found === undefined) return undefined;
   try {
     return (await import(pathToFileURL(join(found, entryOf(found))).href)) as LoadedPackage['exports'];
@@ -68,7 +75,7 @@ async function importForApplication(name: string): Promise<LoadedPackage['export
 
 /** Loads a package from the application's dependencies synchronously. Returns `undefined` if it is not installed. */
 export function requireForApplication(name: string): LoadedPackage['exports'] | undefined {
-  const found = folderInApplication(name);
+  const found = folderOf(name, placesOfApplication());
   if (found === undefined) return undefined;
   try {
     const entry = join(found, entryOf(found));
@@ -76,13 +83,6 @@ export function requireForApplication(name: string): LoadedPackage['exports'] | 
   } catch (error) {
     throw doesNotLoad(name, error);
   }
-}
-
-function folderInApplication(name: string): string | undefined {
-  const [, script = '.'] = process.argv;
-  const folders = [process.cwd(), dirname(resolve(script))];
-  const places = folders.flatMap((folder) => createRequire(join(folder, 'x')).resolve.paths(name) ?? []);
-  return places.map((place) => join(place, name)).find((folder) => existsSync(join(folder, 'package.json')));
 }
 
 const conditions: ReadonlySet<string> = new Set(['node', 'import', 'module-sync', 'default']);

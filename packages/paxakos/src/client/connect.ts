@@ -9,6 +9,7 @@ import { loadMember } from '../member/load-member.ts';
 import { memberCalls } from '../member/member-calls.ts';
 import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
 import { withMemberOnClient } from '../member/with-member.ts';
+import { warnOfUnusedPackages } from '../packages/newer-packages.ts';
 import { loadTracing, type TracingOption } from '../preset/load-monitoring.ts';
 import { type DrainOptions, stopOnSignals } from '../preset/stop-on-signals.ts';
 import { logClientEvent } from './client-log.ts';
@@ -123,6 +124,7 @@ export async function connect(options: ClientOptions): Promise<object> {
       },
       transport: bus,
     });
+    warnOfUnusedPackages(logger, connected.id);
     calls?.equip(connected);
     traced?.trace(connected);
     return connected;

@@ -1,5 +1,5 @@
 import { loadLocalAdmin } from '../bus/load-package.ts';
-import { packageOf } from './load-monitoring.ts';
+import { packageOf } from '../packages/package-of.ts';
 
 // These types repeat those of `@paxakos/admin`, because the compiler must accept `paxakos` without that package.
 

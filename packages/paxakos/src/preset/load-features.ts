@@ -1,6 +1,8 @@
 import { type AnyState, type Decoration, InvalidError, type Needs } from '@paxakos/core';
 import type { HeartbeatsOptions } from '@paxakos/heartbeats';
 import type { MasterLeasesOptions } from '@paxakos/master-leases';
+import { isUpgraded } from '../packages/newer-packages.ts';
+import { packageOf } from '../packages/package-of.ts';
 import { type EarlyFeatures, earlyFeatureNames, loadEarlyFeatures } from './early-features.ts';
 import type { Features } from './features.ts';
 
@@ -28,6 +30,12 @@ const loaders: Readonly<Record<Exclude<keyof Features, keyof EarlyFeatures>, Loa
 };
 
 export const featureNames: readonly string[] = Object.keys(loaders);
+
+/** Resolves to the function of a feature from a newer package that the application has installed, if there is one. */
+async function upgradeOf(feature: string): Promise<Awaited<ReturnType<Loader>> | undefined> {
+  const name = feature.replace(/[A-Z]/g, '-$&').toLowerCase();
+  return isUpgraded(`@paxakos/${name}`) ? Reflect.get((await packageOf(name)) as object, feature) : undefined;
+}
 
 /** Returns the features with all defaults filled in. Throws an `InvalidError` if a feature is unknown or its value is invalid. */
 function checkedFeatures<S extends AnyState>(features: Features<S>): Features<S> {
@@ -100,7 +108,7 @@ export async function loadFeatureLayers<S extends AnyState>(
   for (const [name, load] of Object.entries(loaders)) {
     const given = checked[name as keyof Features];
     if (given === undefined || given === false) continue;
-    const make = await load();
+    const make = (await upgradeOf(name)) ?? (await load());
     loaded[name] = make((given === true ? {} : given) as never) as FeatureDecoration;
   }
   const { clients, ...below } = loaded;

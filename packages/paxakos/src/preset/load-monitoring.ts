@@ -1,6 +1,6 @@
-import { DecorationError, InvalidError, type Storage, type Tuning } from '@paxakos/core';
+import { InvalidError, type Storage, type Tuning } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import { loadPackage } from '../bus/load-package.ts';
+import { packageOf } from '../packages/package-of.ts';
 import type { Features } from './features.ts';
 import type { FeatureDecoration } from './load-features.ts';
 
@@ -96,18 +96,4 @@ function optionsOf(name: string, option: unknown): object | undefined {
   if (option === true) return {};
   if (typeof option === 'object' && option !== null) return option;
   throw new InvalidError(name, option, 'pass true, false, or its options');
-}
-
-/** Resolves to the exports of the optional package for an option. */
-export async function packageOf(option: string): Promise<unknown> {
-  const name = `@paxakos/${option}`;
-  const loaded = await loadPackage([name]).catch(({ message, cause }: Error) => {
-    throw new DecorationError('PAXAKOS_DECORATION_FAILED', message, { cause });
-  });
-  if (loaded !== undefined) return loaded.exports;
-  // The packages are not on npm yet, so `npm install` with this name could fetch the package of a stranger.
-  throw new DecorationError(
-    'PAXAKOS_DECORATION_MISSING',
-    `the package for the option ${option} is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of ${name}`,
-  );
 }

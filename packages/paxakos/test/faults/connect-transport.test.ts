@@ -113,10 +113,10 @@ test('connectTransport: if a package is missing, the error contains the command 
   ]);
   t.is(
     nats,
-    'PAXAKOS_TRANSPORT: the package for nats: addresses is not installed: run "npm run pack" in a clone of paxakos, and install the tarball of @paxakos/transport-nats',
+    'PAXAKOS_TRANSPORT: the package for nats: addresses is not installed: install @paxakos/transport-nats from the same source as @paxakos/core (see docs/packages.md)',
   );
-  t.regex(redis, /^PAXAKOS_TRANSPORT: .* the tarball of @paxakos\/transport-redis$/);
-  t.regex(zmq, /^PAXAKOS_TRANSPORT: .* the tarball of @paxakos\/transport-zmq$/);
+  t.regex(redis, /^PAXAKOS_TRANSPORT: .* install @paxakos\/transport-redis from /);
+  t.regex(zmq, /^PAXAKOS_TRANSPORT: .* install @paxakos\/transport-zmq from /);
   t.regex(tcp, /^\d+$/);
   application.link('@paxakos/transport-nats');
   t.regex(application.connect(['nats://127.0.0.1:4222']).join(), /^\d+$/);

@@ -1,8 +1,8 @@
-import { isAbsolute, join } from 'node:path';
 import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import { loadMsMax } from '../../member/load-member.ts';
+import { ownFile } from '../../packages/own-file.ts';
 import { realTimers } from '../../preset/real-timers.ts';
 import type { HostContext } from '../hosting/host-member.ts';
 import type { TakeoverState } from '../hosting/takeover.ts';
@@ -152,20 +152,6 @@ function newThread(task: ThreadTask, maps: object): Worker {
     if (codeOf(error) !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
     // In Node.js 22, this flag applies to all threads, and a thread refuses it.
     return startWith(execArgv.filter((flag) => !flag.endsWith('use-system-ca')));
-  }
-}
-
-/** Returns the file that contains this code. `import.meta` would break Jest and CommonJS bundles. */
-function ownFile(): string {
-  const { prepareStackTrace, stackTraceLimit } = Error as { prepareStackTrace?: unknown; stackTraceLimit: number };
-  try {
-    Object.assign(Error, { stackTraceLimit: 1, prepareStackTrace: (_: Error, sites: unknown) => sites });
-    const [site] = new Error('here').stack as unknown as readonly NodeJS.CallSite[];
-    const file = site?.getFileName?.() ?? '';
-    // A development server evaluates its modules from texts.
-    return file.startsWith('file:') || isAbsolute(file) ? file : join(process.cwd(), 'x');
-  } finally {
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   }
 }
 

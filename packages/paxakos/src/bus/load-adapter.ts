@@ -1,0 +1,60 @@
+import { TransportError } from '@paxakos/core';
+import { carriedAdapters } from '../packages/carried-packages.ts';
+import { installedPackage, placesBeside, placesOfApplication } from '../packages/installed-packages.ts';
+import { isInRange } from '../packages/version-range.ts';
+import { loadPackage } from './load-package.ts';
+
+/** The client library of a bus. */
+interface Driver {
+  readonly bus: string;
+  readonly name: string;
+  readonly range: string;
+  /** The version in the advice. */
+  readonly advised: string;
+}
+
+/**
+ * The driver of each transport. The manifest states no range, because npm would then refuse an application that has another version for
+ * its own use. `drivers.verify.test.mjs` runs the tests of each transport at both ends of its range.
+ */
+const drivers: Readonly<Record<string, Driver>> = {
+  // Later versions ask for Node.js 22.
+  '@paxakos/transport-nats': { bus: 'NATS', name: '@nats-io/transport-node', range: '>=3.3.1 <4.0.0', advised: '3.3' },
+  '@paxakos/transport-redis': { bus: 'Redis', name: 'ioredis', range: '>=5.3.2 <7.0.0', advised: '6' },
+  '@paxakos/transport-zmq': { bus: 'ZeroMQ', name: 'zeromq', range: '>=6.5.0 <7.0.0', advised: '6' },
+};
+
+/**
+ * Loads the copy of a transport that `paxakos` carries, with the driver of the application. Resolves to `undefined` if there is no copy.
+ *
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the driver is missing or unfit.
+ */
+export async function loadAdapter(transport: string): Promise<object | undefined> {
+  const [driver, load] = [drivers[transport], carriedAdapters[transport]];
+  if (driver === undefined || load === undefined) return undefined;
+  const { bus, name, range } = driver;
+  const unfit = (found: string): TransportError =>
+    new TransportError(
+      `${bus} needs ${name} ${range}, but ${found} is installed: ${adviceFor(driver)}. To keep your version, add the package ${transport}, which brings its own`,
+    );
+  // A bundle has no manifest, so there only the exports show an unfit driver.
+  const { version } = installedPackage(name, placesBeside) ?? installedPackage(name, placesOfApplication) ?? {};
+  if (version !== undefined && !isInRange(version, range)) throw unfit(version);
+  const exports = (await loadPackage([name]))?.exports;
+  if (exports === undefined)
+    throw new TransportError(`${bus} needs the package ${name}, which is not installed: ${adviceFor(driver)}`);
+  const adapter = await load();
+  adapter.useDriver((wanted) => {
+    // A bundle with several chunks offers a CommonJS module only as `default`.
+    const value: unknown = exports[wanted] ?? Object(exports['default'])[wanted];
+    if (value === undefined) throw unfit(`a version without ${wanted}`);
+    return value;
+  });
+  return adapter;
+}
+
+function adviceFor({ name, advised }: Driver): string {
+  if (!placesBeside().some((place) => place.includes('/.pnpm/'))) return `run "npm install ${name}@${advised}"`;
+  // pnpm refuses a package with an install script, unless it is allowed.
+  return `run "pnpm add ${name === 'zeromq' ? '--allow-build=zeromq ' : ''}${name}@${advised}"`;
+}

@@ -1,0 +1,46 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join, resolve } from 'node:path';
+import { ownFile } from './own-file.ts';
+
+/** A package on the disk. */
+export interface InstalledPackage {
+  readonly folder: string;
+  readonly version: string;
+  /** The range of each package of this project that a plugin needs. Only a plugin that can replace its copy in `paxakos` has it. */
+  readonly needs: Readonly<Record<string, string>> | undefined;
+}
+
+const placesAbove = (file: string): readonly string[] => createRequire(file).resolve.paths('paxakos') ?? [];
+
+/** Returns the `node_modules` of the current directory, and those of the program. */
+export function placesOfApplication(): readonly string[] {
+  const [, script = '.'] = process.argv;
+  return [process.cwd(), dirname(resolve(script))].flatMap((folder) => placesAbove(join(folder, 'x')));
+}
+
+/** Returns the `node_modules` in which an import of this code finds its package. */
+export function placesBeside(): readonly string[] {
+  try {
+    return placesAbove(ownFile());
+  } catch {
+    // webpack drops the call of `createRequire`.
+    return [];
+  }
+}
+
+export function folderOf(name: string, places: readonly string[]): string | undefined {
+  return places.map((place) => join(place, name)).find((folder) => existsSync(join(folder, 'package.json')));
+}
+
+/** Returns `undefined` if the package is absent, or cannot be read, as under `--permission` or during an installation. */
+export function installedPackage(name: string, placesOf: () => readonly string[]): InstalledPackage | undefined {
+  try {
+    const folder = folderOf(name, placesOf());
+    if (folder === undefined) return undefined;
+    const { version, paxakos } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    return { folder, version: String(version), needs: paxakos?.needs };
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,58 @@
+// An application can install a newer version of a package that `paxakos` carries. It then runs, or the log says why not.
+import { realpathSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { InvalidError, systemClock } from '@paxakos/core';
+import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import { carriedVersions } from './carried-packages.ts';
+import { type InstalledPackage, installedPackage, placesBeside } from './installed-packages.ts';
+import { isInRange, isOlder } from './version-range.ts';
+
+/** Each newer package by name, with the warning for it if it cannot be used. */
+type NewerPackages = ReadonlyMap<string, string | undefined>;
+
+let found: NewerPackages | undefined;
+
+/** Returns true if the installed package takes the place of its copy in `paxakos`. */
+export function isUpgraded(name: string): boolean {
+  found ??= findNewer();
+  return found.has(name) && found.get(name) === undefined;
+}
+
+export function warnOfUnusedPackages(logger: LoggerOption, id: string): void {
+  found ??= findNewer();
+  for (const warning of found.values())
+    if (warning !== undefined)
+      new ProblemLog(logger, systemClock, id).always('warn', warning, { code: 'unusedPackage' });
+}
+
+function findNewer(): NewerPackages {
+  const places = placesBeside();
+  const newer = new Map<string, string | undefined>();
+  for (const [name, carried] of Object.entries(carriedVersions)) {
+    const installed = installedPackage(name, () => places);
+    if (installed === undefined || !isOlder(carried, installed.version)) continue;
+    const obstacle = obstacleTo(installed);
+    const problem = `${name} ${installed.version} is installed, but paxakos uses its own copy, ${carried}`;
+    newer.set(name, obstacle && `${problem}, because ${obstacle}. Upgrade paxakos`);
+  }
+  return newer;
+}
+
+function obstacleTo({ folder, needs }: InstalledPackage): string | undefined {
+  if (needs === undefined) return 'its other parts are built on that copy';
+  for (const [name, range] of Object.entries(needs)) {
+    const version = carriedVersions[name] ?? 'none';
+    if (!isInRange(version, range)) return `the newer one needs ${name} ${range}, and paxakos has ${version}`;
+  }
+  return sharesCore(folder) ? undefined : 'the newer one would load a second core, as it does beside a bundle';
+}
+
+/** A second core has other classes, so a plugin would not recognise the errors of its node. */
+function sharesCore(folder: string): boolean {
+  try {
+    return createRequire(join(realpathSync(folder), 'x'))('paxakos/bundled/core/dist').InvalidError === InvalidError;
+  } catch {
+    return false;
+  }
+}

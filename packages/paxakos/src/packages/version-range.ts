@@ -1,0 +1,13 @@
+/** Returns true if `version` is below `other`. A prerelease counts as its release. */
+export function isOlder(version: string, other: string): boolean {
+  const releaseOf = (text: string): number[] => text.split('.', 3).map((part) => Number.parseInt(part, 10));
+  const theirs = releaseOf(other);
+  const differences = releaseOf(version).map((part, at) => part - (theirs[at] ?? 0));
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
+}
+
+/** Reads only the form of this project's ranges, such as `>=0.3.0 <1.0.0`. No version lies in any other. */
+export function isInRange(version: string, range: string): boolean {
+  const [, from, below] = /^>=(\S+) <(\S+)$/.exec(range) ?? [];
+  return from !== undefined && below !== undefined && !isOlder(version, from) && isOlder(version, below);
+}
