@@ -1,6 +1,7 @@
-import { startReplica } from 'paxakos';
+import { clusterFromEnvironment, startReplica } from 'paxakos';
 
-const replica = await startReplica({ storage: 'report-data', schedules: true, stopOnSignals: true });
+const cluster = clusterFromEnvironment(process.env); // empty on one machine
+const replica = await startReplica({ storage: 'report-data', schedules: true, stopOnSignals: true, ...cluster });
 console.log(`process ${process.pid} is ready`);
 
 // Every second, one of the processes runs this job. If it stops or fails, another one takes over.
