@@ -14,6 +14,7 @@ const warned: ReadonlySet<string> = new Set([
   'busyPool',
   'statesDiffer',
   'mapsNearlyFull',
+  'migrationFailed',
 ]);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 

@@ -45,7 +45,7 @@ export async function foundCluster(
         members: founders.map((founder) => founder.member),
         concurrency: image.facts.concurrency,
         version: image.version ?? 1,
-        state: { create, thaw: create },
+        state: { create, thaw: create, versionOf: () => (image.isMigrated === true ? image.version : undefined) },
         codec,
         transport: network.transport(member.id),
         storage: fsStorage({ directory: pathToFileURL(directory) }),

@@ -8,6 +8,8 @@ import {
 import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, MemberLink } from '@paxakos/link';
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { CombinedState, type OwnState } from '../state/combined-state.ts';
+import { versionedIn } from '../state/versioned-state.ts';
+import type { MemberVersion } from './member-version.ts';
 import { MutationTrial } from './mutation-trial.ts';
 import { OwnQuery } from './own-query.ts';
 import type { QueryCalls, QueryFunctions } from './query-api.ts';
@@ -32,23 +34,41 @@ export function ownQueries<S extends OwnState, Q extends QueryFunctions<S>>(
   factory: StateFactory<S, never>,
   functions: Q,
 ): Decoration<'ownQueries', QueryCalls<Q>, ClientsNeeds> {
+  return versionedQueries([{ state: factory, queries: functions }], () => undefined);
+}
+
+type Queried = Pick<MemberVersion, 'state' | 'queries'>;
+type Queries = ReadonlyMap<string, OwnQuery>;
+type Verdict = () => Promise<void> | undefined;
+
+/** `ownQueries` with the queries of the version in force. Queries wait while `verdict` returns a promise. */
+export function versionedQueries<Q>(
+  versions: readonly Queried[],
+  verdict: Verdict,
+): Decoration<'ownQueries', QueryCalls<Q>, ClientsNeeds> {
   return defineDecoration()({
     name: 'ownQueries',
     needs: { clients: optional<ClientServices>() },
     inert: { watch: disabledWatch('ownQueries') },
     install(host): QueryCalls<Q> {
       const { codec, clock } = host;
-      const queries = new Map<string, OwnQuery>();
-      for (const [name, read] of Object.entries(functions))
-        queries.set(name, new OwnQuery(read, codec, new MutationTrial(factory, codec, clock)));
+      const byVersion = new Map<unknown, Queries>();
+      for (const version of versions) {
+        const queries = new Map<string, OwnQuery>();
+        for (const [name, read] of Object.entries(version.queries))
+          queries.set(name, new OwnQuery(read, codec, new MutationTrial(version.state, codec, clock)));
+        byVersion.set(version, queries);
+      }
+      const queriesOf = (state: unknown): Queries =>
+        byVersion.get(versionedIn(state)?.inForce ?? versions[0]) as Queries;
       const link = MemberLink.of(host);
-      link.serve(queryService, serviceOf(host, queries), host.uses.clients);
-      return queryCalls(link, []) as QueryCalls<Q>;
+      link.serve(queryService, serviceOf(host, queriesOf, verdict), host.uses.clients);
+      return queryCalls(link, Object.keys(versions.at(-1)?.queries ?? {})) as QueryCalls<Q>;
     },
   });
 }
 
-function serviceOf(host: DecorationHost, queries: ReadonlyMap<string, OwnQuery>): ClientService {
+function serviceOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): ClientService {
   const sweeper = new WatchSweeper(host);
   return {
     // The sweeper wakes the watches.
@@ -61,14 +81,16 @@ function serviceOf(host: DecorationHost, queries: ReadonlyMap<string, OwnQuery>)
     },
     prepare(request, wait) {
       const { name, argument, last } = checked(request);
-      const query = queries.get(name);
       const run = (state: unknown): QueryAnswer =>
-        query?.answer((state instanceof CombinedState ? state.own : state) as OwnState, argument) ?? {
+        queriesOf(state)
+          .get(name)
+          ?.answer((state instanceof CombinedState ? state.own : state) as OwnState, argument) ?? {
           type: 'unknown',
-          known: [...queries.keys()].slice(0, listedMax),
+          known: [...queriesOf(state).keys()].slice(0, listedMax),
         };
-      if (query === undefined || last === undefined || wait === undefined) return run;
-      return sweeper.lookFor(JSON.stringify([name, argument?.join()]), run, last, wait);
+      if (wait === undefined) return run;
+      if (last !== undefined) return sweeper.lookFor(JSON.stringify([name, argument?.join()]), run, last, wait);
+      return (state) => (verdict()?.then(() => wait.wake()) === undefined ? run(state) : undefined);
     },
   };
 }

@@ -1,7 +1,7 @@
 // Keeps a member with older code from getting an entry that it does not handle, and from thawing a state that such an entry has changed.
 import {
-  AbortedError,
   type AppendFunction,
+  type Commit,
   type DecorationHost,
   defineDecoration,
   InvalidError,
@@ -12,9 +12,10 @@ import {
   showText,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import { isAppendError, unlessAborted } from '@paxakos/core/plugin-kit';
+import { isAppendError } from '@paxakos/core/plugin-kit';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { CombinedState } from '../state/combined-state.ts';
+import { inOrder } from './in-order.ts';
 import { type HandledTypes, PeerTypes } from './peer-types.ts';
 import { usedTypesIn, usedTypesMap } from './used-by.ts';
 
@@ -137,18 +138,9 @@ function holding(
     admissions.set(type, admission);
     return admission;
   };
-  let last: Promise<unknown> | undefined;
-  return (entry, options) => {
-    if (!admissions.has(entry?.type)) return next(entry, options);
-    const admission = admissionOf(entry.type);
-    if (admission === 'admitted' && last === undefined) return next(entry, options);
-    const turn = Promise.allSettled([last, admission]).then(async () => await admission);
-    const aborted = (reason: unknown): Error => new AbortedError('none', reason);
-    const commit = unlessAborted(turn, options.signal, aborted).then(() => next(entry, options));
-    const passed: Promise<void> = Promise.allSettled([turn]).then(() => {
-      if (last === passed) last = undefined;
-    });
-    last = passed;
-    return commit;
-  };
+  const ordered = inOrder();
+  return (entry, options) =>
+    admissions.has(entry?.type)
+      ? ordered<unknown, Commit<unknown>>(admissionOf(entry.type), options.signal, () => next(entry, options))
+      : next(entry, options);
 }

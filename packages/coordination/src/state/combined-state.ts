@@ -8,6 +8,11 @@ import {
 } from '@paxakos/core/contracts';
 import { type FrozenLeases, LeaseTable } from '@paxakos/leaser';
 import { type FrozenMaps, known, MapTable } from './map-table.ts';
+import { methodOf, type OwnState, typesOf } from './own-state.ts';
+import { checkMarks } from './version-marks.ts';
+import { VersionedState } from './versioned-state.ts';
+
+export type { OwnState };
 
 /** The highest version of the format `coordination`. Version 2 adds `RaiseEntry`. */
 export const coordinationVersion = 2;
@@ -23,13 +28,6 @@ export type RaiseEntry = LogEntry<
   void
 >;
 
-/** The part of the application's own state that is used here. Every `State` matches this type. */
-export interface OwnState {
-  apply(entry: never, context: ApplyContext<never>): unknown;
-  freeze(): unknown;
-  readonly entryTypes?: readonly string[];
-}
-
 /** The frozen form of a combined state. If the application's own state is the only one in use, it is frozen without this wrapper. */
 export interface FrozenCombination {
   /** The version of this format. The key also distinguishes the value from a frozen state of the application. */
@@ -44,7 +42,9 @@ export interface FrozenCombination {
 
 /** Combines the leases, the maps and the application's own state. */
 export class CombinedState {
-  readonly own: OwnState | undefined;
+  /** The application's state, in the version that is in force. */
+  own: OwnState | undefined;
+  readonly #own: OwnState | undefined;
   readonly leases: LeaseTable;
   readonly maps: MapTable;
   /** The last restored cluster in which tokens and versions were raised. */
@@ -55,6 +55,7 @@ export class CombinedState {
 
   constructor(own: OwnState | undefined, frozen: Partial<FrozenCombination> = {}) {
     this.own = own;
+    this.#own = own;
     this.leases = new LeaseTable(frozen.leases);
     this.maps = new MapTable(frozen.maps);
     this.raisedIn = frozen.raisedIn;
@@ -64,6 +65,13 @@ export class CombinedState {
     const twice = own && typesOf(own)?.find((type) => this.coordinates(type));
     if (twice !== undefined)
       throw new InvalidError('state', own, 'remove this type from it', `handles ${twice}, as coordinated() does`);
+    this.#followVersion();
+  }
+
+  #followVersion(): void {
+    if (!(this.#own instanceof VersionedState)) return;
+    this.own = this.#own.current;
+    checkMarks(this.#own, this.maps);
   }
 
   get isOwnUsed(): boolean {
@@ -81,15 +89,21 @@ export class CombinedState {
 
   /** The types of the entries that this state handles; `undefined` if the application's own state does not list its types. */
   get entryTypes(): readonly string[] {
-    const own = this.own === undefined ? [] : typesOf(this.own);
+    const own = this.#own === undefined ? [] : typesOf(this.#own);
     return (own && [...own, ...Object.keys(this.#handlers)]) as readonly string[];
   }
 
   apply(entry: AnyLogEntry, context: ApplyContext<never>): unknown {
+    const outcome = this.#apply(entry, context);
+    this.#followVersion();
+    return outcome;
+  }
+
+  #apply(entry: AnyLogEntry, context: ApplyContext<never>): unknown {
     const { type } = entry;
     if (this.coordinates(type)) return this.#handlers[type]?.(entry as never, context as never);
-    if (this.own === undefined) throw new UnknownEntryError(type, this.entryTypes);
-    const outcome = this.own.apply(entry as never, context);
+    if (this.#own === undefined) throw new UnknownEntryError(type, this.entryTypes);
+    const outcome = this.#own.apply(entry as never, context);
     this.#isOwnUsed = true;
     return outcome;
   }
@@ -120,16 +134,7 @@ export class CombinedState {
         ? { 'paxakos/coordination': 1, leases, maps }
         : { 'paxakos/coordination': 2, leases, maps, raisedIn };
     if (!this.#isOwnUsed) return frozen;
-    const own = this.own?.freeze();
+    const own = this.#own?.freeze();
     return leases.last === 0 && maps.version === 0 && maps.format === 1 ? own : { ...frozen, own };
   }
-}
-
-function methodOf(state: object | undefined, name: string): unknown {
-  const method: unknown = state && Reflect.get(state, name);
-  return typeof method === 'function' ? method.bind(state) : undefined;
-}
-
-function typesOf(state: OwnState): readonly string[] | undefined {
-  return state.entryTypes ?? (state.apply as { readonly entryTypes?: readonly string[] }).entryTypes;
 }

@@ -8,6 +8,7 @@ import {
 import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
 import { CombinedState, coordinationVersion, type FrozenCombination, type OwnState } from './combined-state.ts';
 import { type MapEntry, mapsVersion } from './map-entry.ts';
+import { versionedIn } from './versioned-state.ts';
 
 /** The type of the entries that a state applies. */
 type EntryOf<S> = S extends OwnState
@@ -42,6 +43,7 @@ export function coordinated<S extends OwnState>(
 export function coordinated(own?: StateFactory<OwnState>): unknown {
   const factory: StateFactory<CombinedState> = {
     formats: { ...own?.formats, ...leaseFormats, coordination: coordinationVersion, maps: mapsVersion },
+    ...(own?.versionOf && { versionOf: (state) => versionedIn(state)?.last?.version }),
     create: () => new CombinedState(own?.create()),
     thaw: (frozen) => {
       const parts = isCombination(frozen) ? frozen : { own: frozen };

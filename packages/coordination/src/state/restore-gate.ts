@@ -49,7 +49,8 @@ export function gatedHost<Host extends DecorationHost>(
   return replacing(host, 'node', replacing(host.node, 'append', append));
 }
 
-function replacing<Target extends object>(target: Target, replaced: string, replacement: unknown): Target {
+/** Returns a view of an object in which one property differs. */
+export function replacing<Target extends object>(target: Target, replaced: string, replacement: unknown): Target {
   return new Proxy(target, {
     get: (_, name): unknown => {
       const value: unknown = name === replaced ? replacement : Reflect.get(target, name);

@@ -34,9 +34,9 @@ export interface RecentError {
 
 /**
  * The problems that decorations find. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right.
- * `'mapsNearlyFull'`: the maps use 80 % of a limit.
+ * `'mapsNearlyFull'`: the maps use 80 % of a limit. `'migrationFailed'`: `migrate` of the member definition fails.
  */
-export type DecorationProblemCode = 'mapsNearlyFull' | 'statesDiffer';
+export type DecorationProblemCode = 'mapsNearlyFull' | 'migrationFailed' | 'statesDiffer';
 
 /** The kind of a problem. With `'memberDown'` and the codes after it, the node still serves all calls. */
 export type HealthProblemCode =

@@ -74,6 +74,13 @@ export interface StateFactory<S, Frozen = unknown> {
    * library's decorations get these formats from `host.format`.
    */
   readonly formats?: Readonly<Record<string, number>>;
+  /** For a state that a library wraps: returns the object that reads and the options of decorations get. */
+  viewOf?(this: void, state: unknown): unknown;
+  /**
+   * For a state that a library migrates: returns the lowest `version` of a node that can thaw it, if any. Its snapshots carry that number. A
+   * node refuses them if its version is lower, or if its factory lacks this function.
+   */
+  versionOf?(this: void, state: unknown): number | undefined;
 }
 
 /** One handler for each entry type. A handler returns the outcome of its entry. */

@@ -125,6 +125,18 @@ function notFrozen(cause: unknown): SnapshotError {
   return new SnapshotError(`the state could not be frozen${isTooLarge ? `, because ${remedy}` : ''}`, { cause });
 }
 
+/** Throws a `SnapshotError` if the code of a node would misread the state of a snapshot (H109). */
+export function checkStateVersion(
+  { state, version }: { readonly state: StateFactory<AnyState>; readonly version: number },
+  { isMigrated, version: needed = 1 }: { readonly isMigrated?: boolean; readonly version?: number },
+): void {
+  if (isMigrated !== true || (version >= needed && state.versionOf !== undefined)) return;
+  const has = version < needed ? `version ${version}` : 'no member definition of that version';
+  throw new SnapshotError(
+    `the state has version ${needed}, but this node has ${has}: run the newer definition, because a switch cannot be undone`,
+  );
+}
+
 /** Creates a state from the parts of its encoded form. Rejects with a `SnapshotError` if that fails. */
 export async function thawState(
   { codec, state: factory }: { readonly codec: Codec; readonly state: StateFactory<AnyState> },

@@ -1,8 +1,8 @@
 import { crc32 } from '../bytes/crc32.ts';
 import { SnapshotError } from '../contracts/index.ts';
 
-/** The snapshot format version. Every later release of this library can read the earlier versions. */
-export const snapshotCodecVersion = 1;
+/** The highest format version. Version 2 has the same sections. It marks a migrated state, which earlier releases would misread. */
+export const snapshotCodecVersion = 2;
 
 /** The letters "PXS", and a byte that is not text. */
 const magic: readonly number[] = [0x50, 0x58, 0x53, 0x97];
@@ -36,8 +36,8 @@ interface SectionHeader {
  * and a running checksum of all section content so far. So a missing, repeated or truncated section is detected, and a damaged length is
  * never used.
  */
-export function* encodeSections(sections: Iterable<Section>): Generator<Uint8Array> {
-  yield Uint8Array.of(...magic, snapshotCodecVersion);
+export function* encodeSections(sections: Iterable<Section>, version = 1): Generator<Uint8Array> {
+  yield Uint8Array.of(...magic, version);
   let checksum = 0;
   for (const { type, bytes } of sections) {
     checksum = crc32(bytes, 0, bytes.length, checksum);
@@ -61,7 +61,8 @@ function headerOf(type: SectionType, length: number, checksum: number): Uint8Arr
 export class SectionReader {
   readonly #chunks: Uint8Array[] = [];
   #available = 0;
-  #hasBegun = false;
+  /** The format version; 0 until it has been read. */
+  version = 0;
   #checksum = 0;
   #header: SectionHeader | undefined;
   /** The position of the last section's type in `order`. */
@@ -84,7 +85,7 @@ export class SectionReader {
 
   /** Returns the next section; `undefined` if more bytes are needed. Throws a `SnapshotError` if the snapshot is damaged. */
   next(): Section | undefined {
-    if (!this.#hasBegun && !this.#begin()) return undefined;
+    if (this.version === 0 && !this.#begin()) return undefined;
     if (this.#header === undefined && this.#available >= headerBytes) this.#header = this.#readHeader();
     if (this.#header === undefined || this.#available < this.#header.length) return undefined;
     const { type, length, checksum } = this.#header;
@@ -103,12 +104,12 @@ export class SectionReader {
     if (this.#available <= magic.length) return false;
     const start = this.#take(magic.length + 1);
     if (magic.some((byte, at) => start[at] !== byte)) throw new SnapshotError('these bytes are not a snapshot');
-    const version = start[magic.length];
-    if (version !== snapshotCodecVersion)
+    const version = start[magic.length] ?? 0;
+    if (version < 1 || version > snapshotCodecVersion)
       throw new SnapshotError(
-        `the snapshot has format version ${version}, but this release reads version ${snapshotCodecVersion}: use the release that took it`,
+        `the snapshot has format version ${version}, but this release reads versions 1 to ${snapshotCodecVersion}: use the release that took it`,
       );
-    this.#hasBegun = true;
+    this.version = version;
     return true;
   }
 

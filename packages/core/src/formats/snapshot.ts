@@ -35,7 +35,7 @@ const epoch = record<Epoch>({
 });
 
 /** The first section: the image without its proposals and sessions. */
-type Head = Omit<SnapshotImage, 'accepted' | 'committed' | 'sessions' | 'version' | 'isCopy'> & {
+type Head = Omit<SnapshotImage, 'accepted' | 'committed' | 'sessions' | 'version' | 'isCopy' | 'isMigrated'> & {
   readonly version: number;
 };
 
@@ -71,7 +71,7 @@ const proposalsBytesMax = 65_536;
 
 /** Yields the bytes of a snapshot. `parts` is the encoded state. */
 export function encodeSnapshot(image: SnapshotImage, parts: Iterable<Uint8Array>): Generator<Uint8Array> {
-  return encodeSections(sectionsOf(image, parts));
+  return encodeSections(sectionsOf(image, parts), image.isMigrated === true ? 2 : 1);
 }
 
 function* sectionsOf(image: SnapshotImage, parts: Iterable<Uint8Array>): Generator<Section> {
@@ -116,14 +116,15 @@ export async function openSnapshot(
   source: SnapshotSource,
   check: (image: SnapshotImage) => void = () => {},
 ): Promise<OpenedSnapshot> {
-  const sections = sectionsIn(source instanceof Uint8Array ? [source] : source);
+  const reader = new SectionReader();
+  const sections = sectionsIn(reader, source instanceof Uint8Array ? [source] : source);
   const decoder = new ImageDecoder();
   for (;;) {
     const next = await sections.next();
     if (next.done === true) throw new SnapshotError('the snapshot is malformed: it has no state');
     try {
       if (decoder.take(next.value)) continue;
-      const image = decoder.whole();
+      const image = decoder.whole(reader.version);
       check(image);
       return { image, parts: partsIn(next.value, sections) };
     } catch (error) {
@@ -140,11 +141,13 @@ export function decodeImage(bytes: Uint8Array): SnapshotImage {
   const image = new ImageDecoder();
   reader.add(bytes);
   for (let section = reader.next(); section !== undefined; section = reader.next()) if (!image.take(section)) break;
-  return image.whole();
+  return image.whole(reader.version);
 }
 
-async function* sectionsIn(chunks: Exclude<SnapshotSource, Uint8Array>): AsyncGenerator<Section> {
-  const reader = new SectionReader();
+async function* sectionsIn(
+  reader: SectionReader,
+  chunks: Exclude<SnapshotSource, Uint8Array>,
+): AsyncGenerator<Section> {
   for await (const chunk of chunks) {
     reader.add(chunk);
     for (let section = reader.next(); section !== undefined; section = reader.next()) yield section;
@@ -190,7 +193,7 @@ class ImageDecoder {
     for (const proposal of group) this.#accepted.set(proposal.round, proposal);
   }
 
-  whole(): SnapshotImage {
+  whole(format: number): SnapshotImage {
     if (this.#image === undefined) throw new SnapshotError('the snapshot is malformed: its beginning is missing');
     const sessions = this.#sessions.length > 0 && { sessions: this.#sessions };
     const origin = this.#isCopy && { isCopy: true };
@@ -198,6 +201,7 @@ class ImageDecoder {
       ...this.#image,
       ...sessions,
       ...origin,
+      ...(format === 2 && { isMigrated: true }),
       accepted: [...this.#accepted.values()],
       committed: this.#committed,
     };

@@ -349,7 +349,7 @@ export class CoreDecorationHost implements DecorationHost {
       const { state } = this.#core.applier;
       if (state === undefined) return last;
       try {
-        last = check(make(state));
+        last = check(make(this.#core.options.state.viewOf?.(state) ?? state));
         isBad = false;
       } catch (error) {
         // The option may be read for every entry, so only the first of several errors in a row is reported.

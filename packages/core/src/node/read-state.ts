@@ -22,7 +22,7 @@ export function readState(core: NodeCore): ReadFunction {
     if (state === undefined) throw new DisorientedError('none');
     if (round < minRound)
       throw new InvalidError('minRound', minRound, `pass a committed round; the log ends at ${round}`);
-    return fn(state, round, isLinearizable ? 'linearizable' : 'stale');
+    return fn(core.options.state.viewOf?.(state) ?? state, round, isLinearizable ? 'linearizable' : 'stale');
   };
 }
 

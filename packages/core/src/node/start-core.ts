@@ -2,7 +2,7 @@ import { crc32 } from '../bytes/crc32.ts';
 import { overTransport } from '../communicator/over-transport.ts';
 import type { IncarnationId, Random, SnapshotSource, StoredLog, Transport } from '../contracts/index.ts';
 import { InvalidError, isPaxakosError, recoveryAdvice, SnapshotError, StorageError } from '../contracts/index.ts';
-import { type AnyState, thawState } from '../formats/frozen-state.ts';
+import { type AnyState, checkStateVersion, thawState } from '../formats/frozen-state.ts';
 import { decodeRecord, encodeRecord } from '../formats/record.ts';
 import { type OpenedSnapshot, openSnapshot } from '../formats/snapshot.ts';
 import { randomId } from '../plugin-kit/index.ts';
@@ -98,7 +98,10 @@ async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCo
   if (stored === undefined && head.length === 0) return await newCore(options);
   let beginning: Beginning;
   if (stored !== undefined) {
-    const snapshot = await openSnapshot(stored.read(), ({ cluster, node }) => checkOwner(options, cluster, node));
+    const snapshot = await openSnapshot(stored.read(), (image) => {
+      checkOwner(options, image.cluster, image.node);
+      checkStateVersion(options, image);
+    });
     const { image } = snapshot;
     const restored = { image, state: await thawState(options, snapshot.parts) };
     beginning = { ...identityIn(image), names: namesIn(image, image.node), restored };
@@ -181,6 +184,7 @@ interface RestoredState {
 }
 
 async function thawed(options: CheckedOptions, { image, parts }: OpenedSnapshot): Promise<RestoredState> {
+  checkStateVersion(options, image);
   let checksum = 0;
   const checked = async function* (): AsyncGenerator<Uint8Array> {
     for await (const part of parts) {

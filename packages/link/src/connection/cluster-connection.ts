@@ -6,7 +6,6 @@ import {
   type AppendError,
   type Clock,
   type Codec,
-  type Commit,
   type CommunicatorTrouble,
   DecorationAppendError,
   IdentityError,
@@ -116,7 +115,7 @@ export class ClusterConnection implements ClusterLink {
     return this.#bus.formatOf(name);
   }
 
-  createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>> {
+  createAppender(): ReturnType<ClusterLink['createAppender']> {
     const beginSession = async (): Promise<TicketIssuer> => {
       // A session that began at an old round could count as expired from the start.
       const { round } = await this.query('round', null, { mode: 'linearizable' });
@@ -126,13 +125,13 @@ export class ClusterConnection implements ClusterLink {
     this.onLoss(() => {
       tickets = new TicketQueue(this.clock, beginSession);
     });
-    return async (entry, signal) => {
+    return async (entry, signal, description) => {
       const encoded = this.#encoded(entry);
       const queue = tickets;
       const { answer, member } = await queue.run(
         (ticket) =>
           queue === tickets
-            ? this.#call({ type: 'append', ticket, ...encoded }, false, signal)
+            ? this.#call({ type: 'append', ticket, description, ...encoded }, false, signal)
             : Promise.reject(this.#loss),
         signal,
       );

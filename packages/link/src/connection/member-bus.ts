@@ -66,7 +66,7 @@ export class MemberBus {
       random,
       this.choice,
       (member, message) => this.send(member, message),
-      (id) => this.#formats.versionOf(id, 'clients') ?? 1,
+      (id) => this.#formats.versionOf(id, 'clients') ?? 0,
     );
     this.#formats = new FormatExchange(clock, (id, bytes) =>
       this.#communicator.send([this.choice.memberOf(id) ?? { id }], {
@@ -173,7 +173,10 @@ export class MemberBus {
     // Other clients know the cluster's id, too. A false round from one of them would make every member look outdated.
     if (this.choice.memberOf(id) === undefined) return;
     const { bytes } = received;
-    if (received.channel === formatsChannel && cluster === this.clusterId) this.#formats.receive(sender, bytes, true);
+    if (received.channel === formatsChannel && cluster === this.clusterId) {
+      this.#formats.receive(sender, bytes, true);
+      this.sender.onVersions();
+    }
     if (received.channel !== channel) return;
     const [version = 0] = bytes;
     if (version > wireVersion)

@@ -4,6 +4,7 @@ import {
   type AppendRequest,
   attemptVersion,
   type ClientMessage,
+  descriptionVersion,
   openMax,
   type QueryRequest,
   referralVersion,
@@ -74,8 +75,10 @@ export class RequestSender {
   readonly #clock: Clock;
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
-  /** Returns the highest version of the messages that a member reads. */
+  /** Returns the highest version of the messages that a member reads; 0 until it has said so. */
   readonly #versionRead: (member: NodeId) => number;
+  /** The ids of the appends that wait for that version. */
+  readonly #unsent = new Set<number>();
   readonly #referral = new LeaderReferral();
   readonly #outbox: Outbox<Transmission>;
   /** The number of open requests that do not wait for a change. */
@@ -274,15 +277,29 @@ export class RequestSender {
     return true;
   }
 
+  /** Called when a member has said which versions it reads. */
+  onVersions(): void {
+    const waiting = [...this.#unsent].flatMap((id) => this.#outbox.open.get(id) ?? []);
+    this.#unsent.clear();
+    for (const transmission of waiting) this.#transmit(transmission);
+  }
+
   #transmit(transmission: Transmission): void {
     const { current, stamp } = this.#choice;
     endPause(transmission);
     if (current === undefined) return;
-    transmission.copies += 1;
     const { id, request } = transmission;
     const { body } = request;
-    const isAttempt = body.payload.length <= attemptBytesMax && this.#versionRead(current.id) >= attemptVersion;
-    const asked = body.type === 'append' ? { ...body, isAttempt } : body;
+    const version = this.#versionRead(current.id);
+    // Without its description, an entry could lose a field at a new host.
+    if (version === 0 && body.type === 'append' && body.description !== undefined) return void this.#unsent.add(id);
+    this.#unsent.delete(id);
+    transmission.copies += 1;
+    const isAttempt = body.payload.length <= attemptBytesMax && version >= attemptVersion;
+    const asked =
+      body.type === 'append'
+        ? { ...body, isAttempt, description: version >= descriptionVersion ? body.description : undefined }
+        : body;
     this.#send(current, { ...asked, id, floor: this.#outbox.floor, stamp });
   }
 

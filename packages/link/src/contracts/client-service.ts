@@ -46,6 +46,13 @@ export interface ClientAccess {
   readonly argument?: unknown;
 }
 
+/** What the member definition of a client makes of an entry. */
+export interface EntryDescription {
+  readonly version: number;
+  /** The paths of the fields that its schema drops. */
+  readonly droppedFields: readonly string[];
+}
+
 /** The client that has sent a request. */
 export interface ClientCaller {
   readonly id: NodeId;
@@ -53,6 +60,8 @@ export interface ClientCaller {
   readonly signal: AbortSignal;
   /** False if the member allows everything, so that `demand` need not be called. */
   readonly isRestricted: boolean;
+  /** Set for the append of a client whose member definition has schemas. */
+  readonly description?: EntryDescription;
   /** Rejects with a `ForbiddenError` unless the member allows all of these accesses. */
   demand(accesses: readonly ClientAccess[]): Promise<void>;
 }

@@ -8,6 +8,7 @@ import type {
   Random,
   RoundNum,
 } from '@paxakos/core/contracts';
+import type { EntryDescription } from './client-service.ts';
 
 /** The options of a query. */
 export interface QueryOptions {
@@ -34,7 +35,11 @@ export interface ClusterLink {
   /** Aborted when the calls of a client end, which is after the graces of its jobs. If it is absent, `signal` tells that. */
   readonly closed?: AbortSignal;
   /** Returns a function whose appends take effect at most once. They do not wait for the appends of other such functions. */
-  createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>>;
+  createAppender(): (
+    entry: AnyLogEntry,
+    signal?: AbortSignal,
+    description?: EntryDescription,
+  ) => Promise<Commit<unknown>>;
   /** Resolves to the answer of a service, and to the round of the state from which the answer was read. */
   query<Value>(
     service: string,

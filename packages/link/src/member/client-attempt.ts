@@ -14,14 +14,14 @@ export async function attemptFor(
   host: DecorationHost,
   policy: ClientPolicy,
   order: ArrivalOrder,
-  { entryId, payload, ticket, isAttempt }: AppendRequest,
+  { entryId, payload, ticket, isAttempt, description }: AppendRequest,
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
   // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
   const sent = forwardedEntry(entryId, payload.slice(), codec);
   const content = new EntryContent(sent, payload);
-  const entry = await order.keep(policy.admit(sent, caller));
+  const entry = await order.keep(policy.admit(sent, description === undefined ? caller : { ...caller, description }));
   let isRetryable = false;
   let isOutage = false;
   const once: RetryPolicy = (context) => {

@@ -8,15 +8,18 @@ import {
   writeCodeUnits,
   writeTicket,
 } from '@paxakos/core/plugin-kit';
+import type { EntryDescription } from '../contracts/client-service.ts';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 5;
+export const wireVersion = 6;
 /** The version that introduced tallies. */
 export const tallyVersion = 3;
 /** The version that introduced single attempts. */
 export const attemptVersion = 4;
 /** The version that introduced referrals to the leader. */
 export const referralVersion = 5;
+/** The version that introduced descriptions of entries. They follow the payload. */
+export const descriptionVersion = 6;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -34,6 +37,7 @@ export interface AppendRequest {
   readonly payload: Uint8Array;
   /** True if the member should make one attempt. Without it, the member retries, because older clients make no pauses. */
   readonly isAttempt?: boolean;
+  readonly description?: EntryDescription | undefined;
 }
 
 export interface QueryRequest {
@@ -110,7 +114,8 @@ const laterVersions: Partial<Record<(typeof types)[number], number>> = {
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
   const type = message.type === 'append' && message.isAttempt === true ? 'attempt' : message.type;
-  writer.u8(laterVersions[type] ?? 1);
+  const description = message.type === 'append' ? message.description : undefined;
+  writer.u8(description === undefined ? (laterVersions[type] ?? 1) : descriptionVersion);
   writer.u8(types.indexOf(type));
   if (message.type === 'hello' || message.type === 'goodbye' || message.type === 'whoLeads') return writer.view();
   if (message.type === 'present') {
@@ -135,12 +140,14 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
     writer.u8(message.isLinearizable ? 1 : 0);
   }
   writer.block(message.payload);
+  if (description !== undefined) writer.varint(description.version);
+  for (const path of description?.droppedFields ?? []) writeCodeUnits(writer, path);
   return writer.view();
 }
 
 /** Returns `undefined` if the bytes are not a valid message. A payload is a view of `bytes`. */
 export function decodeClientMessage(bytes: Uint8Array): ClientMessage | undefined {
-  return decodeWith(bytes, readMessage);
+  return decodeWith(bytes, (reader) => readMessage(reader, bytes[0] === descriptionVersion));
 }
 
 /** All messages share this reader, because the cache of a new reader would take more memory than most messages. */
@@ -169,7 +176,7 @@ export function readAll<Item>(reader: ByteReader, read: () => Item): readonly It
   return items;
 }
 
-function readMessage(reader: ByteReader): ClientMessage {
+function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
   const type = types[reader.u8()];
   if (type === undefined) throw new MalformedError('an unknown type');
   if (type === 'hello' || type === 'goodbye' || type === 'whoLeads') return { type };
@@ -189,6 +196,9 @@ function readMessage(reader: ByteReader): ClientMessage {
       ticket: readTicket(reader),
       entryId: readCodeUnits(reader),
       payload: reader.block(entryBytesMax),
+      ...(isDescribed && {
+        description: { version: reader.varint(), droppedFields: readAll(reader, () => readCodeUnits(reader)) },
+      }),
     };
   const [service, minRound, isLinearizable] = [readCodeUnits(reader), reader.varint(), reader.boolean()];
   return { type, ...head, service, minRound, isLinearizable, payload: reader.block(queryBytesMax) };

@@ -3,7 +3,15 @@ import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxa
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { schemas as schemasDecoration } from '@paxakos/schemas';
 import { runThread } from '../replica-thread.ts';
-import { definedKey, listedBy, type MemberDefinition, type MemberParts, type Queried } from './member-definition.ts';
+import {
+  definedKey,
+  type FrozenOf,
+  isDefined,
+  listedBy,
+  type MemberDefinition,
+  type MemberParts,
+  type Queried,
+} from './member-definition.ts';
 
 const partNames: readonly (keyof MemberParts)[] = [
   'state',
@@ -16,6 +24,8 @@ const partNames: readonly (keyof MemberParts)[] = [
   'features',
   'transport',
   'version',
+  'previous',
+  'migrate',
   'entryVersions',
 ];
 
@@ -35,7 +45,11 @@ export function defineMember<
   V extends object = never,
   I = object,
   const D extends readonly object[] = readonly [],
->(parts: MemberParts<S, Q, V, I, D>): MemberDefinition<S & Queried<Q>, V, I, D>;
+  P = never,
+>(
+  parts: MemberParts<S, Q, V, I, D, P> &
+    NoInfer<[FrozenOf<P>] extends [FrozenOf<S>] ? unknown : { readonly migrate: unknown }>,
+): MemberDefinition<S & Queried<Q>, V, I, D>;
 export function defineMember(parts: MemberParts): object {
   if (typeof parts !== 'object' || parts === null)
     throw new InvalidError('options', parts, 'pass an object such as { state, queries } to defineMember()');
@@ -48,6 +62,7 @@ export function defineMember(parts: MemberParts): object {
   if (authorize !== undefined && typeof authorize !== 'function')
     throw new InvalidError('authorize', authorize, 'pass a function that returns true to allow a request');
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
+  checkSuccession(parts);
   if (queries !== undefined) checkQueries(queries);
   if (schemas !== undefined) schemasDecoration(schemas);
   const types = Object.keys(schemas ?? {});
@@ -56,6 +71,34 @@ export function defineMember(parts: MemberParts): object {
     ...(state !== undefined && types.length > 0 && { state: listing(state, types) }),
     [definedKey]: { runThread, jsonCodec },
   });
+}
+
+function checkSuccession(parts: MemberParts): void {
+  const { previous, migrate, state, version } = parts;
+  // A wrong import yields `undefined`, and the new code would then replay the old log.
+  if (!('previous' in parts) && migrate === undefined) return;
+  if (!isDefined(previous)) {
+    const remedy = 'pass the result of defineMember() for the former version, or delete both previous and migrate';
+    throw new InvalidError('previous', previous, remedy);
+  }
+  const { version: former = 1 } = previous;
+  if (!Number.isSafeInteger(version) || (version as number) <= former)
+    throw new InvalidError('version', version, `pass an integer above ${former}, which is the version of previous`);
+  if (state === undefined || previous.state === undefined) {
+    const option = state === undefined ? 'state' : 'previous.state';
+    throw new InvalidError(option, undefined, 'a switch needs two states; leave previous out', 'is missing');
+  }
+  if ((parts.codec === undefined) !== (previous.codec === undefined))
+    throw new InvalidError('codec', undefined, 'give all versions the same codec', 'differs from that of previous');
+  if (migrate !== undefined && typeof migrate !== 'function')
+    throw new InvalidError('migrate', migrate, 'pass a function that converts the frozen state of previous');
+  if (migrate !== undefined && Symbol.toStringTag in migrate)
+    throw new InvalidError(
+      'migrate',
+      migrate,
+      'make it a plain function, because all members run it within one entry',
+      'is async or a generator',
+    );
 }
 
 function checkQueries(queries: QueryFunctions): void {

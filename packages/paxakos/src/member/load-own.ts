@@ -1,27 +1,49 @@
-import type { AnyState, StateFactory } from '@paxakos/core';
-import { type DefinedMember, entryTypesOf } from './member-definition.ts';
+import { type AnyState, type Codec, jsonCodec, type StateFactory } from '@paxakos/core';
+import { type EntrySchemas, schemas as schemasDecoration } from '@paxakos/schemas';
+import type { DefinedMember, MemberParts } from './member-definition.ts';
+import { handledTypesOf, versionsOf } from './member-versions.ts';
 
-/** What a definition adds to a node. */
+/** The options of a node that concern the application's own state. */
+interface OwnOptions {
+  readonly state: StateFactory<AnyState, never> | undefined;
+  readonly schemas: object | undefined;
+  readonly codec: Codec | undefined;
+}
+
+/** What a definition and the schemas add to a node. */
 interface OwnParts {
-  /** The decorations that belong below `clients`, and those that belong above `maps`. */
+  /** The factory of the application's own state, in all its versions. */
+  readonly state: OwnOptions['state'];
+  /** The decorations that belong below all others, below `clients`, above `maps`, and above all others. */
+  readonly lowest: readonly never[];
   readonly below: readonly never[];
   readonly above: readonly never[];
+  readonly highest: readonly never[];
   guarded(this: void, factory: StateFactory<AnyState>): StateFactory<AnyState>;
 }
 
-/** `state` is the application's own state. Without a definition, this loads nothing. */
+/** Without a definition, this loads nothing. */
 export async function loadOwn(
   member: DefinedMember | undefined,
-  state: StateFactory<AnyState, never> | undefined,
+  { state, schemas, codec = jsonCodec }: OwnOptions,
 ): Promise<OwnParts> {
-  if (member === undefined) return { below: [], above: [], guarded: (factory) => factory };
-  const { ownQueries, typeGate } = await import('@paxakos/coordination');
-  const { below, above, guarded } = typeGate(entryTypesOf(state as never));
-  const queries = ownQueries(state as StateFactory<AnyState, never>, (member.queries ?? {}) as never);
-  // `createNode` refuses a missing state.
+  if (member === undefined) {
+    const below = schemas === undefined ? [] : [schemasDecoration(schemas as EntrySchemas) as never];
+    return { state, lowest: [], below, above: [], highest: [], guarded: (factory) => factory };
+  }
+  const { typeGate, versionedFactory, versionLayers } = await import('@paxakos/coordination');
+  const whole = { ...member, state, schemas } as MemberParts;
+  const versions = versionsOf(whole);
+  const { below, above, guarded } = typeGate(handledTypesOf(whole));
+  const layers = versionLayers(versions);
+  if (member.running !== undefined) member.running.inForce = layers.inForce;
   return {
-    below: [below as never],
-    above: [above as never, queries as never],
+    state: layers.lowest.length > 0 ? versionedFactory(versions, codec) : state,
+    lowest: layers.lowest as never[],
+    below: [below, ...layers.below] as never[],
+    above: [above, ...layers.above] as never[],
+    highest: layers.highest as never[],
+    // `createNode` refuses a missing state.
     guarded: (factory) => factory && guarded(factory),
   };
 }

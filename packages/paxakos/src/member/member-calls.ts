@@ -2,6 +2,7 @@ import type { ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, QueryCalls } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core';
 import { type DefinedMember, entryTypesOf } from './member-definition.ts';
+import { versionsOf } from './member-versions.ts';
 
 const name = 'paxakos/member';
 
@@ -14,8 +15,9 @@ type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
 export async function memberCalls(
   definition: DefinedMember,
 ): Promise<{ readonly recipe: ClientRecipe; equip(this: void, client: Pick<ManagedClient, 'append'>): void }> {
-  const { queryCalls, untilReloaded } = await import('@paxakos/coordination');
+  const { describedAppends, queryCalls, untilReloaded } = await import('@paxakos/coordination');
   const types = entryTypesOf(definition.state) ?? [];
+  const versions = versionsOf(definition);
   let calls: MemberCalls;
   let append: MemberCalls['append'];
   const onClient: ClientRecipe['onClient'] = ({ link }) => {
@@ -23,6 +25,7 @@ export async function memberCalls(
       (isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY') || isPaxakosError(error, 'PAXAKOS_UPGRADE')) &&
       error.effect === 'none' &&
       types.includes(error.entryType);
+    if (versions.some(({ checks }) => checks.size > 0)) append = describedAppends(link, versions) as typeof append;
     calls = {
       ...queryCalls(link, Object.keys(definition.queries ?? {})),
       append: (entry, options) =>
@@ -38,7 +41,7 @@ export async function memberCalls(
   return {
     recipe: { name, stability: 'stable', inert: {}, onClient },
     equip(client) {
-      append = client.append.bind(client);
+      append ??= client.append.bind(client);
       Reflect.deleteProperty(client, name);
       Object.assign(client, calls);
     },

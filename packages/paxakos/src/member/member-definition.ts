@@ -1,5 +1,12 @@
 import type { Authorize } from '@paxakos/client';
-import type { ClientRecipe, MapInputs, MapsOptions, QueryFunctions, UnknownQueries } from '@paxakos/coordination';
+import type {
+  ClientRecipe,
+  MapInputs,
+  MapsOptions,
+  QueryFunctions,
+  UnknownQueries,
+  VersionLayers,
+} from '@paxakos/coordination';
 import type { AnyLogEntry, AnyState, Codec, EntryOf, NodeOptions, StateFactory, Transport } from '@paxakos/core';
 import type { EntrySchemas } from '@paxakos/schemas';
 import type { Features } from '../preset/features.ts';
@@ -11,7 +18,19 @@ export interface MemberParts<
   V = object,
   I = object,
   D = readonly object[],
+  P = unknown,
 > extends Pick<NodeOptions<NoInfer<S>>, 'version' | 'entryVersions'> {
+  /**
+   * The definition with the `version` before this one. Its `state`, `schemas`, `queries` and `authorize` stay in force until every member
+   * and every possible host has this definition. One entry then switches all members at the same round, which cannot be undone.
+   */
+  readonly previous?: MemberDefinition<P>;
+  /**
+   * Converts a copy of the frozen state of `previous` for the `thaw` of this version. It must be synchronous and deterministic, and may run
+   * several times. If it throws, `previous` stays in force.
+   * @defaultValue the frozen form stays
+   */
+  readonly migrate?: (frozen: FrozenOf<NoInfer<P>>) => NoInfer<ReturnType<S['freeze']>>;
   /** Creates the application's state. If the state does not list its types of entries, the keys of `schemas` are that list. */
   readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
   /** A Standard Schema for the fields of each type of entry. The member refuses entries that do not match. */
@@ -31,6 +50,9 @@ export interface MemberParts<
   /** The bus between the members. `connect` does not use it. */
   readonly transport?: string | URL | Transport;
 }
+
+/** The frozen form of the state `S`. */
+export type FrozenOf<S> = S extends AnyState ? ReturnType<S['freeze']> : never;
 
 declare const typesKey: unique symbol;
 declare const queriesKey: unique symbol;
@@ -66,6 +88,8 @@ export interface TypesOf<M extends MemberDefinition> {
 export interface DefinedMember extends MemberParts {
   /** The thread's program and the default codec, from that copy. Only this codec knows the `StateMap`s of the module. */
   readonly [definedKey]: { readonly runThread: unknown; readonly jsonCodec: Codec };
+  /** Connects `authorize` with the member, once the definition has joined the options of that member. */
+  readonly running?: { inForce?: VersionLayers['inForce'] };
 }
 
 export const definedKey: unique symbol = Symbol.for('paxakos.member');

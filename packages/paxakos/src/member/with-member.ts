@@ -1,7 +1,9 @@
 // Joins a member definition with the options of a node, a replica or a client.
+import type { Authorize } from '@paxakos/client';
 import { InvalidError, jsonCodec } from '@paxakos/core';
 import type { Features } from '../preset/features.ts';
 import { type DefinedMember, definedKey, isRecipe } from './member-definition.ts';
+import { chainOf } from './member-versions.ts';
 
 /** The options that a definition can also set. */
 interface Joinable {
@@ -38,12 +40,30 @@ function joinedShared<Options extends Joinable>(
   };
 }
 
-/** Returns the options of a member with the parts of its definition. `member` then has only the queries, so a second call changes nothing. */
+/** Returns a function that asks `authorize` of the version in force. */
+function authorizeOf(definition: DefinedMember, running: NonNullable<DefinedMember['running']>): Authorize | undefined {
+  const chain = chainOf(definition);
+  if (chain.length === 1 || chain.every(({ authorize }) => authorize === undefined)) return definition.authorize;
+  return (request, explain) =>
+    running.inForce?.((inForce, state) => {
+      const found = chain.find(({ version = 1 }) => version === inForce);
+      if (found === undefined) return false;
+      return (
+        found.authorize === undefined ||
+        (Reflect.apply(found.authorize, undefined, [request, explain, state]) as boolean)
+      );
+    }) ?? false;
+}
+
+/** Returns the options of a member with the parts of its definition. A second call changes nothing. */
 export function withMember<Options extends Joinable>(
   options: Options,
   definition: DefinedMember,
 ): Options & { readonly member: DefinedMember } {
-  const { queries, authorize, state, schemas, transport, version, entryVersions, decorations = [] } = definition;
+  if (definition.running !== undefined) return { ...options, member: definition };
+  const running = {};
+  const authorize = authorizeOf(definition, running);
+  const { state, schemas, transport, version, entryVersions, decorations = [] } = definition;
   const features = joined<Features<never>>('features.', options.features, definition.features);
   const { clients = true } = features;
   const guarded = authorize && clients && { clients: joined('', clients === true ? {} : clients, { authorize }) };
@@ -56,7 +76,7 @@ export function withMember<Options extends Joinable>(
       entryVersions,
     }),
     ...((definition.features ?? authorize) !== undefined && { features: { ...features, ...guarded } }),
-    member: { [definedKey]: definition[definedKey], ...(queries && { queries }) },
+    member: { ...definition, running },
   };
 }
 

@@ -13,7 +13,7 @@ import {
   type Transport,
 } from '@paxakos/core';
 import { type LoggerOption, logging } from '@paxakos/logging';
-import { type EntrySchemas, schemas } from '@paxakos/schemas';
+import type { EntrySchemas } from '@paxakos/schemas';
 import type { DirectoryWait } from '@paxakos/storage-fs';
 import { checkFounders } from '../bus/check-reach.ts';
 import { connectTransport, isAddress } from '../bus/connect-transport.ts';
@@ -257,14 +257,14 @@ async function startWith(
   { wait, wrapBus = (bus) => bus as Transport, operatorAdmin }: Sharing,
 ): Promise<PaxakosNode> {
   const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
-  const { logger, schemas: byType, schedules, presence, ...more } = others;
+  const { logger, schemas, schedules, presence, ...more } = others;
   const { metrics: setting, tracing, member, ...rest } = more;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   // A member with a definition records its types of entries in a map, if its state has maps.
   const usedMaps = maps ?? (member && (locks || elections || presence) ? {} : undefined);
   const offers = { locks, elections, schedules, presence, maps: usedMaps };
-  const coordination = await loadCoordination({ ...offers, state, added: decorations });
-  const own = await loadOwn(member, state);
+  const own = await loadOwn(member, { state, schemas, codec: rest.codec });
+  const coordination = await loadCoordination({ ...offers, state: own.state, added: decorations });
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
   const store = storageOf(
@@ -284,11 +284,11 @@ async function startWith(
   const featured = await loadFeatureLayers(features as Features);
   const operated = admin ?? (isBrought('admin') ? undefined : operatorAdmin);
   const all = [
+    ...own.lowest,
     ...featured.below,
     ...measured.below,
-    ...own.below,
     // Every layer through which clients and other decorations append must be above the schemas.
-    ...(byType === undefined ? [] : [schemas(byType as EntrySchemas) as never]),
+    ...own.below,
     ...featured.above,
     ...coordination.decorations,
     ...own.above,
@@ -297,6 +297,7 @@ async function startWith(
     ...decorations,
     ...(isBrought('logging') ? [] : [logging({ logger }) as never]),
     ...(operated === undefined ? [] : [operated as never]),
+    ...own.highest,
   ];
   const switches = checkedFlags(flags, all);
   // Probes must be answered while the bus connects and the log is read.

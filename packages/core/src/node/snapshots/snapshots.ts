@@ -1,7 +1,7 @@
 import { itemsMax } from '../../bytes/byte-writer.ts';
 import type { PaxakosEvent, RoundNum, Snapshot, SnapshotSource, StoredSnapshot } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError, isPaxakosError, SnapshotError, StoppedError } from '../../contracts/index.ts';
-import { type AnyState, thawState } from '../../formats/frozen-state.ts';
+import { type AnyState, checkStateVersion, thawState } from '../../formats/frozen-state.ts';
 import { openSnapshot } from '../../formats/snapshot.ts';
 import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
 import { clusterIdOf, type Replica, type SnapshotImage } from '../../protocol/index.ts';
@@ -86,7 +86,9 @@ export class Snapshots {
       return undefined;
     }
     const sessions = applier.sessions.table.freeze();
-    const image = { ...taken.image, ...this.stateOrigin, version: applier.versions.used, sessions };
+    const needed = this.#parts.options.state.versionOf?.(state);
+    const versions = needed === undefined ? { version: applier.versions.used } : { version: needed, isMigrated: true };
+    const image = { ...taken.image, ...this.stateOrigin, ...versions, sessions };
     return new LiveSnapshot(image, frozen, this.#pauses);
   }
 
@@ -307,6 +309,7 @@ export class Snapshots {
       throw new SnapshotError(
         `the snapshot is at round ${image.round}, but this node is already at round ${applier.round}: install a newer one`,
       );
+    checkStateVersion(options, image);
     const { outdated } = replica.view;
     if (outdated !== undefined && image.round >= outdated.round)
       throw new SnapshotError(

@@ -57,6 +57,8 @@ export interface SnapshotImage {
    * @defaultValue false
    */
   readonly isCopy?: boolean;
+  /** True if only code of `version` or above can thaw the state. */
+  readonly isMigrated?: boolean;
   readonly founding: Founding;
   readonly facts: LogFacts;
   readonly participation: Participation;

@@ -1,0 +1,154 @@
+import {
+  AbortedError,
+  type AnyLogEntry,
+  type AppendFunction,
+  type AppendOptions,
+  type Commit,
+  type DecorationHost,
+  InvalidError,
+  isPaxakosError,
+  UnknownEntryError,
+} from '@paxakos/core/contracts';
+import { unlessAborted } from '@paxakos/core/plugin-kit';
+import type { EntryDescription } from '@paxakos/link';
+import { CombinedState } from '../state/combined-state.ts';
+import { isSkipped, versionKey } from '../state/versioned-state.ts';
+import { droppedBy, droppedFields, tooNewFor } from './fields/dropped-fields.ts';
+import { PeerFields } from './fields/peer-fields.ts';
+import { andThen, inOrder } from './in-order.ts';
+import type { MemberVersion } from './member-version.ts';
+import { overtaken } from './versions/switch-route.ts';
+import type { VersionSwitch } from './versions/version-switch.ts';
+
+/** Checks each entry of the application with the version in force, and again if a switch overtakes it. */
+export class CheckedAppends {
+  /** What clients say of their entries. The signal of a request is the key, because it passes through all layers. */
+  readonly descriptions: WeakMap<AbortSignal, EntryDescription> = new WeakMap();
+  /** False while the flag `schemas` is off. */
+  usesSchemas = false;
+  readonly #host: DecorationHost;
+  readonly #versions: readonly MemberVersion[];
+  readonly #newest: MemberVersion;
+  readonly #switch: VersionSwitch | undefined;
+  readonly #peers: PeerFields;
+  readonly #inOrder = inOrder();
+
+  constructor(host: DecorationHost, versions: readonly MemberVersion[], versionSwitch: VersionSwitch | undefined) {
+    this.#host = host;
+    this.#versions = versions;
+    this.#newest = versions.at(-1) as MemberVersion;
+    this.#switch = versionSwitch;
+    this.#peers = new PeerFields(host, versions);
+  }
+
+  over(next: AppendFunction): AppendFunction {
+    const library = new CombinedState(undefined);
+    const isOwn = (type: string): boolean =>
+      this.#newest.checks.has(type) ||
+      (this.#switch !== undefined && typeof type === 'string' && !library.coordinates(type));
+    return (entry, options) => {
+      if (!isOwn(entry?.type)) return next(entry, options);
+      if (entry.type === versionKey)
+        throw new InvalidError(
+          'entry.type',
+          entry.type,
+          'only the leader appends it; set version and previous instead',
+        );
+      return this.#append(entry, options, next);
+    };
+  }
+
+  get #inForce(): MemberVersion {
+    return (this.#switch?.state?.inForce ?? this.#versions[0]) as MemberVersion;
+  }
+
+  #append(entry: AnyLogEntry, options: AppendOptions, next: AppendFunction): Promise<Commit<unknown>> {
+    let version = this.#inForce;
+    const check = (): AnyLogEntry | Promise<AnyLogEntry> => {
+      version = this.#inForce;
+      return this.#checked(version, entry, options.signal && this.descriptions.get(options.signal));
+    };
+    return this.#inOrder(
+      andThen(() => this.#switch?.verdict(true), check),
+      options.signal,
+      (kept) => {
+        if (this.#switch === undefined) return next(kept, options);
+        const isStamped = this.#switch.state?.needsStamp(kept.type) === true;
+        const appending = next(isStamped ? ({ ...kept, [versionKey]: version.version } as AnyLogEntry) : kept, options);
+        // No version can overtake the newest one. But a ticket may belong to an earlier copy, which was skipped.
+        if (isStamped && version === this.#newest && options.session === undefined) return appending;
+        const again = (): Promise<Commit<unknown>> => this.#append(entry, options, next);
+        return this.#followed(appending, { type: kept.type, version, isStamped, again }, options);
+      },
+    );
+  }
+
+  /** Resolves to the commit once it is certain that the state has not skipped the entry. */
+  async #followed(
+    appending: Promise<Commit<unknown>>,
+    sent: { type: string; version: MemberVersion; isStamped: boolean; again(): Promise<Commit<unknown>> },
+    { session, signal }: AppendOptions,
+  ): Promise<Commit<unknown>> {
+    const { type, version, isStamped } = sent;
+    const isOvertaken = (): boolean =>
+      this.#inForce !== version || (!isStamped && this.#switch?.state?.needsStamp(type) === true);
+    let commit: Commit<unknown>;
+    try {
+      commit = await appending;
+    } catch (error) {
+      const isRefused = isPaxakosError(error, 'PAXAKOS_UPGRADE') && error.members.size === 0;
+      if (!isRefused || (error.effect !== 'none' && session === undefined)) throw error;
+      // The leader has applied the switch before this member.
+      await this.#host.node.read(() => {}, { consistency: 'linearizable', ...(signal && { signal }) }).catch(() => {});
+      if (!isOvertaken()) throw error;
+      return await sent.again().catch((later: unknown) => Promise.reject(error.effect === 'none' ? later : error));
+    }
+    if (!isStamped && this.#versions.length === 1 && !isOvertaken()) return commit;
+    const aborted = (reason: unknown): Error => new AbortedError('unknown', reason);
+    const outcome = await unlessAborted(commit.applied(), signal, aborted).catch((error: unknown) => {
+      // The outcome is lost. Without a switch since the check, the entry has taken effect all the same.
+      const isPassed = this.#switch?.state !== undefined && this.#host.node.round >= commit.round;
+      if (!isPassed || isOvertaken()) throw error;
+    });
+    if (!isSkipped(outcome)) return commit;
+    // The skipped entry has used the ticket up.
+    if (session !== undefined || !isOvertaken()) throw overtaken(type, this.#inForce.version);
+    return await sent.again();
+  }
+
+  /** Returns the entry for the log. `description` is absent if the caller has the definition of this member, or none. */
+  #checked(
+    inForce: MemberVersion,
+    entry: AnyLogEntry,
+    description: EntryDescription | undefined,
+  ): AnyLogEntry | Promise<AnyLogEntry> {
+    const { type } = entry;
+    const newest = this.#newest;
+    const tooNew = (field?: string): Error => tooNewFor(this.#host.node.id, inForce.version, type, field);
+    if (inForce.types?.includes(type) === false && this.#versions.length > 1)
+      throw newest.types?.includes(type) === false ? new UnknownEntryError(type, inForce.types) : tooNew();
+    const check = this.usesSchemas ? inForce.checks.get(type) : undefined;
+    if (check === undefined) return entry;
+    const isPending = inForce !== newest && newest.types?.includes(type) !== false;
+    const byNewest = (): ReturnType<typeof droppedBy> =>
+      isPending ? droppedBy(newest.checks.get(type), entry) : undefined;
+    const accept = (kept: AnyLogEntry): AnyLogEntry | Promise<AnyLogEntry> => {
+      const dropped = droppedFields(entry, kept);
+      // A newer schema drops or renames the fields of an older caller on purpose.
+      const isOlder = description !== undefined && description.version < inForce.version;
+      return andThen(
+        () => (dropped.length === 0 || isOlder ? dropped : (description?.droppedFields ?? byNewest())),
+        (allowed = dropped) => {
+          const field = dropped.find((path) => !allowed.includes(path));
+          if (field !== undefined) throw tooNew(field);
+          return this.#peers.admit(inForce, entry, dropped)?.then(() => kept) ?? kept;
+        },
+      );
+    };
+    const refuse = (error: unknown): Promise<never> =>
+      andThen(byNewest, (dropped) => {
+        throw dropped === undefined ? error : tooNew();
+      });
+    return andThen(() => check(entry), accept, refuse);
+  }
+}

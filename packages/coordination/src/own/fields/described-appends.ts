@@ -1,0 +1,60 @@
+import { type AnyLogEntry, type Commit, InvalidError } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import type { ClusterLink } from '@paxakos/link';
+import { andThen, inOrder } from '../in-order.ts';
+import type { MemberVersion } from '../member-version.ts';
+import { droppedBy, tooNewFor } from './dropped-fields.ts';
+
+/** From this version of the format `clients` on, a member refuses to drop a field that its client knows. */
+const guardingVersion = 6;
+
+/**
+ * Returns the `append` of a client that has a definition. It tells the member which fields the client's own schema drops, so that an older
+ * schema drops no others. Applications do not need this function.
+ */
+export function describedAppends(
+  link: ClusterLink,
+  versions: readonly MemberVersion[],
+): (entry: AnyLogEntry, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Commit<unknown>> {
+  const [oldest, newest] = [versions[0], versions.at(-1)] as [MemberVersion, MemberVersion];
+  const [append, ordered] = [link.createAppender(), inOrder()];
+  const describe = (entry: AnyLogEntry): readonly string[] | Promise<readonly string[]> =>
+    andThen(
+      () => droppedBy(newest.checks.get(entry?.type), entry),
+      (dropped = []) => {
+        if (oldest === newest || (link.formatOf?.('clients') ?? guardingVersion) >= guardingVersion) return dropped;
+        // A member of such a release has never switched.
+        const compare = (theirs: readonly string[] = []): readonly string[] => {
+          const field = theirs.find((path) => !dropped.includes(path));
+          if (field !== undefined) throw tooNewFor('the member', oldest.version, entry.type, field);
+          return dropped;
+        };
+        return andThen(() => droppedBy(oldest.checks.get(entry?.type), entry), compare);
+      },
+    );
+  return async (given, options = {}) => {
+    checkNames('append', options, ['signal']);
+    const { signal } = options;
+    if (signal !== undefined && !(signal instanceof AbortSignal))
+      throw new InvalidError('signal', signal, 'pass an AbortSignal');
+    let entry = given;
+    let isPassed = false;
+    const appending = ordered(describe(given), signal, (droppedFields) => {
+      isPassed = true;
+      return append(entry, signal, { version: newest.version, droppedFields });
+    });
+    // While the entry waits, the caller may fill its object for the next append.
+    if (!isPassed) entry = copyOf(link, given);
+    return await appending;
+  };
+}
+
+function copyOf({ codec }: ClusterLink, entry: AnyLogEntry): AnyLogEntry {
+  try {
+    const { id, ...rest } = entry;
+    return { ...(codec.decode(new Uint8Array(codec.encode(rest))) as AnyLogEntry), id };
+  } catch {
+    // The append fails in the same way.
+    return entry;
+  }
+}

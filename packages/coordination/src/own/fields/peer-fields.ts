@@ -1,0 +1,105 @@
+import type { AnyLogEntry, DecorationHost, NodeId } from '@paxakos/core/contracts';
+import { ByteReader, ByteWriter, forwardedEntry } from '@paxakos/core/plugin-kit';
+import type { MemberVersion } from '../member-version.ts';
+import { PeerQuestions } from '../peer-questions.ts';
+import { droppedBy, hasField, tooNewFor } from './dropped-fields.ts';
+import { FieldTree } from './field-tree.ts';
+
+/** `dropped` is absent if the schema refuses the entry. */
+interface FieldsAnswer {
+  readonly dropped?: readonly string[] | undefined;
+}
+
+const greetMs = 200;
+
+/** Lets the schemas of the other members try each entry that has a new field. A handler that ignored the field would diverge. */
+export class PeerFields {
+  readonly #host: DecorationHost;
+  readonly #questions: PeerQuestions<FieldsAnswer>;
+  /** The fields that no member has objected to, for each version and type. */
+  #known = new Map<unknown, FieldTree>();
+  /** The members that have not answered. An outage must not delay each new field, so entries no longer wait for them. */
+  readonly #silent = new Set<NodeId>();
+  /** The fields of each type that a member has last dropped. While it is down, they count, because it may return with the same code. */
+  readonly #older = new Map<NodeId, Map<unknown, readonly string[]>>();
+  #asking: Promise<unknown> = Promise.resolve();
+
+  constructor(host: DecorationHost, versions: readonly MemberVersion[]) {
+    this.#host = host;
+    this.#questions = new PeerQuestions<FieldsAnswer>(host, 'fields', async (question, member) => {
+      if (question.length === 0) return this.#meet(member);
+      const reader = new ByteReader(question);
+      const asked = reader.varint();
+      const entry = forwardedEntry('trial', reader.block(question.length), host.codec);
+      const checks = versions.findLast(({ version }) => version <= asked)?.checks;
+      return { dropped: await droppedBy(checks?.get(entry.type), entry) };
+    });
+    host.poll(async () => {
+      if (host.node.clusterId === undefined || host.isExiled === true) return greetMs;
+      await this.#ask(new Uint8Array());
+      return undefined;
+    });
+  }
+
+  /** An empty question says that a member has started, perhaps with another definition. */
+  #meet(member: NodeId): FieldsAnswer {
+    this.#silent.delete(member);
+    this.#older.delete(member);
+    this.#known = new Map();
+    return {};
+  }
+
+  async #ask(question: Uint8Array): Promise<ReadonlyMap<NodeId, FieldsAnswer>> {
+    const { peers } = this.#questions;
+    const [silent, awaited] = [true, false].map((is) => peers.filter((id) => this.#silent.has(id) === is)) as [
+      NodeId[],
+      NodeId[],
+    ];
+    void this.#questions.ask(silent, question).then((late) => {
+      for (const member of late.keys()) this.#meet(member);
+    });
+    const answers = await this.#questions.ask(awaited, question);
+    for (const member of awaited) if (!answers.has(member)) this.#silent.add(member);
+    return answers;
+  }
+
+  /** Rejects if another member drops more of `given` than this one. Returns nothing for known fields. */
+  admit({ version, checks }: MemberVersion, given: AnyLogEntry, dropped: readonly string[]): Promise<void> | undefined {
+    const key = checks.get(given.type);
+    const isKnown = (): boolean =>
+      this.#host.node.members.all.length === 1 || this.#known.get(key)?.has(given) === true;
+    if (isKnown()) return undefined;
+    const admitting = this.#asking.then(async () => {
+      const question = isKnown() ? undefined : this.#questionOf(version, given);
+      if (question === undefined) return;
+      const fields = this.#known.get(key) ?? new FieldTree();
+      this.#known.set(key, fields);
+      const answers = await this.#ask(question);
+      for (const member of this.#questions.peers) {
+        const former = this.#older.get(member) ?? new Map<unknown, readonly string[]>();
+        const remembered = (former.get(key) ?? []).filter((path) => hasField(given, path));
+        const theirs = (answers.get(member) ?? { dropped: remembered }).dropped;
+        const field = theirs?.find((path) => !dropped.includes(path));
+        if (theirs !== undefined && field === undefined) continue;
+        this.#older.set(member, former.set(key, theirs ?? []));
+        throw tooNewFor(member, version, given.type, field);
+      }
+      fields.add(given);
+    });
+    // A burst of entries with the same fields needs one question.
+    this.#asking = admitting.catch(() => {});
+    return admitting;
+  }
+
+  #questionOf(version: number, { id: _, ...given }: AnyLogEntry): Uint8Array | undefined {
+    const writer = new ByteWriter();
+    writer.varint(version);
+    try {
+      writer.block(this.#host.codec.encode(given));
+      return writer.copy();
+    } catch {
+      // On a member, a schema may accept a value that the codec refuses, such as a URL, and convert it.
+      return undefined;
+    }
+  }
+}

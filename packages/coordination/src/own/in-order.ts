@@ -1,0 +1,43 @@
+import { AbortedError } from '@paxakos/core/contracts';
+import { unlessAborted } from '@paxakos/core/plugin-kit';
+
+/** Calls `pass` with a value as soon as that and the values of all earlier calls have settled: at once if none is a promise. */
+export type InOrder = <Value, Result>(
+  value: Value | Promise<Value>,
+  signal: AbortSignal | undefined,
+  pass: (value: Value) => Promise<Result>,
+) => Promise<Result>;
+
+/** Returns a queue that keeps appends in their order while some of them wait for a check. */
+export function inOrder(): InOrder {
+  let last: Promise<unknown> | undefined;
+  return (value, signal, pass) => {
+    if (last === undefined && !(value instanceof Promise)) return pass(value);
+    const aborted = (reason: unknown): Error => new AbortedError('none', reason);
+    const checked = unlessAborted(Promise.resolve(value), signal, aborted);
+    const turn = Promise.allSettled([last, checked]).then(() => checked);
+    const ready = unlessAborted(turn, signal, aborted);
+    const result = ready.then(pass);
+    const passed: Promise<void> = Promise.allSettled([turn, ready]).then(() => {
+      if (last === passed) last = undefined;
+    });
+    last = passed;
+    return result;
+  };
+}
+
+/** `Promise.then` for a result that is usually at hand. */
+export function andThen<Value, Result>(
+  make: () => Value | Promise<Value>,
+  use: (value: Value) => Result | Promise<Result>,
+  recover?: (error: unknown) => Result | Promise<Result>,
+): Result | Promise<Result> {
+  let value: Value | Promise<Value>;
+  try {
+    value = make();
+  } catch (error) {
+    if (recover === undefined) throw error;
+    return recover(error);
+  }
+  return value instanceof Promise ? value.then(use, recover) : use(value);
+}

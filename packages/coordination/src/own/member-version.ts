@@ -1,0 +1,23 @@
+import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
+import type { StateVersion } from '../state/migration.ts';
+import { type VersionedState, versionedIn } from '../state/versioned-state.ts';
+import type { QueryFunctions } from './query-api.ts';
+
+/** Returns an entry as its schema makes it, or throws an `InvalidError`. */
+export type EntryCheck = (entry: AnyLogEntry) => AnyLogEntry | Promise<AnyLogEntry>;
+
+/** The parts of a member definition that a switch replaces. */
+export interface MemberVersion extends StateVersion {
+  readonly queries: QueryFunctions;
+  readonly checks: ReadonlyMap<string, EntryCheck>;
+}
+
+/** Returns the versioned state of a node; `undefined` if it has none, or cannot read it now. */
+export function versionedStateOf({ node }: DecorationHost): VersionedState | undefined {
+  let found: VersionedState | undefined;
+  const keep = (state: unknown): void => {
+    found = versionedIn(state);
+  };
+  node.read(keep, { consistency: 'stale' }).catch(() => {});
+  return found;
+}

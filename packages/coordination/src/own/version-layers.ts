@@ -1,0 +1,86 @@
+import { defineDecoration, optional } from '@paxakos/core/contracts';
+import type { ClientServices } from '@paxakos/link';
+import { CheckedAppends } from './checked-appends.ts';
+import type { MemberVersion } from './member-version.ts';
+import { versionedQueries } from './serve-queries.ts';
+import { newestReads } from './versions/newest-reads.ts';
+import { versionRecords } from './versions/version-records.ts';
+import type { MemberVersionApi } from './versions/version-status.ts';
+import { VersionSwitch } from './versions/version-switch.ts';
+
+/** The decorations that keep one member to the version in force. */
+export interface VersionLayers {
+  /** Their places are below all others, below `clients`, above `maps`, and above all others. */
+  readonly lowest: readonly object[];
+  readonly below: readonly object[];
+  readonly above: readonly object[];
+  readonly highest: readonly object[];
+  /** Calls `use` with the version in force and its state, which are `undefined` while the member has no state. */
+  inForce<Result>(this: void, use: (version: number | undefined, state: unknown) => Result): Promise<Awaited<Result>>;
+}
+
+/** `versions` begins with the oldest. Above version 1, the state must come from `versionedFactory`. Applications use `defineMember`. */
+export function versionLayers(versions: readonly MemberVersion[]): VersionLayers {
+  let versionSwitch: VersionSwitch | undefined;
+  let appends: CheckedAppends | undefined;
+  const isVersioned = versions.some(({ version }) => version > 1);
+  const hasSchemas = versions.some(({ checks }) => checks.size > 0);
+  const lowest = defineDecoration()({
+    name: 'memberVersion',
+    inert: { status: async () => undefined, tryMigrations: () => {} },
+    install(host): MemberVersionApi {
+      const made = new VersionSwitch(host);
+      versionSwitch = made;
+      return {
+        status: () => made.status(),
+        tryMigrations: () => void made.state?.successor(made.state.pending.length),
+      };
+    },
+  });
+  const checks = defineDecoration()({
+    name: 'entryChecks',
+    install(host): object {
+      const made = new CheckedAppends(host, versions, versionSwitch);
+      appends = made;
+      if (isVersioned || hasSchemas) host.aroundAppend((next) => made.over(next), { mayWait: true });
+      return {};
+    },
+  });
+  // The flag of this name switches the schemas off, but not the versions.
+  const schemas = defineDecoration()({
+    name: 'schemas',
+    install(): object {
+      if (appends !== undefined) appends.usesSchemas = true;
+      return {};
+    },
+  });
+  const above = defineDecoration()({
+    name: 'versionRecords',
+    needs: { maps: optional<object>(), clients: optional<ClientServices>() },
+    install(host): object {
+      const { clients, maps } = host.uses;
+      if (versionSwitch !== undefined && maps !== undefined) versionSwitch.keepRecords = versionRecords(host, maps);
+      clients?.guard?.(
+        (_, { signal, description }) => void (description && appends?.descriptions.set(signal, description)),
+      );
+      return {};
+    },
+  });
+  const highest = defineDecoration()({
+    name: 'newestReads',
+    install(host): object {
+      host.aroundRead((next) => newestReads(host, next));
+      return {};
+    },
+  });
+  return {
+    lowest: isVersioned ? [lowest] : [],
+    below: hasSchemas ? [checks, schemas] : [checks],
+    above: [above, versionedQueries(versions, () => versionSwitch?.verdict())],
+    highest: versions.length > 1 ? [highest] : [],
+    async inForce<Result>(use: (version: number | undefined, state: unknown) => Result): Promise<Awaited<Result>> {
+      await versionSwitch?.verdict();
+      return await use(versionSwitch?.state?.inForce.version, versionSwitch?.state?.current);
+    },
+  };
+}

@@ -1,0 +1,50 @@
+import type { DecorationHost } from '@paxakos/core/contracts';
+import type { VersionedState } from '../../state/versioned-state.ts';
+
+/** A failed migration is tried again after this many milliseconds, because an entry may have mended the state. */
+const retryMs = 5_000;
+/** After a trial, the member works this many times as long before the next one. */
+const restFactor = 20;
+
+/** Tries the next migration on a copy of the state, and logs its failure. */
+export class MigrationTrial {
+  readonly #host: DecorationHost;
+  #last: { readonly from: number; readonly failure: string | undefined } | undefined;
+  #restsUntil = Number.NEGATIVE_INFINITY;
+
+  constructor(host: DecorationHost) {
+    this.#host = host;
+  }
+
+  /** Returns the last verdict, without a trial. */
+  hasFailed({ inForce }: VersionedState): boolean {
+    return this.#last?.from === inForce.version && this.#last.failure !== undefined;
+  }
+
+  /** Runs a trial unless a recent or a successful one exists. */
+  runIfDue(state: VersionedState): void {
+    const isRetry = this.hasFailed(state) && this.#host.clock.now() >= this.#restsUntil;
+    if (state.pending.length > 0 && (isRetry || this.#last?.from !== state.inForce.version)) this.run(state);
+  }
+
+  /** Returns true if the state, as it is now, can be migrated. */
+  run(state: VersionedState): boolean {
+    const { clock } = this.#host;
+    const [from, begunAt] = [state.inForce.version, clock.now()];
+    try {
+      state.successor(1);
+      this.#last = { from, failure: undefined };
+      return true;
+    } catch (error) {
+      const failure = String(Object(error).message ?? error);
+      if (failure !== this.#last?.failure)
+        this.#host.reportError(
+          `migrate to version ${state.pending[0]?.version}, so version ${from} stays in force`,
+          error,
+        );
+      this.#last = { from, failure };
+      this.#restsUntil = clock.now() + Math.max(retryMs, (clock.now() - begunAt) * restFactor);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import { type DecorationHost, type ReadFunction, UpgradeError } from '@paxakos/core/contracts';
+import { pause } from '@paxakos/core/plugin-kit';
+import { CombinedState } from '../../state/combined-state.ts';
+import { replacing } from '../../state/restore-gate.ts';
+import { type VersionedState, versionedIn } from '../../state/versioned-state.ts';
+
+/** After a copy that has taken a millisecond or more, reads wait this many times as long. So the member has time for its other work. */
+const restFactor = 4;
+
+/** The functions of `node.read` are written for the newest version. Until that is in force, they get a migrated copy of the state. */
+export function newestReads({ clock, node, signal }: DecorationHost, next: ReadFunction): ReadFunction {
+  let restsUntil = Number.NEGATIVE_INFINITY;
+  const copyOf = (state: VersionedState): unknown => {
+    const begunAt = clock.now();
+    try {
+      return state.successor(state.pending.length);
+    } catch (cause) {
+      const { version } = state.inForce;
+      const message = `read() needs version ${node.versions.own} of the state, but migrate fails: correct it, or use a query, which version ${version} answers`;
+      throw Object.assign(new UpgradeError('read', node.versions.own, new Map([[node.id, version]])), {
+        message,
+        cause,
+      });
+    } finally {
+      restsUntil = Math.max(restsUntil, clock.now() + Math.floor(clock.now() - begunAt) * restFactor);
+    }
+  };
+  const newest = (state: unknown): unknown => {
+    const versioned = versionedIn(state);
+    if (!versioned?.pending.length) return state;
+    return state instanceof CombinedState ? replacing(state, 'own', copyOf(versioned)) : copyOf(versioned);
+  };
+  return async (fn, options) => {
+    if (clock.now() < restsUntil) await pause(clock, restsUntil - clock.now(), signal);
+    return await next((state, ...rest) => fn(newest(state), ...rest), options);
+  };
+}

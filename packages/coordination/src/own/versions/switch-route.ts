@@ -1,0 +1,67 @@
+import {
+  type Attempt,
+  type AttemptListener,
+  type Route,
+  type RoutedAppend,
+  UpgradeError,
+} from '@paxakos/core/contracts';
+import type { VersionedState } from '../../state/versioned-state.ts';
+
+/** The error for an entry that has had no effect, because a switch has overtaken it. It names no member. */
+export function overtaken(type: string, version: number): UpgradeError {
+  const error = new UpgradeError(type, version, new Map());
+  error.message = `version ${version} of the member has come into force since this entry was checked: append it again`;
+  // Another attempt would have the same bytes.
+  return Object.defineProperty(error, 'isRetryable', { value: false });
+}
+
+/** The lowest route of a member. It keeps the log still for a switch, and then refuses the entries that the state would skip. */
+export class SwitchRoute implements Route {
+  readonly #next: Route;
+  readonly #state: () => VersionedState | undefined;
+  /** Each function begins a waiting attempt. The layers above limit their number. */
+  #held: Set<() => void> | undefined;
+
+  constructor(next: Route, state: () => VersionedState | undefined) {
+    this.#next = next;
+    this.#state = state;
+  }
+
+  /** Lets all new attempts wait until `work` has ended. */
+  async holding(work: () => Promise<void>): Promise<void> {
+    const held = new Set<() => void>();
+    this.#held = held;
+    try {
+      await work();
+    } finally {
+      this.#held = undefined;
+      for (const begin of held) begin();
+    }
+  }
+
+  begin(append: RoutedAppend, listener: AttemptListener): Attempt {
+    if (this.#held !== undefined) return this.#hold(this.#held, append, listener);
+    const state = this.#state();
+    // An earlier copy may have taken effect before the switch. Only the log can tell.
+    if (append.value !== undefined && !append.isInDoubt && state?.skips(append.value))
+      throw overtaken(append.value.type, state.inForce.version);
+    return this.#next.begin(append, listener);
+  }
+
+  #hold(held: Set<() => void>, append: RoutedAppend, listener: AttemptListener): Attempt {
+    let attempt: Attempt | undefined;
+    const begin = (): void => {
+      held.delete(begin);
+      try {
+        attempt = this.begin(append, listener);
+      } catch (error) {
+        listener.onFailure(error);
+      }
+    };
+    held.add(begin);
+    return {
+      cancel: (errorOf) => (held.delete(begin) ? listener.onFailure(errorOf('none')) : attempt?.cancel(errorOf)),
+      drop: () => (held.delete(begin) ? undefined : attempt?.drop()),
+    };
+  }
+}

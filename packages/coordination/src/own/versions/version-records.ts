@@ -1,0 +1,33 @@
+import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
+import { coordinationRefusal, pluginMap } from '../../maps/plugin-map.ts';
+import { currentState } from '../../state/coordinated.ts';
+import { markOf, marksMap } from '../../state/version-marks.ts';
+import type { VersionedState } from '../../state/versioned-state.ts';
+import { usedTypesIn, usedTypesMap } from '../used-by.ts';
+
+/** Returns a function that marks an unswitched state, and forgets the types of entries that only former versions handle. */
+export function versionRecords(host: DecorationHost, maps: object): (state: VersionedState) => Promise<void> {
+  const [marks, usedTypes] = [pluginMap(maps, marksMap).map, pluginMap(maps, usedTypesMap).map];
+  const refusal = coordinationRefusal(host, 'a record of versions');
+  const missingMark = (state: VersionedState): string | undefined => {
+    const mark = currentState(host)?.own === state.current ? markOf(state) : undefined;
+    return mark !== undefined && currentState(host)?.maps.get(marksMap, mark) === undefined ? mark : undefined;
+  };
+  let isFull = false;
+  return async (state) => {
+    if (missingMark(state) !== undefined && !isFull && refusal()?.isRetryable !== false) {
+      // A member that has just joined has a fresh state, whatever the cluster has.
+      const mark = await host.node.read(() => missingMark(state), { consistency: 'linearizable' });
+      try {
+        if (mark !== undefined) await marks.set(mark, true);
+      } catch (error) {
+        // Full maps must not prevent the switch, which protects the state better.
+        isFull = isPaxakosError(error, 'PAXAKOS_MAP_FULL');
+        if (!isFull) throw error;
+      }
+    }
+    const former = state.versions.slice(0, state.versions.indexOf(state.inForce)).flatMap(({ types = [] }) => types);
+    for (const type of usedTypesIn(currentState(host)))
+      if (former.includes(type) && state.inForce.types?.includes(type) === false) await usedTypes.delete(type);
+  };
+}

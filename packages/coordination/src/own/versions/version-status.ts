@@ -1,0 +1,40 @@
+import type { NodeId } from '@paxakos/core/contracts';
+
+/** The versions of a member definition in its cluster. */
+export interface VersionStatus {
+  readonly inForce: number;
+  /** The version of this member's definition. */
+  readonly newest: number;
+  /** The members for which the next switch waits. */
+  readonly heldBackBy: readonly { readonly member: NodeId; readonly reason: string }[];
+  /** `'deletable'` once every member has stored a snapshot of the newest version; `'absent'` if the definition has no `previous`. */
+  readonly previous: 'needed' | 'deletable' | 'absent';
+}
+
+/** `node.memberVersion`, which exists if the definition has a state and a version above 1. */
+export interface MemberVersionApi {
+  /** Asks the other members, for about a second at most. Resolves to `undefined` while this member has no state. */
+  status(): Promise<VersionStatus | undefined>;
+  /** Runs each pending `migrate` on a copy of the state, and throws if one fails. */
+  tryMigrations(): void;
+}
+
+/** What a member tells the others. */
+export interface VersionReport {
+  readonly inForce: number;
+  /** The next version of its definition. */
+  readonly next?: number | undefined;
+  /** True if its last trial of the next `migrate` has failed. */
+  readonly hasFailed: boolean;
+  /** The version of its stored snapshot, once it has switched. */
+  readonly stored?: number | undefined;
+  readonly isLeading: boolean;
+}
+
+/** Returns why a member that the gate of formats lets pass is not ready for the same switch as this one. */
+export function objectionOf(report: VersionReport | undefined, own: VersionReport): string | undefined {
+  if (report === undefined) return 'does not answer';
+  if (report.inForce !== own.inForce) return `has version ${report.inForce} in force`;
+  if (report.next !== own.next) return `lacks the step from version ${own.inForce} to ${own.next}`;
+  return report.hasFailed ? 'cannot migrate the state: see its log' : undefined;
+}

@@ -1,0 +1,216 @@
+import {
+  type AnyLogEntry,
+  type DecorationHost,
+  type DecorationProblem,
+  type Format,
+  isPaxakosError,
+  type NodeId,
+  showText,
+} from '@paxakos/core/contracts';
+import { endWithin, never, randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { type SwitchEntry, type VersionedState, versionKey } from '../../state/versioned-state.ts';
+import { type MemberVersion, versionedStateOf } from '../member-version.ts';
+import { PeerQuestions } from '../peer-questions.ts';
+import { MigrationTrial } from './migration-trial.ts';
+import { SwitchRoute } from './switch-route.ts';
+import { objectionOf, type VersionReport, type VersionStatus } from './version-status.ts';
+
+/** The pauses between two steps, in milliseconds: until the first verdict, and later. */
+const hurriedMs = 20;
+const calmMs = 250;
+/** Calls wait for the first verdict for at most this many milliseconds. */
+const verdictMsMax = 5_000;
+/** The log stands still for at most this many milliseconds, plus the time of `migrate`. */
+const holdMsMax = 5_000;
+
+/** Puts the next version in force once all members are ready for it, and then stores a snapshot (H109). */
+export class VersionSwitch {
+  readonly #host: DecorationHost;
+  readonly #format: Format;
+  readonly #trial: MigrationTrial;
+  readonly #questions: PeerQuestions<VersionReport>;
+  #route: SwitchRoute | undefined;
+  #state: VersionedState | undefined;
+  #stored: number | undefined;
+  /** The other members whose trial of the migration from this version has failed. */
+  #failed: { readonly from: number; readonly members: readonly NodeId[] } | undefined;
+  #isSettled = false;
+  #verdict: Promise<void> | undefined;
+  #endWait = (): void => {};
+  /** Updates the maps that describe the state, if the member has maps. */
+  keepRecords = async (_state: VersionedState): Promise<void> => {};
+
+  constructor(host: DecorationHost) {
+    this.#host = host;
+    this.#format = host.format('memberVersion');
+    this.#trial = new MigrationTrial(host);
+    this.#questions = new PeerQuestions(host, 'reports', async () => this.state && this.#report(this.state));
+    host.aroundRoute((next) => {
+      this.#route = new SwitchRoute(next, () => this.state);
+      return this.#route;
+    });
+    for (const type of ['install', 'eject', 'outdated'] as const)
+      host.onEvent(type, () => {
+        this.#state = undefined;
+      });
+    whenAborted(host.signal, () => this.#settle());
+    host.problems?.add(() => this.#problem());
+    const calmAt = host.clock.now() + verdictMsMax;
+    host.poll(async () => {
+      const isDone = await this.#step().catch((error: unknown) => {
+        if (!isPaxakosError(error)) throw error;
+      });
+      return isDone === true ? undefined : this.#isSettled || host.clock.now() > calmAt ? calmMs : hurriedMs;
+    });
+  }
+
+  get state(): VersionedState | undefined {
+    this.#state ??= versionedStateOf(this.#host);
+    return this.#state;
+  }
+
+  /**
+   * Returns what the first calls after a start wait for: the switch, or the news that it is held back. Otherwise, the first call of a sole
+   * process would still get the former version. The first entry of a fresh state also waits for the mark of its version.
+   */
+  verdict(isForEntry = false): Promise<void> | undefined {
+    if (this.#isSettled || !(this.state?.pending.length || (isForEntry && this.state?.isFresh))) return undefined;
+    this.#verdict ??= endWithin(
+      this.#host.clock,
+      verdictMsMax,
+      new Promise<void>((resolve) => {
+        this.#endWait = resolve;
+      }),
+    ).then(() => this.#settle());
+    return this.#verdict;
+  }
+
+  #settle(): void {
+    this.#isSettled = true;
+    this.#verdict = undefined;
+    this.#endWait();
+  }
+
+  async status(): Promise<VersionStatus | undefined> {
+    const reports = await this.#survey();
+    const { state } = this;
+    if (state === undefined) return undefined;
+    const { version: newest } = state.versions.at(-1) as MemberVersion;
+    const isStored = [...reports.values()].every((report) => (report?.stored ?? 0) >= newest);
+    const previous = state.versions.length === 1 ? 'absent' : isStored ? 'deletable' : 'needed';
+    return { inForce: state.inForce.version, newest, heldBackBy: this.#objections(state, reports), previous };
+  }
+
+  #report(state: VersionedState): VersionReport {
+    this.#trial.runIfDue(state);
+    return {
+      inForce: state.inForce.version,
+      next: state.pending[0]?.version,
+      hasFailed: this.#trial.hasFailed(state),
+      stored: this.#stored,
+      isLeading: this.#host.mandate() !== undefined,
+    };
+  }
+
+  /** Resolves to the report of each member, also of this one. A member with version 1 would not answer. */
+  async #survey(): Promise<ReadonlyMap<NodeId, VersionReport | undefined>> {
+    const { id, versions } = this.#host.node;
+    const asked = this.#questions.peers.filter((peer) => versions.members.get(peer) !== 1);
+    const answers = await this.#questions.ask(asked, new Uint8Array());
+    const reports = new Map(this.#questions.peers.map((peer) => [peer, answers.get(peer)]));
+    return reports.set(id, this.state && this.#report(this.state));
+  }
+
+  #objections(
+    state: VersionedState,
+    reports: ReadonlyMap<NodeId, VersionReport | undefined>,
+  ): VersionStatus['heldBackBy'] {
+    const own = this.#report(state);
+    if (own.next === undefined) return [];
+    const older = this.#format.refusalOf(own.next, 'the switch')?.members;
+    return [...new Set([...reports.keys(), ...(older?.keys() ?? [])])].sort().flatMap((member) => {
+      // What the gate remembers of a silent member may be out of date.
+      const runs = this.#host.node.versions.members.get(member) && older?.get(member);
+      const report = older?.has(member) ? undefined : reports.get(member);
+      const reason = runs === undefined ? objectionOf(report, own) : `has a process with version ${runs}`;
+      return reason === undefined ? [] : [{ member, reason }];
+    });
+  }
+
+  /** Resolves to true once nothing is left to do. */
+  async #step(): Promise<boolean> {
+    const { state } = this;
+    if (state === undefined || this.#host.node.clusterId === undefined) return false;
+    this.#trial.runIfDue(state);
+    await this.keepRecords(state);
+    if (state.pending.length > 0) await this.#advance(state);
+    const { last, pending } = state;
+    if (pending.length === 0) this.#settle();
+    if (last !== undefined && last.version !== this.#stored) {
+      await this.keepRecords(state);
+      // From this snapshot on, a start needs no former version, and older code refuses the directory.
+      await (await this.#host.openSnapshot(state.versions.length > 1 ? this.#host.node.round : last.round)).close();
+      this.#stored = last.version;
+    }
+    return pending.length === 0;
+  }
+
+  async #advance(state: VersionedState): Promise<void> {
+    const { node } = this.#host;
+    const [from, to] = [state.inForce, state.pending[0]] as [MemberVersion, MemberVersion];
+    if (this.#format.refusalOf(to.version, 'the switch')?.isRetryable === false) return this.#settle();
+    const reports = await this.#survey();
+    if (state !== this.state || state.inForce !== from) return;
+    const all = [...reports.values()];
+    const failed = [...reports.keys()].filter((id) => reports.get(id)?.hasFailed);
+    this.#failed = { from: from.version, members: failed };
+    if (failed.length > 0 || all.includes(undefined)) this.#settle();
+    if (this.#objections(state, reports).length > 0) return;
+    // Without `ensureLeadership`, an idle cluster has no leader.
+    const first = node.members.all.find(({ id, votes }) => votes !== false && reports.has(id));
+    if (first?.id === node.id && !all.some((report) => report?.isLeading))
+      await this.#host.appendNoop({ retry: never });
+    if (this.#host.mandate() !== undefined) await this.#route?.holding(() => this.#switch(state, from, to));
+  }
+
+  /**
+   * Migrates a copy of the state, and proposes the switch for the very next round only. So the log has no switch whose `migrate` throws. A
+   * corrected `migrate` would replay such an entry differently.
+   */
+  async #switch(state: VersionedState, from: MemberVersion, to: MemberVersion): Promise<void> {
+    const { clock, node, random } = this.#host;
+    const options = { leadership: 'require', retry: never } as const;
+    const applied = (commit: { applied(): Promise<unknown> }): Promise<unknown> => commit.applied();
+    const draining = this.#host.appendNoop(options).then(applied);
+    if (!(await endWithin(clock, holdMsMax, draining))) return;
+    await draining;
+    if (state !== this.state || state.inForce !== from || !this.#trial.run(state)) return;
+    const dropped = (from.types ?? []).filter((type) => to.types?.includes(type) === false);
+    const entry: SwitchEntry = {
+      id: randomId(random),
+      type: versionKey,
+      from: from.version,
+      to: to.version,
+      isFresh: state.isFresh,
+      checkedTypes: [...to.checks.keys(), ...dropped],
+    };
+    const round = { from: node.round + 1, to: node.round + 1 };
+    await endWithin(clock, holdMsMax, node.append(entry as AnyLogEntry, { ...options, round }).then(applied));
+  }
+
+  #problem(): DecorationProblem | undefined {
+    const { state } = this;
+    if (state === undefined) return undefined;
+    const { version } = state.inForce;
+    const members = new Set(this.#failed?.from === version ? this.#failed.members : []);
+    if (this.#trial.hasFailed(state)) members.add(this.#host.node.id);
+    if (members.size === 0) return undefined;
+    const names = [...members].sort().map((id) => showText(id));
+    return {
+      code: 'migrationFailed',
+      message: `version ${version} stays in force, because migrate to version ${state.pending[0]?.version} fails on ${names.join(', ')}`,
+      remedy: 'find the error in the log of that member, correct migrate or thaw, and reload',
+      isTolerated: true,
+    };
+  }
+}

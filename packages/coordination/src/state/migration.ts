@@ -1,0 +1,39 @@
+import type { Codec, StateFactory } from '@paxakos/core/contracts';
+import type { OwnState } from './own-state.ts';
+
+/** One version of the application's own state. */
+export interface StateVersion {
+  readonly version: number;
+  readonly state: StateFactory<OwnState, never>;
+  /** The types of entries that the state handles, if it lists them. */
+  readonly types: readonly string[] | undefined;
+  /** Converts the frozen state of the previous version. */
+  readonly migrate?: ((frozen: never) => unknown) | undefined;
+}
+
+/** Returns the state of the version `to`. `migrate` and `thaw` get copies, so `state` stays as it is, even if they throw. */
+export function migrated(state: OwnState, from: StateVersion, to: StateVersion, codec: Codec): OwnState {
+  const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
+  const isInitial = (bytes: Uint8Array, of: StateVersion): boolean =>
+    isSame(bytes, encoded(of.state.create().freeze()));
+  const { migrate } = to;
+  const former = encoded(state.freeze());
+  const given = migrate === undefined ? former : encoded(checkedResult(migrate(codec.decode(former.slice()) as never)));
+  const next = to.state.thaw(codec.decode(given.slice()) as never);
+  const kept = encoded(next.freeze());
+  // A `thaw` with default values accepts any form, and a switch cannot be undone.
+  if (isInitial(kept, to) && !isSame(kept, given) && !isInitial(former, from))
+    throw new Error('thaw has ignored its argument, and made an initial state: let migrate return the new frozen form');
+  return next;
+}
+
+const isSame = (one: Uint8Array, other: Uint8Array): boolean =>
+  one.length === other.length && one.every((byte, at) => byte === other[at]);
+
+function checkedResult(result: unknown): unknown {
+  if (result === undefined) throw new Error('migrate has returned nothing: return the new frozen form');
+  if (typeof Object(result).then !== 'function') return result;
+  // An unhandled rejection would end the member's process.
+  Promise.resolve(result).catch(() => {});
+  throw new Error('migrate has returned a promise: make it synchronous');
+}

@@ -1,0 +1,177 @@
+import {
+  type AnyLogEntry,
+  type ApplyContext,
+  type Codec,
+  InvalidError,
+  type LogEntry,
+  type RoundNum,
+  type StateFactory,
+  UnknownEntryError,
+} from '@paxakos/core/contracts';
+import { migrated, type StateVersion } from './migration.ts';
+import { methodOf, type OwnState, typesOf } from './own-state.ts';
+
+/** The type of the switch. It is also the key that marks a switched state, a checked entry, and the outcome of a skipped one. */
+export const versionKey = 'paxakos/version';
+
+/** Puts the next version in force. With `isFresh`, the state has applied no entry, so that version creates it. */
+export type SwitchEntry = LogEntry<
+  typeof versionKey,
+  { readonly from: number; readonly to: number; readonly isFresh: boolean; readonly checkedTypes: readonly string[] },
+  void
+>;
+
+/** What a state remembers of its last switch. */
+interface Switch {
+  readonly version: number;
+  readonly round: RoundNum;
+  /** For each type whose schema a switch has replaced, the lowest version whose check counts. */
+  readonly checks: readonly (readonly [type: string, version: number])[];
+}
+
+export const isSkipped = (outcome: unknown): boolean => Object(outcome)[versionKey] === 'skipped';
+
+const owners = new WeakMap<object, VersionedState>();
+
+/** Returns the versioned state to which the state of a read belongs, if its definition has a version above 1. */
+export function versionedIn(state: unknown): VersionedState | undefined {
+  return owners.get(state as object) ?? owners.get(Object(state).own);
+}
+
+/** Returns a factory for all versions of a state, which begin with the oldest. Applications use `defineMember`. */
+export function versionedFactory(versions: readonly StateVersion[], codec: Codec): StateFactory<OwnState> {
+  const [oldest, newest] = [versions[0], versions.at(-1)] as [StateVersion, StateVersion];
+  return {
+    formats: { ...newest.state.formats, memberVersion: newest.version },
+    create: () => new VersionedState(versions, codec, oldest),
+    thaw(frozen) {
+      const last: Switch | undefined = Object(frozen)[versionKey];
+      // Until its first switch, a state has the form that the older code reads.
+      if (!Array.isArray(last?.checks)) return new VersionedState(versions, codec, oldest, { state: frozen });
+      const stored = { state: Object(frozen).state, last };
+      return new VersionedState(versions, codec, find(versions, last.version), stored);
+    },
+    viewOf: (state) => (state as VersionedState).current,
+    versionOf: (state) => (state as VersionedState).last?.version,
+  };
+}
+
+function find(versions: readonly StateVersion[], wanted: number): StateVersion {
+  const found = versions.find(({ version }) => version === wanted);
+  if (found !== undefined) return found;
+  const remedy = versions.some(({ version }) => version > wanted)
+    ? 'pass that definition as previous, and keep it until paxakos status says that it can be deleted'
+    : 'run the newer definition, because a switch cannot be undone';
+  throw new InvalidError('member', undefined, remedy, `lacks version ${wanted} of the state, which the data needs`);
+}
+
+/** Passes each entry to the version of the application's state that the log has put in force (H109). */
+export class VersionedState implements OwnState {
+  readonly versions: readonly StateVersion[];
+  readonly #codec: Codec;
+  inForce: StateVersion;
+  current: OwnState;
+  last: Switch | undefined;
+  #checks: ReadonlyMap<string, number>;
+  #isFresh: boolean;
+  /** The states that the later versions make of the current one, as far as they were needed since the last entry. */
+  #successors: OwnState[] | undefined;
+
+  constructor(
+    versions: readonly StateVersion[],
+    codec: Codec,
+    inForce: StateVersion,
+    stored?: { readonly state: unknown; readonly last?: Switch },
+  ) {
+    this.versions = versions;
+    this.#codec = codec;
+    this.inForce = inForce;
+    this.current = stored === undefined ? inForce.state.create() : inForce.state.thaw(stored.state as never);
+    this.last = stored?.last;
+    this.#checks = new Map(this.last?.checks);
+    this.#isFresh = stored === undefined;
+    owners.set(this.current, this);
+  }
+
+  /** The versions that are not in force yet. */
+  get pending(): readonly StateVersion[] {
+    return this.versions.slice(this.versions.indexOf(this.inForce) + 1);
+  }
+
+  get isFresh(): boolean {
+    return this.#isFresh;
+  }
+
+  /** A node asks once for each state, so this list has the types of all versions. */
+  get entryTypes(): readonly string[] {
+    const lists = this.versions.map((each) => (each === this.inForce ? typesOf(this.current) : each.types));
+    return (lists.includes(undefined) ? undefined : [...new Set(lists.flat()), versionKey]) as readonly string[];
+  }
+
+  get cluster(): unknown {
+    return methodOf(this.current, 'cluster');
+  }
+
+  get concurrency(): unknown {
+    return methodOf(this.current, 'concurrency');
+  }
+
+  /** Returns true if the entries of this type must name the version that has checked them. */
+  needsStamp(type: string): boolean {
+    return this.#checks.has(type);
+  }
+
+  /** Returns true if only a former version has checked this entry, so that the handler may not expect its fields. */
+  skips(entry: AnyLogEntry): boolean {
+    const needed = this.#checks.get(entry.type);
+    return needed !== undefined && !(Reflect.get(entry, versionKey) >= needed);
+  }
+
+  apply(entry: AnyLogEntry, context: ApplyContext<never>): unknown {
+    if (entry.type === versionKey) return this.#switch(entry as SwitchEntry, context.round);
+    if (this.skips(entry)) return { [versionKey]: 'skipped' };
+    const types = typesOf(this.current);
+    if (types?.includes(entry.type) === false) throw new UnknownEntryError(entry.type, types);
+    this.#isFresh = false;
+    this.#successors = undefined;
+    if (!this.needsStamp(entry.type)) return this.current.apply(entry as never, context);
+    const { [versionKey]: _, ...plain } = entry as AnyLogEntry & { readonly [versionKey]?: number };
+    return this.current.apply(plain as never, context);
+  }
+
+  /** Returns the state as it would be after this many switches, and changes nothing. Throws if a migration fails. */
+  successor(steps: number): OwnState {
+    this.#successors ??= [];
+    const made = this.#successors;
+    const line = [this.inForce, ...this.pending];
+    while (made.length < steps) {
+      const [from, to] = line.slice(made.length) as [StateVersion, StateVersion];
+      made.push(this.#isFresh ? to.state.create() : migrated(made.at(-1) ?? this.current, from, to, this.#codec));
+    }
+    return made[steps - 1] ?? this.current;
+  }
+
+  /** The leader has migrated this very state. A member that cannot follow throws, because it must not go on with the former version. */
+  #switch({ from, to, isFresh, checkedTypes }: SwitchEntry, round: RoundNum): void {
+    if (this.versions.every(({ version }) => version < to)) throw new UnknownEntryError(versionKey);
+    const next = find(this.versions, to);
+    if (!isFresh && (find(this.versions, from) !== this.inForce || next !== this.pending[0])) {
+      const problem = `has version ${this.inForce.version} in force, but the log switches from ${from} to ${to}`;
+      throw new InvalidError('member', undefined, 'give all members the same chain of previous', problem);
+    }
+    // A snapshot hides that a state is fresh, so the entry decides.
+    if (this.#isFresh !== isFresh) this.#successors = undefined;
+    this.#isFresh = isFresh;
+    this.current = isFresh ? next.state.create() : this.successor(1);
+    this.inForce = next;
+    this.#successors = undefined;
+    this.#checks = new Map([...this.#checks, ...checkedTypes.map((type) => [type, to] as const)]);
+    this.last = { version: to, round, checks: [...this.#checks] };
+    owners.set(this.current, this);
+  }
+
+  freeze(): unknown {
+    const state = this.current.freeze();
+    return this.last === undefined ? state : { [versionKey]: this.last, state };
+  }
+}
