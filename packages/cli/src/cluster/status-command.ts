@@ -11,7 +11,7 @@ import { withProgress } from '../terminal/progress.ts';
 import { type AdminClient, clientCodes } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, clientsOf, connect } from './connection.ts';
 import { isOfReplicas } from './directory-socket.ts';
-import { statusLines } from './status-view.ts';
+import { hasThrown, statusLines } from './status-view.ts';
 
 interface StatusArguments extends ConnectionArguments {
   readonly watch?: boolean;
@@ -26,7 +26,7 @@ export function addStatusCommands(program: Command): void {
   const status = addClusterCommand(
     program,
     'status',
-    'Shows all members. Exits 0 only if all answer, and a majority votes',
+    'Shows all members. Exits 0 only if all answer, a majority votes, and no handler has thrown',
   );
   addSwitch(status, '--watch', 'Keep showing the members until Ctrl-C');
   addText(status, '--can-stop <ID>', 'Exit 0 only if the cluster keeps its majority without this member');
@@ -54,7 +54,7 @@ async function printStatus(given: StatusArguments): Promise<void> {
     const cluster = await client.get<ClusterStatus>('/api/cluster');
     print(given, cluster, statusLines(cluster));
     const isWhole = cluster.hasMajority && cluster.members.every(({ isReachable }) => isReachable);
-    process.exitCode = isWhole ? 0 : exitCodes.failed;
+    process.exitCode = isWhole && !cluster.members.some(hasThrown) ? 0 : exitCodes.failed;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     // A node of the demonstration has routes of its own.

@@ -41,8 +41,12 @@ function processLines({ members }: ClusterStatus): string[] {
     : [...tableOf([['PID', 'MEMBER', 'ROLE', 'RELEASE', 'VERSION', 'HOSTNAME'], ...rows]), ''];
 }
 
-function stateOf({ isCaughtUp, isReachable, isVoting, role }: MemberStatus): string {
+export const hasThrown = ({ problems }: MemberStatus): boolean => problems.some(({ code }) => code === 'handlerThrew');
+
+function stateOf(member: MemberStatus): string {
+  const { isCaughtUp, isReachable, isVoting, role } = member;
   if (!isReachable) return 'unreachable';
+  if (hasThrown(member)) return 'handler threw';
   if (!isCaughtUp) return 'catching up';
   return isVoting || role === 'learner' ? 'up' : 'not voting';
 }
