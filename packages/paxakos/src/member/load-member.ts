@@ -4,10 +4,14 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
+import { moduleLoads, surroundingsNow } from './surroundings.ts';
 
 /** A module that has not loaded after this many milliseconds probably waits for the program that waits for it. */
 export const loadMsMax = 60_000;
 const ownModule = 'define the member in a module of its own, which starts nothing and does not import the program';
+
+/** The number of failed imports of each module. Node.js remembers a failure, as during `npm ci`, so the next attempt needs another URL. */
+const failures = new Map<string, number>();
 
 /** A definition, and the URL of its module if it has one. */
 export interface LoadedMember {
@@ -23,13 +27,18 @@ export async function loadMember(option: MemberOption<object>): Promise<LoadedMe
     new InvalidError('member', file, remedy, `is ${file}, which ${problem}`);
   if (process.argv[1] !== undefined && existing(process.argv[1]) === file) throw refusal('is the program', ownModule);
   const url = pathToFileURL(file).href;
+  const load = { surroundings: moduleLoads.get(url)?.surroundings ?? surroundingsNow(), startedAt: Date.now() };
+  const failed = failures.get(url) ?? 0;
+  const fresh = failed === 0 ? url : `${url}?attempt=${failed}`;
   let timer: NodeJS.Timeout | undefined;
   const exported = await new Promise<Readonly<Record<string, unknown>>>((done, fail) => {
     timer = realTime.setTimeout(() => fail(refusal('has not loaded within 60 s', ownModule)), loadMsMax);
-    import(/* webpackIgnore: true */ /* @vite-ignore */ url).then(done, (cause: unknown) =>
-      fail(Object.assign(refusal(`cannot be loaded (${reasonOf(cause)})`, remedyFor(cause)), { cause })),
-    );
+    import(/* webpackIgnore: true */ /* @vite-ignore */ fresh).then(done, (cause: unknown) => {
+      failures.set(url, failed + 1);
+      fail(Object.assign(refusal(`cannot be loaded (${reasonOf(cause)})`, remedyFor(cause)), { cause }));
+    });
   }).finally(() => realTime.clearTimeout(timer));
+  moduleLoads.set(url, load);
   // A CommonJS module has its exports in `default`.
   const definition = [exported['member'], Object(exported['default']).member, exported['default']].find(isDefined);
   if (definition !== undefined) return { definition, url };

@@ -1,7 +1,9 @@
 import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { hasAddressRoom } from '@paxakos/storage-fs/shared';
 import { loadMsMax } from '../../member/load-member.ts';
+import { surroundingsNow } from '../../member/surroundings.ts';
 import { ownFile } from '../../packages/own-file.ts';
 import { realTimers } from '../../preset/real-timers.ts';
 import type { HostContext } from '../hosting/host-member.ts';
@@ -9,28 +11,17 @@ import type { TakeoverState } from '../hosting/takeover.ts';
 import { errorOf } from './portable-error.ts';
 import { answerForSchemas } from './remote-schemas.ts';
 import { type ThreadMessage, threadVersion } from './thread-messages.ts';
-import { moduleLoader, moduleSettings } from './thread-module.ts';
-import { connectionFlags, tlsDefaults } from './thread-settings.ts';
+import { threadModule } from './thread-module.ts';
+import { threadProgram } from './thread-program.ts';
+import { connectionDefaults, threadFlags } from './thread-settings.ts';
 import type { ThreadTask } from './thread-task.ts';
-
-/**
- * This is text, like the program of the threads for files, so that no bundler rewrites it: webpack drops a call of `createRequire`. Jest
- * finds the CommonJS copy of the module.
- */
-const program = `
-const { setEnvironmentData, workerData } = require('node:worker_threads');
-const { from, version, task, script, isUntracked, tls, memberModule, schemaPort } = workerData;
-setEnvironmentData('paxakos.hasMemberModule', memberModule !== undefined);
-setEnvironmentData('paxakos.untracked', isUntracked);
-if (script !== undefined) process.argv[1] = script;
-Object.assign(require('node:tls'), tls);
-const ownUrl = () => require('node:url').pathToFileURL(require('node:module').createRequire(from).resolve('paxakos/replica-thread')).href;
-const loading = memberModule ? (${moduleLoader})(memberModule) : import(ownUrl()).then((program) => ({ program }));
-loading.then(({ program, definition }) => (program.runThread ?? program.default.runThread)(version, task, { definition, schemaPort }));
-`;
 
 /** By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts. */
 const resourceLimits = { codeRangeSizeMb: 64 };
+/** With its heap, its threads for files and their arenas of `malloc`, the thread takes about 550 MB of addresses. */
+const addressesMb = 640;
+/** The threads that have not taken their addresses yet. */
+let loadingCount = 0;
 
 /** A thread that has not loaded the member module after this many milliseconds is reported. */
 const slowLoadMs = 10_000;
@@ -42,9 +33,11 @@ const topLevelRemedy = 'make sure that each top-level await in the module and it
  */
 export async function hostOnThread(task: ThreadTask, maps: object, context: HostContext): Promise<string | undefined> {
   const { signal, connected, report, log } = context;
+  if (!hasAddressRoom(addressesMb * (loadingCount + 1)))
+    return `its thread needs ${addressesMb} MB of further addresses; raise ulimit -v (LimitAS in systemd)`;
   let worker: Worker;
   try {
-    worker = newThread(task, maps);
+    worker = newThread(task, maps, connected.aborted);
   } catch (error) {
     return notLoaded(error);
   }
@@ -54,6 +47,10 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   let crash: Error | undefined;
   let abandon = (): void => {};
   const loading = new AbortController();
+  loadingCount += 1;
+  whenAborted(loading.signal, () => {
+    loadingCount -= 1;
+  });
   if (task.moduleUrl !== undefined) void watchLoad(worker, task.moduleUrl, loading.signal, context);
   worker.on('message', (message: ThreadMessage) => {
     isLoaded ||= message?.type === 'loaded';
@@ -129,23 +126,28 @@ function threadEnded(cause: Error): PaxakosError {
   return new PaxakosError('PAXAKOS_THREAD_ENDED', message, { cause });
 }
 
-function newThread(task: ThreadTask, maps: object): Worker {
+function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
   if ((process as { permission?: object }).permission !== undefined)
     throw Object.assign(new Error('a thread would escape the limits of --permission'), { code: 'ERR_ACCESS_DENIED' });
   // The loaders and agents of the application must not run here.
   const { NODE_OPTIONS: _, ...env } = process.env;
-  const ofProcess = { from: ownFile(), script: process.argv[1], isUntracked: isMainThread, tls: tlsDefaults() };
-  const { memberModule, moduleFlags } = moduleSettings(task.moduleUrl);
+  const ofProcess = {
+    from: ownFile(),
+    now: surroundingsNow(),
+    isUntracked: isMainThread,
+    defaults: connectionDefaults(),
+  };
+  const memberModule = task.moduleUrl === undefined ? undefined : threadModule(task.moduleUrl, isLate);
   const startWith = (execArgv: string[]): Worker => {
     const { port1, port2: schemaPort } = new MessageChannel();
     const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
     // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
     const options = { eval: true, workerData, env, trackUnmanagedFds: false, resourceLimits };
-    const worker = new Worker(program, { ...options, execArgv, transferList: [schemaPort] });
+    const worker = new Worker(threadProgram, { ...options, execArgv, transferList: [schemaPort] });
     answerForSchemas(port1, maps);
     return worker;
   };
-  const execArgv = [...connectionFlags(), ...moduleFlags];
+  const execArgv = threadFlags();
   try {
     return startWith(execArgv);
   } catch (error) {
@@ -158,6 +160,7 @@ function newThread(task: ThreadTask, maps: object): Worker {
 const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
 
 function notLoaded(error: unknown, hasModule = false): string {
+  if (codeOf(error) === 'UNLIKE_PROCESS') return reasonOf(error);
   const problem = `its thread cannot be loaded (${reasonOf(error)})`;
   if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
   if (['ERR_WORKER_INIT_FAILED', 'EAGAIN', 'EMFILE', 'ENFILE'].includes(codeOf(error)))

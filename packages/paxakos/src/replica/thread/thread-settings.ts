@@ -1,28 +1,61 @@
 // What the member's thread keeps of the settings of its process. It gets no other flag, because the agents of the application must not run there.
+import dns from 'node:dns';
+import { readFileSync } from 'node:fs';
+import net from 'node:net';
 import tls from 'node:tls';
 
-/** The flags that change the connections of a bus, and that a thread does not inherit. Those with a value come first. */
-const flagWithValue = /^--(tls-keylog|dns-result-order|network-family-autoselection-attempt-timeout)(=|$)/;
-const plainFlag = /^--(no-)?(use-system-ca|use-env-proxy|(enable-)?network-family-autoselection)$/;
+const words = (text: string): readonly string[] => text.split(/\s+/);
 
-/** Returns the words of `NODE_OPTIONS`, and the flags of the command line. */
+/** The flags that change connections, the result of an import, or the APIs that exist. A thread inherits only those of V8. */
+const flagsWithValue = words(
+  'tls-keylog max-http-header-size conditions experimental-default-type localstorage-file disable-warning',
+);
+const switches =
+  words(`use-system-ca use-env-proxy preserve-symlinks global-search-paths addons warnings deprecation strip-types
+  transform-types detect-module require-module wasm-modules addon-modules vm-modules import-meta-resolve sqlite webstorage websocket
+  eventsource fetch global-navigator global-webcrypto global-customevent enable-source-maps`);
+
+/** Returns the flags from a configuration file, from `NODE_OPTIONS`, and from the command line. */
 export function processFlags(): string[] {
-  const words = process.env['NODE_OPTIONS']?.match(/(?:"[^"]*"|[^\s"])+/g) ?? [];
-  return [...words.map((word) => word.replaceAll('"', '')), ...process.execArgv];
+  const options = process.env['NODE_OPTIONS']?.match(/(?:"[^"]*"|[^\s"])+/g) ?? [];
+  return [...configuredFlags(), ...options.map((word) => word.replaceAll('"', '')), ...process.execArgv];
+}
+
+function configuredFlags(): string[] {
+  const { execArgv } = process;
+  const at = execArgv.findIndex((flag) => /^--experimental-(default-)?config-file(=|$)/.test(flag));
+  const [flag, value = execArgv[at + 1] ?? ''] = execArgv[at]?.split(/=(.*)/s) ?? [];
+  if (flag === undefined) return [];
+  const text = readFileSync(flag.includes('default') ? 'node.config.json' : value, 'utf8');
+  const { nodeOptions = {} } = JSON.parse(text) as { nodeOptions?: Record<string, boolean | string | string[]> };
+  return Object.entries(nodeOptions).flatMap(([name, setting]) =>
+    typeof setting === 'boolean'
+      ? `--${setting ? '' : 'no-'}${name}`
+      : [setting].flat().map((each) => `--${name}=${each}`),
+  );
 }
 
 /** Returns the flags for the thread. */
-export function connectionFlags(): string[] {
+export function threadFlags(): string[] {
   const all = processFlags();
   return all.flatMap((word, at) => {
-    const flag = word.replace(/^[^=]*/, (name) => name.replaceAll('_', '-'));
-    if (!flagWithValue.test(flag)) return plainFlag.test(flag) ? flag : [];
-    return flag.includes('=') ? flag : `${flag}=${all[at + 1]}`;
+    const [, typed = '', value = all[at + 1]] =
+      /^--([^=]+)(?:=(.*))?$/s.exec(word === '-C' ? '--conditions' : word) ?? [];
+    const name = typed.replaceAll('_', '-');
+    if (flagsWithValue.includes(name)) return `--${name}=${value}`;
+    return switches.includes(name.replace(/^(no-)?(experimental-)?/, '')) ? `--${name}` : [];
   });
 }
 
-/** Returns the defaults of `node:tls`, which flags such as `--tls-min-v1.3` or the program itself may have changed. */
-export function tlsDefaults(): object {
+/** Returns the defaults of connections, which flags such as `--tls-min-v1.3` or the program itself may have changed. Bun and Deno lack some. */
+export function connectionDefaults(): object {
   const { DEFAULT_MIN_VERSION, DEFAULT_MAX_VERSION, DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE } = tls;
-  return { DEFAULT_MIN_VERSION, DEFAULT_MAX_VERSION, DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE };
+  return {
+    tls: { DEFAULT_MIN_VERSION, DEFAULT_MAX_VERSION, DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE },
+    authorities:
+      'setDefaultCACertificates' in tls ? (tls as { getCACertificates?(): string[] }).getCACertificates?.() : undefined,
+    order: dns.getDefaultResultOrder?.(),
+    hasFamilies: net.getDefaultAutoSelectFamily?.(),
+    familyMs: net.getDefaultAutoSelectFamilyAttemptTimeout?.(),
+  };
 }

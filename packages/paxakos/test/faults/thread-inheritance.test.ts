@@ -1,0 +1,168 @@
+// Goal: a member module computes in the thread what it computes in its process, or the process says why not. Method: real programs that
+// print what the module has seen in both places.
+import { execFile } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { dataFolder, livenessMs, skipUnless } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+
+const paxakos = new URL('../../src/index.js', import.meta.url).href;
+
+interface Program {
+  /** What the module evaluates while it loads, and in a query. */
+  readonly seen: string;
+  readonly asked?: string;
+  readonly before?: string;
+  /** Runs while the process is a reserve. */
+  readonly asReserve?: string;
+  readonly flags?: readonly string[];
+  readonly files?: Readonly<Record<string, string>>;
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+const memberOf = ({ seen, asked = '0' }: Program): string => `
+  import { isMainThread } from 'node:worker_threads';
+  import { defineMember } from '${paxakos}';
+  export const seen = ${seen};
+  const empty = () => ({ entryTypes: [], apply() {}, freeze: () => null });
+  const look = () => ({ seen, asked: ${asked}, isMainThread });
+  export const member = defineMember({ state: { create: empty, thaw: empty }, queries: { look } });`;
+
+/** A host and two heirs make the fourth process a reserve. */
+const appOf = ({ before = '', asReserve }: Program): string => `
+  import { fork } from 'node:child_process';
+  import { once } from 'node:events';
+  import fs from 'node:fs';
+  import { startReplica } from '${paxakos}';
+  const [member, lines, others] = [new URL('./member.mjs', import.meta.url), [], []];
+  const note = (_, line) => lines.push(line);
+  const start = () => startReplica({ storage: 'data', member, logger: { warn: note, error: note } });
+  if (process.send) {
+    process.on('disconnect', () => process.exit());
+    await start();
+    process.send('ready');
+  } else {
+    ${before};
+    while (others.length < ${asReserve === undefined ? 0 : 3}) {
+      others.push(fork(process.argv[1]));
+      await once(others.at(-1), 'message');
+    }
+    const replica = await start();
+    ${asReserve ?? ''};
+    await Promise.all(others.map((other) => other.kill('SIGKILL') && once(other, 'exit')));
+    const answer = await replica.query('look');
+    await replica.stop();
+    const own = await import(member).catch(() => ({}));
+    console.log(JSON.stringify({ ...answer, own: own.seen, log: lines.join() }));
+  }`;
+
+async function run(t: ExecutionContext, program: Program) {
+  const cwd = dataFolder(t);
+  const files = { 'member.mjs': memberOf(program), 'app.mjs': appOf(program), ...program.files };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const args = [...(program.flags ?? []), 'app.mjs', '--fee', '5'];
+  const options = { cwd, env: { PATH: process.env['PATH'], ...program.env }, timeout: 2 * livenessMs };
+  const { stdout } = await promisify(execFile)(process.execPath, args, options);
+  return JSON.parse(stdout) as { seen: unknown; own: unknown; asked: unknown; isMainThread: boolean; log: string };
+}
+
+const fees = {
+  'package.json': JSON.stringify({ imports: { '#fee': { paid: './five.mjs', default: './zero.mjs' } } }),
+  'five.mjs': 'export default 5',
+  'zero.mjs': 'export default 0',
+};
+
+test.serial(
+  'H107 the thread has the arguments, variables, flags and defaults of its process, but not its agents',
+  async (t) => {
+    const { seen, own, asked, isMainThread } = await run(t, {
+      files: { ...fees, 'agent.cjs': 'process.hasAgent = true' },
+      flags: ['-C', 'paid'],
+      env: { NODE_OPTIONS: '--require ./agent.cjs --max-http-header-size=20000', SECRET: 'read once' },
+      before: `(await import('node:dns')).setDefaultResultOrder('ipv6first');
+      (await import('node:net')).setDefaultAutoSelectFamily(false);
+      (await import('node:tls')).setDefaultCACertificates?.([])`,
+      seen: `{
+      argv: process.argv.splice(1),
+      execArgv: process.execArgv,
+      env: [{ ...process.env }, delete process.env.SECRET],
+      fee: (await import('#fee')).default,
+      commonJs: [typeof require, typeof module, typeof __dirname],
+      headers: (await import('node:http')).maxHeaderSize,
+      order: (await import('node:dns')).getDefaultResultOrder(),
+      family: (await import('node:net')).getDefaultAutoSelectFamily(),
+      authorities: (await import('node:tls')).getCACertificates?.().length ?? 0,
+    }`,
+      asked: 'process.hasAgent === true',
+    });
+    t.deepEqual([seen, asked, isMainThread], [own, false, false]);
+  },
+);
+
+skipUnless(
+  Number.parseInt(process.versions.node, 10) >= 24,
+  'Node.js 24',
+  test.serial,
+)('H107 the thread has the flags of node.config.json', async (t) => {
+  const files = { ...fees, 'node.config.json': JSON.stringify({ nodeOptions: { conditions: ['paid'] } }) };
+  const program = { files, flags: ['--experimental-default-config-file'], seen: "(await import('#fee')).default" };
+  t.like(await run(t, program), { seen: 5, isMainThread: false });
+});
+
+test.serial(
+  'H107 a module that loads with a global of the program runs on the main thread, and a later read warns',
+  async (t) => {
+    const before = 'globalThis.fee = 5';
+    const loaded = await run(t, { before, seen: 'globalThis.fee ?? 0' });
+    t.like(loaded, { seen: 5, isMainThread: true });
+    t.regex(loaded.log, /reads the global fee/);
+    const asked = await run(t, { before, seen: 'globalThis.registry ??= 1', asked: 'typeof fee' });
+    t.false(asked.isMainThread);
+    t.regex(asked.log, /reads the global fee/);
+  },
+);
+
+test.serial('H107 a reserve loads the module with the variables of its start', async (t) => {
+  const program = { env: { FEE: '5' }, seen: 'process.env.FEE', asked: 'process.env.FEE' };
+  t.like(await run(t, { ...program, asReserve: "process.env.FEE = '0'" }), {
+    seen: '5',
+    asked: '0',
+    isMainThread: false,
+  });
+});
+
+test.serial(
+  'H107 a reserve runs the code that it has loaded, although a deployment has replaced an import',
+  async (t) => {
+    const asReserve = "fs.renameSync('five.mjs', 'old.mjs'); fs.writeFileSync('five.mjs', 'export default 6')";
+    const { seen, log } = await run(t, { files: fees, seen: "(await import('./five.mjs')).default", asReserve });
+    t.is(seen, 5);
+    t.regex(log, /five\.mjs has changed/);
+  },
+);
+
+test.serial('H107 the module is not loaded again in another working directory', async (t) => {
+  const before = "await (await start()).stop(); fs.mkdirSync('other'); process.chdir('other')";
+  const { seen, own, log } = await run(t, { before, seen: 'process.cwd()' });
+  t.is(seen, own);
+  t.regex(log, /working directory/);
+});
+
+test.serial('startReplica: loads a module anew that has failed to load before', async (t) => {
+  const before = "await start().catch(() => fs.writeFileSync('late.mjs', 'export default 5'))";
+  t.like(await run(t, { before, seen: "(await import('./late.mjs')).default" }), { seen: 5, isMainThread: false });
+});
+
+skipUnless(
+  process.platform === 'linux',
+  'Linux',
+  test.serial,
+)('H107 a ulimit -v that leaves no room for a thread does not abort the process', async (t) => {
+  const before = `const used = /VmSize:\\s*(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] * 1024;
+      const limits = ['--core=0', '--as=' + (used + 150 * 2 ** 20)];
+      (await import('node:child_process')).execFileSync('prlimit', ['--pid=' + process.pid, ...limits])`;
+  const { isMainThread, log } = await run(t, { before, seen: '0' });
+  t.true(isMainThread);
+  t.regex(log, /ulimit -v/);
+});
