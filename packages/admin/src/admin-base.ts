@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import { type Decoration, optional } from '@paxakos/core/contracts';
 import type { AdminNeeds, AdminNode } from './cluster/admin-node.ts';
+import { operatorServer } from './operator-server.ts';
 
 /** The API through which `startReplica` passes on the connections of `paxakos … --data`. */
 export interface OperatorApi {
@@ -20,20 +21,30 @@ export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'inst
     locks: optional(),
     maps: optional(),
     metrics: optional(),
+    ownQueries: optional(),
     presence: optional(),
     schedules: optional(),
     sharedMember: optional(),
   },
 });
 
-/** The first connection loads HTTP and the routes, so a host that no operator asks does not pay for them. */
+/**
+ * The first connection loads `node:http`, so a host that no operator asks does not pay for it. The routes must not wait until then: an
+ * installation may have deleted or replaced their files, and Node.js remembers a failed import.
+ */
 export function operatorApi(node: AdminNode): OperatorApi {
   let serving: Promise<(socket: Socket) => void> | undefined;
   return {
     serveOperator(socket) {
       socket.on('error', () => {});
-      serving ??= import('./operator-server.ts').then(({ operatorServer }) => operatorServer(node));
-      serving.then((serve) => serve(socket)).catch(() => socket.destroy());
+      serving ??= operatorServer(node);
+      serving
+        .then((serve) => serve(socket))
+        .catch((error: unknown) => {
+          serving = undefined;
+          socket.destroy();
+          node.host.reportError('serveOperator', error);
+        });
     },
   };
 }

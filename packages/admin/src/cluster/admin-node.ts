@@ -1,4 +1,4 @@
-import { type InstalledRecipe, type ManagedLocks, recipesOf } from '@paxakos/coordination';
+import { type InstalledRecipe, type ManagedLocks, type QueryCalls, recipesOf } from '@paxakos/coordination';
 import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
@@ -19,6 +19,7 @@ export type AdminNeeds = {
   readonly locks: Need<ManagedLocks, true>;
   readonly maps: Need<object, true>;
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
+  readonly ownQueries: Need<QueryCalls, true>;
   readonly presence: Need<object, true>;
   readonly schedules: Need<Schedules, true>;
   /** Exists on the member of replicas. */

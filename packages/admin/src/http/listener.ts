@@ -5,27 +5,9 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { hostText } from '@paxakos/settings';
 import type { CheckedOptions } from '../admin-options.ts';
-
-/** Further connections are closed at once. */
-const connectionsMax = 2_048;
-/** The limits for the arrival of a request, in milliseconds. */
-const arrival = { headersTimeout: 10_000, requestTimeout: 30_000, connectionsCheckingInterval: 2_000 };
-/** A connection on which nothing moves for this many milliseconds is closed, unless a route is still working on its answer. */
-const idleMs = 30_000;
+import { httpServer } from './http-server.ts';
 
 const wildcards: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' };
-
-/** Returns a server with the limits of an endpoint, which does not listen yet. */
-export function httpServer(handle: RequestListener): Server {
-  // The checks of some balancers have no Host header, even in HTTP/1.1.
-  const server = createServer({ ...arrival, requireHostHeader: false }, (request, response) => {
-    response.on('timeout', () => response.writableEnded && response.destroy());
-    handle(request, response);
-  });
-  server.maxConnections = connectionsMax;
-  server.timeout = idleMs;
-  return server;
-}
 
 /** The HTTP server of an endpoint that has a port. */
 export class Listener {
@@ -54,7 +36,7 @@ export class Listener {
   async #listen(): Promise<string | undefined> {
     const { basePath, host, port } = this.#options;
     if (port === undefined) return undefined;
-    const server = httpServer(this.#handle);
+    const server = httpServer(createServer, this.#handle);
     await once(server.listen(port, host), 'listening').catch((error: unknown) => {
       throw listenError(error as NodeJS.ErrnoException, host, port);
     });
