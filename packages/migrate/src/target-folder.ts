@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, open, readdir, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { open, readdir, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { InvalidError } from '@paxakos/core/contracts';
+import { giveToOwner, makeDirectory } from '@paxakos/storage-fs/shared';
 
 /** Describes the result in a finished folder. No directory of a node begins with a dot. */
 const receiptName = '.migration.json';
@@ -9,8 +10,11 @@ const receiptName = '.migration.json';
 /** The folder for the new directories. It appears complete or not at all, because it is filled under another name. */
 export class TargetFolder {
   readonly path: string;
+  /** An old directory. Under sudo, its owner gets the new ones. */
+  readonly #former: string | undefined;
 
-  private constructor(path: string) {
+  private constructor(path: string, former: string | undefined) {
+    this.#former = former;
     this.path = path;
   }
 
@@ -25,21 +29,23 @@ export class TargetFolder {
           `it overlaps with the old directory ${old}; rename the old one, or choose a new folder`,
         );
     }
-    return new TargetFolder(path);
+    return new TargetFolder(path, from[0]);
   }
 
   /** Lets `write` fill the folder, unless an earlier run has done so with the same `receipt`. Resolves to false in that case. */
   async fill(receipt: string, write: (folder: string) => Promise<void>): Promise<boolean> {
     const parent = dirname(this.path);
-    await mkdir(parent, { recursive: true });
+    await makeDirectory(parent);
     const isDone = await this.#isDone(receipt);
     if (!isDone) {
       await this.#removeDrafts();
       const draft = this.#newDraft();
-      await mkdir(draft);
+      await makeDirectory(draft);
+      await giveToOwner(draft, this.#former);
       try {
         await write(draft);
-        await writeFile(join(draft, receiptName), receipt, { flush: true });
+        await writeFile(join(draft, receiptName), receipt, { flag: 'wx', flush: true });
+        await giveToOwner(join(draft, receiptName));
         await syncDirectory(draft);
         await rename(draft, this.path);
       } finally {

@@ -1,6 +1,7 @@
 import { existsSync, fstatSync, fsyncSync } from 'node:fs';
 import { link, open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { giveToOwner } from '@paxakos/storage-fs/shared';
 import { type ConnectionArguments, connect, longMs } from '../cluster/connection.ts';
 import { warnIfStale } from '../cluster/pages.ts';
 import { CommandError, exitCodes, UsageError, writeError } from '../command-error.ts';
@@ -50,6 +51,7 @@ function toFile(path: string, given: BackupArguments): Promise<Written> {
     const file = await open(draft, 'wx', 0o600);
     try {
       const written = await download(given, (chunk) => file.appendFile(chunk));
+      await giveToOwner(draft);
       await file.sync();
       // Unlike a rename, a link never replaces a file. Some file systems have no links.
       await link(draft, path).catch(() => {

@@ -1,13 +1,14 @@
 import { existsSync, renameSync } from 'node:fs';
-import { mkdir, open } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { placedBackup } from '@paxakos/storage-fs/shared';
+import { giveToOwner, makeDirectory, placedBackup, shareFile } from '@paxakos/storage-fs/shared';
 import { writeError } from '../command-error.ts';
 import { sizeOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import type { BackupFile } from './backup-file.ts';
 import { withDrafts } from './drafts.ts';
 import { checkTargets } from './restore-targets.ts';
+import { formerDirectory, tellOwner } from './restored-owner.ts';
 
 /** Throws unless `directory` is empty or missing, and its parent belongs to no node. */
 export function checkPlace(directory: string, drafts: readonly string[] = []): Promise<void> {
@@ -19,17 +20,24 @@ export function checkPlace(directory: string, drafts: readonly string[] = []): P
  * So the machines need not share anything but the backup, and a second restore on one machine never revives an identity that has voted.
  */
 export async function placeBackup(file: BackupFile, directory: string): Promise<void> {
-  if (!existsSync(directory)) await mkdir(directory, { recursive: true });
+  const former = await formerDirectory(directory);
+  if (!existsSync(directory)) {
+    await makeDirectory(resolve(directory));
+    await giveToOwner(resolve(directory), former);
+  }
   await withDrafts([directory], async (drafts) => {
     const draft = drafts[0] as string;
     const describe = (): string => `writing ${directory}: ${sizeOf(file.bytesRead)} processed`;
     await withProgress(describe, copy(file, draft)).catch((cause: unknown) => {
       throw writeError(directory, cause);
     });
+    await shareFile(draft);
+    await giveToOwner(draft, former);
     // A node may have started there meanwhile.
     await checkPlace(directory, drafts);
     renameSync(draft, join(directory, placedBackup.name));
   });
+  tellOwner(directory, join(directory, placedBackup.name));
 }
 
 async function copy(file: BackupFile, path: string): Promise<void> {

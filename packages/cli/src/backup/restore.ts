@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, renameSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Member } from '@paxakos/core';
 import type { SnapshotImage } from '@paxakos/core/protocol';
+import { makeDirectory, shareFile } from '@paxakos/storage-fs/shared';
 import { membersOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { type ConfirmArguments, confirm } from '../terminal/confirm.ts';
@@ -13,6 +13,7 @@ import { withDrafts } from './drafts.ts';
 import { type Founder, foundCluster } from './found-cluster.ts';
 import { checkPlace, placeBackup } from './place-backup.ts';
 import { checkTargets } from './restore-targets.ts';
+import { tellOwner } from './restored-owner.ts';
 
 /** The options of `paxakos restore`. */
 export interface RestoreArguments extends ConfirmArguments, OutputArguments {
@@ -116,7 +117,7 @@ async function write(
   folder: string,
   founders: readonly Founder[],
 ): Promise<void> {
-  await mkdir(folder, { recursive: true });
+  await makeDirectory(resolve(folder));
   // A directory that exists may be a mounted volume, which a rename can neither replace nor enter.
   const homes = founders.map(({ directory }) => (existsSync(directory) ? directory : folder));
   await withDrafts(homes, async (paths) => {
@@ -129,10 +130,13 @@ async function write(
     await withProgress(describe, foundCluster(file, image, drafts));
     // A node may have started there meanwhile.
     await checkFounders(folder, founders, paths);
-    moveAll(
-      drafts.flatMap(({ directory, to }, at) => (homes[at] === to ? movesInto(directory, to) : [[directory, to]])),
-    );
+    const files = drafts.flatMap(({ directory, to }, at) => (homes[at] === to ? movesInto(directory, to) : []));
+    const whole = drafts.filter(({ to }, at) => homes[at] !== to).map(({ directory, to }): Move => [directory, to]);
+    moveAll([...files, ...whole]);
+    // A group may share the directory, but not the draft.
+    for (const [, path] of files) await shareFile(path);
   });
+  tellOwner(folder, founders[0]?.directory ?? folder);
 }
 
 type Move = readonly [from: string, to: string];

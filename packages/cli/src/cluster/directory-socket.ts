@@ -5,9 +5,10 @@ import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { showPath } from '@paxakos/settings';
+import { holderOf, replicaNames, withShortPath } from '@paxakos/storage-fs/shared';
 import { CommandError, exitCodes } from '../command-error.ts';
 
-const folderName = 'replicas';
+const { folder: folderName, operatorSocket, starter } = replicaNames;
 /** The socket is absent between two hosts. A command waits this many milliseconds for the next one to begin. */
 const handOverMs = 2_000;
 const pollMs = 50;
@@ -41,11 +42,10 @@ export class NoHostError extends Error {
 
 /** Resolves to a connection to the host. Waits up to `timeoutMs` for a host that reads its log. */
 export async function connectToHost(directory: string, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {
-  const { holderOf, withShortPath } = await import('@paxakos/storage-fs/shared');
   const startedAt = performance.now();
   for (let startingAt = startedAt; ; await sleep(pollMs, undefined, { signal })) {
     try {
-      return await withShortPath(directory, join(folderName, 'admin.sock'), connectTo);
+      return await withShortPath(directory, join(folderName, operatorSocket), connectTo);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === 'EACCES' || code === 'EPERM')
@@ -53,7 +53,7 @@ export async function connectToHost(directory: string, timeoutMs: number, signal
       if (code !== 'ENOENT' && code !== 'ECONNREFUSED' && code !== 'EAGAIN') throw error;
     }
     const holder = await holderOf(directory).catch(() => undefined);
-    const isStarting = holder !== undefined && existsSync(join(directory, folderName, 'starting.pid'));
+    const isStarting = holder !== undefined && existsSync(join(directory, folderName, starter));
     const now = performance.now();
     if (isStarting) startingAt = now;
     if (now - startedAt < timeoutMs && now - startingAt < handOverMs) continue;

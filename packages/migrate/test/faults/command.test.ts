@@ -1,9 +1,10 @@
 // Goal: the command migrates, names each mistake, and can be repeated after it was killed. Method: run it as a process.
 import { execFile } from 'node:child_process';
-import { watch } from 'node:fs';
+import { chownSync, statSync, watch } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { treeOf, unpack } from '../fixture.ts';
 
@@ -61,4 +62,15 @@ test('paxakos-migrate: names the mistake, and writes nothing', async (t) => {
     t.regex(output, message);
   }
   t.deepEqual(await readdir(folder), ['old']);
+});
+
+skipUnless(
+  process.getuid?.() === 0,
+  'root',
+  test,
+)('H107 paxakos-migrate: root gives the new directories to the owner of the old ones', async (t) => {
+  const { from, to } = (await unpack(t, 'killed-codec')).options;
+  for (const old of from) chownSync(old, 4_001, 4_001);
+  t.like(await run('--state', state, '--to', to, ...from), { code: 0 });
+  for (const name of ['', ...(await readdir(to, { recursive: true }))]) t.is(statSync(join(to, name)).uid, 4_001, name);
 });
