@@ -151,7 +151,7 @@ export {
   UpgradeError,
 } from './contracts/index.ts';
 export type { AnyState } from './formats/frozen-state.ts';
-export { type ApplyFunction, applyWith } from './node/apply/apply-with.ts';
+export { type ApplyFunction, applyWith, type TestableApply } from './node/apply/apply-with.ts';
 export type { EntryOf, LenientOptions, NodeOptions, Starting } from './node/base/node-options.ts';
 export { createNode, type NodeBuilder } from './node/create-node.ts';
 export { flagsFromEnvironment } from './node/flags-from-environment.ts';

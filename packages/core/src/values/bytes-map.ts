@@ -1,5 +1,6 @@
 import { isBytes } from '../bytes/is-bytes.ts';
 import { InvalidError } from '../contracts/index.ts';
+import { partsOf } from './parts-of.ts';
 import { RecordBlocks } from './record-blocks.ts';
 import { RecordIndex } from './record-index.ts';
 
@@ -100,6 +101,31 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   /** Iterates over the map as it is now, in the same order on every node. The values are copies. */
   [Symbol.iterator](): IterableIterator<readonly [string, Uint8Array]> {
     return withCopies(viewsOf(this));
+  }
+
+  entries(): IterableIterator<readonly [string, Uint8Array]> {
+    return this[Symbol.iterator]();
+  }
+
+  keys(): IterableIterator<string> {
+    return partsOf(viewsOf(this), 0);
+  }
+
+  values(): IterableIterator<Uint8Array> {
+    return partsOf(this.entries(), 1);
+  }
+
+  forEach(visit: (value: Uint8Array, key: string, map: BytesMap) => void): void {
+    for (const [key, value] of this) visit(value, key, this);
+  }
+
+  /**
+   * Removes all keys.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the map is frozen, and has keys.
+   */
+  clear(): void {
+    for (const key of this.keys()) this.delete(key);
   }
 
   *#entries(): IterableIterator<readonly [string, Uint8Array]> {

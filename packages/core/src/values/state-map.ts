@@ -1,6 +1,7 @@
 import { InvalidError } from '../contracts/index.ts';
 import { isImmutable, isPlain } from './immutable.ts';
 import { hashOf, pageOf, pagesFor } from './page-of.ts';
+import { partsOf } from './parts-of.ts';
 
 interface Page<V> {
   /** Identifies the map that may change this page. Any other map must first copy the page. */
@@ -116,6 +117,31 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
 
   [Symbol.iterator](): IterableIterator<readonly [string, V]> {
     return entriesOf(this.freeze().#pages);
+  }
+
+  entries(): IterableIterator<readonly [string, V]> {
+    return this[Symbol.iterator]();
+  }
+
+  keys(): IterableIterator<string> {
+    return partsOf(this.entries(), 0);
+  }
+
+  values(): IterableIterator<V> {
+    return partsOf(this.entries(), 1);
+  }
+
+  forEach(visit: (value: V, key: string, map: StateMap<V>) => void): void {
+    for (const [key, value] of this) visit(value, key, this);
+  }
+
+  /**
+   * Removes all keys.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the map is frozen, and has keys.
+   */
+  clear(): void {
+    for (const key of this.keys()) this.delete(key);
   }
 
   #pageOf(key: string): number {

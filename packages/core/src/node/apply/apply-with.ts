@@ -7,6 +7,29 @@ export interface ApplyFunction<E extends AnyLogEntry, Change = unknown> {
   readonly entryTypes: readonly E['type'][];
 }
 
+type Fitting<E extends AnyLogEntry, Type> = E extends unknown ? (Type extends E['type'] ? E : never) : never;
+type WithoutId<E> = E extends unknown ? Omit<E, 'id'> & { readonly id?: string } : never;
+
+/**
+ * The result of `applyWith`. A unit test may leave out the id of the entry, and all or a part of the context: the round is then 1, and the
+ * functions do nothing. The result has the outcome's type for this very type of entry.
+ */
+export interface TestableApply<E extends AnyLogEntry, Change = unknown> extends ApplyFunction<E, Change> {
+  <Type extends E['type']>(
+    entry: { readonly type: Type } & WithoutId<E>,
+    context?: Partial<ApplyContext<Change>>,
+  ): OutcomeOf<Fitting<E, Type>>;
+}
+
+const ignore = (): void => {};
+
+function completed<Change>(context: Partial<ApplyContext<Change>> | undefined): ApplyContext<Change> {
+  // A node passes a whole context, and must not pay for a copy.
+  if (context?.round !== undefined && context.change && context.setMembers && context.setConcurrency)
+    return context as ApplyContext<Change>;
+  return { round: 1, change: ignore, setMembers: ignore, setConcurrency: ignore, ...context };
+}
+
 /**
  * Creates the `apply` function of a state from one handler for each entry type. The compiler checks that no handler is missing, and that
  * each handler returns the outcome of its type.
@@ -28,17 +51,17 @@ export interface ApplyFunction<E extends AnyLogEntry, Change = unknown> {
  */
 export function applyWith<E extends AnyLogEntry, Change = unknown>(
   handlers: ApplyHandlers<E, Change>,
-): ApplyFunction<E, Change> {
+): TestableApply<E, Change> {
   // The compiler cannot relate the handler of one type to the union of all types. The lookup below does that.
   const byType = handlers as unknown as Readonly<
     Record<string, (entry: E, context: ApplyContext<Change>) => OutcomeOf<E>>
   >;
   const entryTypes = Object.keys(byType);
-  const apply = (entry: E, context: ApplyContext<Change>): OutcomeOf<E> => {
+  const apply = (entry: E, context?: Partial<ApplyContext<Change>>): OutcomeOf<E> => {
     // Ignores inherited properties such as `constructor`.
     const handler = Object.hasOwn(byType, entry.type) ? byType[entry.type] : undefined;
     if (typeof handler !== 'function') throw new UnknownEntryError(entry.type, entryTypes);
-    return handler.call(byType, entry, context);
+    return handler.call(byType, entry, completed(context));
   };
-  return Object.assign(apply, { entryTypes: entryTypes as E['type'][] });
+  return Object.assign(apply, { entryTypes: entryTypes as E['type'][] }) as TestableApply<E, Change>;
 }
