@@ -255,3 +255,31 @@ export interface RecipesAnswer {
 export interface RecipeListAnswer extends Pick<LocksAnswer, 'hasMore' | 'isStale'> {
   readonly items: readonly ListedItem[];
 }
+
+export interface QueryAnswer {
+  /** `null` also stands for `undefined`. */
+  readonly result: unknown;
+  readonly isStale: boolean;
+}
+
+export interface LogItem {
+  readonly round: number;
+  /** `'application'`, or the kind of a system entry: `'noop'`, `'rejoin'` or `'members'`. */
+  readonly kind: string;
+  /** Empty for a system entry. */
+  readonly type: string;
+  readonly bytes: number;
+  /** The entry as it was appended. A system entry has none. */
+  readonly entry?: object;
+  /** The reason why `entry` is left out. */
+  readonly problem?: string;
+}
+
+export interface LogAnswer {
+  readonly entries: readonly LogItem[];
+  /** The member has dropped the entries before this round. */
+  readonly retainedFrom: number;
+  /** The last round of the member's log. */
+  readonly committed: number;
+  readonly isStale: boolean;
+}
