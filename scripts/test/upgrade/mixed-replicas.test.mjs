@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'ava';
 import { installRelease } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
@@ -63,3 +64,66 @@ for (const { name, path } of runningReleases().filter((each) => !withoutReplicas
       await visit(heir, heir);
     }
   });
+
+const keeper = `import { startReplica } from 'paxakos';
+const options = { storage: process.argv[2], canHost: process.argv[3] !== 'script', maps: { m: true }, logger: false };
+const { maps } = await startReplica(options);
+process.on('message', (how) => maps.m.set('key', 1, how).then(() => 'done', ({ code }) => code).then((result) => process.send(result)));
+process.send('ready');`;
+
+/** Returns a function that starts a process of this release, or of the working tree, in one directory. */
+function machineWith(t, release) {
+  const former = mkdtempSync(join(scratch, 'm-'));
+  installRelease(runningReleases(release).find(({ name }) => name === release).path, former);
+  return async (age, kind = 'replica') => {
+    const file = join(age === 'old' ? former : present, 'keeper.mjs');
+    writeFileSync(file, keeper);
+    const child = fork(file, [join(former, 'data'), kind], { execArgv: [] });
+    const end = async () => child.kill('SIGKILL') && (await once(child, 'exit'));
+    t.teardown(end);
+    await answerOf(child);
+    const set = (how = {}) => child.send(how) && answerOf(child);
+    const untilKept = async () => {
+      for (const limit = performance.now() + 60_000; performance.now() < limit; await sleep(100))
+        if ((await set({ keepTtl: true })) === 'done') return true;
+      return false;
+    };
+    return { child, end, set, untilKept };
+  };
+}
+
+test.serial('H106: a standby of 9238eb6e holds keepTtl back, so that it can take over', async (t) => {
+  const start = machineWith(t, '9238eb6e');
+  const host = await start('new');
+  const old = await start('old');
+  t.is(await host.set({ keepTtl: true }), 'PAXAKOS_UPGRADE');
+  await host.end();
+  t.is(await old.set(), 'done');
+
+  const second = await start('new');
+  const script = await start('old', 'script');
+  await old.end();
+  t.is(await script.set(), 'done');
+  t.true(await second.untilKept(), 'a script holds nothing back');
+});
+
+test.serial('H106: a standby of 9238eb6e that is paused during a takeover still holds keepTtl back', async (t) => {
+  const start = machineWith(t, '9238eb6e');
+  const host = await start('new');
+  const old = await start('old');
+  const heir = await start('new');
+  old.child.kill('SIGSTOP');
+  await host.end();
+  t.is(await heir.set({ keepTtl: true }), 'PAXAKOS_UPGRADE');
+  await old.end();
+  t.true(await heir.untilKept());
+});
+
+test.serial('H106: a standby of 9ab94b9a does not hold keepTtl back, and takes over after it', async (t) => {
+  const start = machineWith(t, '9ab94b9a');
+  const host = await start('new');
+  const old = await start('old');
+  t.true(await host.untilKept());
+  await host.end();
+  t.is(await old.set({ keepTtl: true }), 'done');
+});

@@ -8,13 +8,26 @@ import { type OperatorApi, openOperatorSocket } from './folder/operator-socket.t
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
 
+/** Marks the id of a release that has cards. Up to 0.4, these digits are random, and older hosts accept no other form. */
+const cardMark = 'ca7d00';
+/** The bus forgets its callers once it knows this many. Each one is then greeted again. */
+const greetedMax = 4_096;
+
 /** The id of a replica tells its member on which way to answer. */
-export const newReplicaId = (): string => `replica-${process.pid}-${randomBytes(8).toString('hex')}`;
+export const newReplicaId = (): string => `replica-${process.pid}-${cardMark}${randomBytes(5).toString('hex')}`;
 
 export const isReplica = ({ id }: NodeInfo): boolean => /^replica-\d+-[0-9a-f]{16}$/.test(id);
 
+function cardlessPidOf(id: NodeId): number | undefined {
+  const [, pid, digits] = id.split('-');
+  return isReplica({ id }) && !digits?.startsWith(cardMark) ? Number(pid) : undefined;
+}
+
 /** The transport of a shared member: a Unix socket to the processes of its machine, and the bus to all others, if there is one. */
 export class MachineBus implements Transport {
+  /** The frames of a new caller wait for this function, so that the member knows each process that it serves. It must not reject. */
+  greet: (cardlessPid: number | undefined) => Promise<void> = async () => {};
+  readonly #greetings = new Map<NodeId, Promise<unknown> | 'done'>();
   readonly #outer: Transport | undefined;
   readonly #isTrusted: boolean;
   readonly checkedAddress?: NonNullable<Transport['checkedAddress']>;
@@ -78,8 +91,22 @@ export class MachineBus implements Transport {
       this.#socket = socket;
       this.#local = tcpTransport({ listen: socket.address });
       this.#local.onTrouble?.(this.#onTrouble);
-      return this.#local.open({ id }, deliver, cluster);
+      return this.#local.open({ id }, this.#afterGreeting(deliver), cluster);
     });
+  }
+
+  #afterGreeting(deliver: OpenArguments[1]): OpenArguments[1] {
+    const greetings = this.#greetings;
+    return (frame, sender) => {
+      const id = senderOf(frame);
+      const greeting = greetings.get(id) ?? this.greet(cardlessPidOf(id)).then(() => greetings.set(id, 'done'));
+      if (greeting === 'done') return deliver(frame, sender);
+      if (greetings.size >= greetedMax) greetings.clear();
+      greetings.set(id, greeting);
+      // The transport uses its buffer again.
+      const copy = new Uint8Array(frame);
+      void greeting.then(() => this.#isClosed || deliver(copy, sender));
+    };
   }
 
   send(receivers: readonly NodeInfo[], frame: Uint8Array): void {

@@ -42,6 +42,18 @@ export class ReplicaRun implements Candidate {
     return this.#candidacy?.isHost(this) ?? false;
   }
 
+  get canHost(): boolean {
+    return !['unfit', 'failed', undefined].includes(this.#candidacy?.standby.state.name);
+  }
+
+  /** The problems that the client does not know. */
+  get problems(): readonly ClientProblem[] {
+    const state = this.#candidacy?.standby.state;
+    if (state?.name !== 'unfit') return [];
+    const remedy = 'replace this process before the last one ends that can host';
+    return [{ code: 'unfit', message: `this process cannot host the member: ${state.error.message}`, remedy }];
+  }
+
   /** Resolves to the client once the member serves it. Leaves nothing open if that fails. */
   async start(signals: readonly (AbortSignal | undefined)[]): Promise<ManagedClient> {
     const { signal } = this.#ending;
@@ -105,6 +117,7 @@ export class ReplicaRun implements Candidate {
       whenAborted(this.#ending.signal, resolve);
       this.#candidacy = Candidacy.join({ directory, member, moduleUrl }, this);
     });
+    await this.#candidacy?.card.refresh();
     return member;
   }
 
@@ -176,7 +189,8 @@ export class ReplicaRun implements Candidate {
           },
         });
         this.#candidacy?.standby.feed({ type: 'connected' });
-        await watch.refresh();
+        // The host has judged this process before it answered.
+        await Promise.all([watch.refresh(), this.#candidacy?.card.refresh()]);
         return connected;
       } catch (error) {
         if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT') || this.#ending.signal.aborted) throw error;

@@ -14,6 +14,8 @@ import type { ReplicaRun } from './replica-run.ts';
 /** The condition of a replica. `members` lists only the member of this machine. */
 export interface ReplicaHealth extends ClientHealth {
   readonly isHost: boolean;
+  /** False with `canHost: false`, or if this process could not continue the log. In the second case, `details` has the problem `'unfit'`. */
+  readonly canHost?: boolean;
   /** The process that holds the directory, even if it is paused; `undefined` between two hosts. */
   readonly host: ReplicaHost | undefined;
 }
@@ -118,7 +120,9 @@ function replicaOf(client: ManagedClient, run: ReplicaRun): Replica {
   };
   const health: Replica['health'] = async (options) => {
     const [found] = await Promise.all([healthOfClient(options), watch.refresh()]);
-    return { ...found, isHost: run.isHost, host: watch.host };
+    const details = [...found.details, ...run.problems];
+    const problems = details.map(({ message }) => message);
+    return { ...found, details, problems, canHost: run.canHost, isHost: run.isHost, host: watch.host };
   };
   const admin = {
     get url() {

@@ -1,6 +1,6 @@
 // Goal: the parts of a member reach its thread, and processes with another module, or with none, leave the data unharmed. Method: real
 // directories, sockets and threads in one process.
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
@@ -144,10 +144,12 @@ for (const [end, more] of [
       export const member = paxakos.defineMember({ state, queries: { ...queries, die: () => process.exit(1) } });`,
     );
     const host = await start(t, storage, { member: newer });
-    const others = [await start(t, storage, { member: bank }), await start(t, storage)];
     const script = await start(t, storage, { canHost: false });
     await script.append(pay('ada', 5));
     await script.append(fee('ada'));
+    // The host cannot write its verdicts, so the others find out only when they take over, as beside a host of 0.4.
+    mkdirSync(join(storage, 'replicas/census.json.new'));
+    const others = [await start(t, storage, { member: bank }), await start(t, storage)];
     if ('isKilled' in more) await t.throwsAsync(host.query('die'));
     await host.stop();
     await until('the refusals', () => others.every((each) => each.says('leaves the member to another one')));

@@ -27,6 +27,8 @@ export interface Line {
 const words: readonly HeirWord[] = ['loading', 'ready', 'stuck'];
 const heirName = /^heir-([0-9a-f]{12})-(\d{1,15})\.sock$/;
 
+export const isHeirSocket = (name: string): boolean => heirName.test(name);
+
 /** After a deployment, the processes with the new member module need heirs of their own, because the old ones may not read the log. */
 export const lineNameOf = (options: string, moduleStamp: string): string =>
   createHash('sha256')
@@ -60,6 +62,10 @@ export class HeirLine implements Line {
     this.#directory = directory;
     this.#folder = folderOf(directory);
     this.#name = stampOf(moduleUrl).then((stamp) => lineNameOf(options, stamp));
+  }
+
+  get hasPlace(): boolean {
+    return this.#place !== undefined;
   }
 
   async survey(onNews: (news: HeirNews) => void): Promise<void> {

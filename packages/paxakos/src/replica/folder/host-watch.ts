@@ -1,5 +1,6 @@
 import type { ClientProblem } from '@paxakos/client';
 import { holderOf } from '@paxakos/storage-fs/shared';
+import { coalesced } from '../coalesced.ts';
 import type { StandbyState } from '../hosting/standby-terms.ts';
 import { type Notice, noticeIn, noticeNow, starterIn } from './meeting-place.ts';
 
@@ -15,12 +16,12 @@ export class HostWatch {
   notice: Notice | undefined;
   /** False while the client knows that it has no connection to the member. */
   isConnected = false;
+  /** Reads the directory again. */
+  readonly refresh: () => Promise<void> = coalesced(() => this.#read());
   readonly #directory: string;
   /** The state of this process; `undefined` with `canHost: false`. */
   readonly #state: () => StandbyState | undefined;
   #starter: number | undefined;
-  #reading: Promise<void> = Promise.resolve();
-  #next: Promise<void> | undefined;
 
   constructor(directory: string, state: () => StandbyState | undefined) {
     this.#state = state;
@@ -31,16 +32,6 @@ export class HostWatch {
   get isStarting(): boolean {
     const state = this.#state();
     return (state?.name === 'host' && state.isStarting) || (this.host !== undefined && this.host.pid === this.#starter);
-  }
-
-  /** Reads the directory again. At most one read runs, and one waits. */
-  refresh(): Promise<void> {
-    this.#next ??= this.#reading.then(() => {
-      this.#next = undefined;
-      this.#reading = this.#read();
-      return this.#reading;
-    });
-    return this.#next;
   }
 
   /** Resolves to true if no process has the directory. Reads nothing while the client has a connection. */

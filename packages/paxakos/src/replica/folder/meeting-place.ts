@@ -18,6 +18,8 @@ export interface Notice {
   readonly cluster?: string | undefined;
   readonly adminUrl?: string | undefined;
   readonly pid?: number | undefined;
+  /** The version of the host's package. Up to 0.4, a host leaves it out. */
+  readonly release?: string | undefined;
   /** A digest of the options of the bus, and the port at which the member listens. */
   readonly bus?: string | undefined;
   readonly busPort?: number | undefined;
@@ -75,11 +77,17 @@ export async function publish(directory: string, notice: Notice): Promise<void> 
   const folder = join(directory, folderName);
   await prepareFolder(directory);
   await files.unlink(join(folder, starterName)).catch(ignoring('ENOENT'));
-  const text = `${JSON.stringify(notice)}\n`;
-  const path = join(folder, noticeName);
-  if ((await files.readText(path).catch(() => '')) === text) return;
+  await replaceFile(directory, noticeName, notice);
+}
+
+/** Writes a file of the folder as JSON, so that no reader sees a part of it. Resolves to false if it had that content already. */
+export async function replaceFile(directory: string, name: string, content: object): Promise<boolean> {
+  const text = `${JSON.stringify(content)}\n`;
+  const path = join(folderOf(directory), name);
+  if ((await files.readText(path).catch(() => '')) === text) return false;
   await write(`${path}.new`, text);
   await files.rename(`${path}.new`, path);
+  return true;
 }
 
 /** Resolves to `undefined` if no host has published a notice. Rejects if this user may not read it. */

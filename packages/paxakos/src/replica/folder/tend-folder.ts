@@ -14,11 +14,12 @@ const lookMs = 250;
 export interface Hosted {
   readonly node: PaxakosNode;
   readonly notice: Notice;
+  readonly census: { look(): Promise<void>; end(): void };
   /** Opens the sockets again that are not among these names. */
   readmit(names: readonly string[]): Promise<void>;
 }
 
-/** Until `signal` is aborted: puts back what a cleaner of old files has deleted, publishes the member's problem, and watches for deaths. */
+/** Until `signal` is aborted: puts back what a cleaner of old files has deleted, publishes the member's problem, and watches the processes. */
 export async function tendFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
   const { node, notice } = hosted;
   const deaths = new DeathWatch(directory, node, signal);
@@ -35,6 +36,7 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
   while (!signal.aborted) {
     // The storage reports a directory that is lost.
     await look().catch(() => {});
+    await hosted.census.look();
     await pause(realTimers, lookMs, signal);
   }
 }

@@ -1,8 +1,14 @@
+import { hostname } from 'node:os';
 import { fakeTime } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
+import type { DefinedMember } from '../../member/member-definition.ts';
 import { ofProcess } from '../../preset/of-process.ts';
 import { realTimers } from '../../preset/real-timers.ts';
+import { release } from '../../release.ts';
+import { type Abilities, abilitiesOf, unfitError } from '../census/abilities.ts';
+import type { Card } from '../folder/census-files.ts';
 import { HeirLine } from '../folder/heir-line.ts';
+import { OwnCard } from '../folder/own-card.ts';
 import { hostOnThread } from '../thread/member-thread.ts';
 import { threadVersion } from '../thread/thread-messages.ts';
 import { type ThreadTask, threadTask } from '../thread/thread-task.ts';
@@ -29,6 +35,7 @@ const candidacies = (): Map<string, Candidacy> => ofProcess(`candidacies.${threa
  */
 export class Candidacy {
   readonly standby: StandbyDriver;
+  readonly card: OwnCard;
   readonly #key: string | undefined;
   /** The oldest one counts as the host, and receives the log. */
   readonly #candidates: Candidate[];
@@ -41,13 +48,24 @@ export class Candidacy {
       if (details.code === 'noMajority' && this.#candidates.every(({ isStopping }) => isStopping)) return;
       (this.#candidates[0] ?? first).log.always(level, message, details);
     };
+    const line = key === undefined ? undefined : new HeirLine(task.directory, key, task.moduleUrl);
+    let abilities: Abilities | undefined;
+    const content = (): Card => {
+      // If `create` throws, there is no card, and the member reports the error.
+      abilities ??= abilitiesOf(task.member.member as DefinedMember | undefined);
+      const role = this.standby.state.name;
+      return { pid: process.pid, hostname: hostname(), release, role, hasPlace: line?.hasPlace === true, ...abilities };
+    };
+    const onUnfit = (lack: string): void => this.standby.feed({ type: 'unfit', error: unfitError(lack) });
+    this.card = new OwnCard(task.directory, content, onUnfit);
     this.standby = new StandbyDriver({
       clock: realTimers,
       uptimeMs: process.uptime() * 1_000,
-      line: key === undefined ? undefined : new HeirLine(task.directory, key, task.moduleUrl),
+      line,
       isVacant: async () => (await this.#candidates[0]?.isVacant()) ?? false,
       load: (context) => host(task, forThread, { ...context, log }),
       onState: (state) => {
+        void this.card.refresh();
         // The next replica of this process may have corrected code.
         if (state.name === 'failed' || state.name === 'unfit') this.#unlist();
         for (const candidate of this.#candidates.slice()) candidate.onState(state);
@@ -86,7 +104,8 @@ export class Candidacy {
     if (at >= 0) this.#candidates.splice(at, 1);
     if (this.#candidates.length > 0) return;
     this.#unlist();
-    await this.standby.stop();
+    const closing = this.card.close();
+    await this.standby.stop().finally(() => closing);
   }
 
   #unlist(): void {

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { defineDecoration, InvalidError, type PaxakosNode, StorageError, type Transport } from '@paxakos/core';
 import { cleanNames, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
+import type { DirectoryWait } from '@paxakos/storage-fs';
 import { hasLog } from '@paxakos/storage-fs/shared';
 import { isAddress } from '../../bus/connect-transport.ts';
 import type { DefinedMember } from '../../member/member-definition.ts';
@@ -10,6 +11,8 @@ import { withMember } from '../../member/with-member.ts';
 import { type Admin, loadOperatorAdmin } from '../../preset/load-admin.ts';
 import { realTimers } from '../../preset/real-timers.ts';
 import { type AnyOptions, startMember } from '../../preset/start-node.ts';
+import { release } from '../../release.ts';
+import { Census } from '../census/census.ts';
 import { announceStart, publish } from '../folder/meeting-place.ts';
 import type { OperatorApi } from '../folder/operator-socket.ts';
 import { type Hosted, problemOf, tendFolder } from '../folder/tend-folder.ts';
@@ -51,8 +54,10 @@ function attemptOf(task: HostTask, context: HostContext): Attempt {
     const transport = spare;
     // A transport opens only once.
     if (transport !== undefined && !isAddress(transport)) spare = transport.unopened?.();
-    const started = await start(task, transport, context, tell).catch((error: Error) => ({ error }));
+    const census = new Census(task.directory);
+    const started = await start(task, transport, census, context, tell).catch((error: Error) => ({ error }));
     if ('error' in started) {
+      census.end();
       const canRepeat = spare !== undefined || transport === undefined;
       if (!context.signal.aborted) tell({ type: 'failed', error: withRemedy(started.error), canRepeat });
       return;
@@ -85,9 +90,11 @@ async function outdatedError(node: PaxakosNode): Promise<Error | undefined> {
   return await node.read(() => undefined, { consistency: 'stale' }).catch((error: Error) => error);
 }
 
-/** Tells the admin endpoint that the other programs of this machine may have further maps, and whether other machines can reach it. */
-const sharedMember = (hasBus: boolean) =>
-  defineDecoration()({ name: 'sharedMember', inert: { hasBus }, install: () => ({ hasBus }) });
+/** Tells the admin endpoint of the processes of this machine, which may have further maps, and whether other machines can reach it. */
+function sharedMember(hasBus: boolean, census: Census) {
+  const api = { hasBus, processes: () => census.processes };
+  return defineDecoration()({ name: 'sharedMember', inert: api, install: () => api });
+}
 
 function loggerOver(log: HostContext['log']): Logger {
   const method =
@@ -100,6 +107,7 @@ function loggerOver(log: HostContext['log']): Logger {
 async function start(
   { directory, member }: HostTask,
   transport: MemberOptions['transport'],
+  census: Census,
   { log, signal, connected }: HostContext,
   tell: (input: TakeoverInput) => void,
 ): Promise<Hosted> {
@@ -108,23 +116,25 @@ async function start(
   let outerBus: Transport | undefined;
   const wrapBus = (outer: Transport | undefined): Transport => {
     bus = new MachineBus(outer, features !== undefined);
+    bus.greet = (cardlessPid) => census.greet(cardlessPid);
     outerBus = outer;
     return bus;
   };
-  const onLock = async (): Promise<void> => {
+  const onLock: DirectoryWait['onLock'] = async (lock) => {
     if (connected.aborted && transport === undefined) await refuseEmptied(directory);
     tell({ type: 'locked' });
-    await announceStart(directory).catch(() => {});
+    await Promise.all([announceStart(directory).catch(() => {}), census.begin(lock)]);
   };
   const onWait = ({ message, reason }: StorageError): void =>
     tell({ type: 'refused', doubt: reason === 'mayBeInUse' ? message : undefined });
   const wait = { signal, onWait, onLock };
-  const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined)];
+  const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined, census)];
   const options = {
     ...member,
     ...(features && { features }),
     decorations,
     transport,
+    standbys: census,
     logger: loggerOver(log),
     storage: pathToFileURL(directory),
   } as AnyOptions;
@@ -137,10 +147,11 @@ async function start(
     if (transport === undefined && node.members.all.some(({ id }) => id !== node.id))
       throw Object.assign(new InvalidError('transport', undefined, needsBus, 'is missing'), { lacksBus: true });
     const about = { id: node.id, cluster: cleanNames(member).cluster, problem: await problemOf(node) };
-    const notice = { ...about, adminUrl: node.admin?.url, pid: process.pid, ...busNotice(member, outerBus) };
+    const notice = { ...about, adminUrl: node.admin?.url, pid: process.pid, release, ...busNotice(member, outerBus) };
     await publish(directory, notice);
+    census.follow(node);
     await bus.admit(directory, node.admin ?? {});
-    return { node, notice, readmit: (found) => bus.readmit(directory, node.admin ?? {}, found) };
+    return { node, notice, census, readmit: (found) => bus.readmit(directory, node.admin ?? {}, found) };
   } catch (error) {
     await node.stop().catch(() => {});
     throw error;
@@ -159,6 +170,7 @@ async function run(directory: string, hosted: Hosted, signal: AbortSignal): Prom
     whenAborted(signal, () => resolve(undefined));
   });
   tending.abort();
+  hosted.census.end();
   const error = node.status === 'failed' ? (node.failure as Error) : await outdatedError(node);
   if (error === undefined) return void (await node.stop());
   // The application may end the process as soon as it learns of the failure.

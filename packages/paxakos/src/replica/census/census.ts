@@ -1,0 +1,146 @@
+import { type LogUsage, usedBy } from '@paxakos/coordination';
+import type { PaxakosNode, Standby, Standbys } from '@paxakos/core';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { files } from '@paxakos/storage-fs/shared';
+import { coalesced } from '../coalesced.ts';
+import { type Cardless, type Findings, findingsName, readFindings } from '../folder/census-files.ts';
+import { folderOf, noticeIn, replaceFile } from '../folder/meeting-place.ts';
+import { ProcessWatch } from '../folder/process-watch.ts';
+import { cardlessStandby, lackOf, standbyOf } from './abilities.ts';
+import { OldestRelease, type Signs } from './oldest-release.ts';
+import { processList } from './process-list.ts';
+
+/** A host's knowledge of the processes of its machine. It tells the member what they can read, and tells those that are unfit (H106). */
+export class Census implements Standbys {
+  all: readonly Standby[] = [];
+  /** Looks at the folder again. Never rejects: after an error, the last findings hold. */
+  readonly look: () => Promise<void> = coalesced(() => this.#look().catch(() => {}));
+  readonly #directory: string;
+  readonly #ending = new AbortController();
+  readonly #watch: ProcessWatch;
+  readonly #listeners = new Set<() => void>();
+  #lock = { olderWaiters: 0 };
+  #node: PaxakosNode | undefined;
+  #used: LogUsage = { formats: {}, entryTypes: [] };
+  #findings: Findings = { unfit: {}, cardless: { pids: [] } };
+  /** The last situation of which the listeners know, and the last findings in the file, as JSON. */
+  #told = '';
+  #published = '';
+  /** Exists once there is any sign of a process without a card. Until then, a waiter that has not spoken yet is merely slow. */
+  #oldest: OldestRelease | undefined;
+  readonly #pids = new Set<number>();
+  #inherited: readonly number[] = [];
+
+  constructor(directory: string) {
+    this.#directory = directory;
+    this.#watch = new ProcessWatch(directory, this.#ending.signal);
+  }
+
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Takes over what the former host knew. It must resolve before the member speaks to its peers. */
+  async begin(lock: { readonly olderWaiters: number } = this.#lock): Promise<void> {
+    this.#lock = lock;
+    const reads = Promise.all([noticeIn(this.#directory), readFindings(this.#directory)]);
+    const [notice, former] = await reads.catch(() => []);
+    // A host without a card has kept no findings, so any release may have stood by.
+    const oldest = notice !== undefined && notice.release === undefined ? '0.3' : former?.cardless.oldest;
+    if (oldest !== undefined) {
+      this.#inherited = former?.cardless.pids ?? [];
+      for (const pid of this.#inherited) this.#pids.add(pid);
+      this.#oldest = new OldestRelease(oldest);
+      this.#findings = { unfit: {}, cardless: { pids: this.#inherited, oldest } };
+    }
+    await this.look();
+  }
+
+  /** Begins to judge the processes by the log of a member that has started. */
+  follow(node: PaxakosNode): void {
+    this.#node = node;
+  }
+
+  /** Resolves once a new caller is counted, and its verdict is written. `cardlessPid` is its id if its release has no cards. */
+  greet(cardlessPid: number | undefined): Promise<void> {
+    if (cardlessPid !== undefined) {
+      this.#pids.add(cardlessPid);
+      this.#oldest ??= new OldestRelease(undefined);
+    }
+    return this.look();
+  }
+
+  get processes(): readonly object[] {
+    return processList(this.#watch.cards, this.#findings);
+  }
+
+  end(): void {
+    this.#ending.abort();
+  }
+
+  async #look(): Promise<void> {
+    if (this.#ending.signal.aborted) return;
+    const names = await files.readdir(folderOf(this.#directory));
+    await this.#watch.look(names);
+    // The waiters can reach a host only once it has read its log.
+    const cardless = this.#node === undefined ? this.#findings.cardless : await this.#cardless(names);
+    // A node without a state may wait for one, and its callers must not wait with it.
+    const note = (state: unknown): void => {
+      this.#used = usedBy(state);
+    };
+    this.#node?.read(note, { consistency: 'stale' }).catch(() => {});
+    if (this.#ending.signal.aborted) return;
+    this.#judge(cardless);
+    const text = JSON.stringify(this.#findings);
+    if (this.#node === undefined || (text === this.#published && names.includes(findingsName))) return;
+    await replaceFile(this.#directory, findingsName, this.#findings);
+    this.#published = text;
+    for (const name of Object.keys(this.#findings.unfit)) this.#watch.prompt(name);
+  }
+
+  #judge(cardless: Cardless): void {
+    const situation = JSON.stringify([[...this.#watch.cards], cardless, this.#used]);
+    if (situation === this.#told) return;
+    this.#told = situation;
+    const unfit: Record<string, string> = {};
+    const all = [cardlessStandby(cardless, this.#used) ?? []].flat();
+    for (const [name, card] of this.#watch.cards) {
+      // The member speaks for its host, whose thread may have loaded a later module than the card describes.
+      if (card.role === 'host') continue;
+      const lack = lackOf(card, this.#used);
+      if (lack !== undefined) unfit[name] = lack;
+      else if (card.role !== 'unfit' && card.role !== 'failed') all.push(standbyOf(`process ${card.pid}`, card));
+    }
+    [this.all, this.#findings] = [all, { unfit, cardless }];
+    for (const listener of this.#listeners) listener();
+  }
+
+  async #cardless(names: readonly string[]): Promise<Cardless> {
+    if (this.#oldest === undefined) return { pids: [] };
+    const cards = [...this.#watch.cards.values()];
+    // After the restart of a container, a new process may have the id of an old one.
+    for (const { pid } of cards) this.#pids.delete(pid);
+    for (const pid of this.#pids) if (!processExists(pid)) this.#pids.delete(pid);
+    const places = this.#lock.olderWaiters === 0 ? 0 : await this.#watch.countHeirs(names);
+    const heirs = Math.max(0, places - cards.filter(({ hasPlace }) => hasPlace).length);
+    const inherited = await conditionOf(this.#inherited.filter((pid) => this.#pids.has(pid)));
+    const oldest = this.#oldest.step({ waiters: this.#lock.olderWaiters, heirs, inherited }, realTime.now());
+    return { pids: [...this.#pids], oldest };
+  }
+}
+
+/** Only Linux tells that a process is paused. */
+async function conditionOf(pids: readonly number[]): Promise<Signs['inherited']> {
+  const states = await Promise.all(pids.map((pid) => files.readText(`/proc/${pid}/status`).catch(() => '')));
+  if (states.some((text) => /^State:\s+[Tt]/m.test(text))) return 'paused';
+  return pids.length > 0 ? 'running' : 'gone';
+}
+
+function processExists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}

@@ -1,0 +1,33 @@
+import type { Card, Findings } from '../folder/census-files.ts';
+
+const order: readonly string[] = ['host', 'unfit', 'failed', 'unknown', 'heir', 'loading', 'resting', 'reserve'];
+/** The status of a member must fit into one message to its peers. Further processes are left out, the reserves first. */
+const listedMax = 128;
+
+/** Returns the processes of a machine as the `ProcessStatus` of the admin endpoint. */
+export function processList(cards: ReadonlyMap<string, Card>, { unfit, cardless }: Findings): readonly object[] {
+  const known = Array.from(cards, ([name, { pid, hostname, role, release, formats }]) => {
+    const lacks = unfit[name] ?? null;
+    return {
+      pid,
+      hostname,
+      role: lacks === null ? role : 'unfit',
+      release,
+      version: formats['version'] ?? null,
+      lacks,
+    };
+  });
+  // The id of a process in another container, or of one that has not called this host, is not known.
+  const pids = cardless.pids.length === 0 && cardless.oldest !== undefined ? [null] : cardless.pids;
+  const older = pids.map((pid) => ({
+    pid,
+    hostname: null,
+    role: 'unknown',
+    release: null,
+    version: null,
+    lacks: null,
+  }));
+  return [...known, ...older]
+    .sort((a, b) => order.indexOf(a.role) - order.indexOf(b.role) || Number(a.pid) - Number(b.pid))
+    .slice(0, listedMax);
+}

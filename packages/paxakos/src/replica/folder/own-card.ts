@@ -1,0 +1,51 @@
+import { randomBytes } from 'node:crypto';
+import type { Socket } from 'node:net';
+import { files, listenIn, type SocketServer } from '@paxakos/storage-fs/shared';
+import { coalesced } from '../coalesced.ts';
+import { type Card, deleteCard, readFindings, writeCard } from './census-files.ts';
+import { folderOf, makeFolder } from './meeting-place.ts';
+
+/** The card of this process. Any byte over its socket, in either direction, asks the other side to read the files again. */
+export class OwnCard {
+  /** Writes the card if it has changed or a cleaner has deleted it, and reads the host's verdict. Never rejects. */
+  readonly refresh: () => Promise<void>;
+  readonly #directory: string;
+  readonly #name = `card-${randomBytes(8).toString('hex')}`;
+  readonly #content: () => Card;
+  readonly #onUnfit: (lack: string) => void;
+  #server: SocketServer | undefined;
+  #isClosed = false;
+
+  constructor(directory: string, content: () => Card, onUnfit: (lack: string) => void) {
+    this.#directory = directory;
+    this.#content = content;
+    this.#onUnfit = onUnfit;
+    // The storage reports a directory that cannot be used. A process without a card learns that it is unfit when it takes over.
+    this.refresh = coalesced(() => (this.#isClosed ? this.#withdraw() : this.#show()).catch(() => {}));
+  }
+
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.refresh();
+  }
+
+  async #show(): Promise<void> {
+    const [directory, socketName] = [this.#directory, `${this.#name}.sock`];
+    if (this.#server === undefined) await makeFolder(directory);
+    if (!(await files.readdir(folderOf(directory))).includes(socketName)) {
+      // The former socket deletes its path when it closes.
+      await this.#server?.close();
+      const greet = (host: Socket): void => void host.on('data', () => void this.refresh()).write('!');
+      this.#server = await listenIn(folderOf(directory), socketName, greet);
+    }
+    if (await writeCard(directory, this.#name, this.#content()))
+      for (const host of this.#server?.watchers ?? []) host.write('!');
+    const lack = (await readFindings(directory))?.unfit[this.#name];
+    if (lack !== undefined && !this.#isClosed) this.#onUnfit(lack);
+  }
+
+  async #withdraw(): Promise<void> {
+    await this.#server?.close();
+    await deleteCard(this.#directory, this.#name);
+  }
+}

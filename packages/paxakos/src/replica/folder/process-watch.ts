@@ -1,0 +1,89 @@
+import type { Socket } from 'node:net';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { watchSocket } from '@paxakos/storage-fs/shared';
+import { type Card, cardNameOf, deleteCard, readCard } from './census-files.ts';
+import { isHeirSocket } from './heir-line.ts';
+import { folderOf } from './meeting-place.ts';
+
+/** Half a card is deleted only after this many milliseconds, because its process may be about to listen. */
+const creationMsMax = 5_000;
+
+/** A host's connections to the other processes. They stay open, because repeated attempts would fill the queue of a paused process. */
+export class ProcessWatch {
+  /** The cards of the processes that live, by name. */
+  readonly cards: Map<string, Card> = new Map();
+  readonly #directory: string;
+  readonly #signal: AbortSignal;
+  readonly #sockets = new Map<string, Socket>();
+  /** The sockets whose processes have announced a new card. */
+  readonly #changed = new Set<string>();
+  /** Since when each card has lacked one of its two files, and has not answered. */
+  readonly #halves = new Map<string, number>();
+
+  constructor(directory: string, signal: AbortSignal) {
+    this.#directory = directory;
+    this.#signal = signal;
+  }
+
+  /** Updates `cards` from the files of the folder, and deletes those of dead processes. */
+  async look(files: readonly string[]): Promise<void> {
+    const names = new Set([
+      ...this.cards.keys(),
+      ...this.#halves.keys(),
+      ...files.flatMap((file) => cardNameOf(file) ?? []),
+    ]);
+    const present = new Set(files);
+    await Promise.allSettled(Array.from(names, (name) => this.#lookAt(name, present)));
+  }
+
+  /** Resolves to the number of living heirs of all releases. */
+  async countHeirs(files: readonly string[]): Promise<number> {
+    return (await Promise.all(files.filter(isHeirSocket).map((file) => this.#lives(file)))).filter(Boolean).length;
+  }
+
+  /** Asks a process to write its card, and to read its verdict. */
+  prompt(name: string): void {
+    const socket = this.#sockets.get(`${name}.sock`);
+    if (socket?.writableLength === 0) socket.write('?');
+  }
+
+  async #lookAt(name: string, files: ReadonlySet<string>): Promise<void> {
+    const socket = `${name}.sock`;
+    const isWhole = files.has(`${name}.json`) && files.has(socket);
+    const since = this.#halves.get(name) ?? realTime.now();
+    this.#halves.delete(name);
+    if (!(await this.#lives(socket))) {
+      this.cards.delete(name);
+      this.#changed.delete(socket);
+      if (isWhole || realTime.now() - since >= creationMsMax) await deleteCard(this.#directory, name);
+      else this.#halves.set(name, since);
+      return;
+    }
+    if (!isWhole) this.prompt(name);
+    if (!this.#changed.delete(socket) && this.cards.has(name)) return;
+    const card = await readCard(this.#directory, name);
+    if (card !== undefined) this.cards.set(name, card);
+  }
+
+  /** Resolves to false only if the socket refuses, or is missing. */
+  async #lives(file: string): Promise<boolean> {
+    if (this.#sockets.has(file)) return true;
+    return await new Promise((resolve) => {
+      const onSocket = (socket: Socket): void => {
+        socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'ECONNREFUSED' && code !== 'ENOENT'));
+        socket.on('connect', () => {
+          this.#sockets.set(file, socket);
+          resolve(true);
+        });
+        socket.on('data', () => {
+          if (!isHeirSocket(file)) this.#changed.add(file);
+        });
+      };
+      const onEnd = (): void => {
+        resolve(true);
+        this.#sockets.delete(file);
+      };
+      watchSocket(folderOf(this.#directory), file, this.#signal, onSocket).then(onEnd, onEnd);
+    });
+  }
+}
