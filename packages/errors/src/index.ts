@@ -11,4 +11,5 @@ export { MapCompactedError, MapConflictError, MapFullError } from './map-errors.
 export { LeaseError, type LeaseRefusal } from './master-lease-error.ts';
 export { NoAnswerError } from './no-answer-error.ts';
 export { QueryError, type QueryFailure } from './query-error.ts';
+export { StateEditedError } from './state-edited-error.ts';
 export { TransferError } from './transfer-error.ts';

@@ -43,6 +43,7 @@ export {
   NoAnswerError,
   QueryError,
   type QueryFailure,
+  StateEditedError,
   TransferError,
 } from '@paxakos/errors';
 export type { Heartbeats, HeartbeatsOptions } from '@paxakos/heartbeats';

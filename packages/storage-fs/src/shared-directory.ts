@@ -1,4 +1,5 @@
 // What the processes that share one member, and the command line, need to know about its directory. Applications use `startReplica`.
+import type { Storage } from '@paxakos/core/contracts';
 import { DirectorySetting } from './directory/directory-setting.ts';
 import { refuseEarlyFormat } from './directory/early-format.ts';
 import type * as calls from './files/file-calls.ts';
@@ -42,3 +43,6 @@ export function directoryLocator(option: string): { readonly expected: string; l
   };
   return { expected: setting.expected, locate };
 }
+
+/** Returns true for a result of `fsStorage`. Once it is open, its `name` is its directory. */
+export const isFsStorage = (storage: unknown): storage is Storage => Object(storage).isOnDisk === true;

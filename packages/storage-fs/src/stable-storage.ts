@@ -91,6 +91,11 @@ export class StableStorage implements Storage {
     return this.#directory;
   }
 
+  /** True if `name` is a directory of this machine, and not of a simulated file system. */
+  get isOnDisk(): boolean {
+    return this.#options.locate !== undefined;
+  }
+
   get poolWaitMs(): number {
     return this.#options.pool?.waitMs ?? 0;
   }

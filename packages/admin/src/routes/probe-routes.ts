@@ -12,6 +12,7 @@ const warned: ReadonlySet<string> = new Set([
   'slowNetwork',
   'blockedLoop',
   'busyPool',
+  'stateEdited',
   'statesDiffer',
   'mapsNearlyFull',
   'migrationFailed',

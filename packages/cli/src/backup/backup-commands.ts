@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { addCheckCommand } from '../check/check-command.ts';
 import { addPath, addSwitch, addText, pathOf } from '../cli/options.ts';
 import { addClusterCommand } from '../cluster/connection.ts';
 import { UsageError } from '../command-error.ts';
@@ -7,7 +8,7 @@ import type { OutputArguments } from '../terminal/output.ts';
 import type { BackupArguments } from './backup.ts';
 import type { RestoreArguments } from './restore.ts';
 
-/** Adds `paxakos backup`, `paxakos restore` and `paxakos inspect`. Each loads the library only if it runs. */
+/** Adds `paxakos backup`, `paxakos restore`, `paxakos check` and `paxakos inspect`. Each loads the library only if it runs. */
 export function addBackupCommands(program: Command): void {
   const backup = addClusterCommand(
     program,
@@ -40,6 +41,8 @@ export function addBackupCommands(program: Command): void {
     if (to !== undefined) return await restoreAll(pathOf('FILE', file), to, given);
     throw new UsageError("--data or --to is missing: name the directory of this machine's member, or a folder for all");
   });
+
+  addCheckCommand(program);
 
   const inspect = program
     .command('inspect <PATH>')

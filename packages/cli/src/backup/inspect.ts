@@ -69,7 +69,7 @@ async function inspectNode(path: string, given: OutputArguments): Promise<void> 
   print(given, { ...summary, backup }, [`${path} is an intact directory`, ...tableOf(rows)]);
 }
 
-async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSummary> {
+export async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSummary> {
   const log: LogSummary = { owner: undefined, founding: undefined, records: 0, committed: 0 };
   for await (const bytes of records) {
     const record = decodeRecord(bytes);
@@ -82,7 +82,7 @@ async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSummary> 
   return log;
 }
 
-async function noLog(path: string): Promise<CommandError> {
+export async function noLog(path: string): Promise<CommandError> {
   let remedy = 'name the directory of one node, or a backup';
   for (const name of (await readdir(path)).slice(0, 100))
     if (await hasLog(join(path, name)).catch(() => false))

@@ -41,7 +41,8 @@ export const covers = (outer: Range, inner: Range): boolean =>
 export function authorizeBy(given: readonly Rule[], warn: (message: string) => void): Authorize {
   const rules = given.flatMap(withImplied);
   let mustWarn = rules.some(({ clients, isProven }) => isProven !== true && clients.some(({ text }) => text !== ''));
-  return (request, explain) => {
+  // Only with the third parameter does the member try its queries on copies of the state.
+  return (request, explain, _state) => {
     if (mustWarn && !request.isProven) {
       mustWarn = false;
       warn(

@@ -1,8 +1,7 @@
 import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
+import { isSmallValue } from '@paxakos/core/plugin-kit';
 import type { OwnState } from '../state/combined-state.ts';
 
-/** A larger state is never copied, because the member would stand still meanwhile. */
-const stateBytesMax = 128 * 1024;
 /** The bytes of states that the trials of one query may copy: at once, and then in each millisecond. Other calls run without a trial. */
 const budgetBytesMax = 1024 * 1024;
 const budgetBytesPerMs = 8;
@@ -14,7 +13,7 @@ const trialBytesMin = 256;
  * fields, so the query first runs on a copy. That is affordable only for a small state, as in development and in tests.
  */
 export class MutationTrial {
-  readonly #factory: StateFactory<OwnState, never>;
+  readonly #factory: StateFactory<OwnState, never> | undefined;
   readonly #codec: Codec;
   readonly #clock: Clock;
   #budgetBytes = budgetBytesMax;
@@ -22,7 +21,8 @@ export class MutationTrial {
   #canCopy = true;
   #hasMutated = false;
 
-  constructor(factory: StateFactory<OwnState, never>, codec: Codec, clock: Clock) {
+  /** Without a factory, the query runs on the state itself, so its first change is noticed but not prevented. */
+  constructor(factory: StateFactory<OwnState, never> | undefined, codec: Codec, clock: Clock) {
     this.#factory = factory;
     this.#codec = codec;
     this.#clock = clock;
@@ -50,8 +50,9 @@ export class MutationTrial {
   #copyOf(state: OwnState): { readonly copy: OwnState; readonly before: Uint8Array } | undefined {
     try {
       const frozen = state.freeze();
-      if (!isSmall(frozen)) return undefined;
-      const copy = this.#factory.thaw(this.#codec.decode(new Uint8Array(this.#codec.encode(frozen))) as never);
+      if (!isSmallValue(frozen)) return undefined;
+      const copy =
+        this.#factory?.thaw(this.#codec.decode(new Uint8Array(this.#codec.encode(frozen))) as never) ?? state;
       const before = this.#encoded(copy);
       return before && { copy, before };
     } catch {
@@ -67,18 +68,4 @@ export class MutationTrial {
       return undefined;
     }
   }
-}
-
-/** Estimates the encoded size, and gives up at the limit. */
-function isSmall(frozen: unknown): boolean {
-  let left = stateBytesMax;
-  const fits = (value: unknown): boolean => {
-    left -= 4 + (typeof value === 'string' ? value.length : ArrayBuffer.isView(value) ? value.byteLength : 0);
-    if (left < 0 || typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return left >= 0;
-    if (Symbol.iterator in value) {
-      for (const item of value as Iterable<unknown>) if (!fits(item)) return false;
-    } else for (const key in value) if (!fits(key) || !fits(Reflect.get(value, key))) return false;
-    return true;
-  };
-  return fits(frozen);
 }

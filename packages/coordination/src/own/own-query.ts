@@ -11,17 +11,37 @@ export class OwnQuery {
   readonly #read: (state: never, argument: never) => unknown;
   readonly #codec: Codec;
   readonly #trial: MutationTrial;
+  /** Called once if a thawed copy answers differently. */
+  #onForgotten: (() => void) | undefined;
 
-  constructor(read: (state: never, argument: never) => unknown, codec: Codec, trial: MutationTrial) {
+  constructor(
+    read: (state: never, argument: never) => unknown,
+    codec: Codec,
+    trial: MutationTrial,
+    onForgotten: () => void,
+  ) {
+    this.#onForgotten = onForgotten;
     this.#read = read;
     this.#codec = codec;
     this.#trial = trial;
   }
 
   answer(state: OwnState, argument: Uint8Array | undefined): QueryAnswer {
-    if (this.#trial.mutates(state, (copy) => this.#run(copy, argument)))
+    let tried: { readonly copy: OwnState; readonly answer: QueryAnswer } | undefined;
+    const run = (copy: OwnState): void => {
+      tried = { copy, answer: this.#run(copy, argument) };
+    };
+    if (this.#trial.mutates(state, run))
       return failure('mutation', 'changes the state, so this member refuses it: only read, and sort or edit a copy');
-    return this.#run(state, argument);
+    if (tried?.copy === state) return tried.answer;
+    const answer = this.#run(state, argument);
+    if (tried === undefined || this.#onForgotten === undefined || isSame(tried.answer, answer)) return answer;
+    // A query may read the clock, or count its calls.
+    if (isSame(tried.answer, this.#run(tried.copy, argument)) && isSame(answer, this.#run(state, argument))) {
+      this.#onForgotten();
+      this.#onForgotten = undefined;
+    }
+    return answer;
   }
 
   #run(state: OwnState, argument: Uint8Array | undefined): QueryAnswer {
@@ -53,6 +73,11 @@ export class OwnQuery {
     if (bytes.length <= resultBytesMax) return { type: 'result', value: new Uint8Array(bytes) };
     return failure('result', `returns ${bytes.length} bytes, but a result can be up to 1 MiB: return it in pages`);
   }
+}
+
+function isSame(one: QueryAnswer, other: QueryAnswer): boolean {
+  if (one.type !== 'result' || other.type !== 'result') return one.type === other.type;
+  return one.value?.length === other.value?.length && !one.value?.some((byte, at) => byte !== other.value?.[at]);
 }
 
 function failure(reason: QueryFailure, problem: string): Extract<QueryAnswer, { type: 'failure' }> {

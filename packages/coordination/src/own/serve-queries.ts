@@ -4,6 +4,7 @@ import {
   defineDecoration,
   optional,
   type StateFactory,
+  showText,
 } from '@paxakos/core/contracts';
 import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, MemberLink } from '@paxakos/link';
 import { disabledWatch } from '../shared/disabled-watch.ts';
@@ -34,16 +35,17 @@ export function ownQueries<S extends OwnState, Q extends QueryFunctions<S>>(
   factory: StateFactory<S, never>,
   functions: Q,
 ): Decoration<'ownQueries', QueryCalls<Q>, ClientsNeeds> {
-  return versionedQueries([{ state: factory, queries: functions }], () => undefined);
+  return versionedQueries([{ state: factory, queries: functions }], true, () => undefined);
 }
 
 type Queried = Pick<MemberVersion, 'state' | 'queries'>;
 type Queries = ReadonlyMap<string, OwnQuery>;
 type Verdict = () => Promise<void> | undefined;
 
-/** `ownQueries` with the queries of the version in force. Queries wait while `verdict` returns a promise. */
+/** `ownQueries` with the queries of the version in force. Queries wait while `verdict` returns a promise. `mayCopy` allows trials on copies. */
 export function versionedQueries<Q>(
   versions: readonly Queried[],
+  mayCopy: boolean,
   verdict: Verdict,
 ): Decoration<'ownQueries', QueryCalls<Q>, ClientsNeeds> {
   return defineDecoration()({
@@ -55,8 +57,11 @@ export function versionedQueries<Q>(
       const byVersion = new Map<unknown, Queries>();
       for (const version of versions) {
         const queries = new Map<string, OwnQuery>();
-        for (const [name, read] of Object.entries(version.queries))
-          queries.set(name, new OwnQuery(read, codec, new MutationTrial(version.state, codec, clock)));
+        for (const [name, read] of Object.entries(version.queries)) {
+          const trial = new MutationTrial(mayCopy ? version.state : undefined, codec, clock);
+          const onForgotten = (): void => host.reportTrouble({ type: 'warning', reason: forgottenText(name) });
+          queries.set(name, new OwnQuery(read, codec, trial, onForgotten));
+        }
         byVersion.set(version, queries);
       }
       const queriesOf = (state: unknown): Queries =>
@@ -67,6 +72,9 @@ export function versionedQueries<Q>(
     },
   });
 }
+
+const forgottenText = (query: string): string =>
+  `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;
 
 function serviceOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): ClientService {
   const sweeper = new WatchSweeper(host);

@@ -20,7 +20,7 @@ export interface VersionLayers {
 }
 
 /** `versions` begins with the oldest. Above version 1, the state must come from `versionedFactory`. Applications use `defineMember`. */
-export function versionLayers(versions: readonly MemberVersion[]): VersionLayers {
+export function versionLayers(versions: readonly MemberVersion[], mayCopy = true): VersionLayers {
   let versionSwitch: VersionSwitch | undefined;
   let appends: CheckedAppends | undefined;
   const isVersioned = versions.some(({ version }) => version > 1);
@@ -76,7 +76,7 @@ export function versionLayers(versions: readonly MemberVersion[]): VersionLayers
   return {
     lowest: isVersioned ? [lowest] : [],
     below: hasSchemas ? [checks, schemas] : [checks],
-    above: [above, versionedQueries(versions, () => versionSwitch?.verdict())],
+    above: [above, versionedQueries(versions, mayCopy, () => versionSwitch?.verdict())],
     highest: versions.length > 1 ? [highest] : [],
     async inForce<Result>(use: (version: number | undefined, state: unknown) => Result): Promise<Awaited<Result>> {
       await versionSwitch?.verdict();

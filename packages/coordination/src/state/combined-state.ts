@@ -74,6 +74,11 @@ export class CombinedState {
     checkMarks(this.#own, this.maps);
   }
 
+  /** The own state as its factory has made it: with all versions, while `own` is the one in force. */
+  get wholeOwn(): OwnState | undefined {
+    return this.#own;
+  }
+
   get isOwnUsed(): boolean {
     return this.#isOwnUsed;
   }

@@ -74,6 +74,8 @@ export interface StateFactory<S, Frozen = unknown> {
    * library's decorations get these formats from `host.format`.
    */
   readonly formats?: Readonly<Record<string, number>>;
+  /** For a state that a library observes: takes the place of each call of `state.apply`, also in the replay at a start. */
+  aroundApply?(this: void, state: unknown, entry: AnyLogEntry, context: ApplyContext<never>): unknown;
   /** For a state that a library wraps: returns the object that reads and the options of decorations get. */
   viewOf?(this: void, state: unknown): unknown;
   /**

@@ -137,6 +137,7 @@ export class NodeCore {
       onFault: (error, entryType) => void this.eject(error, entryType),
       onHookError,
     });
+    this.applier.applyTo = options.state.aroundApply ?? this.applier.applyTo;
     const errorOf = (failure: AttemptFailure): AppendError => this.health.errorOf(failure);
     this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf);
     this.appends = this.#createAppends(errorOf, onHookError);

@@ -17,6 +17,7 @@ export { DueQueue } from './due-queue.ts';
 export { Estimate } from './estimate.ts';
 export { FormatExchange, formatsChannel, markedVersionOf, unknownVersionText } from './format-exchange.ts';
 export { forwardedEntry } from './forwarded-entry.ts';
+export { isSmallValue } from './is-small-value.ts';
 export { OutcomeSlot } from './outcome-slot.ts';
 export { randomId } from './random-id.ts';
 export { type GroupRoute, ReceiverGroups, type ReceiverGroupsParts } from './receiver-groups.ts';

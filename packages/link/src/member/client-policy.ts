@@ -28,8 +28,15 @@ export interface ClientRequest extends ClientAccess {
   readonly isLocal?: boolean;
 }
 
-/** Allows a request by returning `true`. Before it refuses, it can pass a reason to `explain`, which the error of the client shows. */
-export type Authorize = (request: ClientRequest, explain?: (reason: string) => void) => boolean | Promise<boolean>;
+/**
+ * Allows a request by returning `true`. Before it refuses, it can pass a reason to `explain`, which the error of the client shows. `state` is
+ * the member's current state, which it must only read.
+ */
+export type Authorize = (
+  request: ClientRequest,
+  explain?: (reason: string) => void,
+  state?: unknown,
+) => boolean | Promise<boolean>;
 
 /** A client whose answers can be screened. */
 export type ScreenedCaller = ClientCaller & Pick<AnswerScreen, 'shown'>;
@@ -159,9 +166,17 @@ export class ClientPolicy {
 
   async #allows(sender: Sender, access: ClientAccess, explain: (reason: string) => void = () => {}): Promise<boolean> {
     const authorize = this.#authorize;
+    if (authorize === undefined) return true;
+    // A member without a state must not decide. Its error sends the client to another member.
+    const { state } = await this.#host.node
+      .read((current) => ({ state: current }), { consistency: 'stale' })
+      .catch((error: unknown) => {
+        if (authorize.length >= 3) throw error;
+        return { state: undefined };
+      });
     const request = { client: sender.id, isProven: sender.isProven === true, ...access };
     try {
-      return authorize === undefined || (await authorize(request, explain)) === true;
+      return (await authorize(request, explain, state)) === true;
     } catch (error) {
       this.#host.reportError('authorize', error);
       return false;

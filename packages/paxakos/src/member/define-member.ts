@@ -3,6 +3,7 @@ import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxa
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { schemas as schemasDecoration } from '@paxakos/schemas';
 import { runThread } from '../replica-thread.ts';
+import { callerFiles } from './caller-files.ts';
 import {
   definedKey,
   type FrozenOf,
@@ -69,7 +70,7 @@ export function defineMember(parts: MemberParts): object {
   return Object.freeze({
     ...parts,
     ...(state !== undefined && types.length > 0 && { state: listing(state, types) }),
-    [definedKey]: { runThread, jsonCodec },
+    [definedKey]: { runThread, jsonCodec, source: state && { files: callerFiles(defineMember), factory: state } },
   });
 }
 

@@ -1,5 +1,7 @@
 import { type AnyState, type Codec, jsonCodec, type StateFactory } from '@paxakos/core';
 import { type EntrySchemas, schemas as schemasDecoration } from '@paxakos/schemas';
+import type { Features } from '../preset/features.ts';
+import { mayCopyState } from './authorize-state.ts';
 import type { DefinedMember, MemberParts } from './member-definition.ts';
 import { handledTypesOf, versionsOf } from './member-versions.ts';
 
@@ -8,6 +10,7 @@ interface OwnOptions {
   readonly state: StateFactory<AnyState, never> | undefined;
   readonly schemas: object | undefined;
   readonly codec: Codec | undefined;
+  readonly features: Features;
 }
 
 /** What a definition and the schemas add to a node. */
@@ -25,7 +28,7 @@ interface OwnParts {
 /** Without a definition, this loads nothing. */
 export async function loadOwn(
   member: DefinedMember | undefined,
-  { state, schemas, codec = jsonCodec }: OwnOptions,
+  { state, schemas, codec = jsonCodec, features }: OwnOptions,
 ): Promise<OwnParts> {
   if (member === undefined) {
     const below = schemas === undefined ? [] : [schemasDecoration(schemas as EntrySchemas) as never];
@@ -35,7 +38,7 @@ export async function loadOwn(
   const whole = { ...member, state, schemas } as MemberParts;
   const versions = versionsOf(whole);
   const { below, above, guarded } = typeGate(handledTypesOf(whole));
-  const layers = versionLayers(versions);
+  const layers = versionLayers(versions, mayCopyState(member, features));
   if (member.running !== undefined) member.running.inForce = layers.inForce;
   return {
     state: layers.lowest.length > 0 ? versionedFactory(versions, codec) : state,

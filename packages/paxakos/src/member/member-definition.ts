@@ -1,4 +1,4 @@
-import type { Authorize } from '@paxakos/client';
+import type { Authorize, ClientRequest } from '@paxakos/client';
 import type {
   ClientRecipe,
   MapInputs,
@@ -41,8 +41,12 @@ export interface MemberParts<
   readonly maps?: MapsOptions<V> & MapInputs<I>;
   /** Encodes entries, outcomes, snapshots, the values of maps, and the arguments and results of queries. */
   readonly codec?: Codec;
-  /** Allows or refuses each request of a client or a replica. */
-  readonly authorize?: Authorize;
+  /** Allows or refuses each request of a client or a replica. It must only read the state. */
+  readonly authorize?: (
+    request: ClientRequest,
+    explain: (reason: string) => void,
+    state: NoInfer<S>,
+  ) => ReturnType<Authorize>;
   /** Decorations, which run only on the member, and recipes, which replicas and clients get too. */
   readonly decorations?: D;
   /** The built-in decorations, as in `startNode`. */
@@ -87,7 +91,12 @@ export interface TypesOf<M extends MemberDefinition> {
 /** A definition at run time. A bundle or a loader may have made it with another copy of this package. */
 export interface DefinedMember extends MemberParts {
   /** The thread's program and the default codec, from that copy. Only this codec knows the `StateMap`s of the module. */
-  readonly [definedKey]: { readonly runThread: unknown; readonly jsonCodec: Codec };
+  readonly [definedKey]: {
+    readonly runThread: unknown;
+    readonly jsonCodec: Codec;
+    /** The files that have made the definition, and its `state` as they have passed it. */
+    readonly source?: { readonly files: readonly string[]; readonly factory: object } | undefined;
+  };
   /** Connects `authorize` with the member, once the definition has joined the options of that member. */
   readonly running?: { inForce?: VersionLayers['inForce'] };
 }
@@ -100,9 +109,14 @@ export const isDefined = (value: unknown): value is DefinedMember =>
 export const isRecipe = (decoration: object): decoration is ClientRecipe =>
   typeof (decoration as Partial<ClientRecipe> | undefined)?.onClient === 'function';
 
+/** A program may use the state that `create` has returned last, so a client must not call it while a member of its process runs. */
+const knownTypes: WeakMap<object, readonly string[] | undefined> = new WeakMap();
+
 /** Returns the types of entries that the state of a definition handles; `undefined` if it does not list them. */
 export function entryTypesOf(factory: MemberParts['state']): readonly string[] | undefined {
-  return factory === undefined ? [] : listedBy(factory.create());
+  if (factory === undefined) return [];
+  if (!knownTypes.has(factory)) knownTypes.set(factory, listedBy(factory.create()));
+  return knownTypes.get(factory);
 }
 
 export function listedBy(state: AnyState): readonly string[] | undefined {

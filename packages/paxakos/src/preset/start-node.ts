@@ -17,6 +17,8 @@ import type { EntrySchemas } from '@paxakos/schemas';
 import type { DirectoryWait } from '@paxakos/storage-fs';
 import { checkFounders } from '../bus/check-reach.ts';
 import { connectTransport, isAddress } from '../bus/connect-transport.ts';
+import { withOwnState } from '../member/authorize-state.ts';
+import { callerFiles } from '../member/caller-files.ts';
 import { loadMember } from '../member/load-member.ts';
 import { loadOwn } from '../member/load-own.ts';
 import type { DefinedMember, MemberDefinition, MemberOption } from '../member/member-definition.ts';
@@ -34,6 +36,7 @@ import type {
 import type { FeatureApis, Features, FeaturesOf } from './features.ts';
 import { type AdminDecoration, type AdminOption, type AdminSetting, loadAdmin } from './load-admin.ts';
 import { loadCoordination } from './load-coordination.ts';
+import { loadEditGuard } from './load-edit-guard.ts';
 import { loadFeatureLayers } from './load-features.ts';
 import { loadMetrics, loadTracing, type MetricsOption, type TracingOption } from './load-monitoring.ts';
 import { storageOf, storageWait, withRemedies } from './node-storage.ts';
@@ -207,8 +210,9 @@ export async function startNode<
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with id, state and transport to startNode()');
   const { stopOnSignals: onSignals, storageWaitMs, ...others } = options as unknown as AnyOptions;
+  const callers = callerFiles(startNode);
   const start = async (signalled?: AbortSignal): Promise<PaxakosNode> =>
-    startMember(others, { wait: storageWait(storageWaitMs, others, signalled) }).catch(withRemedies);
+    startMember(others, { wait: storageWait(storageWaitMs, others, signalled), callers }).catch(withRemedies);
   return (await stopOnSignals('startNode', onSignals, start)) as never;
 }
 
@@ -234,6 +238,8 @@ interface Sharing {
   readonly wrapBus?: (bus: Transport | undefined) => Transport;
   /** Takes the place of `admin` if that option is off. */
   readonly operatorAdmin?: object | undefined;
+  /** The files that have called `startNode`. */
+  readonly callers?: readonly string[];
 }
 
 /** Starts a node for `startNode` or `startReplica`. */
@@ -254,34 +260,43 @@ async function startWith(
   options: Omit<AnyOptions, 'admin' | 'flags'> & { readonly member: DefinedMember | undefined },
   flags: Readonly<Record<string, boolean>>,
   admin: AdminDecoration | undefined,
-  { wait, wrapBus = (bus) => bus as Transport, operatorAdmin }: Sharing,
+  { wait, wrapBus = (bus) => bus as Transport, operatorAdmin, callers = [] }: Sharing,
 ): Promise<PaxakosNode> {
-  const { transport, storage, features = {}, decorations = [], state, locks, elections, maps, ...others } = options;
+  const {
+    transport,
+    storage,
+    features: given = {},
+    decorations = [],
+    state,
+    locks,
+    elections,
+    maps,
+    ...others
+  } = options;
   const { logger, schemas, schedules, presence, ...more } = others;
   const { metrics: setting, tracing, member, ...rest } = more;
+  const features = given as Features;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
   // A member with a definition records its types of entries in a map, if its state has maps.
   const usedMaps = maps ?? (member && (locks || elections || presence) ? {} : undefined);
   const offers = { locks, elections, schedules, presence, maps: usedMaps };
-  const own = await loadOwn(member, { state, schemas, codec: rest.codec });
-  const coordination = await loadCoordination({ ...offers, state: own.state, added: decorations });
+  const own = await loadOwn(member, { state, schemas, codec: rest.codec, features });
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
   const store = storageOf(
     storage,
     wait && { ...wait, onLock: async (lock) => [await wait.onLock?.(lock), await listen()] },
   );
+  const guard = await loadEditGuard(own.state, store, { ...rest, flags, logger, member, callers });
+  const coordination = await loadCoordination({ ...offers, state: guard.own, added: decorations });
+  const isCombined = coordination.state !== guard.own;
   // A program may bring its own metrics, logging or admin.
   const isBrought = (name: string): boolean => decorations.some((each) => each?.name === name);
   const isImplied = admin !== undefined && !isBrought('metrics');
   const metrics = setting === undefined ? isImplied : setting;
-  const measured = await loadMetrics(
-    metrics,
-    { ...rest, features: features as Features, storage: store },
-    admin?.metricsPackage,
-  );
+  const measured = await loadMetrics(metrics, { ...rest, features, storage: guard.storage }, admin?.metricsPackage);
   const traced = await loadTracing(tracing);
-  const featured = await loadFeatureLayers(features as Features);
+  const featured = await loadFeatureLayers(isCombined ? withOwnState(features) : features);
   const operated = admin ?? (isBrought('admin') ? undefined : operatorAdmin);
   const all = [
     ...own.lowest,
@@ -298,6 +313,7 @@ async function startWith(
     ...(isBrought('logging') ? [] : [logging({ logger }) as never]),
     ...(operated === undefined ? [] : [operated as never]),
     ...own.highest,
+    ...guard.decorations,
   ];
   const switches = checkedFlags(flags, all);
   // Probes must be answered while the bus connects and the log is read.
@@ -307,7 +323,7 @@ async function startWith(
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
     flags: switches,
-    state: own.guarded(coordination.state as StateFactory<AnyState>),
+    state: guard.observed(own.guarded(coordination.state as StateFactory<AnyState>), isCombined),
     ...(wrapped !== undefined && { transport: wrapped }),
     ...(measured.storage !== undefined && { storage: measured.storage }),
   });

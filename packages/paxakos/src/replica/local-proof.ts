@@ -1,4 +1,5 @@
-import type { Authorize } from '@paxakos/client';
+import { aroundAuthorize } from '../member/authorize-state.ts';
+import type { Features } from '../preset/features.ts';
 import { isReplica } from './machine-bus.ts';
 import type { MemberOptions } from './replica-options.ts';
 
@@ -7,10 +8,10 @@ import type { MemberOptions } from './replica-options.ts';
  * the users of the directory can reach their socket, and the `MachineBus` must keep their ids off the other bus.
  */
 export function withLocalProof(features: MemberOptions['features']): MemberOptions['features'] {
-  const clients = typeof features?.clients === 'object' ? features.clients : undefined;
-  const given = clients?.authorize;
-  if (typeof given !== 'function') return undefined;
-  const authorize: Authorize = (request, explain) =>
-    given(isReplica({ id: request.client }) ? { ...request, isProven: true, isLocal: true } : request, explain);
-  return { ...features, clients: { ...clients, authorize } };
+  return aroundAuthorize(
+    features as Features | undefined,
+    (given) =>
+      (request, ...more) =>
+        given(isReplica({ id: request.client }) ? { ...request, isProven: true, isLocal: true } : request, ...more),
+  );
 }

@@ -52,6 +52,8 @@ const isOutage = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_TRANS
 export const isOfModule = (error: Error): boolean =>
   isPaxakosError(error, 'PAXAKOS_OUTDATED') || isPaxakosError(error, 'PAXAKOS_SNAPSHOT');
 
+const isOfEdit = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_STATE_EDITED');
+
 const isOfRelease = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION');
 
 const lacksBus = (error: Error): boolean => 'lacksBus' in error;
@@ -66,6 +68,7 @@ const rules: readonly Rule[] = [
   { is: isOutage, load: 'retry', takeover: 'retry', otherwise: 'fail' },
   // These concern only this process.
   { is: isOfModule, load: 'leave', takeover: 'leave', otherwise: 'leave' },
+  { is: isOfEdit, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: isOfRelease, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: lacksBus, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   // No process can mend a damaged directory.

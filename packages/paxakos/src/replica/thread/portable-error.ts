@@ -9,6 +9,7 @@ import {
   StorageError,
   TransportError,
 } from '@paxakos/core';
+import { StateEditedError } from '@paxakos/errors';
 
 export interface PortableError {
   readonly name: string;
@@ -37,7 +38,15 @@ export function portableOf(thrown: unknown, depth = 0): PortableError {
 export function errorOf({ name, message, isOwn, fields, cause }: PortableError): Error {
   const options = cause && { cause: errorOf(cause) };
   if (!isOwn) return Object.assign(new Error(message, options), fields);
-  const classes = { DecorationError, IdentityError, InvalidError, OutdatedError, StorageError, TransportError };
+  const classes = {
+    DecorationError,
+    IdentityError,
+    InvalidError,
+    OutdatedError,
+    StateEditedError,
+    StorageError,
+    TransportError,
+  };
   const kind = classes[name as keyof typeof classes] ?? PaxakosError;
   return Object.assign(Reflect.construct(PaxakosError, ['', message, options], kind) as Error, fields);
 }

@@ -1,0 +1,19 @@
+import type { Command } from 'commander';
+import { addPath, addSwitch, pathOf } from '../cli/options.ts';
+import { UsageError } from '../command-error.ts';
+import type { CheckArguments } from './check.ts';
+
+/** Adds `paxakos check`, which loads the library only if it runs. */
+export function addCheckCommand(program: Command): void {
+  const command = program
+    .command('check [BACKUP]')
+    .description('Tries this release and a member module on a copy of the data; - is standard input');
+  addPath(command, '--member <FILE>', 'Module that exports the result of defineMember() as member');
+  addPath(command, '--data <DIR>', 'Instead of a backup: directory of a member, which may run');
+  addSwitch(command, '--json', 'Print JSON');
+  command.action(async (backup: string | undefined, given: CheckArguments) => {
+    if ((backup === undefined) === (given.data === undefined))
+      throw new UsageError('name either a backup, or the directory of a member with --data');
+    await (await import('./check.ts')).check(given.data ?? pathOf('BACKUP', backup as string), given);
+  });
+}

@@ -1,0 +1,29 @@
+import { constants } from 'node:fs';
+import { copyFile, mkdir, readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/inspect';
+
+/** Each kind of file describes no more than the later kinds contain. So a copy in this order looks like the directory after a crash. */
+const kinds = [/^outcomes$/, /^synced-\d+$/, /^snapshot-\d+\.snap$/, /^log-\d+\.seg$/];
+/** A running member may delete a file meanwhile, or overtake the reader of its log. */
+const attemptsMax = 10;
+const pauseMs = 50;
+
+/** Copies the data of a member, which may run, without its lock and its sockets. */
+export async function copyDirectory(from: string, to: string): Promise<InspectedDirectory> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      await mkdir(to, { mode: 0o700 });
+      for (const kind of kinds) {
+        const names = (await readdir(from)).filter((name) => kind.test(name)).sort();
+        for (const name of names) await copyFile(join(from, name), join(to, name), constants.COPYFILE_FICLONE);
+      }
+      return await inspectDirectory(to);
+    } catch (error) {
+      if (attempt === attemptsMax || !['ENOENT', 'PAXAKOS_STORAGE_CORRUPT'].includes(Object(error).code)) throw error;
+      await rm(to, { recursive: true, force: true });
+      await sleep(pauseMs);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+// Starts a real member on a copy of the data, on a bus that nobody else has. So each check of a start takes part.
+import { pathToFileURL } from 'node:url';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { type DefinedMember, defineDecoration, type PaxakosNode, type SnapshotSource, startNode } from 'paxakos';
+
+export interface Trial {
+  readonly directory: string;
+  readonly id: string;
+  readonly cluster: string;
+  readonly backup?: SnapshotSource;
+  /** True if the member has stopped cleanly. */
+  readonly isStopped: boolean;
+}
+
+export interface Verdict {
+  /** Each of these forbids the deployment. */
+  readonly problems: readonly string[];
+  readonly notes: readonly string[];
+}
+
+interface Finding {
+  readonly kind: string;
+  readonly message: string;
+  readonly values?: string;
+}
+
+type TrialNode = PaxakosNode & {
+  readonly editGuard?: { examine(): Promise<readonly Finding[]> };
+  readonly memberVersion?: { tryMigrations(): unknown };
+};
+
+/** The remedies of a member speak of damage that is done. Here, nothing has happened yet. */
+const remedies: Readonly<Record<string, string>> = {
+  lost: 'Let thaw read the former form, or use migrate',
+  rule: 'Make the edit a new version, with previous in defineMember()',
+  forgotten: 'Let freeze return all that the handlers change',
+};
+
+/** Rejects if the member could not start or serve. */
+export async function tryMember(trial: Trial, definition: DefinedMember | undefined): Promise<Verdict> {
+  const { directory, id, cluster, backup } = trial;
+  let thrown: Error | undefined;
+  const ejections = defineDecoration()({
+    name: 'ejections',
+    install({ onEvent }) {
+      onEvent('eject', ({ reason, round }) => {
+        thrown = new Error(`the entry of round ${round + 1} cannot be applied`, { cause: reason });
+      });
+      return {};
+    },
+  });
+  const node = (await startNode({
+    ...{ id, cluster, members: [id], literalNames: true, flags: {}, logger: false },
+    ...{ elections: true, schedules: true, presence: true, maps: {}, decorations: [ejections] },
+    storage: pathToFileURL(directory),
+    transport: memoryNetwork().transport(id),
+    ...(backup && { starting: { as: 'founder', snapshot: backup } }),
+    // These parts could reach the real cluster, or do its jobs.
+    member: definition && { ...definition, transport: undefined, decorations: undefined, features: undefined },
+  } as never)) as unknown as TrialNode;
+  try {
+    const isAlone = node.members.all.every((member) => member.id === id);
+    // A sole member can also commit the last entries before a crash.
+    const consistency = node.members.all.length === 1 && isAlone ? 'linearizable' : 'stale';
+    await node.read(() => {}, { consistency }).catch((error: unknown) => Promise.reject(thrown ?? error));
+    await node.memberVersion?.tryMigrations();
+    return verdictOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
+  } finally {
+    await node.stop();
+  }
+}
+
+/** A changed rule is harmless if no member will apply an entry that another code has applied. */
+function verdictOf(findings: readonly Finding[], mayChangeRules: boolean): Verdict {
+  const isProblem = ({ kind }: Finding): boolean => kind in remedies && !(kind === 'rule' && mayChangeRules);
+  const textOf = ({ message, values }: Finding): string => (values === undefined ? message : `${message} (${values})`);
+  return {
+    problems: findings.filter(isProblem).map((each) => `${textOf(each)}. ${remedies[each.kind]}`),
+    notes: findings.filter((each) => !isProblem(each)).map(textOf),
+  };
+}

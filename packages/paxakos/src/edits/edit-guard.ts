@@ -1,0 +1,255 @@
+import { existsSync } from 'node:fs';
+import type { AnyLogEntry, AnyState, ApplyContext, Clock, DecorationHost, RoundNum, Storage } from '@paxakos/core';
+import { isPaxakosError } from '@paxakos/core';
+import type { DecorationProblem } from '@paxakos/core/contracts';
+import type { ProblemLog } from '@paxakos/logging';
+import { cleanSetting } from '@paxakos/settings';
+import { earlySnapshots } from './early-snapshots.ts';
+import {
+  accepted,
+  changedRule,
+  consentVariable,
+  converted,
+  differenceText,
+  type Finding,
+  forgotten,
+  lost,
+  otherReplay,
+  refusal,
+} from './findings.ts';
+import { formerStates, keepFormerState } from './former-states.ts';
+import { forgottenBy } from './freeze-trial.ts';
+import { Journal } from './journal.ts';
+import type { Sample } from './journal-format.ts';
+import { rehearseLog } from './log-rehearsal.ts';
+import { ownForm, versionKey } from './own-form.ts';
+import { type Difference, rehearseSamples } from './rehearsal.ts';
+import { Sampler } from './sampler.ts';
+import { attempt, type StateCopies } from './state-copies.ts';
+import { compareLargeThaw, misreadKind, type ThawChange, trySmallThaw } from './thaw-trial.ts';
+import { digestOf } from './value-digest.ts';
+import { fieldsOf } from './value-leaves.ts';
+
+/** A larger snapshot, with its locks and maps, is stored only as the log grows. */
+const earlyBytesMax = 1024 * 1024;
+
+export interface GuardParts {
+  readonly copies: StateCopies;
+  readonly storage: Storage;
+  readonly directory: string;
+  readonly clock: Clock;
+  readonly log: ProblemLog;
+  /** The digest of the code, and its frozen initial state. */
+  readonly code: string;
+  readonly initial: unknown;
+  /** True if the state comes from `defineMember`. */
+  readonly isDefined: boolean;
+  /** The stored snapshot; zeros if there is none. */
+  readonly stored: { readonly round: RoundNum; readonly bytesLength: number };
+}
+
+/** Notices, in one life of a node, that the application's code treats its data differently than before (H108). */
+export class EditGuard {
+  readonly #parts: GuardParts;
+  readonly #journal: Journal;
+  readonly #sampler: Sampler;
+  readonly #findings = new Map<Finding['kind'], Finding>();
+  /** True if other code has run here last. False also if the directory does not say. */
+  readonly #isEdited: boolean;
+  readonly #formerSamples: readonly Sample[];
+  #host: DecorationHost | undefined;
+  #onEntry: ((round: RoundNum) => void) | undefined;
+  #snapshotBytes: number;
+  #thawChange: ThawChange | undefined;
+  #ruleChange: Difference | undefined;
+  #lostFile: string | undefined;
+  #canThaw = false;
+  #isNewDirectory = false;
+  /** The state that has applied the last entry. */
+  #state: AnyState | undefined;
+
+  constructor(parts: GuardParts) {
+    const { code, directory, initial, log, stored } = parts;
+    const unwritten = 'the outcomes cannot be recorded, so an edit of the state may go unnoticed';
+    const onError = (err: unknown): void => void log.limited('warn', unwritten, { code: 'stateEdited', err });
+    this.#parts = parts;
+    this.#journal = new Journal(
+      directory,
+      { version: 1, code, fields: fieldsOf(initial).slice(0, 100), after: stored.round },
+      onError,
+    );
+    this.#formerSamples = [...this.#journal.samples.values()];
+    this.#sampler = new Sampler(parts.copies, parts.clock);
+    this.#isEdited = this.#journal.former !== undefined && this.#journal.former.code !== code;
+    this.#snapshotBytes = stored.bytesLength;
+  }
+
+  /** Runs before the node has a state. Rejects if edited code would replay the log differently. */
+  async open({ hasBackup, hasPeers }: { readonly hasBackup: boolean; readonly hasPeers: boolean }): Promise<void> {
+    const { copies, storage, stored } = this.#parts;
+    const initial = copies.encode(this.#parts.initial);
+    const rewind = (): unknown => initial && attempt(() => copies.thaw(initial));
+    this.#canThaw = rewind() !== undefined;
+    // Until its first snapshot, the log of a restored node continues the backup.
+    if (!this.#isEdited || (hasBackup && stored.bytesLength === 0)) return;
+    const found = await rehearseLog(copies, storage, this.#journal);
+    if (found !== undefined) this.#refuse(found.round, differenceText(found), found.cause);
+    if (hasPeers) this.#ruleChange = await rehearseSamples(copies, this.#journal.samples.values());
+    rewind();
+  }
+
+  /** The consent names its round, so that a forgotten variable allows no later edit. */
+  #refuse(round: RoundNum, problem: string, cause?: unknown): void {
+    if (this.#findings.has('accepted')) return;
+    if (cleanSetting(process.env[consentVariable] ?? '') !== String(round))
+      throw refusal(this.#parts.directory, round, problem, cause);
+    this.#report(accepted(problem));
+  }
+
+  /** Thaws a state for the node. */
+  thaw(frozen: unknown): AnyState {
+    const { code, initial } = this.#parts;
+    const { copies, stored, formOf } = ownForm(this.#parts.copies, frozen);
+    const bytes = copies.encode(stored);
+    this.#thawChange = bytes && attempt(() => trySmallThaw(copies, bytes));
+    const state = this.#parts.copies.factory.thaw(frozen);
+    const isOwnSnapshot = this.#host === undefined && this.#journal.former?.code === code;
+    if (bytes === undefined && !isOwnSnapshot)
+      this.#thawChange = attempt(() => compareLargeThaw(stored, formOf(state)));
+    // The initial state may belong to an earlier version.
+    if (!isOwnSnapshot && stored === frozen) this.#thawChange ??= misreadKind(frozen, initial);
+    return state;
+  }
+
+  /** Applies an entry of the application to the node's state, of which `own` is a part or the whole. */
+  apply(state: AnyState, own: AnyState, entry: AnyLogEntry, context: ApplyContext<never>): unknown {
+    const { round } = context;
+    const { id, type } = entry;
+    const complete = this.#sampler.begin(own, entry, round);
+    let outcome: unknown;
+    try {
+      outcome = state.apply(entry as never, context);
+    } catch (error) {
+      // This code can never stop cleanly, so its correction need only keep the outcomes.
+      if (!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#journal.dropSamples();
+      throw error;
+    }
+    const digest = digestOf(outcome);
+    const isSame = this.#journal.add(round, digestOf(id), digest, complete?.(digest));
+    if (!isSame && !this.#findings.has('accepted') && !this.#findings.has('replay'))
+      this.#report(otherReplay(round, type));
+    if (type === versionKey) this.#journal.dropSamples();
+    this.#state = own;
+    this.#onEntry?.(round);
+    return outcome;
+  }
+
+  /** Runs after the replay, and before the node changes a file. */
+  async install(host: DecorationHost): Promise<void> {
+    const journal = this.#journal;
+    this.#isNewDirectory = host.node.clusterId === undefined;
+    if (this.#isNewDirectory) journal.reset(0);
+    await this.#keepFormerState();
+    if (this.#ruleChange !== undefined && host.node.members.all.length > 1) this.#report(changedRule(this.#ruleChange));
+    // The samples of the former code show rules that may no longer hold.
+    if (this.#isEdited)
+      for (const { round } of this.#formerSamples) if (round <= this.#parts.stored.round) journal.samples.delete(round);
+    this.#host = host;
+    host.problems?.add(() => this.#problem());
+    host.onEvent('init', ({ round }) => {
+      journal.begin();
+      this.#onEntry = earlySnapshots(host, () => this.#wantsSnapshot());
+      if (this.#state !== undefined) this.#onEntry(round);
+    });
+    host.onEvent('install', ({ round }) => {
+      journal.reset(round);
+      this.#reportThaw(undefined);
+    });
+  }
+
+  /** If the code is in doubt, the log is the way back, and a snapshot would replace it. */
+  #wantsSnapshot(): boolean {
+    const isDoubted = this.#findings.has('replay') || this.#findings.has('rule');
+    return this.#canThaw && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isDoubted;
+  }
+
+  async #keepFormerState(): Promise<void> {
+    const { directory, storage } = this.#parts;
+    const leaves = this.#thawChange?.lost ?? [];
+    const [next] = this.#journal.outcomes;
+    // A copy of the snapshot would lack these entries.
+    if (this.#isEdited && leaves.length > 0 && next !== undefined)
+      this.#refuse(next, `${lost(leaves, this.#fields, undefined).message}, on which round ${next} builds`);
+    const snapshot = this.#thawChange && (await storage.openSnapshot());
+    const kind = leaves.length > 0 ? 'lost' : 'converted';
+    const file = snapshot && (await keepFormerState(directory, kind, snapshot).finally(() => snapshot.close()));
+    this.#lostFile = kind === 'lost' ? file : (await formerStates(directory, 'lost'))[0];
+    if (kind !== 'lost' && this.#lostFile !== undefined) this.#report(lost([], [], this.#lostFile));
+    this.#reportThaw(file);
+  }
+
+  get #fields(): readonly string[] {
+    return [...(this.#journal.former?.fields ?? []), ...fieldsOf(this.#parts.initial)];
+  }
+
+  #reportThaw(file: string | undefined): void {
+    const leaves = this.#thawChange?.lost;
+    this.#thawChange = undefined;
+    if (leaves !== undefined) this.#report(leaves.length > 0 ? lost(leaves, this.#fields, file) : converted(file));
+  }
+
+  #report(finding: Finding): void {
+    const { kind, message, remedy, values } = finding;
+    this.#findings.set(kind, finding);
+    const line = `${message}${values === undefined ? '' : ` (${values})`}. ${remedy}`;
+    this.#parts.log.limited(kind === 'lost' || kind === 'rule' ? 'error' : 'warn', line, { code: 'stateEdited' });
+  }
+
+  /** An unchanged program stays healthy. */
+  #problem(): DecorationProblem | undefined {
+    if (this.#lostFile !== undefined && !existsSync(this.#lostFile)) {
+      this.#lostFile = undefined;
+      this.#findings.delete('lost');
+    }
+    const found = this.#findings.get('lost') ?? this.#findings.get('rule') ?? this.#findings.get('replay');
+    if (found === undefined) return undefined;
+    const { kind, message, remedy } = found;
+    return { code: 'stateEdited', message, remedy, isTolerated: !this.#isEdited || kind === 'replay' };
+  }
+
+  /** Records that a snapshot is durable. */
+  stored(round: RoundNum, bytesLength: number): void {
+    this.#snapshotBytes = bytesLength;
+    this.#journal.dropThrough(round);
+  }
+
+  /** Runs all trials, and resolves to all findings. Only for a node on a copy of the data. */
+  async examine(): Promise<readonly Finding[]> {
+    const found = await rehearseSamples(this.#parts.copies, this.#formerSamples);
+    if (found !== undefined) this.#report(changedRule(found));
+    this.#tryFreeze(this.#formerSamples);
+    return [...this.#findings.values()];
+  }
+
+  #tryFreeze(samples: Iterable<Sample>): void {
+    const sample = forgottenBy(this.#parts.copies, samples);
+    if (sample !== undefined) this.#report(forgotten(sample.type));
+  }
+
+  /** Runs after the last snapshot. The trial of `freeze` calls handlers again, so it needs a sign of development, or a suspicion. */
+  close(): void {
+    const { copies, isDefined } = this.#parts;
+    const state = this.#state;
+    const mode = process.env['NODE_ENV'];
+    this.#journal.end();
+    const frozen = state && this.#host && this.#sampler.isSmall && mode !== 'production' && copies.freeze(state);
+    if (!frozen) return;
+    const fieldsDigest = (of: AnyState | undefined): number => digestOf(of && (copies.factory.viewOf?.(of) ?? of));
+    const thawed = (): AnyState | undefined => attempt(() => copies.thaw(frozen));
+    const isDevelopment = mode === 'development' || (isDefined && this.#isNewDirectory);
+    if (!isDevelopment && fieldsDigest(state) === fieldsDigest(thawed())) return;
+    this.#tryFreeze(this.#journal.samples.values());
+    // The program may still read the state that was thawed last.
+    thawed();
+  }
+}

@@ -1,0 +1,77 @@
+// What the guard tells the operator.
+import type { RoundNum } from '@paxakos/core';
+import { StateEditedError } from '@paxakos/errors';
+import { showText } from '@paxakos/settings';
+import type { Difference } from './rehearsal.ts';
+import { kindOf, type Leaf } from './value-leaves.ts';
+
+export const consentVariable = 'PAXAKOS_ACCEPT_EDIT';
+
+export interface Finding {
+  readonly kind: 'lost' | 'converted' | 'rule' | 'replay' | 'forgotten' | 'accepted';
+  /** Contains no data of the application, because every client can read the health of its member. */
+  readonly message: string;
+  readonly remedy: string;
+  /** Only for the log. */
+  readonly values?: string;
+}
+
+const newVersion = 'make the edit a new version, with previous in defineMember()';
+
+const entryText = (round: RoundNum, type: string): string => `the entry ${showText(type)} of round ${round}`;
+
+export const differenceText = ({ round, type, what }: Difference): string => `${entryText(round, type)} now ${what}`;
+
+export function refusal(directory: string, round: RoundNum, problem: string, cause?: unknown): StateEditedError {
+  const ways = `Start the former code and end it with stop(); or ${newVersion}; or accept other results with ${consentVariable}=${round}`;
+  const message = `the code of the state was edited, and would change acknowledged results: ${problem}. ${directory} is unchanged. ${ways}`;
+  return new StateEditedError(round, message, cause === undefined ? undefined : { cause });
+}
+
+export const accepted = (problem: string): Finding => ({
+  kind: 'accepted',
+  message: `${consentVariable} has allowed an edit to change acknowledged results: ${problem}`,
+  remedy: 'Remove that variable',
+});
+
+export const changedRule = (difference: Difference): Finding => ({
+  kind: 'rule',
+  message: `an edit has changed a rule of the state: in a trial, ${differenceText(difference)}`,
+  remedy: `Members diverge unless all have stopped cleanly at the same round. Go back to the former code, and ${newVersion}`,
+});
+
+export const otherReplay = (round: RoundNum, type: string): Finding => ({
+  kind: 'replay',
+  message: `${entryText(round, type)} has another outcome than before the restart`,
+  remedy: 'Let create and the handlers use no clock, random number or setting, and let freeze return the whole state',
+});
+
+export const forgotten = (type: string): Finding => ({
+  kind: 'forgotten',
+  message: `freeze or thaw forgets a part of the state: a repeated entry ${showText(type)} has another effect after a restart`,
+  remedy: 'Let freeze return all that the handlers change, and let thaw restore it',
+});
+
+export const converted = (file: string | undefined): Finding => ({
+  kind: 'converted',
+  message: 'thaw has converted the stored state to another form',
+  remedy: `The former code may not read that form${file === undefined ? '' : `, so ${file} keeps the former state`}`,
+});
+
+/** `fields` are the names that are known to be no data. Without `leaves`, an earlier life has found the loss. */
+export function lost(leaves: readonly Leaf[], fields: readonly string[], file: string | undefined): Finding {
+  const nameOf = ({ path: [field], value }: Leaf): string => {
+    if (field === undefined) return `the whole stored state, ${kindOf(value)}`;
+    return fields.includes(field as string) ? `the stored field ${showText(field as string)}` : 'stored values';
+  };
+  // A text may be a secret.
+  const shown = ({ place, value }: Leaf): string =>
+    `state${place.slice(0, 60)} was ${typeof value === 'number' || typeof value === 'boolean' ? value : kindOf(value)}`;
+  const back = `To get the former state back, stop all members, move their directories aside, and run paxakos restore FILE --data DIRECTORY with ${file}, which lacks all later entries. If the loss is intended, delete that file`;
+  return {
+    kind: 'lost',
+    message: `thaw has lost ${[...new Set(leaves.map(nameOf))].join(', ') || 'stored values at an earlier start'}`,
+    remedy: `Let thaw read the former form, or use migrate. ${file === undefined ? 'The source of this snapshot still has the whole state' : back}`,
+    ...(leaves.length > 0 && { values: leaves.slice(0, 3).map(shown).join(', ') }),
+  };
+}

@@ -1,0 +1,133 @@
+// Puts an `EditGuard` between a node, its storage and the application's state.
+import {
+  type AnyLogEntry,
+  type AnyState,
+  defineDecoration,
+  jsonCodec,
+  type NodeOptions,
+  type StateFactory,
+  type Storage,
+  systemClock,
+} from '@paxakos/core';
+import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+import { type DefinedMember, definedKey } from '../member/member-definition.ts';
+import { codeDigest } from './code-digest.ts';
+import { EditGuard } from './edit-guard.ts';
+import { attempt, StateCopies } from './state-copies.ts';
+
+type Factory = StateFactory<AnyState>;
+
+export interface GuardOptions
+  extends Partial<Pick<NodeOptions<AnyState>, 'id' | 'clock' | 'codec' | 'members' | 'starting'>> {
+  readonly logger: LoggerOption;
+  readonly member: DefinedMember | undefined;
+  /** The files that have started the node. */
+  readonly callers: readonly string[];
+}
+
+/** What the node must use. */
+export interface GuardedParts {
+  readonly own: StateFactory<AnyState, never> | undefined;
+  readonly storage: Storage | false | undefined;
+  /** They must be the last ones, because a start that another decoration refuses must change no file. */
+  readonly decorations: readonly never[];
+  /** Wraps the `state` option of the node. `isCombined` is true if that state has locks or maps beside the application's own. */
+  observed(this: void, whole: Factory, isCombined: boolean): Factory;
+}
+
+type Combined = AnyState & { readonly wholeOwn: AnyState; coordinates(type: string): boolean };
+
+/** A deployment may replace the files while a process still runs the former code. */
+const digests: WeakMap<object, string> = new WeakMap();
+
+function digestOfCode(plain: object, { member, callers }: GuardOptions): string {
+  // A script on the command line may load a plain state under a computed name.
+  const scripts = process.argv.filter((each, at) => at === 1 || /\.[cm]?[jt]s$/.test(each));
+  const { files, factory } = member?.[definedKey].source ?? { files: [...callers, ...scripts], factory: plain };
+  const functions = ['create', 'thaw'].map((name) => Reflect.get(factory, name));
+  const digest = digests.get(factory) ?? codeDigest(files, functions);
+  digests.set(factory, digest);
+  return digest;
+}
+
+/** `storage` must come from `fsStorage`. */
+export function guardEdits(factory: Factory, storage: Storage, options: GuardOptions): GuardedParts {
+  const { clock = systemClock, codec = jsonCodec, member, members, starting } = options;
+  const first = attempt(() => factory.create());
+  const code = digestOfCode(factory, options);
+  const isDefined = member !== undefined;
+  let guard: EditGuard | undefined;
+  const storedNow = async () => {
+    const snapshot = await storage.openSnapshot();
+    await snapshot?.close();
+    return snapshot ?? { round: 0, bytesLength: 0 };
+  };
+  const open: Storage['open'] = async () => {
+    const content = await storage.open();
+    try {
+      const log = new ProblemLog(options.logger, clock, String(options.id));
+      const ofCode = {
+        copies: new StateCopies(factory, codec),
+        code,
+        initial: attempt(() => first?.freeze()),
+        isDefined,
+      };
+      guard = new EditGuard({
+        ...ofCode,
+        storage,
+        directory: storage.name as string,
+        clock,
+        log,
+        stored: await storedNow(),
+      });
+      const hasBackup = content.backup !== undefined || 'snapshot' in Object(starting);
+      await guard.open({ hasBackup, hasPeers: members?.length !== 1 || starting?.as === 'join' });
+      return content;
+    } catch (error) {
+      await storage.close();
+      throw error;
+    }
+  };
+  const saveSnapshot: Storage['saveSnapshot'] = async (snapshot, cluster) => {
+    await storage.saveSnapshot(snapshot, cluster);
+    // The storage may be closing.
+    const stored = await storedNow().catch(() => {});
+    if (stored) guard?.stored(stored.round, stored.bytesLength);
+  };
+  const close: Storage['close'] = () => {
+    guard?.close();
+    guard = undefined;
+    return storage.close();
+  };
+  const install: Parameters<ReturnType<typeof defineDecoration>>[0]['install'] = async (host) => {
+    await guard?.install(host);
+    return { examine: async () => await guard?.examine() };
+  };
+  return {
+    own: overriding(factory, { thaw: (frozen) => guard?.thaw(frozen) ?? factory.thaw(frozen) }),
+    storage: overriding(storage, { open, saveSnapshot, close }),
+    decorations: [defineDecoration()({ name: 'editGuard', install }) as never],
+    observed: (whole, isCombined) =>
+      overriding(whole, {
+        aroundApply(state: Combined, entry: AnyLogEntry, context) {
+          if (guard === undefined || (isCombined && state.coordinates(entry.type)))
+            return state.apply(entry as never, context);
+          return guard.apply(state, isCombined ? state.wholeOwn : state, entry, context);
+        },
+      }),
+  };
+}
+
+/** Returns a view with other methods. The original may be an instance with private fields, and may lack optional members. */
+function overriding<Original extends object>(original: Original, methods: Partial<Original>): Original {
+  return new Proxy(
+    { ...original, ...methods },
+    {
+      has: (_, name) => name in methods || name in original,
+      get: (_, name) => {
+        const value: unknown = Reflect.get(Object.hasOwn(methods, name) ? methods : original, name);
+        return typeof value === 'function' ? value.bind(original) : value;
+      },
+    },
+  );
+}

@@ -1,0 +1,73 @@
+// The file `outcomes` in a node's directory. Each line is a checksum and JSON: first the head, and then outcomes or a sample.
+import { crc32 } from 'node:zlib';
+import type { RoundNum } from '@paxakos/core';
+import type { StoredEntry } from './state-copies.ts';
+
+export const journalName = 'outcomes';
+
+export interface JournalHead {
+  readonly version: 1;
+  /** The digest of the code that has written the file. */
+  readonly code: string;
+  /** The fields of its initial state. Unlike other keys, they are no data of the application. */
+  readonly fields: readonly string[];
+  /** The outcomes begin after this round, and have no gap. */
+  readonly after: RoundNum;
+}
+
+/** One entry with the frozen states around it. It shows what the code has done, also once the log no longer has the entry. */
+export interface Sample extends StoredEntry {
+  readonly outcome: number;
+  readonly before: Uint8Array;
+  readonly after: Uint8Array;
+}
+
+/** Each entry has this many numbers in a list of outcomes: its round, the digest of its id, and that of its outcome. */
+export const outcomeWidth = 3;
+
+export interface JournalContent {
+  readonly head: JournalHead;
+  readonly outcomes: readonly number[];
+  readonly samples: readonly Sample[];
+}
+
+const binaryFields = ['payload', 'before', 'after'] as const;
+
+export function lineOf(value: object): string {
+  const json = JSON.stringify(value);
+  return `${crc32(json)} ${json}\n`;
+}
+
+export function sampleLine(sample: Sample): string {
+  const texts = binaryFields.map((name) => [name, Buffer.from(sample[name]).toString('base64')]);
+  return lineOf({ ...sample, ...Object.fromEntries(texts) });
+}
+
+/** Ends at the first line that a power cut has torn or zeroed, because the outcomes after it would follow a gap. */
+function* valuesIn(text: string): Generator<object> {
+  for (const line of text.split('\n')) {
+    const json = line.slice(line.indexOf(' ') + 1);
+    if (json === '' || !line.startsWith(`${crc32(json)} `)) return;
+    yield JSON.parse(json) as object;
+  }
+}
+
+/** Returns `undefined` if the text has no head of this version. */
+export function parseJournal(text: string): JournalContent | undefined {
+  const values = valuesIn(text);
+  const head = values.next().value as JournalHead | undefined;
+  if (head?.version !== 1) return undefined;
+  const outcomes: number[] = [];
+  const samples: Sample[] = [];
+  for (const value of values) {
+    if (Array.isArray(value)) {
+      // After a restart, the node applies its last rounds again.
+      while ((outcomes.at(-outcomeWidth) ?? 0) >= value[0]) outcomes.length -= outcomeWidth;
+      for (const number of value) outcomes.push(number);
+    } else {
+      const bytes = binaryFields.map((name) => [name, Buffer.from(Reflect.get(value, name), 'base64')]);
+      samples.push({ ...value, ...Object.fromEntries(bytes) });
+    }
+  }
+  return { head, outcomes, samples };
+}

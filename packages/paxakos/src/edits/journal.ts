@@ -1,0 +1,175 @@
+import { closeSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { RoundNum } from '@paxakos/core';
+import { shareFile } from '@paxakos/storage-fs/shared';
+import {
+  type JournalHead,
+  journalName,
+  lineOf,
+  outcomeWidth,
+  parseJournal,
+  type Sample,
+  sampleLine,
+} from './journal-format.ts';
+import { attempt } from './state-copies.ts';
+
+/** If so many entries follow a snapshot, the journal forgets them, and is of no use until the next snapshot. */
+const outcomesMax = 2_000_000;
+/** Beyond these limits, the most frequent type of entry loses its oldest sample. An entry that equals a sample replaces that. */
+const samplesMax = 64;
+const sampleBytesMax = 512 * 1024;
+
+const resolved: Promise<void> = Promise.resolve();
+
+export const bytesOf = ({ before, payload, after }: Sample): number => before.length + payload.length + after.length;
+
+/**
+ * Remembers what the application's entries since the last snapshot have returned. The file is written before a caller learns an outcome,
+ * so it survives the death of the process. It is never synced: whatever a power cut leaves of it is still true.
+ */
+export class Journal {
+  /** The head that the previous life has written. */
+  readonly former: JournalHead | undefined;
+  readonly samples: Map<RoundNum, Sample> = new Map();
+  readonly #path: string;
+  readonly #onError: (error: unknown) => void;
+  #head: JournalHead;
+  #outcomes: number[] = [];
+  /** This life has applied the outcomes before this index. The others are from the previous life. */
+  #applied = 0;
+  #written = 0;
+  #sampleLines = '';
+  #isDue = false;
+  #isWriting = false;
+  #file: number | undefined;
+
+  /** Reads the file, and changes nothing. `head.after` is the round of the stored snapshot. */
+  constructor(directory: string, head: JournalHead, onError: (error: unknown) => void) {
+    this.#path = join(directory, journalName);
+    this.#head = head;
+    this.#onError = onError;
+    const found = attempt(() => parseJournal(readFileSync(this.#path, 'utf8')));
+    this.former = found?.head;
+    // The process may have died before it had stored an installed snapshot.
+    if (found === undefined || found.head.after > head.after) return;
+    this.#outcomes = [...found.outcomes];
+    for (const sample of found.samples) this.#keep(sample);
+    this.dropThrough(head.after);
+  }
+
+  get outcomes(): readonly number[] {
+    return this.#outcomes;
+  }
+
+  /** Records an applied entry. Returns false if the previous life had another outcome. */
+  add(round: RoundNum, id: number, outcome: number, sample: Sample | undefined): boolean {
+    if (this.#applied >= outcomesMax * outcomeWidth) this.reset(round - 1);
+    const all = this.#outcomes;
+    const at = this.#applied;
+    if (at < all.length && (all[at] !== round || all[at + 1] !== id)) all.length = at;
+    const isSame = at === all.length || all[at + 2] === outcome;
+    if (at < all.length) this.samples.delete(round);
+    all[at] = round;
+    all[at + 1] = id;
+    all[at + 2] = outcome;
+    this.#applied += outcomeWidth;
+    if (sample !== undefined) {
+      this.#keep(sample);
+      this.#sampleLines += sampleLine(sample);
+    }
+    // This runs after the entries that are applied together, and before the promises of their outcomes.
+    if (!this.#isDue) void resolved.then(this.#flush);
+    this.#isDue = true;
+    return isSame;
+  }
+
+  #keep(sample: Sample): void {
+    for (const { round, outcome, payload } of this.samples.values())
+      if (outcome === sample.outcome && Buffer.compare(payload, sample.payload) === 0) this.samples.delete(round);
+    this.samples.set(sample.round, sample);
+    for (;;) {
+      const all = [...this.samples.values()];
+      if (all.length <= samplesMax && all.reduce((sum, each) => sum + bytesOf(each), 0) <= sampleBytesMax) return;
+      const counts = new Map<string, number>();
+      for (const { type } of all) counts.set(type, (counts.get(type) ?? 0) + 1);
+      const most = Math.max(...counts.values());
+      this.samples.delete((all.find(({ type }) => counts.get(type) === most) as Sample).round);
+    }
+  }
+
+  /** Forgets the outcomes that a stored snapshot covers. */
+  dropThrough(round: RoundNum): void {
+    let count = 0;
+    while ((this.#outcomes[count] ?? Number.POSITIVE_INFINITY) <= round) count += outcomeWidth;
+    this.#outcomes = this.#outcomes.slice(count);
+    this.#applied = Math.max(this.#applied - count, 0);
+    this.#head = { ...this.#head, after: Math.max(round, this.#head.after) };
+    this.#rewrite();
+  }
+
+  /** Forgets everything, because the node continues with another state of this round. */
+  reset(round: RoundNum): void {
+    this.#outcomes = [];
+    this.#applied = 0;
+    this.#head = { ...this.#head, after: round };
+    this.dropSamples();
+  }
+
+  dropSamples(): void {
+    this.samples.clear();
+    this.#rewrite();
+  }
+
+  /** Writes the file from now on. */
+  begin(): void {
+    this.#isWriting = true;
+    this.#rewrite();
+  }
+
+  end(): void {
+    this.#isWriting = false;
+    this.#close();
+  }
+
+  readonly #flush = (): void => {
+    const file = this.#file;
+    if (file !== undefined && this.#written < this.#applied) {
+      const text = lineOf(this.#outcomes.slice(this.#written, this.#applied)) + this.#sampleLines;
+      this.#tolerating(() => writeFileSync(file, text));
+    }
+    this.#isDue = false;
+    this.#written = this.#applied;
+    this.#sampleLines = '';
+  };
+
+  #rewrite(): void {
+    if (!this.#isWriting) return;
+    this.#close();
+    this.#flush();
+    const lines = [lineOf(this.#head), lineOf(this.#outcomes), ...[...this.samples.values()].map(sampleLine)];
+    const draft = `${this.#path}.tmp`;
+    this.#tolerating(() => {
+      rmSync(draft, { force: true });
+      this.#file = openSync(draft, 'wx', 0o600);
+      writeFileSync(this.#file, lines.join(''));
+      renameSync(draft, this.#path);
+      void shareFile(this.#path);
+    });
+  }
+
+  /** The data is safe without this file, so the node goes on. The next snapshot writes the file anew. */
+  #tolerating(write: () => void): void {
+    try {
+      write();
+    } catch (error) {
+      this.#close();
+      this.#onError(error);
+    }
+  }
+
+  #close(): void {
+    const file = this.#file;
+    this.#file = undefined;
+    if (file !== undefined) attempt(() => closeSync(file));
+  }
+}

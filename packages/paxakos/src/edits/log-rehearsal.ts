@@ -1,0 +1,84 @@
+// Rehearses the entries that a start will replay. The node's own replay is no substitute: it lacks the last acknowledged entries, whose
+// commits are stored up to 50 ms later, and the node applies these only once it has written to its log.
+import type { AnyState, RoundNum, Storage, StoredSnapshot } from '@paxakos/core';
+import type { Entry } from '@paxakos/core/contracts';
+import { decodeRecord, openSnapshot, payloadOf, thawState, typeOf } from '@paxakos/core/formats';
+import type { Journal } from './journal.ts';
+import { outcomeWidth } from './journal-format.ts';
+import { type Difference, type Origin, rehearse, type Step } from './rehearsal.ts';
+import { attempt, type StateCopies } from './state-copies.ts';
+import { digestOf } from './value-digest.ts';
+
+/** Resolves to the first entry of the journal that the code treats differently. Changes no file. */
+export async function rehearseLog(
+  copies: StateCopies,
+  storage: Storage,
+  journal: Journal,
+): Promise<Difference | undefined> {
+  if (journal.outcomes.length === 0) return undefined;
+  const snapshot = await storage.openSnapshot();
+  const initial = attempt(() => copies.initial());
+  // A state may live in the variables of its module, which `thaw` sets and `create` does not.
+  const rewind = (): unknown => initial && attempt(() => copies.thaw(initial));
+  const origin: Origin = async () => {
+    const parts = snapshot === undefined ? {} : await partsOf(copies, snapshot);
+    rewind();
+    return () => ('own' in parts ? copies.factory.thaw(parts.own) : copies.thaw(copies.initial()));
+  };
+  try {
+    return await rehearse(copies, origin, await stepsOf(journal, entriesOf(storage, snapshot)));
+  } catch {
+    // The start itself reports a damaged file, or a state that cannot be thawed.
+    return undefined;
+  } finally {
+    rewind();
+    await snapshot?.close();
+  }
+}
+
+/** Beside locks and maps, a snapshot has the application's state only once that has applied an entry. */
+async function partsOf({ codec }: StateCopies, snapshot: StoredSnapshot): Promise<{ readonly own?: unknown }> {
+  const thaw = (frozen: unknown): AnyState =>
+    ('paxakos/coordination' in Object(frozen) ? frozen : { own: frozen }) as never;
+  const { parts } = await openSnapshot(snapshot.read());
+  return (await thawState({ codec, state: { thaw } as never }, parts)) as object;
+}
+
+type Placed = { readonly round: RoundNum; readonly entry: Entry };
+
+async function* entriesOf(storage: Storage, snapshot: StoredSnapshot | undefined): AsyncGenerator<readonly Placed[]> {
+  if (snapshot !== undefined) {
+    const { image, parts } = await openSnapshot(snapshot.read());
+    // Only the end of the parts closes the file.
+    for await (const _ of parts);
+    yield [...image.accepted, ...image.committed];
+  }
+  for await (const bytes of storage.read({ from: (snapshot?.round ?? 0) + 1, to: Number.MAX_SAFE_INTEGER })) {
+    const record = decodeRecord(bytes);
+    if (record.type === 'entries') yield record.entries;
+    if (record.type === 'accept') yield record.entries.map((entry, at) => ({ round: record.from + at, entry }));
+  }
+}
+
+/** Ends before the first entry that the disk lacks: a follower may apply an entry before it has stored it. */
+async function stepsOf({ outcomes, samples }: Journal, stored: AsyncIterable<readonly Placed[]>): Promise<Step[]> {
+  const entries = new Map<RoundNum, Entry>();
+  for await (const some of stored) for (const { round, entry } of some) entries.set(round, entry);
+  const steps: Step[] = [];
+  for (let at = 0; at < outcomes.length; at += outcomeWidth) {
+    const [round = 0, idDigest, outcome = 0] = outcomes.slice(at, at + outcomeWidth);
+    const entry = entries.get(round);
+    if (entry?.kind !== 'application') break;
+    const id = Buffer.from(entry.id).toString();
+    if (digestOf(id) !== idDigest) break;
+    steps.push({
+      round,
+      id,
+      type: typeOf(entry),
+      payload: payloadOf(entry),
+      outcome,
+      after: samples.get(round)?.after,
+    });
+  }
+  return steps;
+}

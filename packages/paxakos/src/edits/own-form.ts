@@ -1,0 +1,22 @@
+import type { AnyState } from '@paxakos/core';
+import { StateCopies } from './state-copies.ts';
+
+/** The type of the entry that switches the version of a state. From then on, this key marks a wrapper around the frozen state. */
+export const versionKey = 'paxakos/version';
+
+/** A frozen state as the application's `thaw` and `freeze` know it. */
+interface OwnForm {
+  readonly stored: unknown;
+  /** These copies can only be thawed and frozen. */
+  readonly copies: StateCopies;
+  formOf(this: void, state: AnyState): unknown;
+}
+
+export function ownForm(copies: StateCopies, frozen: unknown): OwnForm {
+  if (!(versionKey in Object(frozen))) return { stored: frozen, copies, formOf: (state) => state.freeze() };
+  const { factory, codec } = copies;
+  const viewOf = (state: AnyState): AnyState => (factory.viewOf?.(state) ?? state) as AnyState;
+  const thaw = (state: unknown): AnyState => viewOf(factory.thaw({ ...(frozen as object), state }));
+  const formOf = (state: AnyState): unknown => viewOf(state).freeze();
+  return { stored: Object(frozen).state, copies: new StateCopies({ ...factory, thaw }, codec), formOf };
+}

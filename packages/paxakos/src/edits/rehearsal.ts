@@ -1,0 +1,82 @@
+// Applies recorded entries to a copy of the state, and compares the results with the record.
+import { type AnyState, isPaxakosError, type RoundNum } from '@paxakos/core';
+import { listedBy } from '../member/member-definition.ts';
+import type { Sample } from './journal-format.ts';
+import { attempt, type StateCopies, type StoredEntry } from './state-copies.ts';
+import { future, past, present } from './surroundings.ts';
+import { digestOf } from './value-digest.ts';
+import { hasLeaf, leavesOf, valueAt } from './value-leaves.ts';
+
+/** An entry, the digest of its outcome, and perhaps the frozen state after it. */
+export interface Step extends StoredEntry {
+  readonly outcome: number;
+  readonly after: Uint8Array | undefined;
+}
+
+export interface Difference {
+  readonly round: RoundNum;
+  readonly type: string;
+  readonly what: 'returns another outcome' | 'leaves another state' | 'throws';
+  readonly cause?: unknown;
+}
+
+/** Resolves to a function that makes the state before the first step. Each call has its own copy of the data. */
+export type Origin = () => Promise<() => AnyState>;
+
+/** Resolves to the first difference that neither the clock nor chance explains. Rejects if the state cannot be made. */
+export async function rehearse(
+  copies: StateCopies,
+  origin: Origin,
+  steps: readonly Step[],
+): Promise<Difference | undefined> {
+  let common: [string, Difference][] | undefined;
+  for (const within of [present, past, future]) {
+    const make = await origin();
+    const found = within(() => new Map(differencesOf(copies, make(), steps)));
+    common = (common ?? [...found]).filter(([result]) => found.has(result));
+    if (common.length === 0) break;
+  }
+  return common?.[0]?.[1];
+}
+
+/** Resolves to the first sample that the code treats differently. It may no longer thaw the state of an old one. */
+export async function rehearseSamples(copies: StateCopies, samples: Iterable<Sample>): Promise<Difference | undefined> {
+  for (const sample of samples) {
+    const found = await rehearse(copies, async () => () => copies.thaw(sample.before), [sample]).catch(() => {});
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Yields the differences up to the first other outcome, each with a text that identifies the new result. */
+function* differencesOf(copies: StateCopies, state: AnyState, steps: readonly Step[]): Generator<[string, Difference]> {
+  for (const step of steps) {
+    const { round, type, after } = step;
+    // The node itself stops before a type that the code lacks.
+    if (listedBy(state)?.includes(type) === false) return;
+    let outcome: number;
+    try {
+      outcome = digestOf(copies.apply(state, step));
+    } catch (cause) {
+      if (!isPaxakosError(cause, 'PAXAKOS_UNKNOWN_ENTRY')) yield [`${round}`, { round, type, what: 'throws', cause }];
+      return;
+    }
+    if (outcome !== step.outcome)
+      return yield [`${round} ${outcome}`, { round, type, what: 'returns another outcome' }];
+    for (const change of (after && attempt(() => changesOf(copies, state, after))) ?? [])
+      yield [`${round} ${change}`, { round, type, what: 'leaves another state' }];
+  }
+}
+
+/** Returns the values that differ from the recorded state. A value that `thaw` converts does not count, and neither does a new or a random key. */
+function changesOf(copies: StateCopies, state: AnyState, recorded: Uint8Array): readonly string[] {
+  const now = copies.decode(copies.codec.encode(state.freeze()));
+  const changed = [...leavesOf(copies.decode(recorded))].filter(
+    (leaf) => !hasLeaf(now, leaf) && valueAt(now, leaf.path) !== undefined,
+  );
+  if (changed.length === 0) return [];
+  const converted = copies.thaw(recorded).freeze();
+  return changed
+    .filter((leaf) => hasLeaf(converted, leaf))
+    .map(({ path }) => `${path.join()} ${digestOf(valueAt(now, path))}`);
+}

@@ -1,0 +1,62 @@
+import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxakos/core';
+import { isSmallValue } from '@paxakos/core/plugin-kit';
+
+/** An entry whose fields are encoded, because a handler may change the object that it gets. */
+export interface StoredEntry {
+  readonly round: RoundNum;
+  readonly id: string;
+  readonly type: string;
+  readonly payload: Uint8Array;
+}
+
+const ignore = (): void => {};
+
+/** Returns `undefined` if the application's code throws. The node reports such a fault where it has an effect. */
+export function attempt<Result>(work: () => Result): Result | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Makes states for trials. A program may keep the state that `create` or `thaw` has returned last, so these must be made before the node
+ * gets its state, or after its stop.
+ */
+export class StateCopies {
+  readonly factory: StateFactory<AnyState>;
+  readonly codec: Codec;
+
+  constructor(factory: StateFactory<AnyState>, codec: Codec) {
+    this.factory = factory;
+    this.codec = codec;
+  }
+
+  /** Returns `undefined` if the value is large, or if the codec refuses it. */
+  encode(value: unknown): Uint8Array | undefined {
+    return attempt(() => (isSmallValue(value) ? new Uint8Array(this.codec.encode(value)) : undefined));
+  }
+
+  decode(bytes: Uint8Array): unknown {
+    return this.codec.decode(new Uint8Array(bytes));
+  }
+
+  freeze(state: AnyState): Uint8Array | undefined {
+    return attempt(() => this.encode(state.freeze()));
+  }
+
+  thaw(bytes: Uint8Array): AnyState {
+    return this.factory.thaw(this.decode(bytes));
+  }
+
+  /** Returns the frozen initial state. A trial thaws it, because the results of `create` may share an object. */
+  initial(): Uint8Array {
+    return new Uint8Array(this.codec.encode(this.factory.create().freeze()));
+  }
+
+  apply(state: AnyState, { round, id, type, payload }: StoredEntry): unknown {
+    const entry: AnyLogEntry = { id, type, ...(this.decode(payload) as object) };
+    return state.apply(entry as never, { round, change: ignore, setMembers: ignore, setConcurrency: ignore });
+  }
+}

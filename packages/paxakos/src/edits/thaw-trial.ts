@@ -1,0 +1,84 @@
+// Finds out what `thaw` does to a stored state, by freezing its result again.
+import { attempt, type StateCopies } from './state-copies.ts';
+import { future, past } from './surroundings.ts';
+import { fieldsOf, hasLeaf, isSame, kindOf, type Leaf, leavesOf, valueAt, withLeaf } from './value-leaves.ts';
+
+/** How the thawed state differs from the stored one. If nothing is lost, `thaw` has converted it. */
+export interface ThawChange {
+  /** One value from each place that is lost. */
+  readonly lost: readonly Leaf[];
+}
+
+/** Of the values that differ, this many are examined at each of this many places. */
+const leavesPerPlace = 3;
+const placesMax = 32;
+/** Of a large state, the first items of each collection are compared, up to a number of values. */
+const largeItemsMax = 100;
+const largeLeavesMax = 100_000;
+
+/** A converting `thaw` need not read the number of the old format. */
+const formatTag = /^\._*(v|(format|schema)?_?version|format|schema)$/i;
+
+function byPlace(leaves: readonly Leaf[]): readonly (readonly Leaf[])[] {
+  const places = new Map<string, Leaf[]>();
+  for (const leaf of leaves) {
+    const known = places.get(leaf.place) ?? [];
+    const isNew = known.length < leavesPerPlace && known.every(({ value }) => value !== leaf.value);
+    if (isNew && leaf.value !== null && !formatTag.test(leaf.place)) places.set(leaf.place, [...known, leaf]);
+  }
+  return [...places.values()].slice(0, placesMax);
+}
+
+function otherThan(value: unknown): unknown {
+  if (typeof value === 'number') return Math.abs(value) * 2 + 1_001;
+  if (typeof value === 'string') return `1${value}`;
+  return typeof value === 'boolean' ? !value : undefined;
+}
+
+/** Tries `thaw` on copies of a small state. A value is lost if the result is the same with another value, and without it. */
+export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange | undefined {
+  const thawed = (frozen: unknown, within = past): unknown => within(() => copies.factory.thaw(frozen).freeze());
+  const stored = copies.decode(bytes);
+  const result = attempt(() => thawed(copies.decode(bytes)));
+  if (isSame(stored, result) && fieldsOf(stored).length === fieldsOf(result).length) return undefined;
+  const later = attempt(() => thawed(copies.decode(bytes), future));
+  const isOfClock = ({ path }: Leaf): boolean => !isSame(valueAt(result, path), valueAt(later, path));
+  const changed = [...leavesOf(stored)].filter((leaf) => !hasLeaf(result, leaf));
+  const isIgnored = ({ path, value }: Leaf): boolean =>
+    (path.length === 0 ? [otherThan(value)] : [otherThan(value), undefined]).every((other) =>
+      isSame(
+        result,
+        attempt(() => thawed(withLeaf(copies.decode(bytes), path, other))),
+      ),
+    );
+  const suspects = changed.filter((leaf) => leaf.path.length === 0 || !isOfClock(leaf));
+  if (changed.length > 0 && suspects.length === 0) return undefined;
+  return { lost: byPlace(suspects).flatMap((leaves) => (leaves.every(isIgnored) ? leaves.slice(0, 1) : [])) };
+}
+
+/** Compares a large state, which is thawed only once. A value is lost if it is nowhere in the result, and that has fewer values. */
+export function compareLargeThaw(stored: unknown, result: unknown): ThawChange | undefined {
+  const changed: Leaf[] = [];
+  let left = largeLeavesMax;
+  for (const leaf of leavesOf(stored, largeItemsMax)) {
+    if (left-- === 0) break;
+    if (!hasLeaf(result, leaf)) changed.push(leaf);
+  }
+  if (changed.length === 0) return undefined;
+  const places = byPlace(changed);
+  const missing = new Set(places.flat().map(({ value }) => value));
+  let growth = 0;
+  for (const _ of leavesOf(stored)) growth -= 1;
+  for (const { value } of leavesOf(result)) {
+    growth += 1;
+    missing.delete(value);
+  }
+  return { lost: growth < 0 ? places.flatMap((leaves) => leaves.find(({ value }) => missing.has(value)) ?? []) : [] };
+}
+
+/** After a rollback, `thaw` may take a whole object for its number. It then loses nothing, but the next entry destroys the value. */
+export function misreadKind(stored: unknown, initial: unknown): ThawChange | undefined {
+  const kinds = [kindOf(stored), kindOf(initial)];
+  if (kinds[0] === kinds[1] || kinds.includes('nothing')) return undefined;
+  return { lost: [{ path: [], place: '', value: stored }] };
+}

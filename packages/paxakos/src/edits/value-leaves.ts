@@ -1,0 +1,81 @@
+// Walks a frozen state. Maps are told by their methods, because a bundled member module has its own class `StateMap`.
+import { isDeepStrictEqual } from 'node:util';
+
+/** The keys and indexes that lead to a value. */
+export type Path = readonly unknown[];
+
+/** A value that contains no others. */
+export interface Leaf {
+  readonly path: Path;
+  /** The path as a text, with `*` for each item of a collection, such as `.orders.*.cents`. */
+  readonly place: string;
+  readonly value: unknown;
+}
+
+/** An object with more keys counts as a collection. */
+const fieldsMax = 32;
+
+type AnyMap = Map<unknown, unknown> & { freeze?(): unknown };
+
+const isMap = (value: unknown): value is AnyMap => typeof (value as AnyMap | undefined)?.get === 'function';
+const isRecord = (value: unknown): value is object =>
+  Object.prototype.toString.call(value) === '[object Object]' && !isMap(value);
+
+export const fieldsOf = (value: unknown): readonly string[] => (isRecord(value) ? Object.keys(value) : []);
+
+export function kindOf(value: unknown): string {
+  if (value === undefined || value === null) return 'nothing';
+  if (typeof value !== 'object') return `a ${typeof value}`;
+  return Array.isArray(value) ? 'an array' : isMap(value) ? 'a map' : 'an object';
+}
+
+/** Yields the leaves in the first `itemsMax` items of each collection. */
+export function* leavesOf(
+  value: unknown,
+  itemsMax: number = Number.POSITIVE_INFINITY,
+  path: Path = [],
+  place = '',
+): Generator<Leaf> {
+  const fields = isRecord(value) ? Object.entries(value) : undefined;
+  const items = fields ?? (Array.isArray(value) ? value.entries() : isMap(value) ? value : undefined);
+  if (items === undefined) return yield { path, place, value };
+  const isNamed = fields !== undefined && fields.length <= fieldsMax;
+  let left = itemsMax;
+  for (const [key, item] of items) {
+    if (left-- === 0) return;
+    yield* leavesOf(item, itemsMax, [...path, key], `${place}.${isNamed ? String(key) : '*'}`);
+  }
+}
+
+export function valueAt(value: unknown, path: Path): unknown {
+  const step = (from: unknown, key: unknown): unknown => {
+    if (isMap(from)) return from.get(key) ?? (from.has(key) ? null : undefined);
+    return typeof from === 'object' && from !== null ? Reflect.get(from, String(key)) : undefined;
+  };
+  return path.reduce(step, value);
+}
+
+export const hasLeaf = (value: unknown, leaf: Leaf): boolean =>
+  isDeepStrictEqual(valueAt(value, leaf.path), leaf.value);
+
+/** Returns true if both have the same leaves. */
+export function isSame(one: unknown, other: unknown): boolean {
+  const covers = (outer: unknown, inner: unknown): boolean =>
+    [...leavesOf(inner)].every((leaf) => hasLeaf(outer, leaf));
+  return covers(one, other) && covers(other, one);
+}
+
+/** Returns a copy that has `leaf` at `path`, or nothing if `leaf` is `undefined`. */
+export function withLeaf(value: unknown, path: Path, leaf: unknown): unknown {
+  if (path.length === 0) return leaf;
+  const [key, ...rest] = path;
+  const inner = withLeaf(valueAt(value, [key]), rest, leaf);
+  if (Array.isArray(value))
+    return inner === undefined ? value.toSpliced(key as number, 1) : value.with(key as number, inner);
+  const copy = isMap(value)
+    ? new (value.constructor as MapConstructor)(value)
+    : new Map(Object.entries(value as object));
+  if (inner === undefined) copy.delete(key as string);
+  else copy.set(key as string, inner);
+  return isMap(value) ? ((copy as AnyMap).freeze?.() ?? copy) : Object.fromEntries(copy);
+}

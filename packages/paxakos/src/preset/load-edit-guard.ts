@@ -1,0 +1,19 @@
+import { type AnyState, defineDecoration, type StateFactory } from '@paxakos/core';
+import { spelledFlags } from '@paxakos/core/plugin-kit';
+import { isFsStorage } from '@paxakos/storage-fs/shared';
+import type { GuardedParts, GuardOptions } from '../edits/guard-edits.ts';
+
+/** Loads the guard only for a state of the application in a directory. `createNode` refuses an invalid state or invalid flags. */
+export async function loadEditGuard(
+  own: GuardedParts['own'],
+  storage: GuardedParts['storage'],
+  options: GuardOptions & { readonly flags: Readonly<Record<string, boolean>> },
+): Promise<GuardedParts> {
+  const name = 'editGuard';
+  const unguarded: GuardedParts = { own, storage, decorations: [], observed: (whole) => whole };
+  // A flag must name a decoration.
+  if (spelledFlags(Object(options.flags), [name])[name] === false)
+    return { ...unguarded, decorations: [defineDecoration()({ name, install: () => ({}) }) as never] };
+  if (typeof own?.create !== 'function' || typeof own.thaw !== 'function' || !isFsStorage(storage)) return unguarded;
+  return (await import('../edits/guard-edits.ts')).guardEdits(own as StateFactory<AnyState>, storage, options);
+}
