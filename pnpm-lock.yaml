@@ -1234,6 +1234,9 @@ importers:
       '@ava/typescript':
         specifier: 6.0.0
         version: 6.0.0
+      '@nats-io/transport-node':
+        specifier: 3.3.1
+        version: 3.3.1
       '@paxakos/admin':
         specifier: workspace:^
         version: link:../admin
@@ -1267,6 +1270,9 @@ importers:
       ava:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
+      ioredis:
+        specifier: 6.0.0
+        version: 6.0.0(supports-color@8.1.1)
       typescript:
         specifier: 7.0.2
         version: 7.0.2

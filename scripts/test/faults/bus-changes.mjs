@@ -47,8 +47,9 @@ export async function changeBuses(t, cwd, { program, order, serves = false }) {
       `the counts over ${bus}`,
       () => hasEnded() || runs.every(({ output }) => /^counted|^\w runs;/m.test(output)),
     );
-    const expected = Array.from({ length: serves ? 1 : ids.length }, (_, at) => `counted ${total + at + 1}`);
-    t.deepEqual(new Set(outputs().match(/^counted.*/gm)), new Set(expected), `${bus}: ${outputs()}`);
+    const expected = Array.from({ length: serves ? 1 : ids.length }, (_, at) => total + at + 1);
+    const counts = (outputs().match(/(?<=^counted ).*/gm) ?? []).map(Number).sort((one, other) => one - other);
+    t.deepEqual(counts, expected, `${bus}: ${outputs()}`);
     total += expected.length;
     for (const { child, closed } of runs) {
       child.kill('SIGTERM');
