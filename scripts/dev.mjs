@@ -210,13 +210,14 @@ async function changeset(args) {
   if (built !== 0) return built;
   if (args[0] === 'publish') return publish(args.slice(1));
   const { raisePeerRanges } = await import('./peer-ranges.mjs');
-  const { addCarriersChangeset, versionsOfPackages } = await import('./versions.mjs');
+  const { addCarriersChangeset, versionsOfPackages, writeRelease } = await import('./versions.mjs');
   const before = versionsOfPackages();
   // A raised carrier may be carried too.
   for (let isOpen = args[0] === 'version'; isOpen; ) isOpen = addCarriersChangeset(plannedReleases());
   const code = await run(binPath('changeset'), args);
   if (code !== 0 || args[0] !== 'version') return code;
   raisePeerRanges(before);
+  writeRelease();
   updateRootManifest();
   return 0;
 }

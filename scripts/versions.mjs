@@ -1,5 +1,5 @@
 // Gives a tarball a new version with each package that it carries. `npm run changeset -- version` applies this rule.
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicPackagesOf, root } from './bootstrap.mjs';
 import { contentsOf } from './pack/contents.mjs';
@@ -29,4 +29,10 @@ export function addCarriersChangeset(released, workspace = root) {
   const text = `---\n${names.map((name) => `'${name}': patch\n`).join('')}---\n\nThe tarball carries newer versions of other packages.\n`;
   writeFileSync(join(workspace, `.changeset/carriers-${released.length}.md`), text);
   return true;
+}
+
+/** Copies the version of `paxakos` into its source, from which a replica reports it. */
+export function writeRelease() {
+  const file = join(root, 'packages/paxakos/src/release.ts');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/= '.*'/, `= '${versionsOfPackages().get('paxakos')}'`));
 }

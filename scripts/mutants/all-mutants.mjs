@@ -1,4 +1,5 @@
 import { adminMutants } from './admin-mutants.mjs';
+import { censusMutants } from './census-mutants.mjs';
 import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
@@ -46,6 +47,7 @@ export const allMutants = [
   ...presenceMutants,
   ...recipeMutants,
   ...replicaMutants,
+  ...censusMutants,
   ...memberMutants,
   ...scheduleMutants,
   ...adminMutants,

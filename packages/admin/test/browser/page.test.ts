@@ -4,8 +4,12 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { launchBrowser, openPage, type Page } from '@paxakos/browser';
+import { coordinated } from '@paxakos/coordination';
+import { createNode, defineDecoration } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { admin, type ProcessStatus } from '../../src/index.ts';
 import { answerWith, serve, startAlone, token } from '../admin-cluster.ts';
 
 const name = '<script>document.title="broken"</script><img src=x>';
@@ -113,4 +117,29 @@ test('page: works below a prefix, asks another machine for the token, and notice
   await see(page, '#notice', 'This node does not answer');
   isSilent = false;
   await see(page, '#live', 'live');
+});
+
+test('page: lists the processes of a single machine, and asks for no token if none is set', async (t) => {
+  const host: ProcessStatus = {
+    pid: 7,
+    hostname: '<b>web</b>',
+    role: 'host',
+    release: '0.5.0',
+    version: 2,
+    lacks: null,
+  };
+  const api = { processes: (): ProcessStatus[] => [host, { ...host, pid: 8, role: 'unfit', lacks: 'the type "fee"' }] };
+  const transport = memoryNetwork().transport('a');
+  const node = await createNode({ id: 'a', members: ['a'], transport, state: coordinated() })
+    .with(defineDecoration()({ name: 'sharedMember', inert: api, install: () => api }))
+    .with(admin({ port: 0 }))
+    .start();
+  t.teardown(async () => void (await node.stop()));
+  const { page, problems } = await openPage(browser, `${node.admin.url}`);
+  await see(page, '#verdict', 'Running on one machine');
+  await see(page, '#processes tr', '7 on <b>web</b>ahost0.5.02');
+  await see(page, '#processes tr', 'unfit lacks the type "fee"');
+  t.false(await page.isVisible('#login'));
+  t.deepEqual(problems, []);
+  await saveScreenshots(page, 'machine');
 });

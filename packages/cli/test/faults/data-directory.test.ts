@@ -27,7 +27,15 @@ test('--data: the commands work on a path that is too long for a socket, and fol
   void second.schedules.run('report', '0 3 * * *', () => {});
   while ((await second.schedules.list()).length === 0) await sleep(10);
 
-  t.regex((await cli('status')).out, /^ID +ROLE.*\na +leader/);
+  const { out } = await cli('status');
+  t.regex(out, /^ID +ROLE.*\na +leader/);
+  t.regex(
+    out,
+    new RegExp(`\nPID +MEMBER +ROLE +RELEASE.*\n${process.pid} +a +host +\\d+\\.\\d+.*\n\nrunning on one machine`),
+  );
+  t.like(JSON.parse((await cli('status', '--json')).out), {
+    members: [{ processes: [{ pid: process.pid, role: 'host' }] }],
+  });
   t.like(await cli('status', '--can-stop', 'a'), { code: 1 });
   t.like(await cli('schedules', 'pause', 'report'), { code: 0 });
   t.like(await second.schedules.list(), [{ isPaused: true }]);

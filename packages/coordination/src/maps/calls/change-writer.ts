@@ -132,7 +132,10 @@ export class ChangeWriter {
   async #askAgain(known: number): Promise<number> {
     const { clock, signal } = this.#store;
     this.#asksUntil ??= clock.now() + formatWaitMsMax;
-    let format = known;
+    const first = this.#first?.transaction;
+    // A client's knowledge may be seconds old, and the last older process may have gone since.
+    const isRefused = first !== undefined && !isReadable(first, known);
+    let format = isRefused ? await this.#store.formatUpTo(mapsVersion, true) : known;
     while (format < mapsVersion && clock.now() < this.#asksUntil && !signal.aborted) {
       format = await this.#store.formatUpTo(mapsVersion, true);
       if (format < mapsVersion) await this.#pauses.pause(formatAskMs);
@@ -245,7 +248,7 @@ function isReadable({ conditions, operations, step }: MapCall, format: number): 
 
 function tooNew(): AppendError {
   const remedy =
-    'upgrade paxakos on all members, leave formatVersionMax unset, and start or remove those that are down';
+    'upgrade paxakos on all members and in each process that paxakos status lists, leave formatVersionMax unset, and start or remove those that are down';
   return new AppendError('PAXAKOS_UPGRADE', 'none', `a member is too old for this change, or may be: ${remedy}`);
 }
 

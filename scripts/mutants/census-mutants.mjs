@@ -1,0 +1,64 @@
+// Bugs in what a member declares for the processes of its machine, and remembers of its peers.
+import { mutantsOf } from './mutants-of.mjs';
+
+const operate = 'packages/core/src/node/operate';
+const replica = 'packages/paxakos/src/replica';
+const formats = ['core', 'node/stored-formats'];
+const pure = ['paxakos', 'census'];
+const real = ['paxakos', 'faults/census'];
+
+export const censusMutants = [
+  ...mutantsOf(
+    `${operate}/member-formats.ts`,
+    [
+      ['H106 a member declares more than its standbys read', 'standby.reads(name)', 'standby.reads(name) + 999'],
+      [
+        'H106 the memory of a member outranks its answer',
+        'this.#exchange.hasHeard(member)',
+        '!this.#memory.versionsOf(member)',
+      ],
+    ],
+    formats,
+  ),
+  ...mutantsOf(
+    `${operate}/member-formats.ts`,
+    [['H106 a restart forgets the formats of the peers', 'await this.#memory.load();', '']],
+    real,
+  ),
+  ...mutantsOf(
+    `${operate}/format-memory.ts`,
+    [['H106 the memory holds before a member could speak', 'clock.now() + silenceMs', 'clock.now() - silenceMs']],
+    formats,
+  ),
+  ...mutantsOf(
+    'packages/core/src/plugin-kit/format-exchange.ts',
+    [['H106 a lost revision is not repeated', 'this.doubt(id);', '']],
+    formats,
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/own/peer-types.ts',
+    [['H106 the peers do not learn of an older standby', 'this.#question(this.#host.node.members.all);', '']],
+    ['paxakos', 'new-entry-types'],
+  ),
+  ...mutantsOf(
+    `${replica}/census/oldest-release.ts`,
+    [
+      ['H106 a standby of 0.3 passes for 0.4', 'waiters > heirs', 'waiters > heirs + 1'],
+      ['H106 a takeover forgets a paused standby', " || inherited === 'paused'", ''],
+    ],
+    pure,
+  ),
+  ...mutantsOf(
+    `${replica}/census/abilities.ts`,
+    [['H106 a process without a state holds types back', '!hasOwnState || entryTypes', 'entryTypes']],
+    pure,
+  ),
+  ...mutantsOf(
+    `${replica}/hosting/host-member.ts`,
+    [
+      ['H106 the member does not know its standbys', 'standbys: census,', ''],
+      ['H106 no process learns that it is unfit', 'census.follow(node);', ''],
+    ],
+    real,
+  ),
+];
