@@ -1,4 +1,4 @@
-import { PaxakosError } from '@paxakos/core/contracts';
+import { isPaxakosError, PaxakosError } from '@paxakos/core/contracts';
 
 /**
  * Why a call did not get its leases.
@@ -30,7 +30,9 @@ export class LeaseTimeoutError extends PaxakosError {
   ) {
     const names = [name].flat();
     const time = waitMs === 0 ? 'without waiting' : `within ${waitMs} ms`;
-    const message = `${described(names)} could not be acquired ${time}, because ${obstacles[reason]}`;
+    const cause = options?.cause;
+    const hasThrown = isPaxakosError(cause, 'PAXAKOS_DISORIENTED') && cause.entryType !== undefined;
+    const message = `${described(names)} could not be acquired ${time}, because ${hasThrown ? cause.message : obstacles[reason]}`;
     super('PAXAKOS_LEASE_TIMEOUT', message, options);
     this.lease = names[0] as string;
     this.reason = reason;

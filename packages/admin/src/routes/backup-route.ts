@@ -1,3 +1,4 @@
+import type { Survey } from '../cluster/survey.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
@@ -7,11 +8,22 @@ const currentMs = 3_000;
 /** Each backup keeps a frozen state in memory. Further ones get 429. */
 const backupsMax = 2;
 
+/** After a handler has thrown, no read confirms a round. But if the majority has stopped at the same entry, no later state can be had. */
+function isLatest({ status: cluster }: Survey, round: number): boolean {
+  return cluster.hasMajority && cluster.members.every(({ appliedRound }) => (appliedRound ?? 0) <= round);
+}
+
 async function send({ node, reply, signal }: Call): Promise<void> {
   // A backup of the last survivor is better than none, so an outage only marks it.
-  const isStale = !(await node.isCurrent(currentMs, signal));
+  const isBehind = !(await node.isCurrent(currentMs, signal));
+  const isRebuilt = node.host.node.status === 'disoriented';
   const snapshot = await node.host.node.takeSnapshot();
-  reply.begin('application/octet-stream', { 'paxakos-round': snapshot.round, 'paxakos-stale': String(isStale) });
+  const isStale = isBehind && !(isRebuilt && isLatest(await node.survey(), snapshot.round));
+  reply.begin('application/octet-stream', {
+    'paxakos-round': snapshot.round,
+    'paxakos-stale': String(isStale),
+    'paxakos-rebuilt': String(isRebuilt),
+  });
   for await (const part of snapshot) await inTurn(signal, () => reply.write(part));
 }
 

@@ -76,6 +76,8 @@ async function download(given: BackupArguments, write: (chunk: Uint8Array) => Pr
     throw new CommandError(message, { exitCode: exitCodes.unavailable });
   }
   warnIfStale({ isStale });
+  if (response.headers['paxakos-rebuilt'] === 'true')
+    say('a handler has thrown, so this backup ends before that entry. Keep the directory, whose log has the rest');
   const checked = await checkBackup('the answer of the member', client.chunks(response), write);
   return { ...summaryOf(checked), bytes: checked.bytes, isStale };
 }

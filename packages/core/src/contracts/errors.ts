@@ -363,6 +363,10 @@ export class PassiveError extends AppendError {
 
 /** The node has no state, or its state came from a snapshot that already contains the entry. Code: `PAXAKOS_DISORIENTED`. */
 export class DisorientedError extends AppendError {
+  /** The round and the type of the entry whose handler has thrown, if that is why the node has no state. */
+  declare readonly round?: RoundNum;
+  declare readonly entryType?: string;
+
   /** `isContained`: true if a snapshot contains the entry. This only changes the message. */
   constructor(effect: AppendEffect, isContained = false) {
     const contained = 'the entry is committed, but this node got it in a snapshot, without its outcome: read the state';

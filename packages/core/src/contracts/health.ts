@@ -44,6 +44,7 @@ export type HealthProblemCode =
   | 'failed'
   | 'stopped'
   | 'disoriented'
+  | 'handlerThrew'
   | 'outdated'
   | 'notMember'
   | 'slowStorage'

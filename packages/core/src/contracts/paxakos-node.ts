@@ -155,7 +155,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
     listener: (event: EventOfType<PaxakosEvent<E>, Type>) => void,
   ): () => void;
   /**
-   * Takes a snapshot of the current state. The snapshot also contains any committed entries not yet applied to the state.
+   * Takes a snapshot of the current state. The snapshot also contains any committed entries not yet applied to the state. If a handler has
+   * thrown, it has the state before that entry, which the node rebuilds from its storage.
    *
    * @example
    * ```ts

@@ -19,7 +19,7 @@ export function readState(core: NodeCore): ReadFunction {
     const isLinearizable = consistency === 'linearizable' || core.applier.round < minRound || isTooOld;
     if (isLinearizable) await core.readQueue.wait(signal);
     const { state, round } = core.applier;
-    if (state === undefined) throw new DisorientedError('none');
+    if (state === undefined) throw core.applier.fault?.errorOf('none') ?? new DisorientedError('none');
     if (round < minRound)
       throw new InvalidError('minRound', minRound, `pass a committed round; the log ends at ${round}`);
     return fn(core.options.state.viewOf?.(state) ?? state, round, isLinearizable ? 'linearizable' : 'stale');

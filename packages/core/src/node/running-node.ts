@@ -34,6 +34,7 @@ import { appendOnce } from './append/append-once.ts';
 import { noOptions } from './append/append-options.ts';
 import { earlyMembersOf } from './early/early-members.ts';
 import type { NodeCore } from './node-core.ts';
+import { snapshotBeforeFault } from './snapshots/rebuild-state.ts';
 
 /**
  * A running node, as an application or a decoration sees it. `append` and `read` belong to the highest layer below the caller.
@@ -144,7 +145,7 @@ export class RunningNode implements PaxakosNode {
     // Deferred, so that no slice of entries is being applied when the snapshot is taken.
     return Promise.resolve().then(() => {
       if (this.#core.status === 'stopped') throw new StoppedError('takeSnapshot');
-      return this.#core.snapshots.take();
+      return this.#core.applier.fault === undefined ? this.#core.snapshots.take() : snapshotBeforeFault(this.#core);
     });
   }
 

@@ -58,7 +58,8 @@ const restorers: Readonly<Record<WireError['code'], (wire: WireError, codec: Cod
   PAXAKOS_NO_QUORUM: (wire, codec) => new NoQuorumError(wire.effect, reasonsOf(wire, codec)),
   PAXAKOS_UNACCEPTABLE: (wire, codec) => new UnacceptableError(decoded(wire.data, codec)),
   PAXAKOS_PASSIVE: ({ effect }) => new PassiveError(effect),
-  PAXAKOS_DISORIENTED: ({ effect }) => new DisorientedError(effect),
+  PAXAKOS_DISORIENTED: ({ effect, entryType, round }) =>
+    Object.assign(new DisorientedError(effect), entryType && { entryType, round }),
   PAXAKOS_EXILED: ({ effect }) => new ExiledError(effect),
   PAXAKOS_OVERLOADED: () => new OverloadedError(0),
   PAXAKOS_ABORTED: ({ effect }) => new AbortedError(effect, undefined),

@@ -16,7 +16,7 @@ import type { ClientEvents, ClientStatus } from './client-events.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import type { MemberBus } from './member-bus.ts';
 import type { ClientProblem } from './member-reports.ts';
-import { hurriedTicks, idleTicks, tickMs } from './request-sender.ts';
+import { faultTicks, hurriedTicks, idleTicks, tickMs } from './request-sender.ts';
 
 /** The time that `connect` waits for a member, in milliseconds. */
 const connectMsMax = 30_000;
@@ -74,7 +74,10 @@ export class ClusterMonitor {
     this.#bus = bus;
     this.#events = events;
     bus.sender.onStall = () => this.#doubt();
-    bus.onMessage = () => this.#wake();
+    bus.onMessage = () => {
+      this.#wake();
+      if (this.status === 'connected' && bus.reports.hasFault(bus.choice.current?.id ?? '')) this.#doubt();
+    };
     const fail = (error: Error): void => {
       if (this.failure !== undefined) return;
       this.failure = error;
@@ -101,7 +104,7 @@ export class ClusterMonitor {
       if (ticks * tickMs >= connectMsMax) throw this.#noMember();
       if (this.#bus.mayRespell && respellTicks.includes(ticks)) await this.#bus.respell();
       if (ticks < hurriedTicks || ticks % idleTicks === 0) sender.search();
-      if (ticks >= connectingTicks) this.#reportOutage();
+      if (ticks >= (this.#hasFault ? faultTicks : connectingTicks)) this.#reportOutage();
       await this.#until(() => choice.current !== undefined, tickMs, signal);
     }
     if (this.failure !== undefined) throw this.failure;
@@ -120,6 +123,10 @@ export class ClusterMonitor {
   /** Explains why no member completes a request. */
   get problem(): ClientProblem {
     return this.#problemSince(this.#clock.now() - newsMs);
+  }
+
+  get #hasFault(): boolean {
+    return this.#bus.reports.faultOf(this.#bus.choice.memberIds, this.#clock.now() - newsMs) !== undefined;
   }
 
   #problemSince(since: number): ClientProblem {
@@ -217,6 +224,7 @@ export class ClusterMonitor {
       cancel = this.#clock.after(tickMs, review);
       ticks += 1;
       if (ticks >= replacementTicks) this.#checkReplacement(Math.max(since, this.#clock.now() - newsMs));
+      if (ticks >= faultTicks && this.#hasFault) this.#reportOutage();
       if (ticks < Math.max(outageTicks, (this.#bus.sender.pace.callMs * 3) / tickMs)) return;
       this.#reportOutage();
       if (this.#bus.sender.size === 1) this.#endDoubt?.();
@@ -251,7 +259,7 @@ export class ClusterMonitor {
   #reportOutage(): void {
     const { problem } = this;
     if (this.status === 'connected' && this.#endDoubt === undefined) return;
-    this.#setStatus(problem.code === 'noMajority' ? 'noMajority' : 'disconnected', problem);
+    this.#setStatus(isAnswered(problem) ? 'noMajority' : 'disconnected', problem);
   }
 
   /** An idle client asks its member whether it still serves clients. This needs no slot there. */
@@ -304,13 +312,16 @@ export class ClusterMonitor {
   }
 
   #noMember(): TransportError {
-    const { code, message, remedy } = this.problem;
+    const { problem } = this;
+    const { message, remedy } = problem;
     const members = `the members ${this.#bus.choice.ids.join(', ')} of cluster "${this.#options.cluster}"`;
-    const outcome = code === 'noMajority' ? 'was ready for a client' : 'answered';
+    const outcome = isAnswered(problem) ? 'was ready for a client' : 'answered';
     const cause = `none of ${escapeText(members)} ${outcome} within 30 s (${message})`;
     return new TransportError(`${cause}: ${remedy}${this.#options.namesHint}`);
   }
 }
+
+const isAnswered = ({ code }: ClientProblem): boolean => code === 'noMajority' || code === 'handlerThrew';
 
 /** Returns the problems that a member has listed. A member of an earlier release lists none. */
 function problemsIn(answer: Answer, member: NodeId): readonly DecorationProblem[] {

@@ -13,3 +13,7 @@ const finalCodes: readonly WireError['code'][] = [
 export function isTransient({ code }: WireError): boolean {
   return !finalCodes.includes(code);
 }
+
+/** Returns true if the member has no state, because the handler of an entry has thrown. */
+export const isHandlerFault = ({ code, entryType }: WireError): boolean =>
+  code === 'PAXAKOS_DISORIENTED' && entryType !== undefined;

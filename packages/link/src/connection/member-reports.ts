@@ -2,6 +2,7 @@ import type { Clock, ClusterId, CommunicatorTrouble, DecorationProblemCode, Node
 import { majorityOf } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 import type { MemberMessage } from '../wire/member-message.ts';
+import { isHandlerFault } from './is-transient.ts';
 
 /** A problem of a client. The code is stable, but the texts may change in any release. With `'memberDown'`, all calls still work. */
 export interface ClientProblem {
@@ -10,6 +11,7 @@ export interface ClientProblem {
     | 'otherCluster'
     | 'noMajority'
     | 'memberDown'
+    | 'handlerThrew'
     /** This replica cannot host the member. Its calls work while another process does. */
     | 'unfit'
     | 'failed'
@@ -32,6 +34,8 @@ interface Report {
   foreign: ForeignAnswer | undefined;
   /** The last trouble with this member since its last message. */
   trouble: string | undefined;
+  /** The error of a member whose handler has thrown, until it serves again. */
+  fault?: string | undefined;
 }
 
 /** The maximum number of other clusters that are known to share the bus. */
@@ -51,12 +55,16 @@ export class MemberReports {
     this.#cluster = cluster;
   }
 
-  hear(id: NodeId, { isServing }: MemberMessage): void {
+  hear(id: NodeId, message: MemberMessage): void {
+    const { isServing } = message;
     const report = this.#reportOf(id);
     if (report.foreign !== undefined && this.#neighbours.size < neighboursMax)
       this.#neighbours.add(report.foreign.cluster);
     report.heardAt = this.#clock.now();
     report.isServing = isServing;
+    if (isServing) report.fault = undefined;
+    else if (message.type === 'answer' && 'error' in message.answer && isHandlerFault(message.answer.error))
+      report.fault = escapeText(message.answer.error.message);
     report.foreign = undefined;
     report.trouble = undefined;
     this.#busTrouble = undefined;
@@ -98,8 +106,26 @@ export class MemberReports {
     );
   }
 
+  /** Returns the problem of a member whose handler has thrown, unless another one serves. */
+  faultOf(members: readonly NodeId[], since: number): ClientProblem | undefined {
+    const id = members.find((each) => this.hasFault(each) && this.hasAnswered(each, since));
+    if (id === undefined || members.some((each) => this.isServing(each, since))) return undefined;
+    const message = `the member ${showText(id)} reports: ${this.#reportOf(id).fault}`;
+    return {
+      code: 'handlerThrew',
+      message,
+      remedy: 'deploy that correction; a restart with the same code does not help',
+    };
+  }
+
+  hasFault(id: NodeId): boolean {
+    return this.#reports.get(id)?.fault !== undefined;
+  }
+
   /** Explains why no member has completed a request since this time. */
   problemOf(members: readonly NodeId[], since: number): ClientProblem {
+    const fault = this.faultOf(members, since);
+    if (fault !== undefined) return fault;
     const answering = members.filter((id) => this.hasAnswered(id, since));
     const [foreign] = this.#foreignAnswers(members, since);
     const causes = this.causesOf(members, since);

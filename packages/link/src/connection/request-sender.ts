@@ -13,7 +13,7 @@ import {
 } from '../wire/client-message.ts';
 import type { Answer, MemberMessage } from '../wire/member-message.ts';
 import { ClientPace } from './client-pace.ts';
-import { isTransient } from './is-transient.ts';
+import { isHandlerFault, isTransient } from './is-transient.ts';
 import { LeaderReferral } from './leader-referral.ts';
 import type { MemberChoice } from './member-choice.ts';
 
@@ -34,6 +34,11 @@ const welcomeMs = 5_000;
 const listedMax = 32;
 /** The member itself retries an entry of more than this many bytes, so that the entry travels once. */
 const attemptBytesMax = 1_024;
+/**
+ * A call fails after this many ticks at a member whose handler has thrown, because only an edit helps. Meanwhile, the client may find a
+ * member whose handler has not thrown, or its own member may get that state.
+ */
+export const faultTicks = 3;
 
 type Failure = Extract<Answer, { type: 'failure' }>;
 
@@ -61,6 +66,8 @@ interface Transmission {
   id: number;
   /** The number of copies that may have taken effect. */
   copies: number;
+  /** The number of attempts in a row that have failed because a handler has thrown. */
+  faults?: number;
   resendAt: number;
   resendTicks: number;
   /** Set while the request waits for its next attempt. */
@@ -242,11 +249,14 @@ export class RequestSender {
   #retries(transmission: Transmission, failure: Failure, sender: NodeId): boolean {
     const delayMs = transmission.request.onFailure(failure, sender);
     if (delayMs === undefined && !isTransient(failure.error)) return false;
+    const { isTest, isWaiting } = transmission.request;
+    transmission.faults = isHandlerFault(failure.error) && !isWaiting && !isTest ? (transmission.faults ?? 0) + 1 : 0;
+    if (transmission.faults > faultTicks) return false;
     // The member remembers this answer, so the next attempt needs a new id.
     this.#enter(transmission);
     // Without a delay, a move or a probe leads to that attempt. If all members are overloaded, further moves only add to their load.
     const hasTriedAll = this.#moves > this.#choice.members.length;
-    if (delayMs === undefined && !hasTriedAll) this.#choice.onUnable();
+    if (delayMs === undefined && !hasTriedAll && transmission.faults === 0) this.#choice.onUnable();
     else transmission.cancelPause = this.#clock.after(delayMs ?? tickMs, () => this.#transmit(transmission));
     return true;
   }

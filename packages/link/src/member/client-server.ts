@@ -59,6 +59,7 @@ export class ClientServer {
     const dueAt = (): number => (host.node.members.all === this.#announced ? this.#repeatAt : 0);
     this.#announcement = host.dueTimer(dueAt, () => this.#announce());
     host.onEvent('install', () => this.#announcement.armSoon());
+    host.onEvent('eject', () => this.#tellFault(this.#roll.ids));
     this.#channel = host.clientChannel(channelName);
     const format = host.format('clients', wireVersion);
     this.#channel.onMessage((sender, bytes) => {
@@ -77,6 +78,19 @@ export class ClientServer {
     this.#announced = node.members.all;
     for (const id of this.#roll.ids)
       this.#send(id, { type: 'welcome', members: this.#announced }, !this.#roll.isHeld(id));
+  }
+
+  /** An idle or a new client has no request that could fail. No request has the id 0, so clients of earlier releases ignore this answer. */
+  #tellFault(clients: Iterable<NodeId>): void {
+    const { node } = this.#host;
+    if (node.status !== 'disoriented') return;
+    node
+      .read(() => {}, { consistency: 'stale' })
+      .catch((thrown: unknown) => {
+        const error = this.#wireErrorOf(thrown);
+        if (error.entryType === undefined) return;
+        for (const client of clients) this.#send(client, { type: 'answer', id: 0, answer: { type: 'failure', error } });
+      });
   }
 
   /** Listens to `apply` events only while there are clients. */
@@ -117,6 +131,7 @@ export class ClientServer {
     if (message.type === 'hello') {
       const hasRoom = this.#table.hasRoomFor(sender) && !this.#roll.isHeld(id);
       this.#send(id, { type: 'welcome', members: this.#host.node.members.all }, hasRoom);
+      this.#tellFault([id]);
     } else {
       const client = this.#table.hear(sender, message.floor);
       if (client === undefined) this.#send(id, { type: 'status', missing: [] }, false);

@@ -28,6 +28,8 @@ export class MachineBus implements Transport {
   /** The frames of a new caller wait for this function, so that the member knows each process that it serves. It must not reject. */
   greet: (cardlessPid: number | undefined) => Promise<void> = async () => {};
   readonly #greetings = new Map<NodeId, Promise<unknown> | 'done'>();
+  /** The reason why the broker cannot be reached, while it cannot. */
+  outage: string | undefined;
   readonly #outer: Transport | undefined;
   readonly #isTrusted: boolean;
   readonly checkedAddress?: NonNullable<Transport['checkedAddress']>;
@@ -118,7 +120,12 @@ export class MachineBus implements Transport {
 
   onTrouble(listener: TroubleListener): void {
     this.#onTrouble = listener;
-    this.#outer?.onTrouble?.(listener);
+    this.#outer?.onTrouble?.((trouble) => {
+      const { type, peer, reason } = trouble;
+      if (peer === undefined && type === 'disconnected') this.outage = reason;
+      if (peer === undefined && type === 'reconnected') this.outage = undefined;
+      listener(trouble);
+    });
   }
 
   async close(): Promise<void> {

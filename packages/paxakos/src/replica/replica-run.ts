@@ -87,6 +87,7 @@ export class ReplicaRun implements Candidate {
     void this.watch.refresh();
     const err = 'error' in state ? state.error : undefined;
     if (err === undefined) return;
+    if (state.name === 'heir') this.watch.lastError = err;
     if (state.name === 'unfit')
       return this.log.always('warn', `this process leaves the member to another one: ${err.message}`, {
         code: 'unfit',
@@ -215,6 +216,7 @@ export class ReplicaRun implements Candidate {
     if (event.type === 'statusChange' || event.type === 'trouble') void this.#socket?.repair();
     if (event.type !== 'trouble' || !['reconnected', 'disconnected'].includes(event.trouble.type)) return;
     this.watch.isConnected = event.trouble.type === 'reconnected';
+    if (this.watch.isConnected) this.watch.lastError = undefined;
     void this.watch.refresh();
   }
 }

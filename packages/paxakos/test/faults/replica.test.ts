@@ -20,6 +20,7 @@ import {
 import { publish } from '../../src/replica/folder/meeting-place.ts';
 import { MachineBus } from '../../src/replica/machine-bus.ts';
 import type { ThreadMessage } from '../../src/replica/thread/thread-messages.ts';
+import { eventually } from './eventually.ts';
 
 let starts = 0;
 
@@ -246,12 +247,23 @@ for (const [name, broker] of Object.entries({ NATS: natsServer, Redis: redisServ
     const machine = (id: string) => start(t, join(folder, id), { id, members: ['a', 'b'], transport: server.url });
     const [host, other] = await Promise.all([machine('a'), machine('b')]);
     const standby = await machine('a');
+    const script = await start(t, join(folder, 'a'), { canHost: false });
     const lock = await standby.locks.take('x', { durationMs: 600_000 });
     await host.maps.m.increment('k');
     await server.kill();
     t.like(await other.health(), { isHealthy: false });
+    const namesBroker = async (replica: typeof host) =>
+      String((await replica.health()).problems).includes(`:${server.port}`);
+    await Promise.all(
+      [other, standby, script].map((each) => eventually('the broker in health()', () => namesBroker(each))),
+    );
+    t.notRegex(
+      JSON.stringify((await other.health()).details.map(({ message, remedy }) => [message, remedy])),
+      /majority/,
+    );
     await host.stop();
     await until('a failed takeover', () => standby.lines.some((line) => line.includes(`:${server.port}`)));
+    t.deepEqual(await Promise.all([standby, script].map(namesBroker)), [true, true]);
     await server.start();
     t.deepEqual([await standby.maps.m.increment('k'), await other.maps.m.increment('k')], [2, 3]);
     t.deepEqual([standby.isHost, lock.isHeld], [true, true]);

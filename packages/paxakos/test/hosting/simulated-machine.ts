@@ -1,7 +1,7 @@
 // Processes that share a directory, on a virtual clock. The two state machines and their drivers are the real ones. This file stands in
 // for the sockets, the lock of the directory, the thread and the member. Whatever reaches a process goes through its clock, and so waits
 // while it is paused.
-import { InvalidError, OutdatedError, StorageError, TransportError } from '@paxakos/core';
+import { DisorientedError, InvalidError, OutdatedError, StorageError, TransportError } from '@paxakos/core';
 import { pause } from '@paxakos/core/plugin-kit';
 import { type NodeClock, TestClock } from '@paxakos/testing';
 import { type HeirNews, type HeirWord, type Line, lineNameOf } from '../../src/replica/folder/heir-line.ts';
@@ -25,6 +25,7 @@ export const obstacles = {
     Object.assign(new InvalidError('transport', undefined, 'pass it'), { lacksBus: true }),
   ],
   'a holder that may still run': ['lock', new Error('delete the lock')],
+  'a handler that throws beside a new process': ['run', new DisorientedError('none')],
   'a failing disk': ['run', new StorageError('PAXAKOS_STORAGE_POISONED', 'disk')],
 } as const satisfies Record<string, readonly [string, Error]>;
 

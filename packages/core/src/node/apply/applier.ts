@@ -14,6 +14,7 @@ import { checkedConcurrency, checkedMembers } from '../base/checked-members.ts';
 import type { EventHub } from '../base/event-hub.ts';
 import type { MemberVersions } from '../operate/member-versions.ts';
 import { EntryTypes } from './entry-types.ts';
+import { HandlerFault } from './handler-fault.ts';
 import { type SessionFilter, SkippedEntry } from './session-filter.ts';
 import { SessionTable } from './session-table.ts';
 
@@ -57,6 +58,8 @@ export class Applier {
   /** The time that applying entries has taken so far, in milliseconds. */
   workMs = 0;
   state: AnyState | undefined;
+  /** The reason why there is no state, if an entry is that reason. */
+  fault: HandlerFault | undefined;
   /** Applies one entry to the state. `EarlyMembers` replaces this function. */
   applyTo = (state: AnyState, entry: never, context: ApplyContext<never>): unknown => state.apply(entry, context);
 
@@ -87,6 +90,7 @@ export class Applier {
     this.sessions.table = new SessionTable(sessions);
     this.#types = new EntryTypes(state);
     this.state = state;
+    this.fault = undefined;
     this.#frozen = undefined;
     this.#unknownType = undefined;
     this.#round = round;
@@ -130,13 +134,13 @@ export class Applier {
     const slot = this.#slots.get(round) ?? new OutcomeSlot(round);
     const outdated = this.outdatedError('unknown');
     if (this.state === undefined || round <= this.#round)
-      slot.fail(new DisorientedError('unknown', this.state !== undefined));
+      slot.fail(this.fault?.errorOf('unknown') ?? new DisorientedError('unknown', this.state !== undefined));
     else if (outdated !== undefined) slot.fail(outdated);
     else this.#slots.set(round, slot);
     return slot;
   }
 
-  /** Rejects the pending outcomes of all rounds up to `round`, because a snapshot skips those rounds. */
+  /** Rejects the pending outcomes of all rounds up to `round`, which this state will not apply. */
   skipThrough(round: RoundNum, error: unknown): void {
     for (const slot of this.#slots.values()) {
       if (slot.round > round) continue;
@@ -242,7 +246,7 @@ export class Applier {
         outcome = synchronous(this.applyTo(state, entry as never, this.#context));
       } catch (error) {
         if (isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#stopAt(typeOf(proposal.entry));
-        else this.#parts.onFault(error, new TextDecoder().decode(typeBytesOf(proposal.entry)));
+        else this.#failAt(proposal, error);
         return false;
       }
       if (ticket !== undefined) sessions.applied(ticket, round, outcome);
@@ -266,6 +270,13 @@ export class Applier {
     const commit = new OutcomeSlot(round);
     commit.fill(copyForCaller(outcome));
     call.found(commit);
+  }
+
+  #failAt({ round, entry }: Proposal, error: unknown): void {
+    const type = new TextDecoder().decode(typeBytesOf(entry));
+    this.fault = new HandlerFault(round, type, error);
+    this.skipThrough(Number.POSITIVE_INFINITY, this.fault.errorOf('unknown'));
+    this.#parts.onFault(error, type);
   }
 
   /** Stops before an entry that the state does not handle. The storage keeps this entry and all later ones. */

@@ -11,15 +11,16 @@ const recordsPerTurn = 64;
  * bytes. Stops reading as soon as it has found them all.
  *
  * An entry counts only if a record says that it is committed. If a proposal was only accepted, a different entry may have
- * been committed.
+ * been committed. `acceptedBefore` are the proposals of a snapshot, which has replaced their records.
  */
 export async function readHistory(
   storage: Storage,
   rounds: RoundRange,
   bytesMax: number,
   clock: Pick<Clock, 'after'>,
+  acceptedBefore: readonly Proposal[] = [],
 ): Promise<readonly Proposal[]> {
-  const accepted = new Map<number, Proposal>();
+  const accepted = new Map(acceptedBefore.map((proposal) => [proposal.round, proposal]));
   const committed = new Map<number, Proposal>();
   let bytes = 0;
   let last = rounds.to;

@@ -68,6 +68,7 @@ export class HealthCheck {
   /** Returns the error for a failed attempt, and remembers it. */
   errorOf(failure: Parameters<typeof appendErrorOf>[0]): AppendError {
     const { applier, contacts, options } = this.#core;
+    if (failure.code === 'disoriented' && applier.fault !== undefined) return applier.fault.errorOf(failure.effect);
     const error = appendErrorOf(
       options.early ? earlyFailureOf(failure) : failure,
       options.codec,
@@ -162,6 +163,7 @@ export class HealthCheck {
       : undefined;
     const all = [
       this.#nodeProblem(),
+      applier.fault && problem('handlerThrew', applier.fault.message),
       standstill,
       quorum,
       this.#votingProblem(),
@@ -239,6 +241,11 @@ export class HealthCheck {
     const { isMember, writes } = replica.view;
     if (status === 'failed') return problem(status, `this node has failed: ${String(failure)}`);
     if (status === 'stopped') return problem(status, 'this node has stopped');
+    if (status === 'disoriented' && applier.fault !== undefined)
+      return {
+        ...problem(status, `this node has no state, because it cannot apply round ${applier.round + 1}`),
+        remedy: 'correct the handler',
+      };
     if (status === 'disoriented') return problem(status, 'this node has no state, and needs a snapshot');
     if (status === 'outdated')
       return problem(status, applier.outdatedError('none')?.message ?? 'this node is outdated');

@@ -4,6 +4,7 @@ import {
   type HealthProblem,
   type HealthProblemCode,
 } from '../../contracts/index.ts';
+import { faultRemedy } from '../apply/handler-fault.ts';
 
 type OwnCode = Exclude<HealthProblemCode, DecorationProblemCode>;
 
@@ -12,6 +13,7 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
   stopped: 'start a new node',
   disoriented:
     'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
+  handlerThrew: faultRemedy,
   outdated: 'until then, the node votes but applies nothing',
   notMember: 'call members.add on a member, because the members option only founds a cluster',
   slowStorage: 'append more slowly, or use a faster disk',

@@ -85,11 +85,18 @@ export class Snapshots {
       frozen.release();
       return undefined;
     }
-    const sessions = applier.sessions.table.freeze();
-    const needed = this.#parts.options.state.versionOf?.(state);
+    return new LiveSnapshot({ ...taken.image, ...this.factsOf(state, applier.sessions) }, frozen, this.#pauses);
+  }
+
+  /** Returns what a snapshot says about a state, beyond what the protocol knows. */
+  factsOf(
+    state: AnyState,
+    sessions: Applier['sessions'],
+  ): Pick<SnapshotImage, 'isCopy' | 'isMigrated' | 'sessions' | 'version'> {
+    const { applier, options } = this.#parts;
+    const needed = options.state.versionOf?.(state);
     const versions = needed === undefined ? { version: applier.versions.used } : { version: needed, isMigrated: true };
-    const image = { ...taken.image, ...this.stateOrigin, ...versions, sessions };
-    return new LiveSnapshot(image, frozen, this.#pauses);
+    return { ...this.stateOrigin, ...versions, sessions: sessions.table.freeze() };
   }
 
   /** Records that the state comes from this snapshot. */

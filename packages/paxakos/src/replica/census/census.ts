@@ -3,7 +3,7 @@ import type { PaxakosNode, Standby, Standbys } from '@paxakos/core';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { files } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
-import { type Cardless, type Findings, findingsName, readFindings } from '../folder/census-files.ts';
+import { type Card, type Cardless, type Findings, findingsName, readFindings } from '../folder/census-files.ts';
 import { folderOf, noticeIn, replaceFile } from '../folder/meeting-place.ts';
 import { ProcessWatch } from '../folder/process-watch.ts';
 import { cardlessStandby, lackOf, standbyOf } from './abilities.ts';
@@ -71,6 +71,10 @@ export class Census implements Standbys {
     return this.look();
   }
 
+  get cards(): readonly Card[] {
+    return [...this.#watch.cards.values()];
+  }
+
   get processes(): readonly object[] {
     return processList(this.#watch.cards, this.#findings);
   }
@@ -118,7 +122,7 @@ export class Census implements Standbys {
 
   async #cardless(names: readonly string[]): Promise<Cardless> {
     if (this.#oldest === undefined) return { pids: [] };
-    const cards = [...this.#watch.cards.values()];
+    const { cards } = this;
     // After the restart of a container, a new process may have the id of an old one.
     for (const { pid } of cards) this.#pids.delete(pid);
     for (const pid of this.#pids) if (!processExists(pid)) this.#pids.delete(pid);

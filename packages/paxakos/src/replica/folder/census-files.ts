@@ -9,6 +9,8 @@ export interface Card {
   readonly hostname: string;
   readonly release: string;
   readonly role: string;
+  /** The time of day at which its start began, in milliseconds. Absent once `startReplica` has resolved. */
+  readonly startingSince?: number | undefined;
   /** True while it has the socket of an heir. */
   readonly hasPlace: boolean;
   /** The highest version that it reads of each stored format, and the `version` of its member. */

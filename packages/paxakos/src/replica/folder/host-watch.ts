@@ -16,6 +16,8 @@ export class HostWatch {
   notice: Notice | undefined;
   /** False while the client knows that it has no connection to the member. */
   isConnected = false;
+  /** The error of this process's last attempt, until a member answers. Between two errors, the attempts look like ordinary starts. */
+  lastError: Error | undefined;
   /** Reads the directory again. */
   readonly refresh: () => Promise<void> = coalesced(() => this.#read());
   readonly #directory: string;
@@ -66,20 +68,25 @@ export class HostWatch {
     const { host } = this;
     const state = this.#state();
     const directory = this.#directory;
-    if (state !== undefined && 'error' in state && host === undefined)
+    const error = state !== undefined && 'error' in state ? state.error : this.lastError;
+    if (error !== undefined && (host === undefined || (this.isStarting && error === this.lastError)))
       return {
-        message: `no process hosts the member in ${directory}, and this one cannot: ${state.error.message}`,
+        message: `no process hosts the member in ${directory}, and this one cannot: ${error.message}`,
         remedy: 'remove that cause, or start a process that can host the member',
       };
     if (state?.name === 'heir' && state.doubt !== undefined)
       return { message: 'this process cannot take the member over', remedy: state.doubt };
+    const former = this.notice?.problem ? `; its last host reported: ${this.notice.problem.message}` : '';
     if (host === undefined) {
       const remedy = state === undefined ? 'start one without canHost: false' : 'wait until a standby has taken over';
-      return { message: `no process hosts the member in ${directory}`, remedy };
+      return { message: `no process hosts the member in ${directory}${former}`, remedy };
     }
     const who = `process ${host.pid} on ${host.hostname}`;
     if (this.isStarting)
-      return { message: `${who} is starting the member in ${directory}`, remedy: 'wait until it has read its log' };
+      return {
+        message: `${who} is starting the member in ${directory}${former}`,
+        remedy: 'wait until it has read its log',
+      };
     const founders = 'a new cluster works once all its founders have started';
     return {
       message: `${who} holds ${directory}, but its member does not answer (${problem.message})`,

@@ -1,9 +1,11 @@
 // What a host does in the folder `replicas` while its member runs.
 
 import type { PaxakosNode } from '@paxakos/core';
+import { escapeText } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
 import { files } from '@paxakos/storage-fs/shared';
 import { realTimers } from '../../preset/real-timers.ts';
+import type { Census } from '../census/census.ts';
 import { DeathWatch } from './death-watch.ts';
 import { folderOf, type Notice, noticeName, publish } from './meeting-place.ts';
 
@@ -14,7 +16,9 @@ const lookMs = 250;
 export interface Hosted {
   readonly node: PaxakosNode;
   readonly notice: Notice;
-  readonly census: { look(): Promise<void>; end(): void };
+  readonly census: Census;
+  /** Returns the reason why the broker cannot be reached, if it cannot. */
+  busOutage(): string | undefined;
   /** Opens the sockets again that are not among these names. */
   readmit(names: readonly string[]): Promise<void>;
 }
@@ -27,7 +31,7 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
   const look = async (): Promise<void> => {
     const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
     deaths.look(names);
-    const problem = await problemOf(node);
+    const problem = outageProblem(hosted.busOutage()) ?? (await problemOf(node));
     if (signal.aborted) return;
     if (problem?.message !== published || !names.includes(noticeName)) await publish(directory, { ...notice, problem });
     published = problem?.message;
@@ -45,6 +49,14 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
 function noneIfMissing(error: NodeJS.ErrnoException): string[] {
   if (error.code !== 'ENOENT') throw error;
   return [];
+}
+
+function outageProblem(reason: string | undefined): Notice['problem'] {
+  if (reason === undefined) return undefined;
+  return {
+    message: `the bus cannot be reached: ${escapeText(reason)}`,
+    remedy: 'start the broker, or repair the way to it',
+  };
 }
 
 /** Resolves to the reason why the member serves nobody, if its replicas would otherwise blame the member itself, or a majority. */

@@ -49,12 +49,15 @@ export class Candidacy {
       (this.#candidates[0] ?? first).log.always(level, message, details);
     };
     const line = key === undefined ? undefined : new HeirLine(task.directory, key, task.moduleUrl);
+    const begunAt = Date.now();
     let abilities: Abilities | undefined;
     const content = (): Card => {
       // If `create` throws, there is no card, and the member reports the error.
       abilities ??= abilitiesOf(task.member.member as DefinedMember | undefined);
       const role = this.standby.state.name;
-      return { pid: process.pid, hostname: hostname(), release, role, hasPlace: line?.hasPlace === true, ...abilities };
+      const startingSince = this.standby.stage === 'running' ? undefined : begunAt;
+      const standing = { role, startingSince, hasPlace: line?.hasPlace === true };
+      return { pid: process.pid, hostname: hostname(), release, ...standing, ...abilities };
     };
     const onUnfit = (lack: string): void => this.standby.feed({ type: 'unfit', error: unfitError(lack) });
     this.card = new OwnCard(task.directory, content, onUnfit);

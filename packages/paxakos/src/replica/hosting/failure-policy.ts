@@ -1,5 +1,6 @@
 // What a process does about each error of its member, and every limit of a takeover, with its reason. All times are in milliseconds.
 import { isPaxakosError } from '@paxakos/core';
+import type { Card } from '../folder/census-files.ts';
 
 export const never: number = Number.POSITIVE_INFINITY;
 
@@ -13,7 +14,7 @@ export const missesMax = 1;
 export const loadingLooksMax = 5;
 /** The time that a reserve lets pass before it takes a free place. In a reload, an old process would be the next to end. */
 export const yieldMs = (uptimeMs: number): number => Math.min(uptimeMs / 1_000, 100);
-/** The pause of a reserve that could not load the member. `npm ci` takes about as long, and each attempt costs a thread. */
+/** The pause of a process that could not load the member, or has made way. `npm ci` takes about as long, and each attempt costs a thread. */
 export const restMs = 10_000;
 /** The pause after a failed takeover. The other processes try meanwhile. */
 export const retryMs = 1_000;
@@ -58,6 +59,18 @@ const isOfRelease = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_ST
 
 const lacksBus = (error: Error): boolean => 'lacksBus' in error;
 
+const hasMadeWay = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_DISORIENTED');
+
+/**
+ * A host whose handler has thrown keeps the directory, so that it votes, names the error and serves backups. But a reload ends it only once
+ * a new process is ready, and that one may have the correction. So the host makes way for a later process that still waits in its start.
+ */
+export function mustMakeWay(cards: readonly Pick<Card, 'role' | 'startingSince'>[]): boolean {
+  const host = cards.find(({ role }) => role === 'host');
+  const since = host === undefined ? never : (host.startingSince ?? 0);
+  return cards.some(({ role, startingSince = 0 }) => (role === 'heir' || role === 'reserve') && startingSince > since);
+}
+
 const isOfDirectory = (error: Error): boolean => codeOf(error).startsWith('PAXAKOS_STORAGE_');
 
 /** The first rule that matches decides. */
@@ -71,6 +84,8 @@ const rules: readonly Rule[] = [
   { is: isOfEdit, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: isOfRelease, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: lacksBus, load: 'leave', takeover: 'leave', otherwise: 'leave' },
+  // Once the correction has passed that entry, this process may host again.
+  { is: hasMadeWay, load: 'retry', takeover: 'retry', otherwise: 'retry' },
   // No process can mend a damaged directory.
   { is: isOfDirectory, load: 'fail', takeover: 'fail', otherwise: 'fail' },
 ];

@@ -19,7 +19,7 @@ import { type Hosted, problemOf, tendFolder } from '../folder/tend-folder.ts';
 import { withLocalProof } from '../local-proof.ts';
 import { MachineBus } from '../machine-bus.ts';
 import type { MemberOptions } from '../replica-options.ts';
-import { isOfModule } from './failure-policy.ts';
+import { isOfModule, mustMakeWay } from './failure-policy.ts';
 import type { TakeoverInput } from './takeover.ts';
 import { type Attempt, driveTakeover, type TakeoverContext } from './takeover-driver.ts';
 import { busNotice, tryPorts } from './try-ports.ts';
@@ -151,7 +151,13 @@ async function start(
     await publish(directory, notice);
     census.follow(node);
     await bus.admit(directory, node.admin ?? {});
-    return { node, notice, census, readmit: (found) => bus.readmit(directory, node.admin ?? {}, found) };
+    return {
+      node,
+      notice,
+      census,
+      busOutage: () => bus.outage,
+      readmit: (found) => bus.readmit(directory, node.admin ?? {}, found),
+    };
   } catch (error) {
     await node.stop().catch(() => {});
     throw error;
@@ -163,15 +169,23 @@ async function run(directory: string, hosted: Hosted, signal: AbortSignal): Prom
   const { node } = hosted;
   const tending = new AbortController();
   void tendFolder(directory, hosted, tending.signal);
-  await new Promise<unknown>((resolve) => {
-    if (node.status === 'failed' || node.status === 'outdated' || signal.aborted) resolve(undefined);
-    node.on('failure', resolve);
-    node.on('outdated', resolve);
-    whenAborted(signal, () => resolve(undefined));
+  const fault = await new Promise<Error | undefined>((resolve) => {
+    const end = (): void => resolve(undefined);
+    const makeWay = (): void => {
+      if (node.status !== 'disoriented' || !mustMakeWay(hosted.census.cards)) return;
+      node.read(() => {}, { consistency: 'stale' }).catch((error: Error) => 'entryType' in error && resolve(error));
+    };
+    if (node.status === 'failed' || node.status === 'outdated' || signal.aborted) end();
+    node.on('failure', end);
+    node.on('outdated', end);
+    whenAborted(signal, end);
+    node.on('statusChange', makeWay);
+    hosted.census.onChange(makeWay);
+    makeWay();
   });
   tending.abort();
   hosted.census.end();
-  const error = node.status === 'failed' ? (node.failure as Error) : await outdatedError(node);
+  const error = node.status === 'failed' ? (node.failure as Error) : (fault ?? (await outdatedError(node)));
   if (error === undefined) return void (await node.stop());
   // The application may end the process as soon as it learns of the failure.
   await node.stop().catch(() => {});

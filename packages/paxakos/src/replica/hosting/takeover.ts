@@ -50,7 +50,7 @@ export class Takeover {
   #onFailure(error: Error, canRepeat: boolean, now: number): TakeoverState {
     this.#refusals = isRefusal(error) ? this.#refusals + 1 : 0;
     const isTakeover = this.#hasPredecessor && canRepeat && this.#refusals < refusalsMax;
-    if (verdictOn(error, isTakeover ? 'takeover' : 'otherwise') !== 'retry') return { type: 'ended', error };
+    if (!isTakeover || verdictOn(error, 'takeover') !== 'retry') return { type: 'ended', error };
     this.dueAt = now + retryMs;
     return { type: 'retrying', error };
   }

@@ -1,0 +1,81 @@
+// A handler that throws may leave its state half changed. For a backup, the state before that entry is built anew from the storage.
+import { type ApplyContext, type Proposal, SnapshotError } from '../../contracts/index.ts';
+import { typeOf } from '../../formats/entry.ts';
+import { FrozenState, thawState } from '../../formats/frozen-state.ts';
+import { openSnapshot } from '../../formats/snapshot.ts';
+import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
+import type { SnapshotImage } from '../../protocol/index.ts';
+import { SessionFilter, SkippedEntry } from '../apply/session-filter.ts';
+import { SessionTable } from '../apply/session-table.ts';
+import { readHistory } from '../base/read-history.ts';
+import type { NodeCore } from '../node-core.ts';
+import { LiveSnapshot } from './live-snapshot.ts';
+
+const batchBytes = 16 * 1024 * 1024;
+
+/** The protocol has learned of the members and the window when the entries were first applied. */
+const unheard: Omit<ApplyContext<never>, 'round'> = { change() {}, setMembers() {}, setConcurrency() {} };
+
+/** Resolves to a snapshot of the last round that a node with a `HandlerFault` has applied. It has no votes, so no node can resume from it. */
+export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot> {
+  const { applier, entryCodec, options, snapshots } = core;
+  const { fault, round } = applier;
+  const {
+    acceptor,
+    founding,
+    incarnation,
+    participation,
+    settings,
+    window: { facts },
+  } = core.replica.view;
+  const stored = await options.storage.openSnapshot();
+  try {
+    const base = stored && (await openSnapshot(stored.read()));
+    const state = base === undefined ? options.state.create() : await thawState(options, base.parts);
+    const sessions = new SessionFilter(options.codec);
+    sessions.table = new SessionTable(base?.image.sessions);
+    const pauses = new WorkPauses(options.clock);
+    const slices = new WorkSlices(pauses);
+    let reached = base?.image.round ?? 0;
+    for await (const { entry } of entriesAfter(core, base?.image, round)) {
+      if (applier.fault !== fault) throw new SnapshotError('the node has installed a snapshot meanwhile: try again');
+      reached += 1;
+      const ticket = sessions.check(entry, reached);
+      if (entry.kind !== 'application' || ticket instanceof SkippedEntry) continue;
+      const outcome = state.apply(entryCodec.decode(entry, typeOf(entry)) as never, { ...unheard, round: reached });
+      if (ticket !== undefined) sessions.applied(ticket, reached, outcome);
+      await slices.next(entry.bytes.length);
+    }
+    if (founding === undefined || reached !== round)
+      throw new SnapshotError(`there is no state, and the storage cannot rebuild round ${round}: ${fault?.message}`);
+    const owner = { cluster: settings.cluster, node: options.id, incarnation, secret: settings.secret, participation };
+    const votes = {
+      promised: acceptor.promised,
+      greatest: acceptor.greatest,
+      accepted: [],
+      committed: [],
+      final: false,
+    };
+    const image = { ...owner, ...votes, round, founding, facts, ...snapshots.factsOf(state, sessions) };
+    return new LiveSnapshot(image, new FrozenState(state, entryCodec.application), pauses);
+  } finally {
+    await stored?.close();
+  }
+}
+
+/** Ends early at the first round that neither the memory nor the storage has. */
+async function* entriesAfter(
+  { options, replica }: NodeCore,
+  base: SnapshotImage | undefined,
+  to: number,
+): AsyncGenerator<Proposal> {
+  for (let from = (base?.round ?? 0) + 1; from <= to; ) {
+    let batch: readonly Proposal[] = replica.view.learner.slice(from, to, batchBytes);
+    if (batch.length === 0) batch = base?.committed.filter(({ round }) => round === from) ?? [];
+    if (batch.length === 0)
+      batch = await readHistory(options.storage, { from, to }, batchBytes, options.clock, base?.accepted);
+    if (batch.length === 0) return;
+    from += batch.length;
+    yield* batch;
+  }
+}
