@@ -7,7 +7,27 @@ const of = (file, ...changes) =>
 const ofRules = (file, ...changes) =>
   mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'hosting/transcripts']);
 
+const ofFault = (file, ...changes) => mutantsOf(`packages/${file}.ts`, changes, ['cli', 'faults/handler-throws']);
+
 export const replicaMutants = [
+  ...ofFault('link/src/connection/request-sender', [
+    'H105 a call blames the majority for a handler',
+    'faults > faultTicks',
+    'faults < 0',
+  ]),
+  ...ofFault('core/src/node/snapshots/rebuild-state', [
+    'H105 a rebuilt state lacks its snapshot',
+    'base === undefined ? options',
+    'base === undefined || round > 0 ? options',
+  ]),
+  ...mutantsOf(
+    'packages/paxakos/src/replica/hosting/failure-policy.ts',
+    [
+      ['H105 a faulty host keeps the correction out', '(host.startingSince ?? 0)', '(host.startingSince ?? never)'],
+      ['H105 two faulty processes take turns', '(host.startingSince ?? 0)', '0'],
+    ],
+    ['paxakos', 'hosting/make-way'],
+  ),
   ...of('folder/meeting-place', [
     'H100 other users reach the socket of a copied directory',
     'files.chmod(folder, 0o700)',

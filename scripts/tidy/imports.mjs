@@ -146,8 +146,10 @@ export const importRules = [
     ],
   }),
   nameRule({
-    title: 'core/protocol is pure: no async, Promise, Date, Math.random, timers or console',
-    where: isIn('protocol'),
+    title:
+      'core/protocol and the machines of a takeover are pure: no async, Promise, Date, Math.random, timers or console',
+    where: (path) =>
+      isIn('protocol')(path) || /src\/replica\/hosting\/(standby|takeover|failure-policy)\.ts$/.test(path),
     names: [...ambient, 'async', 'Promise', 'console', 'queueMicrotask', 'process', 'fetch'],
     bad: [
       'const a = async () => 1;',

@@ -19,7 +19,7 @@ const warned: ReadonlySet<string> = new Set([
 ]);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 
-/** The reason why each check fails; `false` if it passes. Without the token, the texts are fixed, because anyone may read them. */
+/** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */
 type Failures = Readonly<Record<string, string | false>>;
 
 interface Findings {
@@ -55,7 +55,7 @@ async function readiness(call: Call): Promise<Findings> {
         : (node.participation.type !== 'active' || has('notVoting')) && 'the node does not vote yet',
     caughtUp: has('voterBehind')
       ? 'nothing commits until a needed voter has caught up'
-      : (call.hasToken && details.find(({ code }) => code === 'handlerThrew')?.message) ||
+      : (has('handlerThrew') && `a handler has thrown in round ${node.round + 1}; paxakos status shows the error`) ||
         (has('noVotes') && 'needed members answer, but do not vote') ||
         (!isCurrent && `no majority has confirmed that the node is up to date; its status is ${node.status}`),
   } satisfies Record<(typeof readyChecks)[number], string | false>;

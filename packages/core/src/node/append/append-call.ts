@@ -181,6 +181,9 @@ export class AppendCall implements RoutedAppend, AttemptListener {
       return this.fail(error.code === 'PAXAKOS_ABORTED' ? error : this.#abortError(error.effect));
     const { pausing, refusal } = this.#around;
     if (refusal !== undefined) return this.fail(error.code === 'PAXAKOS_SHUT_DOWN' ? error : refusal(error.effect));
+    // The handler may have thrown at this very entry. The error of the doubt would only say that the leader is gone.
+    if (this.isInDoubt && error.code === 'PAXAKOS_DISORIENTED' && 'entryType' in error)
+      return this.fail(Object.assign(error, { effect: 'unknown' }));
     const asked = error.effect === 'none' ? error : this.#afterDoubt(error);
     const delayMs = asked && this.#ask(asked);
     if (delayMs === undefined) return this.fail(asked === undefined ? error : (this.#doubt ?? asked));
