@@ -10,3 +10,4 @@ export * from './contracts/probe.ts';
 export type { Authorize, ClientRequest } from './member/client-policy.ts';
 export { type Clients, type ClientsDecoration, type ClientsOptions, clients } from './member/clients-decoration.ts';
 export { MemberLink } from './member/member-link.ts';
+export { untilReady } from './member/until-ready.ts';

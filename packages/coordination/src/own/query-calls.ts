@@ -35,10 +35,9 @@ export function queryCalls(link: ClusterLink, expected: readonly string[]): Quer
   const watch = (name: string, argument?: unknown, options: WatchQueryOptions = {}): AsyncIterableIterator<unknown> => {
     const given = signalIn('watch', options, []);
     let message = messageOf(link, name, argument);
-    // A watch that has had a result must also outlast a takeover by an older process. On a member, the first read can lack a majority.
+    // A watch that has had a result must also outlast a takeover by an older process.
     const isTooOld = (error: unknown): boolean =>
-      isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ||
-      (isLacking(error) && (message.last !== undefined || expected.includes(name)));
+      isLacking(error) && (message.last !== undefined || expected.includes(name));
     const next = async (signal: AbortSignal): Promise<readonly unknown[]> => {
       const asked = { mode: 'waiting', isLinearizable: message.last === undefined, signal } as const;
       const value = await untilReloaded(link, () => ask(link, message, asked), { isTooOld, signal, isPatient: true });

@@ -14,6 +14,8 @@ import type { AsyncService, ClientService, ClientServices } from '../contracts/c
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
 import type { InstalledRecipe } from '../contracts/installed-recipe.ts';
 import { QueryRunner } from './query-runner.ts';
+import { untilReady } from './until-ready.ts';
+
 /** The link of a member to its own services. Its queries skip `authorize`, need no `clients`, and resolve to copies. */
 export class MemberLink implements ClusterLink {
   readonly id: NodeId;
@@ -64,18 +66,20 @@ export class MemberLink implements ClusterLink {
     request: unknown,
     { mode, isLinearizable = false, signal }: QueryOptions,
   ): Promise<{ readonly round: RoundNum; readonly value: Value }> {
-    return this.#queries.answer({
-      service,
-      request,
-      signal,
-      minRound: this.#round,
-      isLinearizable: isLinearizable || mode === 'linearizable',
-      isPatient: mode === 'waiting',
-      finish: (value, round) => {
-        this.#round = Math.max(this.#round, round);
-        return { round, value: copyOf(value) as Value };
-      },
-    });
+    const ask = () =>
+      this.#queries.answer({
+        service,
+        request,
+        signal,
+        minRound: this.#round,
+        isLinearizable: isLinearizable || mode === 'linearizable',
+        isPatient: mode === 'waiting',
+        finish: (value, round) => {
+          this.#round = Math.max(this.#round, round);
+          return { round, value: copyOf(value) as Value };
+        },
+      });
+    return untilReady(this.#host, ask, mode === 'waiting');
   }
 
   createAppender(): (entry: AnyLogEntry, signal?: AbortSignal) => Promise<Commit<unknown>> {

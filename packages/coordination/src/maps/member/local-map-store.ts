@@ -4,11 +4,11 @@ import {
   type DecorationHost,
   type Format,
   isPaxakosError,
-  type Session,
   type SessionTicket,
 } from '@paxakos/core/contracts';
 import { TicketQueue, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
+import { untilReady } from '@paxakos/link';
 import { combinedState, currentState } from '../../state/coordinated.ts';
 import type { KeyAddress, KeyRange, KeySelection } from '../../state/key-selection.ts';
 import { batchVersion, type MapItem, mapsVersion } from '../../state/map-entry.ts';
@@ -18,7 +18,7 @@ import { type RestoreGate, restoreGateOf } from '../../state/restore-gate.ts';
 import type { ChangeContent, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from '../map-store.ts';
 import { ChangeFeed } from '../watches/change-feed.ts';
 
-/** The retry interval and the time limit for a transaction with an unknown result or an unfounded cluster, in milliseconds. */
+/** The retry interval and the time limit for a transaction with an unknown result, in milliseconds. */
 const repeatMs = 100;
 const repeatMsMax = 30_000;
 
@@ -50,16 +50,16 @@ export class LocalMapStore implements MapStore {
     this.format = host.format('maps', mapsVersion);
     this.#host = host;
     this.#pauses = new WorkPauses(host.clock);
-    this.#tickets = new TicketQueue(host.clock, () => this.#beginSession());
+    this.#tickets = new TicketQueue(host.clock, () => untilReady(host, () => host.node.session()));
     whenAborted(host.signal, () => this.#pauses.end());
   }
 
   get({ map, key }: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined> {
-    return this.#host.node.read((state) => combinedState(state).maps.get(map, key), options);
+    return this.lookUp((table) => table.get(map, key), options);
   }
 
   lookUp<Result>(fn: (table: MapTable) => Result, options: StoreReadOptions): Promise<Result> {
-    return this.#host.node.read((state) => fn(combinedState(state).maps), options);
+    return untilReady(this.#host, () => this.#host.node.read((state) => fn(combinedState(state).maps), options));
   }
 
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]> {
@@ -131,18 +131,6 @@ export class LocalMapStore implements MapStore {
       if (!this.gate.isOpen) await this.gate.opened(signal);
       return this.#append({ id: `${ticket.session}/${ticket.number}`, ...content }, ticket, signal);
     }, signal);
-  }
-
-  /** Begins a session. Waits for the founding, because the founders of a new cluster rarely start at the same moment. */
-  async #beginSession(): Promise<Session> {
-    const { clock, node } = this.#host;
-    for (const until = clock.now() + repeatMsMax; ; await this.#pauses.pause(repeatMs)) {
-      try {
-        return await node.session();
-      } catch (error) {
-        if (!isPaxakosError(error, 'PAXAKOS_UNFOUNDED') || clock.now() >= until) throw error;
-      }
-    }
   }
 
   /** Appends an entry, and keeps appending copies until the result is known. Because of the ticket, only one copy takes effect. */
