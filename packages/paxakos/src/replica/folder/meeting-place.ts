@@ -3,14 +3,14 @@
 import { randomBytes } from 'node:crypto';
 import { lstatSync, readFileSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { files, isOfGroup, makeDirectory, shareFile, withShortPath } from '@paxakos/storage-fs/shared';
+import { files, isOfGroup, makeDirectory, replicaNames, shareFile, withShortPath } from '@paxakos/storage-fs/shared';
 
-const folderName = 'replicas';
+const folderName = replicaNames.folder;
 export const noticeName = 'member.json';
 export const socketName = 'member.sock';
 /** Through this socket, `paxakos … --data` reaches the admin routes. */
-export const operatorSocketName = 'admin.sock';
-const starterName = 'starting.pid';
+export const operatorSocketName: string = replicaNames.operatorSocket;
+const starterName = replicaNames.starter;
 
 /** What the latest host has published. Later releases may add fields. */
 export interface Notice {
