@@ -2,7 +2,7 @@
 import test from 'ava';
 import { applyWith, BytesMap, type LogEntry, StateMap } from '../src/index.ts';
 
-type Entry = LogEntry<'book', { seats: number }, boolean> | LogEntry<'stamp' | 'mark', object, number>;
+type Entry = LogEntry<'book', { seats: number }, boolean> | LogEntry<'stamp', object, number>;
 
 test('applyWith: a handler needs no context and no id, and returns the outcome of its type', (t) => {
   const apply = applyWith<Entry, number>({
@@ -11,7 +11,6 @@ test('applyWith: a handler needs no context and no id, and returns the outcome o
       return seats < 10;
     },
     stamp: (_, { round }) => round,
-    mark: () => 0,
   });
   const changes: number[] = [];
   t.true(apply({ type: 'book', seats: 2 }) satisfies boolean);

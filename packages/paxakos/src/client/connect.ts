@@ -8,6 +8,7 @@ import { addressPartsOf, connectTransport, isAddress } from '../bus/connect-tran
 import { loadMember } from '../member/load-member.ts';
 import { memberCalls } from '../member/member-calls.ts';
 import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
+import type { UnseenMaps } from '../member/unseen-maps.ts';
 import { withMemberOnClient } from '../member/with-member.ts';
 import { warnOfUnusedPackages } from '../packages/newer-packages.ts';
 import { loadTracing, type TracingOption } from '../preset/load-monitoring.ts';
@@ -58,7 +59,7 @@ export type MemberClient<M extends MemberDefinition, Values = object, Inputs = o
 /** Connects a client that is typed by a member definition. With the URL of its module, write `connect<typeof member>`. */
 export async function connect<
   M extends MemberDefinition = MemberDefinition,
-  Values extends object = object,
+  Values extends object = UnseenMaps,
   Inputs = object,
   const D extends readonly ClientRecipe[] = readonly [],
 >(

@@ -43,6 +43,9 @@ import { storageOf, storageWait, withRemedies } from './node-storage.ts';
 import type { StartedNode } from './started-node.ts';
 import { type DrainOptions, stopOnSignals } from './stop-on-signals.ts';
 
+/** The maps of the option `maps` and of the member definition. `never` stands for none. */
+type AllMaps<V, W> = [W] extends [never] ? V : [V] extends [never] ? W : V & W;
+
 /**
  * The options of `startNode`. They are the options of `createNode`, with these differences: `transport` can also be an address,
  * `storage` can also be a directory, and the other options below select the decorations.
@@ -59,14 +62,19 @@ export interface StartNodeOptions<
   P extends boolean = false,
   M extends MetricsOption = false,
   A extends AdminSetting = undefined,
-> extends Omit<NodeOptions<StateOf<S, ImpliedLocks<L, C, P>, E, V>>, 'transport' | 'storage' | 'state' | 'flags'> {
+  W extends object = never,
+  J = unknown,
+> extends Omit<
+    NodeOptions<StateOf<S, ImpliedLocks<L, C, P>, E, AllMaps<V, W>>>,
+    'transport' | 'storage' | 'state' | 'flags'
+  > {
   /**
    * Creates the application's state. Optional if `locks`, `elections`, `schedules`, `presence` or `maps` is on. Then functions that
    * receive the node's state find the application's state in its `own` property.
    */
   readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
   /** The result of `defineMember`, or its module. Its parts count as options, and it adds `node.query` and `node.watch`. */
-  readonly member?: MemberOption<MemberDefinition<S, V, I, D>> | undefined;
+  readonly member?: MemberOption<MemberDefinition<S, W | NoInfer<V>, J, D>> | undefined;
   /** The bus: an address that `connectTransport` accepts, or a transport. Set either this option or `communicator`. */
   readonly transport?: string | URL | Transport;
   /**
@@ -132,9 +140,9 @@ export interface StartNodeOptions<
    * Switches decorations on or off, and sets their options.
    * @defaultValue all decorations are on, except `masterLeases`
    */
-  readonly features?: FeaturesOf<StateOf<NoInfer<S>, ImpliedLocks<L, C, P>, E, V>, F>;
+  readonly features?: FeaturesOf<StateOf<NoInfer<S>, ImpliedLocks<L, C, P>, E, AllMaps<V, W>>, F>;
   /** Additional decorations and recipes. They are added after all others, in this order. */
-  readonly decorations?: D & readonly AddedDecoration<StateOf<NoInfer<S>, ImpliedLocks<L, C, P>, E, V>>[];
+  readonly decorations?: D & readonly AddedDecoration<StateOf<NoInfer<S>, ImpliedLocks<L, C, P>, E, AllMaps<V, W>>>[];
   /**
    * Switches installed decorations on or off, by name. Unknown names are refused.
    * @defaultValue `flagsFromEnvironment(process.env)`
@@ -183,14 +191,19 @@ export async function startNode<
   P extends boolean = false,
   M extends MetricsOption = false,
   A extends AdminSetting = undefined,
+  W extends object = never,
+  J = unknown,
 >(
-  options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P, M, A>, 'members' | 'starting'> &
+  options: Omit<StartNodeOptions<S, F, L, E, V, D, I, C, P, M, A, W, J>, 'members' | 'starting'> &
     NoInfer<LenientOptions<S>> &
-    ([StateOf<S, ImpliedLocks<L, C, P>, E, V>] extends [S]
+    ([StateOf<S, ImpliedLocks<L, C, P>, E, AllMaps<V, W>>] extends [S]
       ? { readonly state: unknown } | { readonly member: unknown }
       : unknown) &
     NoInfer<
-      NeedsMet<D, FeatureApis<F> & CoordinationApis<ImpliedLocks<L, C, P>, E, V> & SchedulesApi<C> & PresenceApi<P>>
+      NeedsMet<
+        D,
+        FeatureApis<F> & CoordinationApis<ImpliedLocks<L, C, P>, E, AllMaps<V, W>> & SchedulesApi<C> & PresenceApi<P>
+      >
     >,
 ): Promise<
   StartedNode<{
@@ -200,8 +213,8 @@ export async function startNode<
     schedules: NoInfer<C>;
     presence: NoInfer<P>;
     metrics: NoInfer<M>;
-    maps: NoInfer<V>;
-    mapInputs: NoInfer<I>;
+    maps: NoInfer<AllMaps<V, W>>;
+    mapInputs: NoInfer<I & J>;
     admin: NoInfer<A>;
     features: F;
     decorations: D;

@@ -5,6 +5,7 @@ import { type AnyLogEntry, InvalidError } from '@paxakos/core';
 import { directoryLocator } from '@paxakos/storage-fs/shared';
 import { loadMember } from '../member/load-member.ts';
 import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-definition.ts';
+import type { UnseenMaps } from '../member/unseen-maps.ts';
 import { stopOnSignals } from '../preset/stop-on-signals.ts';
 import type { ReplicaHost } from './folder/host-watch.ts';
 import { platformWarning } from './platform-warning.ts';
@@ -50,7 +51,7 @@ export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = 
  */
 export async function startReplica<
   M extends MemberDefinition = MemberDefinition,
-  Values extends object = object,
+  Values extends object = UnseenMaps,
   Inputs = object,
   const D extends readonly ClientRecipe[] = readonly [],
 >(

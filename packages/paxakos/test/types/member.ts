@@ -1,6 +1,14 @@
 // This file is only compiled. It checks that a member definition types each entrance.
 import { defineRecipe } from '@paxakos/coordination';
-import { connect, defineMember, type ManagedClient, type Replica, startNode, startReplica } from '../../src/index.ts';
+import {
+  connect,
+  defineMember,
+  type ManagedClient,
+  type MemberOption,
+  type Replica,
+  startNode,
+  startReplica,
+} from '../../src/index.ts';
 import { fee, member, pay, state } from '../bank.ts';
 
 const url = new URL('../bank.js', import.meta.url);
@@ -36,6 +44,24 @@ export async function typed(): Promise<void> {
   (await replica.query('balance', 'ada')) satisfies string;
   // @ts-expect-error: there is no such map
   void replica.maps.confg;
+}
+
+/** The remedy that the compiler prints if `<typeof member>` hides the option `maps`. */
+export async function withFurtherMaps(): Promise<void> {
+  const options = { member: url as MemberOption<typeof member>, maps: { flags: true } } as const;
+  const node = await startNode({ ...common, ...options, id: 'a' });
+  const client = await connect({ ...common, ...options });
+  const replica = await startReplica({ ...options, storage: 'data' });
+  for (const { maps } of [node, client, replica]) {
+    await maps.flags.set('on', true);
+    show((await maps.config.get('limit'))?.value ?? 0);
+  }
+  // @ts-expect-error: there is no such query
+  await node.query('balanse', 'ada');
+  // @ts-expect-error: there is no such query
+  await client.query('balanse', 'ada');
+  // @ts-expect-error: there is no such query
+  await replica.query('balanse', 'ada');
 }
 
 /** A URL has no type, so each entry and query is accepted. */
