@@ -23,6 +23,7 @@ import { scheduleMutants } from './schedule-mutants.mjs';
 import { sessionMutants } from './session-mutants.mjs';
 import { snapshotMutants } from './snapshot-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
+import { surroundingsMutants } from './surroundings-mutants.mjs';
 import { verifyMutants } from './verify-mutants.mjs';
 
 /** All mutants, in the order in which `npm run mutants` lists them. */
@@ -53,4 +54,5 @@ export const allMutants = [
   ...adminMutants,
   ...environmentMutants,
   ...storageMutants,
+  ...surroundingsMutants,
 ];

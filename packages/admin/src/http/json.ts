@@ -1,13 +1,22 @@
-/** JSON has neither bytes nor big integers, but a codec may. */
+/** Such as a `Set` or a `StateMap`, which JSON would show as `{}`. */
+const isCollection = (value: unknown): value is Iterable<unknown> =>
+  typeof value === 'object' &&
+  value !== null &&
+  !Array.isArray(value) &&
+  !ArrayBuffer.isView(value) &&
+  Symbol.iterator in value;
+
+/** JSON has no bytes, collections or big integers, but a codec may. */
 function plain(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
   const original = this[key];
   if (original instanceof Uint8Array) return { $bytes: Buffer.from(original).toString('base64') };
+  if (isCollection(value)) return [...value];
   return typeof value === 'bigint' ? String(value) : value;
 }
 
 function isPlain(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return typeof value !== 'bigint';
-  if (value instanceof Uint8Array || 'toJSON' in value) return false;
+  if (value instanceof Uint8Array || 'toJSON' in value || isCollection(value)) return false;
   return (Array.isArray(value) ? value : Object.values(value)).every(isPlain);
 }
 

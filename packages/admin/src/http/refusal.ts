@@ -21,6 +21,7 @@ const statuses: Readonly<Record<string, number>> = {
   PAXAKOS_ADMIN_TOO_LARGE: 413,
   PAXAKOS_ADMIN_BUSY: 429,
   PAXAKOS_ADMIN_INTERNAL: 500,
+  PAXAKOS_QUERY: 500,
   PAXAKOS_ADMIN_TIMEOUT: 504,
 };
 
@@ -36,6 +37,7 @@ const remedies: Readonly<Record<string, string>> = {
   PAXAKOS_MEMBERS: 'list the members, and repeat the change if it is still needed',
   PAXAKOS_NO_QUORUM: 'start the missing members, or repair the network',
   PAXAKOS_PASSIVE: 'only a voter that has fetched the log can be forced; wait, or promote the node',
+  PAXAKOS_QUERY: 'check the argument, or correct the query',
   PAXAKOS_TRANSFER: 'choose a voter that runs and has caught up',
   PAXAKOS_UPGRADE: 'upgrade all members first',
 };

@@ -7,6 +7,7 @@ import { mapRoutes } from './map-routes.ts';
 import { memberRoutes } from './member-routes.ts';
 import { probeRoutes } from './probe-routes.ts';
 import { recipeRoutes } from './recipe-routes.ts';
+import { stateRoutes } from './state-routes.ts';
 
 /** Returns the routes for one node. */
 export function allRoutes(): readonly Route[] {
@@ -18,6 +19,7 @@ export function allRoutes(): readonly Route[] {
     ...recipeRoutes,
     ...lockRoutes(),
     ...mapRoutes,
+    ...stateRoutes,
     backupRoute(),
   ];
 }

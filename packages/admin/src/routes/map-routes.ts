@@ -1,5 +1,5 @@
 import { type ClusterMap, deferredMap, type KeyValue, type MapLimitCalls } from '@paxakos/coordination';
-import { type Consistency, InvalidError } from '@paxakos/core/contracts';
+import { InvalidError } from '@paxakos/core/contracts';
 import type { MapGetAnswer, MapLimitsAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
@@ -11,7 +11,11 @@ import { mapNamed, namesOf } from './usable-maps.ts';
 const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
 
 /** A script acts on a value, so it gets an old one only if it asks for that. */
-async function readOptions({ fields, node, signal }: Call): Promise<{ consistency: Consistency; signal: AbortSignal }> {
+export async function readOptions({
+  fields,
+  node,
+  signal,
+}: Call): Promise<{ consistency: 'stale' | 'linearizable'; signal: AbortSignal }> {
   if (fields.flag('stale')) return { consistency: 'stale', signal };
   await node.demandMajority(signal);
   return { consistency: 'linearizable', signal };

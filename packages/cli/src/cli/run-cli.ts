@@ -7,6 +7,7 @@ import { addMapCommands } from '../cluster/map-commands.ts';
 import { addMemberCommands } from '../cluster/member-commands.ts';
 import { addRecipeCommands } from '../cluster/recipe-commands.ts';
 import { addScheduleCommands } from '../cluster/schedule-commands.ts';
+import { addStateCommands } from '../cluster/state-commands.ts';
 import { addStatusCommands } from '../cluster/status-command.ts';
 import { type CommandError, commandErrorOf, exitCodes, UsageError } from '../command-error.ts';
 import { addDemoCommands } from '../demo/demo-command.ts';
@@ -86,6 +87,7 @@ function createProgram(): Command {
     addMemberCommands,
     addLockCommands,
     addMapCommands,
+    addStateCommands,
     addScheduleCommands,
     addRecipeCommands,
     addBackupCommands,

@@ -8,8 +8,9 @@ import type { EventOfType, PaxakosEvent } from './event.ts';
 import type { Format, Standbys } from './format.ts';
 import type { DecorationProblem } from './health.ts';
 import type { AnyLogEntry } from './log-entry.ts';
+import type { LoggedEntry } from './logged-entry.ts';
 import type { NodeInfo, Sender } from './node-info.ts';
-import type { CoordNum, IncarnationId, NodeId, RoundNum } from './numbers.ts';
+import type { CoordNum, IncarnationId, NodeId, RoundNum, RoundRange } from './numbers.ts';
 import type { Pace } from './pace.ts';
 import type { PaxakosNode, ReadOptions, StateReader } from './paxakos-node.ts';
 import type { Route, RoutedAppend, TravellingAppend } from './route.ts';
@@ -352,6 +353,15 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * `node.takeSnapshot`.
    */
   openSnapshot(this: void, atLeast: RoundNum): Promise<StoredSnapshot>;
+  /** The node has dropped the entries before this round. It also lacks those that the snapshot of a peer has let it skip. */
+  readonly retainedFrom: RoundNum;
+  /**
+   * Resolves to consecutive committed entries from the first of these rounds on, up to roughly `bytesMax` bytes; to none if the node lacks
+   * the first. It needs neither a state nor a majority.
+   *
+   * @throws `StorageError` if the log is damaged.
+   */
+  readLog(this: void, rounds: RoundRange, bytesMax: number): Promise<readonly LoggedEntry[]>;
   /**
    * Waits until the entry with the given id is committed, and resolves to its round. Entries that were committed before this call do not
    * count.

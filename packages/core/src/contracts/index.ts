@@ -78,6 +78,7 @@ export type {
   RecentError,
 } from './health.ts';
 export type { AnyLogEntry, EntryOfType, LogEntry, OutcomeOf, WithOutcome } from './log-entry.ts';
+export type { LoggedEntry } from './logged-entry.ts';
 export type { ChangeRefusal, MemberChange, Rejoin } from './member-change.ts';
 export type { ForcibleChangeOptions, MemberChangeOptions, Members } from './members.ts';
 export type * from './message.ts';

@@ -15,6 +15,7 @@ import type {
   EventOfType,
   Format,
   GuardedBids,
+  LoggedEntry,
   MandateSeen,
   NodeInfo,
   OfState,
@@ -22,6 +23,7 @@ import type {
   PaxakosEvent,
   ReadFunction,
   RoundNum,
+  RoundRange,
   RoutedAppend,
   Standbys,
   StorageHolders,
@@ -40,6 +42,7 @@ import { callHook } from './base/call-hook.ts';
 import { HostDueTimer } from './due-timer.ts';
 import { withMemories } from './early/early-api.ts';
 import type { NodeCore } from './node-core.ts';
+import { readLog, retainedFrom } from './read-log.ts';
 import { RunningNode } from './running-node.ts';
 
 /** The layer of one decoration, above the layers of the decorations that were installed before it. */
@@ -304,6 +307,14 @@ export class CoreDecorationHost implements DecorationHost {
     const { applier } = this.#core;
     const frozen = applier.state && applier.freeze(applier.state);
     return frozen && Object.assign(frozen.parts(), { prepare: () => frozen.detach(), discard: () => frozen.release() });
+  }
+
+  get retainedFrom(): RoundNum {
+    return retainedFrom(this.#core);
+  }
+
+  readLog(rounds: RoundRange, bytesMax: number): Promise<readonly LoggedEntry[]> {
+    return readLog(this.#core, rounds, bytesMax);
   }
 
   openSnapshot(atLeast: RoundNum): Promise<StoredSnapshot> {

@@ -47,7 +47,7 @@ export interface ReplicaView extends Readonly<Pick<SharedState, Facts>> {
   readonly acceptor: Readonly<Pick<Acceptor, 'accepted' | 'acceptedIn' | 'bytes' | 'greatest' | 'promised'>>;
   readonly addresses: Pick<Addresses, 'resolve'>;
   readonly finished: ReadonlySet<IncarnationId>;
-  readonly learner: Readonly<Pick<Learner, 'committed' | 'greatest' | 'hasGap' | 'missing' | 'slice'>>;
+  readonly learner: Readonly<Pick<Learner, 'committed' | 'greatest' | 'hasGap' | 'inMemoryFrom' | 'missing' | 'slice'>>;
   readonly peers: { get(id: NodeId): Readonly<Peer> | undefined; all(): Iterable<Readonly<Peer>> };
   readonly window: Readonly<Pick<Window, WindowFacts>>;
   readonly writes: Readonly<Pick<WriteQueue, 'bytes' | 'durable' | 'hangsAt' | 'isBusy' | 'isSlow'>>;

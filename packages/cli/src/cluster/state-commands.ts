@@ -1,0 +1,70 @@
+import type { LogAnswer, LogItem, QueryAnswer } from '@paxakos/admin';
+import type { Command } from 'commander';
+import { addSwitch, addText } from '../cli/options.ts';
+import { integerOf } from '../cli/settings.ts';
+import { UsageError } from '../command-error.ts';
+import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
+import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { doubtAbout, valueIn } from './map-values.ts';
+import { warnIfStale } from './pages.ts';
+
+interface StateArguments extends ConnectionArguments {
+  readonly stale?: boolean;
+  readonly text?: boolean;
+  readonly from?: string;
+  readonly limit?: string;
+}
+
+/** The argument travels in the URL, where a byte can take three. A server of Node.js accepts 16 KiB there. */
+const argumentBytesMax = 4_096;
+
+/** Adds `paxakos query` and `paxakos log`. */
+export function addStateCommands(program: Command): void {
+  const query = addClusterCommand(
+    program,
+    'query <NAME> [ARGUMENT]',
+    'Runs a query of the member module; the argument is JSON, or else text',
+  ).action(runQuery);
+  addSwitch(query, '--stale', 'Accept an old answer, which needs no majority');
+  addSwitch(query, '--text', 'Pass the argument as text, even if it looks like JSON');
+  const log = addClusterCommand(program, 'log', 'Prints the latest entries of the log').action(printLog);
+  addText(log, '--from <ROUND>', 'Begin with this round, or with the next one that the member has');
+  addText(log, '--limit <N>', 'Number of entries, up to 1000 (Default: 100)');
+}
+
+async function runQuery(name: string, typed: string | undefined, given: StateArguments): Promise<void> {
+  const argument = typed === undefined ? undefined : JSON.stringify(given.text === true ? typed : argumentIn(typed));
+  if (Buffer.byteLength(argument ?? '') > argumentBytesMax)
+    throw new UsageError('the argument exceeds 4 KiB: pass a smaller one, or run the query from a program');
+  const answer = await (await connect(given)).get<QueryAnswer>('/api/query', { name, argument, stale: given.stale });
+  warnIfStale(answer);
+  print(given, answer, [typeof answer.result === 'string' ? answer.result : jsonOf(answer.result)]);
+}
+
+function argumentIn(typed: string): unknown {
+  const value = valueIn(typed);
+  const doubt = doubtAbout(typed, value);
+  if (doubt !== undefined) say(`warning: ${doubt}`);
+  return value;
+}
+
+async function printLog(given: StateArguments): Promise<void> {
+  const limit = integerOf({ name: '--limit', text: given.limit ?? '100' }, 1, 1_000);
+  const from = given.from === undefined ? undefined : integerOf({ name: '--from', text: given.from }, 1);
+  const client = await connect(given);
+  const first = await client.get<LogAnswer>('/api/log', { from, limit });
+  const entries = [...first.entries];
+  for (let last = entries.at(-1); last !== undefined && last.round < first.committed && entries.length < limit; ) {
+    const page = await client.get<LogAnswer>('/api/log', { from: last.round + 1, limit });
+    entries.push(...page.entries.slice(0, limit - entries.length));
+    last = page.entries.at(-1);
+  }
+  warnIfStale(first);
+  if (from !== undefined && from > first.committed) say(`the log ends with round ${first.committed}`);
+  else if (from !== undefined && entries[0]?.round !== from) say(`a snapshot has replaced round ${from}`);
+  print(given, { ...first, entries }, tableOf([['ROUND', 'TYPE', 'ENTRY'], ...entries.map(rowOf)]));
+}
+
+function rowOf({ round, kind, type, entry, problem }: LogItem): readonly string[] {
+  return [`${round}`, type || `(${kind})`, entry ? jsonOf({ ...entry, type: undefined }) : (problem ?? '')];
+}

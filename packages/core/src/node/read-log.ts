@@ -1,0 +1,28 @@
+import type { LoggedEntry, RoundNum, RoundRange } from '../contracts/index.ts';
+import { typeOf } from '../formats/entry.ts';
+import { readHistory } from './base/read-history.ts';
+import type { NodeCore } from './node-core.ts';
+
+/** See `DecorationHost.retainedFrom`. */
+export function retainedFrom({ driver, options, replica }: NodeCore): RoundNum {
+  const { founding, learner } = replica.view;
+  const afterBackup = (founding?.snapshot?.round ?? 0) + 1;
+  return Math.min(learner.inMemoryFrom, Math.max(options.storage.retainedFrom, driver.readableFrom, afterBackup));
+}
+
+/** See `DecorationHost.readLog`. */
+export async function readLog(core: NodeCore, rounds: RoundRange, bytesMax: number): Promise<readonly LoggedEntry[]> {
+  const { learner } = core.replica.view;
+  const { clock, storage } = core.options;
+  const [from, to] = [rounds.from, Math.min(rounds.to, learner.committed)];
+  if (from > to) return [];
+  const recent = learner.slice(from, to, bytesMax);
+  const found = recent.length > 0 ? recent : await readHistory(storage, { from, to }, bytesMax, clock);
+  return found.map(({ round, entry }) => ({
+    round,
+    kind: entry.kind,
+    type: typeOf(entry),
+    bytesLength: entry.bytes.length,
+    entry: () => (entry.kind === 'application' ? core.entryCodec.decode(entry) : undefined),
+  }));
+}

@@ -1,0 +1,32 @@
+// Bugs by which a member depends on its thread, its user or its limits.
+import { mutantsOf } from './mutants-of.mjs';
+
+const thread = 'packages/paxakos/src/replica/thread';
+const inheritance = ['paxakos', 'faults/thread-inheritance'];
+
+export const surroundingsMutants = [
+  ...mutantsOf(
+    `${thread}/thread-program.ts`,
+    [
+      ['H107 the thread loads the module with later arguments and variables', 'enter(atLoad);', 'enter(now);'],
+      ['H107 the thread runs a module that lacks a global', 'if (missed.some(isLacking))', 'if (false)'],
+      ['H107 a reserve runs code that its process has never loaded', 'if (changed)', 'if (false)'],
+    ],
+    inheritance,
+  ),
+  ...mutantsOf(
+    'packages/storage-fs/src/files/share-file.ts',
+    [['H107 each folder of a group passes for a volume', '(await isInGroupVolume(dirname(path)))', 'true']],
+    ['storage-fs', 'share-file'],
+  ),
+  ...mutantsOf(
+    'packages/cli/src/backup/place-backup.ts',
+    [['H107 a restored backup stays closed to the group of its volume', 'await shareFile(draft);', '']],
+    ['cli', 'faults/surroundings'],
+  ),
+  ...mutantsOf(
+    'packages/admin/src/routes/state-routes.ts',
+    [['H107 the log needs no token', "'/api/log', access: 'token'", "'/api/log', access: 'local'"]],
+    ['admin', 'faults/guard'],
+  ),
+];
