@@ -56,5 +56,7 @@ test('H106: a process is unfit if it lacks a used format, or the version of the 
     lackOf(abilitiesOf(definition as never), { ...unused, formats });
   t.is(lacks(member, { maps: 99 }), 'version 99 of the format "maps"');
   t.is(lacks(member, { memberVersion: 2 }), 'version 2 of the member');
+  t.is(lacks(defineMember({ state, version: 3 }), { memberVersion: 2 }), 'version 2 of the member');
+  t.is(lacks(defineMember({ state, version: 3 }), { memberVersion: 1 }), undefined);
   t.is(lacks(defineMember({ state, version: 2, previous: member }), { memberVersion: 2 }), undefined);
 });

@@ -13,6 +13,7 @@ export { hasAddressRoom } from './files/address-room.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
 export { holderOf } from './lock/directory-lock.ts';
 export { isLifeSocket, type LifeSocket, lifeStateOf, openLifeSocket } from './lock/life-socket.ts';
+export { exists as processExists } from './lock/liveness-of.ts';
 export { listenIn, type SocketServer, stateOf, watchSocket } from './lock/socket-file.ts';
 export { withShortPath } from './lock/with-short-path.ts';
 export { placedBackup } from './snapshots/placed-backup.ts';

@@ -2,10 +2,11 @@
 // of the working tree share a directory. Each one hosts the member for the other, and takes over after a stop and after SIGKILL.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import { installRelease } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
@@ -88,7 +89,7 @@ function machineWith(t, release) {
         if ((await set({ keepTtl: true })) === 'done') return true;
       return false;
     };
-    return { child, end, set, untilKept };
+    return { child, data: join(former, 'data'), end, set, untilKept };
   };
 }
 
@@ -126,4 +127,15 @@ test.serial('H106: a standby of 9ab94b9a does not hold keepTtl back, and takes o
   t.true(await host.untilKept());
   await host.end();
   t.is(await old.set({ keepTtl: true }), 'done');
+});
+
+test.serial('H106: a standby of 9238eb6e that has come after keepTtl does not keep the directory', async (t) => {
+  const start = machineWith(t, '9238eb6e');
+  const host = await start('new');
+  t.true(await host.untilKept());
+  const old = await start('old');
+  await until('a snapshot', () => readdirSync(host.data).some((name) => name.endsWith('.snap')));
+  await host.end();
+  t.is(await old.set(), 'PAXAKOS_SNAPSHOT');
+  t.is(await (await start('new')).set({ keepTtl: true }), 'done');
 });

@@ -1,12 +1,12 @@
 import { type LogUsage, usedBy } from '@paxakos/coordination';
 import type { PaxakosNode, Standby, Standbys } from '@paxakos/core';
 import { realTime } from '@paxakos/core/plugin-kit';
-import { files } from '@paxakos/storage-fs/shared';
+import { files, processExists } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import { type Card, type Cardless, type Findings, findingsName, readFindings } from '../folder/census-files.ts';
 import { folderOf, noticeIn, replaceFile } from '../folder/meeting-place.ts';
 import { ProcessWatch } from '../folder/process-watch.ts';
-import { cardlessStandby, lackOf, standbyOf } from './abilities.ts';
+import { cardlessStandby, isBeyondOldest, lackOf, standbyOf } from './abilities.ts';
 import { OldestRelease, type Signs } from './oldest-release.ts';
 import { processList } from './process-list.ts';
 
@@ -15,6 +15,8 @@ export class Census implements Standbys {
   all: readonly Standby[] = [];
   /** Looks at the folder again. Never rejects: after an error, the last findings hold. */
   readonly look: () => Promise<void> = coalesced(() => this.#look().catch(() => {}));
+  /** Called once if 0.3 stands by for a log that it cannot apply. */
+  onOutgrown: (() => void) | undefined;
   readonly #directory: string;
   readonly #ending = new AbortController();
   readonly #watch: ProcessWatch;
@@ -96,6 +98,10 @@ export class Census implements Standbys {
     this.#node?.read(note, { consistency: 'stale' }).catch(() => {});
     if (this.#ending.signal.aborted) return;
     this.#judge(cardless);
+    if (this.#oldest?.seen === '0.3' && isBeyondOldest(this.#used)) {
+      this.onOutgrown?.();
+      this.onOutgrown = undefined;
+    }
     const text = JSON.stringify(this.#findings);
     if (this.#node === undefined || (text === this.#published && names.includes(findingsName))) return;
     await replaceFile(this.#directory, findingsName, this.#findings);
@@ -139,12 +145,4 @@ async function conditionOf(pids: readonly number[]): Promise<Signs['inherited']>
   const states = await Promise.all(pids.map((pid) => files.readText(`/proc/${pid}/status`).catch(() => '')));
   if (states.some((text) => /^State:\s+[Tt]/m.test(text))) return 'paused';
   return pids.length > 0 ? 'running' : 'gone';
-}
-
-function processExists(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
 }

@@ -17,6 +17,8 @@ const arrivalMs = { unknown: 1_000, running: 10_000 };
 
 /** Infers the oldest release that stands by without a card. It is pure. */
 export class OldestRelease {
+  /** The oldest release that waits at this host now. */
+  seen: Release;
   /** The release that may still be on its way to this host. */
   #expected: Release;
   #expectedSince: number | undefined;
@@ -29,10 +31,10 @@ export class OldestRelease {
   step({ waiters, heirs, inherited }: Signs, now: number): Release {
     if (waiters > heirs) this.#surplusAt = now;
     // An heir has its socket a moment before it waits, and hides a waiter of 0.3 for that long.
-    const seen = waiters === 0 ? undefined : now - this.#surplusAt < arrivalMs.unknown ? '0.3' : '0.4';
+    this.seen = waiters === 0 ? undefined : now - this.#surplusAt < arrivalMs.unknown ? '0.3' : '0.4';
     if (this.#expectedSince === undefined || inherited === 'paused') this.#expectedSince = now;
-    const isMissed = inherited === 'running' && seen === undefined;
+    const isMissed = inherited === 'running' && this.seen === undefined;
     if (now - this.#expectedSince >= arrivalMs[isMissed ? 'running' : 'unknown']) this.#expected = undefined;
-    return this.#expected === '0.3' ? '0.3' : (seen ?? this.#expected);
+    return this.#expected === '0.3' ? '0.3' : (this.seen ?? this.#expected);
   }
 }

@@ -15,6 +15,8 @@ export interface Card {
   readonly hasPlace: boolean;
   /** The highest version that it reads of each stored format, and the `version` of its member. */
   readonly formats: Readonly<Record<string, number>>;
+  /** The `version` of its member, and of each `previous`. */
+  readonly versions?: readonly number[];
   readonly hasOwnState: boolean;
   /** Absent if its state does not list them. */
   readonly entryTypes?: readonly string[] | undefined;

@@ -1,6 +1,13 @@
 // Stands by for the directory, and runs the member once it has the directory. This works on any thread.
 import { pathToFileURL } from 'node:url';
-import { defineDecoration, InvalidError, type PaxakosNode, StorageError, type Transport } from '@paxakos/core';
+import {
+  type DecorationHost,
+  defineDecoration,
+  InvalidError,
+  type PaxakosNode,
+  StorageError,
+  type Transport,
+} from '@paxakos/core';
 import { cleanNames, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import type { DirectoryWait } from '@paxakos/storage-fs';
@@ -93,7 +100,13 @@ async function outdatedError(node: PaxakosNode): Promise<Error | undefined> {
 /** Tells the admin endpoint of the processes of this machine, which may have further maps, and whether other machines can reach it. */
 function sharedMember(hasBus: boolean, census: Census) {
   const api = { hasBus, processes: () => census.processes };
-  return defineDecoration()({ name: 'sharedMember', inert: api, install: () => api });
+  const install = ({ node, openSnapshot }: DecorationHost): typeof api => {
+    // 0.3 would keep the directory, and answer nobody. But it refuses such a snapshot, and then leaves. The node reports a failed one.
+    const store = async (): Promise<void> => (await openSnapshot(node.round)).close();
+    census.onOutgrown = () => void store().catch(() => {});
+    return api;
+  };
+  return defineDecoration()({ name: 'sharedMember', inert: api, install });
 }
 
 function loggerOver(log: HostContext['log']): Logger {
