@@ -98,7 +98,13 @@ for (const manager of ['npm', 'pnpm'])
       project.write('admin.cjs', textOf('scripts/test/faults/programs/one-install.cjs'));
       t.like(JSON.parse(await project.run(t, 'node admin.cjs')), { hasMetrics: true });
       project.write('guide.test.js', textOf('docs/guides/testing.md').match(/(?<=```js\n).*?(?=```)/gs)[1]);
-      t.regex(await project.run(t, '../tools/node_modules/.bin/jest --testTimeout=60000'), /Tests: +\d+ passed/);
+      t.regex(
+        await project.run(
+          t,
+          '../tools/node_modules/.bin/jest --testTimeout=60000 --modulePathIgnorePatterns "<rootDir>/[^/]*data"',
+        ),
+        /Tests: +\d+ passed/,
+      );
 
       t.notRegex(await project.run(t, '! npx paxakos simulate'), /clone|tarball/);
       await project.run(t, 'npm install @paxakos/cli @paxakos/heartbeats', `node -e "require('@paxakos/heartbeats')"`);

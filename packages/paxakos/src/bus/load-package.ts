@@ -48,8 +48,10 @@ async function importBeside(name: string): Promise<LoadedPackage['exports'] | un
     if (name === '@paxakos/transport-redis') return await import('@paxakos/transport-redis');
     if (name === '@paxakos/metrics') return await import('@paxakos/metrics');
     if (name === '@paxakos/tracing') return await import('@paxakos/tracing');
+    // biome-ignore-start lint/correctness/noUndeclaredDependencies: the packer makes the drivers optional peers
     if (name === 'ioredis') return await import('ioredis');
     if (name === '@nats-io/transport-node') return await import('@nats-io/transport-node');
+    // biome-ignore-end lint/correctness/noUndeclaredDependencies: only the drivers
     // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
     if ('bun' in process.versions && !name.startsWith('@paxakos/')) return undefined;
     return (await import(name)) as LoadedPackage['exports'];

@@ -23,6 +23,7 @@ import { loadMember } from '../member/load-member.ts';
 import { loadOwn } from '../member/load-own.ts';
 import type { DefinedMember, MemberDefinition, MemberOption } from '../member/member-definition.ts';
 import { withMember } from '../member/with-member.ts';
+import { warnOfUnusedPackages } from '../packages/newer-packages.ts';
 import type { AddedDecoration, NeedsMet } from './added-decoration.ts';
 import { checkedFlags, type FlagsOf } from './checked-flags.ts';
 import type {
@@ -121,7 +122,7 @@ export interface StartNodeOptions<
    */
   readonly maps?: MapsOptions<V> & MapInputs<I>;
   /**
-   * Provides Prometheus metrics, in `node.metrics.registry`. Needs the package `@paxakos/metrics`.
+   * Provides Prometheus metrics, in `node.metrics.registry`.
    * @defaultValue on if `admin` is on
    */
   readonly metrics?: M;
@@ -131,8 +132,8 @@ export interface StartNodeOptions<
    */
   readonly tracing?: TracingOption;
   /**
-   * Serves probes, metrics, a status page and the routes of the command line over HTTP, as `node.admin`. Needs the package
-   * `@paxakos/admin`. The result of its `admin()` can stand for the options.
+   * Serves probes, metrics, a status page and the routes of the command line over HTTP, as `node.admin`.
+   * The result of `admin()` from `@paxakos/admin` can stand for the options.
    * @defaultValue off
    */
   readonly admin?: A & NoInfer<AdminOption<A>>;
@@ -226,7 +227,9 @@ export async function startNode<
   const callers = callerFiles(startNode);
   const start = async (signalled?: AbortSignal): Promise<PaxakosNode> =>
     startMember(others, { wait: storageWait(storageWaitMs, others, signalled), callers }).catch(withRemedies);
-  return (await stopOnSignals('startNode', onSignals, start)) as never;
+  const node = await stopOnSignals('startNode', onSignals, start);
+  warnOfUnusedPackages(others.logger, node.id);
+  return node as never;
 }
 
 export type AnyOptions = Omit<EveryOption, 'member'> & { readonly member?: MemberOption<object> | undefined };
