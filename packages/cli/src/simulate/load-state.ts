@@ -26,6 +26,7 @@ const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolea
   operatorInstallsSnapshots: 'boolean',
   requireUnpromptedLeader: 'boolean',
   formatVersionMax: 'function',
+  release: 'function',
   decorate: 'function',
   drive: 'function',
   driveClient: 'function',

@@ -12,19 +12,29 @@ export interface StateVersion {
 }
 
 /** Returns the state of the version `to`. `migrate` and `thaw` get copies, so `state` stays as it is, even if they throw. */
-export function migrated(state: OwnState, from: StateVersion, to: StateVersion, codec: Codec): OwnState {
+export type Migration = (state: OwnState, from: StateVersion, to: StateVersion) => OwnState;
+
+export function migrationOf(versions: readonly StateVersion[], codec: Codec): Migration {
   const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
-  const isInitial = (bytes: Uint8Array, of: StateVersion): boolean =>
-    isSame(bytes, encoded(of.state.create().freeze()));
-  const { migrate } = to;
-  const former = encoded(state.freeze());
-  const given = migrate === undefined ? former : encoded(checkedResult(migrate(codec.decode(former.slice()) as never)));
-  const next = to.state.thaw(codec.decode(given.slice()) as never);
-  const kept = encoded(next.freeze());
-  // A `thaw` with default values accepts any form, and a switch cannot be undone.
-  if (isInitial(kept, to) && !isSame(kept, given) && !isInitial(former, from))
-    throw new Error('thaw has ignored its argument, and made an initial state: let migrate return the new frozen form');
-  return next;
+  // These states are created first, because a program may keep the last one that its factory has returned.
+  const initial = new Map(
+    versions.length > 1 ? versions.map((each) => [each, encoded(each.state.create().freeze())]) : [],
+  );
+  const isInitial = (bytes: Uint8Array, of: StateVersion): boolean => isSame(bytes, initial.get(of) as Uint8Array);
+  return (state, from, to) => {
+    const { migrate } = to;
+    const former = encoded(state.freeze());
+    const given =
+      migrate === undefined ? former : encoded(checkedResult(migrate(codec.decode(former.slice()) as never)));
+    const next = to.state.thaw(codec.decode(given.slice()) as never);
+    const kept = encoded(next.freeze());
+    // A `thaw` with default values accepts any form, and a switch cannot be undone.
+    if (isInitial(kept, to) && !isSame(kept, given) && !isInitial(former, from))
+      throw new Error(
+        'thaw has ignored its argument, and made an initial state: let migrate return the new frozen form',
+      );
+    return next;
+  };
 }
 
 const isSame = (one: Uint8Array, other: Uint8Array): boolean =>

@@ -8,7 +8,7 @@ import {
   type StateFactory,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
-import { migrated, type StateVersion } from './migration.ts';
+import { type Migration, migrationOf, type StateVersion } from './migration.ts';
 import { methodOf, type OwnState, typesOf } from './own-state.ts';
 
 /** The type of the switch. It is also the key that marks a switched state, a checked entry, and the outcome of a skipped one. */
@@ -41,15 +41,16 @@ export function versionedIn(state: unknown): VersionedState | undefined {
 /** Returns a factory for all versions of a state, which begin with the oldest. Applications use `defineMember`. */
 export function versionedFactory(versions: readonly StateVersion[], codec: Codec): StateFactory<OwnState> {
   const [oldest, newest] = [versions[0], versions.at(-1)] as [StateVersion, StateVersion];
+  const migrated = migrationOf(versions, codec);
   return {
     formats: { ...newest.state.formats, memberVersion: newest.version },
-    create: () => new VersionedState(versions, codec, oldest),
+    create: () => new VersionedState(versions, migrated, oldest),
     thaw(frozen) {
       const last: Switch | undefined = Object(frozen)[versionKey];
       // Until its first switch, a state has the form that the older code reads.
-      if (!Array.isArray(last?.checks)) return new VersionedState(versions, codec, oldest, { state: frozen });
+      if (!Array.isArray(last?.checks)) return new VersionedState(versions, migrated, oldest, { state: frozen });
       const stored = { state: Object(frozen).state, last };
-      return new VersionedState(versions, codec, find(versions, last.version), stored);
+      return new VersionedState(versions, migrated, find(versions, last.version), stored);
     },
     viewOf: (state) => (state as VersionedState).current,
     versionOf: (state) => (state as VersionedState).last?.version,
@@ -68,7 +69,7 @@ function find(versions: readonly StateVersion[], wanted: number): StateVersion {
 /** Passes each entry to the version of the application's state that the log has put in force (H109). */
 export class VersionedState implements OwnState {
   readonly versions: readonly StateVersion[];
-  readonly #codec: Codec;
+  readonly #migrated: Migration;
   inForce: StateVersion;
   current: OwnState;
   last: Switch | undefined;
@@ -79,12 +80,12 @@ export class VersionedState implements OwnState {
 
   constructor(
     versions: readonly StateVersion[],
-    codec: Codec,
+    migrated: Migration,
     inForce: StateVersion,
     stored?: { readonly state: unknown; readonly last?: Switch },
   ) {
     this.versions = versions;
-    this.#codec = codec;
+    this.#migrated = migrated;
     this.inForce = inForce;
     this.current = stored === undefined ? inForce.state.create() : inForce.state.thaw(stored.state as never);
     this.last = stored?.last;
@@ -146,7 +147,7 @@ export class VersionedState implements OwnState {
     const line = [this.inForce, ...this.pending];
     while (made.length < steps) {
       const [from, to] = line.slice(made.length) as [StateVersion, StateVersion];
-      made.push(this.#isFresh ? to.state.create() : migrated(made.at(-1) ?? this.current, from, to, this.#codec));
+      made.push(this.#isFresh ? to.state.create() : this.#migrated(made.at(-1) ?? this.current, from, to));
     }
     return made[steps - 1] ?? this.current;
   }

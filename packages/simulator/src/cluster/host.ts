@@ -167,12 +167,14 @@ export class Host {
     const { application } = world.checked;
     const context = { id: this.id, random, worldMs: () => world.scheduler.now };
     const formatVersionMax = application.formatVersionMax?.(context);
+    const release = application.release?.(context);
+    if (release?.runsMs !== undefined) this.#redeploy(life, release.runsMs);
     const builder = createNode<AnyState>({
       id: this.id,
       members: this.#membersFor(starting),
       concurrency: world.plan.window,
       cluster: world.cluster,
-      state: observedFactory(world.factory, life, world.probe, this.#observe),
+      state: observedFactory(release?.state ?? world.factory, life, world.probe, this.#observe),
       communicator: world.communicator(life),
       storage: new ObservedStorage(this.#storage(life), life, this.#observe, this.#archive.add),
       clock: life,
@@ -181,7 +183,7 @@ export class Host {
       voter: this.voter,
       snapshotEveryBytes: world.plan.snapshotEveryBytes,
       tuning: { ...world.plan.tuning, ...world.checked.tuning },
-      ...world.codeOf(this.hasOldCode),
+      ...(release === undefined ? world.codeOf(this.hasOldCode) : { version: release.version }),
       ...(world.codec && { codec: world.codec }),
       ...(clusterId && { clusterId }),
       ...(formatVersionMax !== undefined && { formatVersionMax }),
@@ -191,6 +193,14 @@ export class Host {
       (node) => this.#started(life, node, random),
       (error: unknown) => this.#failedToStart(life, error),
     );
+  }
+
+  #redeploy(life: Life, afterMs: number): void {
+    this.#world.scheduler.after(afterMs, () => {
+      if (!life.isAlive || this.#world.isOver) return;
+      if (this.processStatus === 'starting') this.#redeploy(life, restartAfterMs);
+      else this.stop(0);
+    });
   }
 
   #storage(life: Life): Storage {

@@ -48,7 +48,7 @@ export function observedFactory(
   observe: (observation: Observation) => void,
 ): StateFactory<AnyState> {
   return {
-    ...(factory.formats && { formats: factory.formats }),
+    ...factory,
     create: () => observed(factory.create(), life, probe, observe),
     thaw(frozen) {
       const inner = factory.thaw(frozen);

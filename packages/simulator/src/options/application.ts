@@ -1,4 +1,4 @@
-import type { AnyState, EntryOf, NodeBuilder } from '@paxakos/core';
+import type { AnyState, EntryOf, NodeBuilder, StateFactory } from '@paxakos/core';
 import type { AnyLogEntry, Clock, NodeId, NodeInfo, PaxakosNode, Transport } from '@paxakos/core/contracts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 
@@ -57,6 +57,15 @@ export interface Startable<S extends AnyState, Apis extends object> {
 export interface Application<S extends AnyState, Apis extends object> {
   /** Returns the option of this name for a node, to simulate a cluster of mixed releases. Called before each start of a node. */
   readonly formatVersionMax?: (context: NodeContext) => number | undefined;
+  /**
+   * Returns the `version` and the `state` of a node, to simulate deployments. Called before each start of a node. After `runsMs`, the node
+   * stops, and starts again. The option `state` must handle the entries of all releases, because it replays the log for the checkers.
+   */
+  readonly release?: (context: NodeContext) => {
+    readonly version: number;
+    readonly state: StateFactory<AnyState, never>;
+    readonly runsMs?: number;
+  };
   /** Adds decorations to a node. Called before each start of a node. */
   readonly decorate?: (builder: NodeBuilder<S, object>, context: NodeContext) => Startable<S, Apis>;
   /** Runs the application's code against a node. Called each time a node finishes starting. If the function throws, the run fails. */

@@ -114,11 +114,19 @@ export class VersionSwitch {
 
   /** Resolves to the report of each member, also of this one. A member with version 1 would not answer. */
   async #survey(): Promise<ReadonlyMap<NodeId, VersionReport | undefined>> {
-    const { id, versions } = this.#host.node;
-    const asked = this.#questions.peers.filter((peer) => versions.members.get(peer) !== 1);
+    const { id } = this.#host.node;
+    const unversioned = this.#olderThan(2);
+    const asked = this.#questions.peers.filter((peer) => !unversioned.has(peer));
     const answers = await this.#questions.ask(asked, new Uint8Array());
     const reports = new Map(this.#questions.peers.map((peer) => [peer, answers.get(peer)]));
     return reports.set(id, this.state && this.#report(this.state));
+  }
+
+  /** Returns the members that run, and have a process below `version`. What the gate remembers of a silent member may be out of date. */
+  #olderThan(version: number): ReadonlyMap<NodeId, number | undefined> {
+    const heard = this.#host.node.versions.members;
+    const older = [...(this.#format.refusalOf(version, 'the switch')?.members ?? [])];
+    return new Map(older.filter(([member, runs]) => runs !== undefined && heard.get(member) !== undefined));
   }
 
   #objections(
@@ -128,9 +136,9 @@ export class VersionSwitch {
     const own = this.#report(state);
     if (own.next === undefined) return [];
     const older = this.#format.refusalOf(own.next, 'the switch')?.members;
+    const known = this.#olderThan(own.next);
     return [...new Set([...reports.keys(), ...(older?.keys() ?? [])])].sort().flatMap((member) => {
-      // What the gate remembers of a silent member may be out of date.
-      const runs = this.#host.node.versions.members.get(member) && older?.get(member);
+      const runs = known.get(member);
       const report = older?.has(member) ? undefined : reports.get(member);
       const reason = runs === undefined ? objectionOf(report, own) : `has a process with version ${runs}`;
       return reason === undefined ? [] : [{ member, reason }];
@@ -158,7 +166,7 @@ export class VersionSwitch {
   async #advance(state: VersionedState): Promise<void> {
     const { node } = this.#host;
     const [from, to] = [state.inForce, state.pending[0]] as [MemberVersion, MemberVersion];
-    if (this.#format.refusalOf(to.version, 'the switch')?.isRetryable === false) return this.#settle();
+    if (this.#olderThan(to.version).size > 0) return this.#settle();
     const reports = await this.#survey();
     if (state !== this.state || state.inForce !== from) return;
     const all = [...reports.values()];
