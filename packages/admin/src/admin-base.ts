@@ -20,6 +20,7 @@ export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'inst
     leadership: optional(),
     locks: optional(),
     maps: optional(),
+    memberVersion: optional(),
     metrics: optional(),
     ownQueries: optional(),
     presence: optional(),

@@ -1,5 +1,12 @@
 // The JSON that the routes return. Later releases may add fields and kinds of lines, so a reader must ignore unknown ones.
-import type { HoldingClaim, KeyValue, ListedItem, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import type {
+  HoldingClaim,
+  KeyValue,
+  ListedItem,
+  LockStatus,
+  PresenceGroup,
+  VersionStatus,
+} from '@paxakos/coordination';
 import type { Member, NodeId, Status } from '@paxakos/core/contracts';
 import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 
@@ -104,6 +111,8 @@ export interface ClusterStatus extends Freshness {
   /** The number of further voters that may fail before the cluster stops; 0 without a majority. */
   readonly canLose: number;
   readonly members: readonly MemberStatus[];
+  /** Exists if the member definition of the answering node has a state and a version above 1. */
+  readonly version?: VersionStatus;
   /** The problems that the answering node sees. */
   readonly problems: readonly Problem[];
 }

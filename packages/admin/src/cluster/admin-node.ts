@@ -1,4 +1,10 @@
-import { type InstalledRecipe, type ManagedLocks, type QueryCalls, recipesOf } from '@paxakos/coordination';
+import {
+  type InstalledRecipe,
+  type ManagedLocks,
+  type MemberVersionApi,
+  type QueryCalls,
+  recipesOf,
+} from '@paxakos/coordination';
 import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
@@ -18,6 +24,7 @@ export type AdminNeeds = {
   readonly leadership: Need<Leadership, true>;
   readonly locks: Need<ManagedLocks, true>;
   readonly maps: Need<object, true>;
+  readonly memberVersion: Need<MemberVersionApi, true>;
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
   readonly ownQueries: Need<QueryCalls, true>;
   readonly presence: Need<object, true>;
@@ -151,6 +158,7 @@ export class AdminNode {
       const report = await this.link.status(peer, Math.max(waitMs, 2 * this.#paced(answerMs)));
       if (report !== undefined) reports.set(peer.id, report);
     };
+    const version = this.host.uses.memberVersion?.status();
     const asking = Promise.all(node.members.all.filter(({ id }) => id !== node.id).map(ask));
     const askedAt = this.host.clock.now();
     const health = await node.health({ waitMs: this.#paced(waitMs), progress: true });
@@ -160,6 +168,7 @@ export class AdminNode {
       lackingAddress: lackingAddress(this.host),
       health,
       reports,
+      version: await version,
       members: node.members.all,
       waitMs,
     };

@@ -10,6 +10,7 @@ export interface Findings {
   readonly health: Health;
   /** The members that run `admin` report their own status. */
   readonly reports: ReadonlyMap<NodeId, NodeStatus>;
+  readonly version?: ClusterStatus['version'] | undefined;
   readonly members: readonly Member[];
   readonly lackingAddress: readonly NodeId[];
   /** The time for which `health` has waited for a member that did not answer, in milliseconds. */
@@ -63,7 +64,7 @@ export class Survey {
   }
 
   get status(): ClusterStatus {
-    const { own } = this.#findings;
+    const { own, version } = this.#findings;
     const leader = this.#leader;
     return {
       node: own.id,
@@ -78,6 +79,7 @@ export class Survey {
         canStop: this.stopObstacle(member.id) === undefined,
         problems: [...member.problems, ...this.#contactProblems(member.id)],
       })),
+      ...(version && { version }),
       problems: own.problems,
     };
   }

@@ -21,8 +21,22 @@ export function statusLines(cluster: ClusterStatus): string[] {
     '',
     ...processLines(cluster),
     summaryOf(cluster),
+    ...versionLines(cluster),
     ...problems,
   ];
+}
+
+function versionLines({ version }: ClusterStatus): string[] {
+  if (version === undefined) return [];
+  const { heldBackBy, inForce, newest, previous } = version;
+  const advice = {
+    absent: '',
+    deletable: '; previous can be deleted',
+    needed: '; keep previous until every member has confirmed a snapshot',
+  };
+  const rest =
+    inForce < newest ? `; version ${newest} is ${heldBackBy.length > 0 ? 'held back' : 'next'}` : advice[previous];
+  return [`version ${inForce} is in force${rest}`, ...heldBackBy.map(({ member, reason }) => `  ${member} ${reason}`)];
 }
 
 function processLines({ members }: ClusterStatus): string[] {

@@ -1,4 +1,4 @@
-import type { QueryCalls } from '@paxakos/coordination';
+import type { MemberVersionApi, QueryCalls } from '@paxakos/coordination';
 import type { AnyState, EntryOf, PaxakosNode } from '@paxakos/core';
 import type { Queried } from '../member/member-definition.ts';
 import type { AddedApis } from './added-decoration.ts';
@@ -37,7 +37,11 @@ type NodeWith<S, L, E, V> = [S] extends [AnyState]
   ? PaxakosNode<EntryOf<StateOf<S, L, E, V>>, StateOf<S, L, E, V>>
   : PaxakosNode;
 
-type QueriesApi<S> = [S] extends [never] ? unknown : [S] extends [Queried<infer Q>] ? QueryCalls<Q> : unknown;
+type QueriesApi<S> = [S] extends [never]
+  ? unknown
+  : [S] extends [Queried<infer Q>]
+    ? QueryCalls<Q> & { readonly memberVersion?: MemberVersionApi }
+    : unknown;
 
 /**
  * A node from `startNode`. The shape lists what the code needs, and every node that has at least that fits.
