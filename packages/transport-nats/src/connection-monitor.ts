@@ -12,7 +12,9 @@ interface BusStatus {
   readonly type: string;
   /** Set by `@nats-io/transport-node`. */
   readonly error?: Error & Permission;
-  /** Set only by the older client, `nats`. If `type` is `error`, this is the code of the error. */
+  /** The host and port of the server, if `type` is `disconnect`. */
+  readonly server?: unknown;
+  /** Set only by the older client, `nats`: the code of an error, or that server. */
   readonly data?: unknown;
   /** Set only by the older client, `nats`: the operation that the server refused. */
   readonly permissionContext?: Permission;
@@ -76,14 +78,16 @@ export class ConnectionMonitor {
   }
 
   #onStatus(status: BusStatus): void {
-    if (status.type === 'disconnect') this.#down(this.#withServerError('the connection to the NATS server broke'));
+    if (status.type === 'disconnect') this.#onDisconnect(status);
     else if (status.type === 'reconnect') this.#up();
     else if (status.type === 'staleConnection') this.#callbacks.onStale();
     else if (status.type === 'error') this.#onError(status);
   }
 
-  #withServerError(reason: string): string {
-    return this.#serverError === undefined ? reason : `${reason}: ${this.#serverError}`;
+  #onDisconnect({ data, server = data }: BusStatus): void {
+    const cause = this.#serverError === undefined ? '' : `: ${this.#serverError}`;
+    const place = typeof server === 'string' ? ` (at ${escapeText(server, 200)})` : '';
+    this.#down(`the connection to the NATS server broke${cause}${place}`);
   }
 
   #down(reason: string): void {

@@ -45,6 +45,7 @@ export class OverRedis implements RedisTransport {
   readonly #echo = new EchoCheck(() => this.#onEchoesLost());
   readonly #aborting = new AbortController();
   #self: NodeId | undefined;
+  #server = '';
   #flow: FlowControl | undefined;
   #publisher: Publisher | undefined;
   #subscriber: Subscriber | undefined;
@@ -121,6 +122,7 @@ export class OverRedis implements RedisTransport {
     const { options, selector, server } = target;
     const channels = new Channels(prefix, cluster, selector !== undefined);
     this.#self = self;
+    this.#server = server;
     const isTls = options.tls !== undefined && options.tls !== null;
     const context = { server, isTls, isSharded: selector !== undefined, channels: channels.pattern, openMsMax };
     const callbacks = {
@@ -214,7 +216,7 @@ export class OverRedis implements RedisTransport {
     if (isUp === this.#isUp) return;
     this.#isUp = isUp;
     if (reason === undefined) this.#trouble.reconnected(undefined);
-    else this.#trouble.disconnected(undefined, reason);
+    else this.#trouble.disconnected(undefined, `${reason} (at ${this.#server})`);
   }
 
   async #close(): Promise<void> {
