@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '@paxakos/testing';
 import test from 'ava';
-import { installRelease } from '../../releases/releases.mjs';
+import { installRelease, latestRelease } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 import { runningReleases } from './running-releases.mjs';
 
@@ -30,17 +30,19 @@ test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: tr
 
 const answerOf = async (child) => (await once(child, 'message', { signal: AbortSignal.timeout(60_000) }))[0];
 
+async function startVisitor(t, folder, data) {
+  writeFileSync(join(folder, 'replica.mjs'), program);
+  const child = fork(join(folder, 'replica.mjs'), [data], { execArgv: [] });
+  t.teardown(() => child.kill('SIGKILL'));
+  await answerOf(child);
+  return child;
+}
+
 for (const { name, path } of runningReleases().filter((each) => !withoutReplicas.includes(each.name)))
   test.serial(`H41: replicas of ${name} and of the working tree host the member for each other`, async (t) => {
     const former = join(scratch, name);
     installRelease(path, former);
-    const start = async (folder) => {
-      writeFileSync(join(folder, 'replica.mjs'), program);
-      const child = fork(join(folder, 'replica.mjs'), [join(scratch, `${name}-data`)], { execArgv: [] });
-      t.teardown(() => child.kill('SIGKILL'));
-      await answerOf(child);
-      return child;
-    };
+    const start = (folder) => startVisitor(t, folder, join(scratch, `${name}-data`));
     let last = { count: 0, token: 0 };
     const visit = async (child, host) => {
       child.send('visit');
@@ -65,6 +67,33 @@ for (const { name, path } of runningReleases().filter((each) => !withoutReplicas
       await visit(heir, heir);
     }
   });
+
+test.serial('H41: a host, two heirs and a reserve of the latest release are replaced one by one', async (t) => {
+  const former = mkdtempSync(join(scratch, 'r-'));
+  installRelease(runningReleases().find(({ name }) => name === latestRelease).path, former);
+  const heirs = () => readdirSync(join(former, 'data/replicas')).filter((name) => name.startsWith('heir-'));
+  const start = (folder) => startVisitor(t, folder, join(former, 'data'));
+  const running = [];
+  while (running.length < 4) running.push(await start(former));
+  const formerHeirs = heirs();
+  running.push(await start(present));
+  t.deepEqual([heirs(), formerHeirs.length], [formerHeirs, 2], 'the new process is a reserve behind the old heirs');
+  let last = { count: 0, token: 0 };
+  for (const [at, signal] of ['SIGTERM', 'SIGKILL', 'SIGTERM', 'SIGKILL'].entries()) {
+    if (at > 0) running.push(await start(present));
+    const old = running.shift();
+    old.kill(signal);
+    await once(old, 'exit');
+    // The last visitor survives the next step, so that no SIGKILL overtakes the release of its lock.
+    for (const child of running) {
+      child.send('visit');
+      const answer = await answerOf(child);
+      t.deepEqual([answer.count, answer.token > last.token], [last.count + 1, true]);
+      last = answer;
+    }
+  }
+  t.true(running.some(({ pid }) => pid === last.host));
+});
 
 const keeper = `import { startReplica } from 'paxakos';
 const options = { storage: process.argv[2], canHost: process.argv[3] !== 'script', maps: { m: true }, logger: false };
