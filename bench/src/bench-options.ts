@@ -29,6 +29,8 @@ export interface BenchOptions {
   readonly reads: boolean;
   /** If true, measures what metrics cost. */
   readonly metrics: boolean;
+  /** If true, measures what the guard against edits costs. */
+  readonly editGuard: boolean;
   /** If set, compares this library with its peers and with the floor. */
   readonly peers: CompareOptions | undefined;
   /** If set, measures nothing, and writes the report in this file into `bench/README.md` and the plots of the manual. */
@@ -36,7 +38,7 @@ export interface BenchOptions {
 }
 
 const known =
-  '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, ' +
+  '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
   '--one-machine, --replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
@@ -59,6 +61,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
         all: { type: 'boolean', default: false },
         idle: { type: 'boolean', default: false },
         reads: { type: 'boolean', default: false },
+        'edit-guard': { type: 'boolean', default: false },
         metrics: { type: 'boolean', default: false },
         page: { type: 'string' },
         ...compareFlags,
@@ -106,6 +109,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       takeover: values.takeover,
       maps: values.maps,
       reads,
+      editGuard: values['edit-guard'],
       metrics: values.metrics,
       peers,
       page: values.page,

@@ -3,6 +3,7 @@ import type { BusName } from './bench-bus.ts';
 import { measure, measureIdle, measureInTurns } from './bench-cluster.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { compare } from './compare/compare.ts';
+import { printEditGuardCost } from './print-edit-guard-cost.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
@@ -91,6 +92,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.takeover) await printTakeover(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));
+  else if (options.editGuard) await printEditGuardCost(Math.ceil(41 * options.scale));
   else if (options.reads) await printReads(options, 3_000 * options.scale);
   else if (options.all !== undefined) await printTable(options.all, options);
   else if (options.raw === undefined) await printAppends(options);

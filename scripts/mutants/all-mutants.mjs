@@ -5,6 +5,7 @@ import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
 import { delegationMutants } from './delegation-mutants.mjs';
 import { environmentMutants } from './environment-mutants.mjs';
+import { editMutants } from './edit-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
@@ -50,6 +51,7 @@ export const allMutants = [
   ...replicaMutants,
   ...censusMutants,
   ...memberMutants,
+  ...editMutants,
   ...scheduleMutants,
   ...adminMutants,
   ...environmentMutants,

@@ -155,6 +155,9 @@ export class EditGuard {
     if (this.#isEdited)
       for (const { round } of this.#formerSamples) if (round <= this.#parts.stored.round) journal.samples.delete(round);
     this.#host = host;
+    // An append would resolve just before its entry is applied and recorded, and its caller may end the process at once. These two
+    // microtasks let the record come first.
+    host.aroundAppend((next) => async (entry, options) => await next(entry, options));
     host.problems?.add(() => this.#problem());
     host.onEvent('init', ({ round }) => {
       journal.begin();

@@ -37,7 +37,7 @@ export const accepted = (problem: string): Finding => ({
 export const changedRule = (difference: Difference): Finding => ({
   kind: 'rule',
   message: `an edit has changed a rule of the state: in a trial, ${differenceText(difference)}`,
-  remedy: `Members diverge unless all have stopped cleanly at the same round. Go back to the former code, and ${newVersion}`,
+  remedy: `Members with different rules diverge: go back to the former code, and ${newVersion}. If all members have stopped cleanly before the edit, no harm is done, and a restart ends this report`,
 });
 
 export const otherReplay = (round: RoundNum, type: string): Finding => ({

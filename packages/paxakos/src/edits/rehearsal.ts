@@ -71,12 +71,13 @@ function* differencesOf(copies: StateCopies, state: AnyState, steps: readonly St
 /** Returns the values that differ from the recorded state. A value that `thaw` converts does not count, and neither does a new or a random key. */
 function changesOf(copies: StateCopies, state: AnyState, recorded: Uint8Array): readonly string[] {
   const now = copies.decode(copies.codec.encode(state.freeze()));
-  const changed = [...leavesOf(copies.decode(recorded))].filter(
-    (leaf) => !hasLeaf(now, leaf) && valueAt(now, leaf.path) !== undefined,
-  );
-  if (changed.length === 0) return [];
+  const former = [...leavesOf(copies.decode(recorded))];
+  if (former.every((leaf) => hasLeaf(now, leaf))) return [];
   const converted = copies.thaw(recorded).freeze();
-  return changed
-    .filter((leaf) => hasLeaf(converted, leaf))
+  const kept = former.filter((leaf) => hasLeaf(converted, leaf));
+  const changes = kept
+    .filter((leaf) => !hasLeaf(now, leaf) && valueAt(now, leaf.path) !== undefined)
     .map(({ path }) => `${path.join()} ${digestOf(valueAt(now, path))}`);
+  const count = [...leavesOf(now)].length;
+  return count < kept.length ? [...changes, `only ${count} values`] : changes;
 }

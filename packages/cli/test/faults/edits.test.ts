@@ -1,0 +1,158 @@
+// Edits the README's seats between the lives of real processes, at each entrance, and tries each edit with `paxakos check`.
+import { existsSync, mkdirSync, readdirSync, realpathSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePort } from '@paxakos/servers';
+import { cases, dataFolder } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { DemoRun } from '../demo-run.ts';
+import { ran } from '../run-command.ts';
+
+const seats = `
+  import { applyWith, defineDecoration, defineMember } from 'paxakos';
+  import { allows } from './rules.mjs';
+  const seats = (free = 100) => {
+    const paid = new Set();
+    const book = ({ count }) => {
+      if (!allows(count, free)) return false;
+      free -= count;
+      return true;
+    };
+    return { paid, apply: applyWith({ book }), freeze: () => free };
+  };
+  export const state = { create: seats, thaw: seats };
+  export async function act(node, read) {
+    for (const step of process.env.STEPS.split(' ')) {
+      if (step === 'book') await node.append({ id: crypto.randomUUID(), type: 'book', count: 60 });
+      if (step === 'show') console.error('shown', JSON.stringify([await read(), (await node.health()).problems]));
+      if (step === 'stay') await new Promise(() => setInterval(() => {}, 1000));
+      if (step === 'load') for (;;) await node.append({ id: crypto.randomUUID(), type: 'book', count: 0 });
+      if (step.startsWith('SIG')) process.kill(process.pid, step);
+    }
+  }
+  export const reader = (node) => () => node.read((all) => (all.own ?? all).freeze(), { consistency: 'linearizable' });
+  // paxakos serve has no program, so a decoration acts.
+  const install = ({ node, onEvent }) => ({ none: onEvent('init', () => void setTimeout(() => act(node, reader(node)), 50)) });
+  const decorations = process.env.ENTRANCE === 'serve' ? [defineDecoration()({ name: 'actor', install })] : [];
+  export const member = defineMember({ state, decorations, queries: { all: (state) => state.freeze() } });`;
+
+const app = `
+  import { startNode, startReplica } from 'paxakos';
+  import { act, member, reader, state } from './seats.mjs';
+  const { ENTRANCE } = process.env;
+  const common = { storage: new URL('./data', import.meta.url), stopOnSignals: true };
+  const node = await (ENTRANCE === 'replica'
+    ? startReplica({ ...common, member: new URL('./seats.mjs', import.meta.url) })
+    : startNode({ ...common, id: 'a', members: ['a'], transport: 'memory:a', ...(ENTRANCE === 'state' ? { state } : { member }) }));
+  await act(node, ENTRANCE === 'replica' ? () => node.query('all') : reader(node));`;
+
+const withList = seats
+  .replace('free = 100', '{ free = 100, waiting = [] } = {}')
+  .replace('() => free', '() => ({ free, waiting })');
+const forgetful = seats.replace('free -= count;', 'if (!paid.has(count)) free -= 1; paid.add(count);');
+
+function shopOf(t: ExecutionContext, entrance: string) {
+  const folder = dataFolder(t);
+  const [data, module] = [join(folder, 'data'), join(folder, 'seats.mjs')];
+  const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
+  const limit = (most: string): void => write('rules.mjs', `export const allows = (count, free) => count <= ${most};`);
+  mkdirSync(join(folder, 'node_modules'));
+  symlinkSync(realpathSync('node_modules/paxakos'), join(folder, 'node_modules/paxakos'));
+  write('app.mjs', app);
+  write('seats.mjs', seats);
+  limit('free');
+  let bus: string | undefined;
+  const start = async (steps: string): Promise<DemoRun> => {
+    const env = { ENTRANCE: entrance, STEPS: steps };
+    if (entrance !== 'serve') return new DemoRun(t, [], { env, through: [process.execPath, join(folder, 'app.mjs')] });
+    bus ??= `tcp://127.0.0.1:${await freePort()}`;
+    const place = ['--id', 'a', '--members', `a=${bus}`, '--bus', bus, '--admin-port', String(await freePort())];
+    return new DemoRun(t, ['serve', ...place, '--data', data, '--member', module], { env });
+  };
+  const run = async (steps: string): Promise<string> => {
+    const started = await start(steps);
+    await started.ended();
+    return started.err;
+  };
+  const check = async (...args: string[]): Promise<string> => {
+    const { code, out, err } = await ran(t, [
+      'check',
+      '--member',
+      module,
+      ...(args.length > 0 ? args : ['--data', data]),
+    ]);
+    return `${String(code)} ${out}${err}`;
+  };
+  return { folder, data, write, limit, start, run, check };
+}
+
+for (const entrance of cases(['replica', 'state'], ['member', 'serve'])) {
+  test(`H108 ${entrance}: 40 seats stay free after SIGKILL and a changed rule, and return after a loss in thaw`, async (t) => {
+    const { data, write, limit, run } = shopOf(t, entrance);
+    await run('book SIGKILL');
+    // On a busy machine, the thread of a replica may store the state before its process gets to the signal.
+    const isStored = readdirSync(data).some((name) => name.endsWith('.snap'));
+    limit('10');
+    t.regex(await run('show SIGTERM'), isStored ? /shown \[40,/ : /"book" of round \d+ now returns another outcome/);
+    limit('free');
+    t.regex(await run('show SIGTERM'), /shown \[40,/);
+    write('seats.mjs', withList);
+    const log = await run('show SIGTERM');
+    t.regex(log, /state was 40/);
+    t.regex(log, /shown .*thaw has lost the whole stored state/);
+    renameSync(data, `${data}.aside`);
+    const backup = join(`${data}.aside`, /lost-state-\d+\.backup/.exec(log)?.[0] ?? '');
+    t.like(await ran(t, ['restore', backup, '--data', data, '--yes']), { code: 0 });
+    write('seats.mjs', seats);
+    t.regex(await run('show SIGTERM'), /shown \[40,/);
+  });
+
+  test(`H108 ${entrance}: a warning names a freeze that forgets the paid orders`, async (t) => {
+    const { write, run } = shopOf(t, entrance);
+    write('seats.mjs', forgetful);
+    t.regex(await run('book SIGTERM'), /freeze or thaw forgets a part of the state/);
+  });
+}
+
+test('H108 check: judges edits on the directory of a running service, and on its backup', async (t) => {
+  const { folder, data, write, limit, start, run, check } = shopOf(t, 'replica');
+  await run('book SIGTERM');
+  const service = await start('show load');
+  await service.says(/shown/);
+  const backup = join(folder, 'backup');
+  t.like(await ran(t, ['backup', backup, '--data', data]), { code: 0 });
+  t.regex(await check(), /^0 \S+ fits \S+\n(?!note)/);
+  t.like(await ran(t, ['check', '--data', data]), { code: 1 });
+  limit('-1');
+  t.regex(await check(), /^1 problem: .*now returns another outcome/);
+  service.process.kill('SIGTERM');
+  await service.ended();
+  t.regex(await check(), /^0 .*\nnote: an edit has changed a rule/);
+  t.regex(await check(backup), /^0 .*\nnote: this data records no outcomes/);
+  write('seats.mjs', withList);
+  t.regex(await check(), /^1 problem: thaw has lost .*state was 40/);
+  t.regex(await check(backup, '--json'), /^1 \{"isFit":false,"problems":\["thaw has lost/);
+  t.false(readdirSync(data).some((name) => name.endsWith('.backup')));
+  write('first.mjs', seats);
+  const second = (migrate: string): string =>
+    `import { member as previous } from './first.mjs';${withList.replace('({ state,', `({ version: 2, previous, migrate: ${migrate}, state,`)}`;
+  write('seats.mjs', second('(free) => ({ free })'));
+  t.regex(await check(backup), /^0 /);
+  write('seats.mjs', second('() => { throw new Error("no list") }'));
+  t.regex(await check(backup), /^1 problem: .*no list/);
+  t.regex(await check('--data', join(folder, 'missing')), /^5 /);
+  t.false(existsSync(join(folder, 'missing')));
+});
+
+test('H108 a replica with an edited rule leaves the member to a process with the former code', async (t) => {
+  const { limit, start } = shopOf(t, 'replica');
+  const host = await start('book show load');
+  await host.says(/shown/);
+  limit('-1');
+  const edited = await start('show stay');
+  await edited.says(/shown \[40,/);
+  host.process.kill('SIGKILL');
+  await edited.says(/now returns another outcome/);
+  limit('free');
+  await (await start('show stay')).says(/shown \[40,/);
+  t.is(edited.process.exitCode, null);
+});

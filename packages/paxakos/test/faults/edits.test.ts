@@ -1,0 +1,316 @@
+// Edits the code of a state between the lives of real nodes. A crash is a copy of the directory in the turn of the last acknowledgement.
+// The tests of the command line repeat the main cases with SIGKILL, at each entrance.
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'ava';
+import type { StateEditedError } from '../../src/index.ts';
+import { book, booking, type Edit, EditedShop, limited, problemOf, withList } from './edited-shop.ts';
+import { eventually } from './eventually.ts';
+
+const refused = { code: 'PAXAKOS_STATE_EDITED' };
+const converting: Edit = { ...withList, thaw: "(old) => seats(typeof old === 'number' ? { free: old } : old)" };
+const stamped: Edit = { parameter: '{ free, at } = { free: 100, at: Date.now() }', frozen: '{ free, at }' };
+
+const harmful: Record<string, readonly [Edit, Edit, RegExp]> = {
+  'a handler': [{}, limited, /returns another outcome/],
+  'an imported helper': [{}, { helper: 'count <= 10' }, /returns another outcome/],
+  create: [{}, { create: '() => seats(200)' }, /leaves another state/],
+  'a rollback': [limited, {}, /returns another outcome/],
+  'a handler that now throws': [{}, { book: 'throw new Error("no")' }, /now throws/],
+  'a handler without an outcome': [
+    { ...withList, book: 'waiting.push(count)' },
+    { ...withList, book: '' },
+    /leaves another state/,
+  ],
+  'a rule beside a clock': [stamped, { ...stamped, ...limited }, /returns another outcome/],
+};
+
+for (const [name, [former, edited, difference]] of Object.entries(harmful)) {
+  test(`H108 an edit after a crash is refused, and changes no file: ${name}`, async (t) => {
+    const shop = await new EditedShop(t).run(former, 60, 'crash');
+    const files = shop.files();
+    const { message, round } = await t.throwsAsync<StateEditedError>(shop.start(edited), refused);
+    t.regex(message, difference);
+    t.regex(message, new RegExp(`"book" of round ${round} .*stop\\(\\).*previous.*PAXAKOS_ACCEPT_EDIT=${round}`));
+    t.deepEqual(shop.files(), files);
+    const node = await shop.start(former);
+    const state = await node.query('all');
+    await node.stop();
+    t.deepEqual(await (await shop.start(edited)).query('all'), state);
+    t.is(shop.log, '');
+  });
+}
+
+test('H108 an edit is refused after a snapshot, beside locks, and after a further crash', async (t) => {
+  const shop = await new EditedShop(t, { locks: true }).run({}, 5, 'stop');
+  await shop.run({}, 60, 'crash');
+  shop.holdsSnapshots = true;
+  await shop.crash(await shop.start());
+  await t.throwsAsync(shop.start(limited), refused);
+  t.is(await (await shop.start({ top: '// a comment' })).query('all'), 35);
+});
+
+test.serial('H108 a consent counts only for the round that it names', async (t) => {
+  t.teardown(() => void Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
+  const shop = await new EditedShop(t).run({}, 60, 'crash');
+  process.env['PAXAKOS_ACCEPT_EDIT'] = '999';
+  const { round } = await t.throwsAsync<StateEditedError>(shop.start(limited), refused);
+  process.env['PAXAKOS_ACCEPT_EDIT'] = String(round);
+  t.is(await (await shop.start(limited)).query('all'), 100);
+  t.regex(shop.log, /has allowed an edit/);
+});
+
+test('H108 a new version is a way out of a refusal, and its previous can be deleted later', async (t) => {
+  const shop = await new EditedShop(t).run({}, 60, 'crash');
+  const top = `import { member as previous } from '${shop.release({}).href}';`;
+  const second = { ...limited, ...withList, parts: 'version: 2' };
+  const node = await shop.start({ ...second, top, parts: 'version: 2, previous, migrate: (free) => ({ free })' });
+  await eventually('the switch', async () => typeof (await node.query('all')) === 'object');
+  await node.stop();
+  await shop.run(second, 5, 'crash');
+  await t.throwsAsync(shop.start({ ...second, helper: 'false' }), refused);
+  await shop.run(second, 5, 'stop');
+  t.is(shop.log, '');
+  await shop.start({ ...second, thaw: '() => seats()' });
+  t.regex(shop.log, /lost the stored field "free" \(state.free was 30\)/);
+});
+
+const returning = (outcome: string): Edit => ({ book: `${booking} return ${outcome}` });
+const commented = (edit: Edit): readonly [Edit, Edit] => [edit, { ...edit, parts: '/* a comment */' }];
+const shared: Edit = {
+  top: 'const first = { free: 100 };',
+  parameter: 'all = first',
+  book: 'all.free -= count',
+  frozen: 'all',
+};
+const harmless: Record<string, readonly [Edit, Edit]> = {
+  'a correction': [{}, { helper: 'count > 0 && count <= free' }],
+  'another order of keys': [returning('{ count, free }'), returning('{ free, count }')],
+  'a new form': [{}, converting],
+  'a new unit': [
+    { parameter: '{ free } = { free: 100 }', frozen: '{ free, price: 5 }' },
+    { parameter: '{ free } = { free: 100 }', frozen: '{ free, price: 500 }' },
+  ],
+  'a clock': commented(returning('new Date().toISOString().slice(0, 4) + performance.now()')),
+  'a deadline that has passed': [returning('Date.now() < 4e12'), returning('Date.now() < 1e12')],
+  'a clock in create': commented(stamped),
+  chance: commented(returning('[Math.random(), crypto.randomUUID()]')),
+  'an initial object that all states share': commented(shared),
+  'a state in a variable of its module': commented({
+    top: 'let free = 100;',
+    parameter: '',
+    thaw: '(stored) => { free = stored; return seats() }',
+  }),
+};
+
+for (const [name, [former, edited]] of Object.entries(harmless)) {
+  test(`H108 a harmless edit starts after a crash: ${name}`, async (t) => {
+    const node = await (await new EditedShop(t).run(former, 60, 'crash')).start(edited);
+    const state = await node.query('all');
+    t.is(Object(state).free ?? state, 40);
+    t.true((await node.health()).isHealthy);
+  });
+}
+
+test('H108 an unchanged program starts with a message, whatever its handler reads', async (t) => {
+  const edit = { ...returning('life'), top: 'const life = crypto.randomUUID();' };
+  const shop = await new EditedShop(t).run(edit, 60, 'crash');
+  const node = await shop.start(edit);
+  t.is(await node.query('all'), 40);
+  t.regex(shop.log, /"book" of round \d+ has another outcome than before the restart/);
+  t.truthy(await problemOf(node));
+  t.true((await node.health()).isHealthy);
+});
+
+test('H108 the correction of a handler that has thrown must keep the earlier outcomes, and nothing else', async (t) => {
+  const shop = new EditedShop(t);
+  const node = await shop.start({ book: `if (count === 1) throw new Error('one'); ${booking} return true` });
+  await Promise.allSettled([book(node, 60), book(node, 1)]);
+  await shop.crash(node);
+  await t.throwsAsync(shop.start(limited), refused);
+  t.is(await (await shop.start({ book: `${booking} free -= 1; return true` })).query('all'), 37);
+});
+
+test('H108 a torn, damaged or foreign record refuses nothing', async (t) => {
+  const foreign = readFileSync(
+    join((await new EditedShop(t).run(limited, 60, 'crash')).directory(), 'outcomes'),
+    'utf8',
+  );
+  const damages: ((text: string) => string)[] = [
+    (text) => text.slice(0, -20),
+    (text) => '\0'.repeat(text.length),
+    (text) => text.replace(/\d\]\n/, ']\n'),
+    () => foreign,
+  ];
+  for (const damage of damages) {
+    const shop = await new EditedShop(t).run({}, 60, 'crash');
+    const path = join(shop.directory(), 'outcomes');
+    writeFileSync(path, damage(readFileSync(path, 'utf8')));
+    t.is(await (await shop.start({ top: '// a comment' })).query('all'), 40);
+    t.is(shop.log, '');
+  }
+});
+
+test('H108 a life without the guard, as of an older release, refuses nothing', async (t) => {
+  for (const end of ['crash', 'stop'] as const) {
+    const shop = await new EditedShop(t).run(returning('free'), 60, 'crash');
+    await shop.run(returning('free'), 5, end, { flags: { editGuard: false } });
+    t.is(await (await shop.start(commented(returning('free'))[1])).query('all'), 35);
+    t.is(shop.log, '');
+  }
+});
+
+test('H108 a small state is stored soon after its last entry, which makes an edit harmless', async (t) => {
+  const shop = new EditedShop(t);
+  const node = await shop.start();
+  await book(node, 60);
+  const path = join(shop.directory(), 'outcomes');
+  await eventually('the snapshot', async () => !readFileSync(path, 'utf8').includes('"after":0'));
+  const { mtimeMs } = statSync(path);
+  await node.query('all');
+  await node.setConcurrency(10);
+  t.is(statSync(path).mtimeMs, mtimeMs, 'only entries of the application are recorded');
+  await shop.crash(node);
+  t.is(await (await shop.start(limited)).query('all'), 40);
+});
+
+test('H108 a loss in thaw is reported until its backup is deleted, and that backup has the former state', async (t) => {
+  const shop = await new EditedShop(t, { locks: true }).run({}, 60, 'stop');
+  const node = await shop.start(withList);
+  t.regex(shop.log, /thaw has lost the whole stored state, a number \(state was 40\).*paxakos restore/);
+  t.false((await node.health()).isHealthy);
+  const problem = await problemOf(node);
+  t.is(problem?.message, 'thaw has lost the whole stored state, a number');
+  const file = /\S+\.backup/.exec(problem?.remedy ?? '')?.[0] as string;
+  await book(node, 1);
+  await node.stop();
+  const later = await shop.start(withList);
+  t.true((await problemOf(later))?.remedy.includes(file));
+  const starting = { as: 'founder', snapshot: new Uint8Array(readFileSync(file)) };
+  const restored = await new EditedShop(t, { locks: true, starting }).start(converting);
+  t.deepEqual(await restored.query('all'), { free: 40, waiting: [] });
+  rmSync(file);
+  t.is(await problemOf(later), undefined);
+});
+
+test('H108 a loss in thaw is refused if entries follow the snapshot, because its backup would lack them', async (t) => {
+  const shop = await (await new EditedShop(t).run({}, 60, 'stop')).run({}, 5, 'crash');
+  const files = shop.files();
+  await t.throwsAsync(shop.start(withList), { ...refused, message: /thaw has lost/ });
+  t.deepEqual(shop.files(), files);
+  t.deepEqual(await (await shop.start(converting)).query('all'), { free: 35, waiting: [] });
+});
+
+const guests = (count: number, name = 'guests'): Edit => ({
+  parameter: `{ ${name} } = {}, all = new StateMap(${name})`,
+  book: `for (let at = 0; at < ${count}; at++) all.set('guest' + at, { count })`,
+  frozen: `{ ${name}: all.freeze() }`,
+});
+const renaming = (count: number): Edit => ({
+  ...guests(count, 'people'),
+  thaw: '(old) => seats({ people: old.guests })',
+});
+const conversion = /^thaw has converted .*converted-state-\d+\.backup keeps the former state$/;
+const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
+  'a conversion': [{}, converting, conversion],
+  'another unit and format': [
+    { parameter: '{ free } = { free: 100 }', frozen: '{ format: 1, free }' },
+    { frozen: '{ format: 2, halves: free }', thaw: '(old) => seats(old.halves ?? (old.free *= 2))' },
+    conversion,
+  ],
+  'a rollback of the form': [withList, {}, /lost the whole stored state, an object/],
+  'a map that is renamed': [guests(3), renaming(3), conversion],
+  'a map that is dropped': [guests(3), guests(3, 'people'), /lost the stored field "guests"/],
+  'a large map that is renamed': [guests(9_000), renaming(9_000), conversion],
+  'a large map that is dropped': [guests(9_000), guests(9_000, 'people'), /lost the stored field "guests"/],
+  'a clock in freeze': [...commented({ ...stamped, frozen: '{ free, at: Date.now() }' }), /^$/],
+};
+
+for (const [name, [former, edited, line]] of Object.entries(thaws)) {
+  test(`H108 a start tells a loss in thaw from a conversion: ${name}`, async (t) => {
+    const shop = await new EditedShop(t).run(former, 60, 'stop');
+    const node = await shop.start(edited);
+    t.regex(shop.log, line);
+    const isLost = line.source.startsWith('lost');
+    t.is((await node.health()).isHealthy, !isLost);
+    t.is(
+      readdirSync(shop.directory()).some((file) => file.startsWith('lost-state')),
+      isLost,
+    );
+  });
+}
+
+const forgetful: Edit = {
+  parameter: 'free = 100, paid = new Set()',
+  book: 'if (!paid.has(count)) free -= count; paid.add(count)',
+};
+
+test('H108 the first stop of a member module names a freeze that forgets a hidden field', async (t) => {
+  const shop = await new EditedShop(t).run(forgetful, 60, 'stop');
+  t.regex(shop.log, /^freeze or thaw forgets a part of the state: a repeated entry "book"/);
+});
+
+test('H108 the handlers of an unchanged plain state run once for each entry, on the state that was made last', async (t) => {
+  const calls: boolean[] = [];
+  let last: object;
+  const make = (sum = 0): object => {
+    const made = { sum, apply: () => void calls.push(made === last && ++made.sum > 0), freeze: () => made.sum };
+    last = made;
+    return made;
+  };
+  const plain = { member: undefined, state: { create: make, thaw: make } };
+  await (await new EditedShop(t).run({}, 1, 'stop', plain)).run({}, 1, 'stop', plain);
+  t.deepEqual(calls, [true, true]);
+});
+
+const ids = ['a', 'b', 'c'];
+
+for (const name of ['a handler', 'an imported helper', 'create', 'a rollback']) {
+  test(`H108 on three machines under traffic, an edit is refused, loud or harmless: ${name}`, async (t) => {
+    const [former, edited] = harmful[name] as readonly [Edit, Edit, RegExp];
+    const shop = new EditedShop(t, { members: ids, features: { leadership: false } });
+    const [a, b, c] = await Promise.all([shop.start(former, 'a'), shop.start(former, 'b'), shop.start(former, 'c')]);
+    await eventually('the founding', async () => [a, b, c].every((node) => node.participation.type === 'active'));
+    // With b down, c must have each entry on its disk.
+    await b.stop();
+    shop.holdsSnapshots = true;
+    await book(c, 60);
+    await c.query('all');
+    await shop.crash(c);
+    const back = await shop.start(former, 'b');
+    const expected = await back.query('all');
+    const done = new AbortController();
+    const traffic = (async () => {
+      while (!done.signal.aborted) await book(a, 0);
+    })();
+    await t.throwsAsync(shop.start(edited, 'c'), refused);
+    const again = await shop.start(former, 'c');
+    t.is(await again.query('all'), expected);
+    await back.stop();
+    const reloaded = await shop.start(edited, 'b');
+    t.is(await reloaded.query('all'), expected);
+    done.abort();
+    await traffic;
+    t.regex((await problemOf(reloaded))?.message ?? '', name === 'create' ? /^$/ : /changed a rule/);
+  });
+}
+
+test('H108 a member that dies before it has stored an installed snapshot refuses nothing', async (t) => {
+  const edit = returning('free');
+  const shop = new EditedShop(t, { members: ['a', 'b'], features: { catchUp: false, leadership: false } });
+  const [a, b] = await Promise.all([shop.start(edit, 'a'), shop.start(edit, 'b')]);
+  await eventually('the founding', async () => [a, b].every((node) => node.participation.type === 'active'));
+  shop.holdsSnapshots = true;
+  await book(a, 10);
+  await b.query('all');
+  await b.read((state) => Object(state).apply({ type: 'book', count: 7 }), { consistency: 'stale' });
+  await book(a, 20);
+  t.is(await b.query('all'), 63);
+  await b.eject('damaged memory');
+  await t.throwsAsync(b.installSnapshot(await a.takeSnapshot()), { message: 'held' });
+  await book(b, 30);
+  await b.query('all');
+  await shop.crash(b);
+  t.is(await (await shop.start(commented(edit)[1], 'b')).query('all'), 40);
+  t.is(shop.log, '');
+});

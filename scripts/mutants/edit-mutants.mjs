@@ -1,0 +1,53 @@
+// Bugs in the guard against edits of the application's state.
+import { mutantsOf } from './mutants-of.mjs';
+
+const inProcess = ['paxakos', 'faults/edits'];
+const withProcesses = ['cli', 'faults/edits'];
+const ofCopies = ['paxakos', 'trial-copies'];
+const at = (file, tests, ...changes) => mutantsOf(`packages/${file}.ts`, changes, tests);
+const of = (file, ...changes) => at(`paxakos/src/edits/${file}`, inProcess, ...changes);
+
+export const editMutants = [
+  ...of(
+    'rehearsal',
+    ['H108 another outcome passes', 'outcome !== step.outcome', 'false'],
+    ['H108 another state passes', 'former.every((leaf) => hasLeaf(now, leaf))', 'true'],
+    ['H108 a clock counts as an edit', '[present, past, future]', '[present]'],
+  ),
+  ...of(
+    'edit-guard',
+    ['H108 an unchanged program is refused', ' && this.#journal.former.code !== code', ''],
+    ['H108 any consent counts', '!== String(round)', "=== ''"],
+    ['H108 a loss passes although entries follow', 'leaves.length > 0 && next !== undefined', 'false'],
+    ['H108 the former state is not kept', 'this.#thawChange && (await storage.openSnapshot())', 'undefined'],
+    ['H108 a changed rule is silent in a cluster', 'if (hasPeers)', 'if (false)'],
+    ['H108 the outcomes of an ejected state count', 'journal.reset(round);', ''],
+    ['H108 a correction must keep the states', "!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')", 'false'],
+    ['H108 a small state is not stored early', 'return this.#canThaw &&', 'return false &&'],
+  ),
+  ...of('code-digest', ['H108 an imported helper does not count', 'files.add(each)', 'void each']),
+  ...of('journal', ['H108 outcomes after a gap count', ' || found.head.after > head.after', '']),
+  ...of('log-rehearsal', ['H108 the outcomes of another log count', 'digestOf(id) !== idDigest', 'false']),
+  ...of('thaw-trial', ['H108 a conversion counts as a loss', 'leaves.every(isIgnored)', 'true']),
+  ...of('freeze-trial', ['H108 a forgetful freeze passes its trial', 'repeated(sample, true)', 'expected']),
+  ...at('paxakos/src/edits/edit-guard', withProcesses, [
+    'H108 an append resolves before its record',
+    'host.aroundAppend(',
+    'void (',
+  ]),
+  ...at('cli/src/check/trial-member', withProcesses, [
+    'H108 check passes a loss',
+    'kind in remedies',
+    "kind === 'rule'",
+  ]),
+  ...at('paxakos/src/member/authorize-state', ofCopies, [
+    'H108 a trial copy reaches authorize',
+    'guard.length >= 3',
+    'true',
+  ]),
+  ...at('coordination/src/own/own-query', ofCopies, [
+    'H108 the answer of a copy is discarded',
+    'this.#onForgotten();',
+    '',
+  ]),
+];
