@@ -4,8 +4,8 @@ import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
 import { delegationMutants } from './delegation-mutants.mjs';
-import { environmentMutants } from './environment-mutants.mjs';
 import { editMutants } from './edit-mutants.mjs';
+import { environmentMutants } from './environment-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
@@ -26,6 +26,7 @@ import { snapshotMutants } from './snapshot-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 import { surroundingsMutants } from './surroundings-mutants.mjs';
 import { verifyMutants } from './verify-mutants.mjs';
+import { versionMutants } from './version-mutants.mjs';
 
 /** All mutants, in the order in which `npm run mutants` lists them. */
 export const allMutants = [
@@ -51,6 +52,7 @@ export const allMutants = [
   ...replicaMutants,
   ...censusMutants,
   ...memberMutants,
+  ...versionMutants,
   ...editMutants,
   ...scheduleMutants,
   ...adminMutants,

@@ -13,7 +13,7 @@ const desk = `import { createInterface } from 'node:readline';
 import { connect, startReplica } from 'paxakos';
 const [member, place = 'seat-data'] = process.argv.slice(2);
 const starting = place.startsWith('tcp:')
-  ? connect({ transport: 'tcp://', members: [{ id: 'a', address: place }], member, stopOnSignals: true })
+  ? connect({ transport: place.replace('//', '//a@'), members: ['a'], member, stopOnSignals: true })
   : startReplica({ storage: place, member, stopOnSignals: true });
 const seats = await starting.catch((error) => (console.log(error.message), process.exit(1)));
 console.log('ready');
@@ -80,7 +80,7 @@ test.serial('H109 guide: a changed rule, a new field, rollbacks, and a restore',
   t.is(await book(await open(folder, 'seats-4.js'), 5), 'true 25');
 
   await folder.shell('npx paxakos restore seats.backup --data restored --yes');
-  await folder.shell('npx paxakos restore seats.backup --to new && mv new/* founded');
+  await folder.shell('npx paxakos restore seats.backup --to new --yes && mv new/* founded');
   for (const directory of ['restored', 'founded']) {
     await refuses(/version 3/, 'seats-2.js', directory);
     t.is(await book(await open(folder, 'alone-3.js', directory), 20, 'bob'), 'false ada,bob');

@@ -20,6 +20,21 @@ const fail = (): never => {
   throw new Error('no such hall');
 };
 
+/** A process of version 1 that could host, until it leaves. */
+function oldStandby() {
+  const listeners = new Set<() => void>();
+  const all = [{ name: 'pid 7', reads: (name: string) => (name === 'memberVersion' ? 1 : 254), handles: () => true }];
+  const onChange = (listener: () => void) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+  const leave = (): void => {
+    all.pop();
+    for (const listener of listeners) listener();
+  };
+  return { standbys: { all, onChange }, leave };
+}
+
 async function booked(
   members: readonly string[],
   more: object = {},
@@ -125,8 +140,7 @@ test('H109 versions: a member that is down holds the switch and the deletion bac
 
 test('H109 versions: an older standby holds the switch back', async (t) => {
   const cluster = await booked(['a']);
-  const old = { name: 'pid 7', reads: (format: string) => (format === 'memberVersion' ? 1 : 254), handles: () => true };
-  await cluster.restart('a', two, { standbys: { all: [old], onChange: () => () => {} } });
+  await cluster.restart('a', two, { standbys: oldStandby().standbys });
   t.true(await book(cluster, 20));
   t.like(await statusOf(cluster), { inForce: 1, heldBackBy: [{ member: 'a' }] });
 });
@@ -158,7 +172,8 @@ const failures: readonly (readonly [string, unknown, RegExp])[] = [
   ['returns a promise', () => Promise.reject(new Error('late')), /returned a promise/],
   ['returns nothing', () => {}, /returned nothing/],
   ['returns what the codec refuses', () => ({ free: fail }), /function/],
-  ['returns a form that thaw ignores', () => 7, /thaw has ignored/],
+  ['returns a form that thaw ignores', () => 7, /thaw has ignored its argument/],
+  ['misspells a field', () => ({ fre: 7, waiting: ['ada'] }), /thaw has ignored state.fre/],
 ];
 
 for (const [what, migrate, text] of failures)
@@ -185,18 +200,11 @@ for (const failing of [ids, ['b']])
   test(`H109 versions: the members agree if migrate begins to throw on ${failing.join()} after its trial`, async (t) => {
     const picky = edited(two, { migrate: (free: number) => (free === 40 ? { free, waiting: [] } : fail()) });
     const cluster = await booked(ids);
-    const listeners: (() => void)[] = [];
-    const all = [{ name: 'pid 7', reads: (name: string) => (name === 'memberVersion' ? 1 : 254), handles: () => true }];
-    const onChange = (listener: () => void) => {
-      listeners.push(listener);
-      return () => {};
-    };
-    for (const id of ids)
-      await cluster.restart(id, failing.includes(id) ? picky : two, { standbys: { all, onChange } });
+    const { standbys, leave } = oldStandby();
+    for (const id of ids) await cluster.restart(id, failing.includes(id) ? picky : two, { standbys });
     await cluster.clock.run(cluster.node('a').leadership.transfer('a'));
     await book(cluster, 1);
-    all.pop();
-    for (const listener of listeners) listener();
+    leave();
     await cluster.clock.pass(5_000);
     t.deepEqual(await answersOf(cluster, 'rule'), Array(3).fill(failing === ids ? 'any' : 'ten'));
     t.deepEqual(await answersOf(cluster, 'free'), [39, 39, 39]);
@@ -251,6 +259,43 @@ test('H109 versions: an entry that the switch overtakes is checked again, and ta
   await cluster.clock.run(ticketed);
   t.deepEqual(await answersOf(cluster, 'free'), [39, 39, 39]);
   t.deepEqual(await answersOf(cluster, 'waiting', ['c']), [['nobody', 'nobody']]);
+});
+
+test('H109 versions: an entry that a new leader places behind the switch is skipped, and appended again', async (t) => {
+  const more = { features: { delegation: false, ensureLeadership: false, heartbeats: false, autofill: false } };
+  const cluster = await booked(ids, more);
+  const { clock, network } = cluster;
+  const { standbys, leave } = oldStandby();
+  for (const id of ids) await cluster.restart(id, two, { ...more, standbys });
+  for (const id of ['c', 'a']) await book(cluster, 1, id);
+  await clock.pass(1_000);
+  const c = cluster.node('c');
+  leave();
+  // The leader applies a no-op right before it proposes the switch.
+  const unlisten = cluster.node('a').on('apply', () => network.cut('c'));
+  await clock.pass(10_000);
+  unlisten();
+  const outcomes: unknown[] = [];
+  c.on('apply', ({ entry, outcome }) => String(entry?.type) === 'book' && outcomes.push(outcome));
+  network.heal();
+  t.false(await book(cluster, 11, 'c'));
+  t.deepEqual(outcomes, [{ 'paxakos/version': 'skipped' }, false]);
+});
+
+test('H109 versions: the switch happens while the log is never idle, and no call fails', async (t) => {
+  const cluster = await booked(ids);
+  for (const id of ['a', 'b']) await cluster.restart(id, two);
+  await cluster.stop('c');
+  cluster.network.setAll({ delayMs: 10 });
+  const callers = [cluster.node('a'), cluster.node('b'), await cluster.connect()];
+  const calls: Promise<unknown>[] = [];
+  for (let step = 0; step < 300; step += 1) {
+    if (step === 20) await cluster.start('c', two);
+    calls.push(outcomeOf(callers[step % 3] as object, { count: 0 }));
+    await cluster.clock.pass(6);
+  }
+  t.is(await cluster.node('a').query('rule', undefined, { consistency: 'stale' }), 'ten');
+  t.deepEqual(new Set(await cluster.clock.run(Promise.all(calls))), new Set([true]));
 });
 
 test('versions: defineMember and the compiler refuse a succession that cannot work', (t) => {

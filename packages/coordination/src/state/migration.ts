@@ -9,10 +9,12 @@ export interface StateVersion {
   readonly types: readonly string[] | undefined;
   /** Converts the frozen state of the previous version. */
   readonly migrate?: ((frozen: never) => unknown) | undefined;
+  /** Returns the places in an encoded state whose values `thaw` ignores. */
+  readonly lostByThaw?: (frozen: Uint8Array) => readonly string[];
 }
 
 /** Returns the state of the version `to`. `migrate` and `thaw` get copies, so `state` stays as it is, even if they throw. */
-export type Migration = (state: OwnState, from: StateVersion, to: StateVersion) => OwnState;
+export type Migration = (state: OwnState, from: StateVersion, to: StateVersion, isTrial: boolean) => OwnState;
 
 export function migrationOf(versions: readonly StateVersion[], codec: Codec): Migration {
   const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
@@ -21,18 +23,23 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
     versions.length > 1 ? versions.map((each) => [each, encoded(each.state.create().freeze())]) : [],
   );
   const isInitial = (bytes: Uint8Array, of: StateVersion): boolean => isSame(bytes, initial.get(of) as Uint8Array);
-  return (state, from, to) => {
+  return (state, from, to, isTrial) => {
     const { migrate } = to;
     const former = encoded(state.freeze());
     const given =
       migrate === undefined ? former : encoded(checkedResult(migrate(codec.decode(former.slice()) as never)));
+    const lost = (isTrial && to.lostByThaw?.(given)) || [];
     const next = to.state.thaw(codec.decode(given.slice()) as never);
+    // These checks guess, so they must not refuse a switch that the log has already.
+    if (!isTrial) return next;
     const kept = encoded(next.freeze());
     // A `thaw` with default values accepts any form, and a switch cannot be undone.
     if (isInitial(kept, to) && !isSame(kept, given) && !isInitial(former, from))
       throw new Error(
         'thaw has ignored its argument, and made an initial state: let migrate return the new frozen form',
       );
+    if (lost.length > 0)
+      throw new Error(`thaw has ignored ${lost.join(', ')}: let migrate convert these values, or leave them out`);
     return next;
   };
 }

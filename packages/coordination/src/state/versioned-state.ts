@@ -141,13 +141,13 @@ export class VersionedState implements OwnState {
   }
 
   /** Returns the state as it would be after this many switches, and changes nothing. Throws if a migration fails. */
-  successor(steps: number): OwnState {
+  successor(steps: number, isTrial = true): OwnState {
     this.#successors ??= [];
     const made = this.#successors;
     const line = [this.inForce, ...this.pending];
     while (made.length < steps) {
       const [from, to] = line.slice(made.length) as [StateVersion, StateVersion];
-      made.push(this.#isFresh ? to.state.create() : this.#migrated(made.at(-1) ?? this.current, from, to));
+      made.push(this.#isFresh ? to.state.create() : this.#migrated(made.at(-1) ?? this.current, from, to, isTrial));
     }
     return made[steps - 1] ?? this.current;
   }
@@ -163,7 +163,7 @@ export class VersionedState implements OwnState {
     // A snapshot hides that a state is fresh, so the entry decides.
     if (this.#isFresh !== isFresh) this.#successors = undefined;
     this.#isFresh = isFresh;
-    this.current = isFresh ? next.state.create() : this.successor(1);
+    this.current = isFresh ? next.state.create() : this.successor(1, false);
     this.inForce = next;
     this.#successors = undefined;
     this.#checks = new Map([...this.#checks, ...checkedTypes.map((type) => [type, to] as const)]);

@@ -41,6 +41,7 @@ export const stateSample: readonly Uint8Array[] = [encodeUtf8('{"value":7}'), en
 /** Sample snapshots. They must never change, because golden.test.ts compares their bytes with those of earlier releases. */
 export const snapshotSamples: Readonly<Record<string, SnapshotImage>> = {
   'partially active': snapshotSample,
+  'migrated, in format version 2': { ...snapshotSample, isMigrated: true },
   active: { ...snapshotSample, final: false, participation: { type: 'active' }, greatest: number, committed: [] },
   passive: { ...snapshotSample, participation: { type: 'passive' }, promised: undefined, accepted: [] },
 };

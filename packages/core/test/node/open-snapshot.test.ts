@@ -116,7 +116,7 @@ test('H39: openSnapshot: refuses a snapshot that is truncated, has a flipped bit
 test('H41: openSnapshot: reports a snapshot with a different version instead of misreading it', async (t) => {
   const bytes = bytesOf(pinned);
   bytes[4] = snapshotCodecVersion + 1;
-  await t.throwsAsync(read(bytes), { ...isRefused, message: /version 2.*reads version 1/ });
+  await t.throwsAsync(read(bytes), { ...isRefused, message: /version 3.*reads versions 1 to 2/ });
 });
 
 test('openSnapshot: refuses a snapshot with malformed content, even if its checksums are correct', async (t) => {

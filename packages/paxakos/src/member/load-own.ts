@@ -1,9 +1,13 @@
+import type { MemberVersion } from '@paxakos/coordination';
 import { type AnyState, type Codec, jsonCodec, type StateFactory } from '@paxakos/core';
 import { type EntrySchemas, schemas as schemasDecoration } from '@paxakos/schemas';
 import type { Features } from '../preset/features.ts';
 import { mayCopyState } from './authorize-state.ts';
 import type { DefinedMember, MemberParts } from './member-definition.ts';
 import { handledTypesOf, versionsOf } from './member-versions.ts';
+
+/** A trial thaws a state many times, so a larger one gets none. */
+const trialBytesMax = 128 * 1024;
 
 /** The options of a node that concern the application's own state. */
 interface OwnOptions {
@@ -25,6 +29,23 @@ interface OwnParts {
   guarded(this: void, factory: StateFactory<AnyState>): StateFactory<AnyState>;
 }
 
+/** A switch cannot be undone, so it must not hand a value to a `thaw` that ignores it. */
+async function withThawTrials(versions: readonly MemberVersion[], codec: Codec): Promise<readonly MemberVersion[]> {
+  if (versions.length === 1) return versions;
+  const [{ StateCopies }, { trySmallThaw }] = await Promise.all([
+    import('../edits/state-copies.ts'),
+    import('../edits/thaw-trial.ts'),
+  ]);
+  return versions.map((version) => ({
+    ...version,
+    lostByThaw(frozen) {
+      const change =
+        frozen.length > trialBytesMax ? undefined : trySmallThaw(new StateCopies(version.state, codec), frozen);
+      return (change?.lost ?? []).map(({ place }) => `state${place}`);
+    },
+  }));
+}
+
 /** Without a definition, this loads nothing. */
 export async function loadOwn(
   member: DefinedMember | undefined,
@@ -36,7 +57,7 @@ export async function loadOwn(
   }
   const { typeGate, versionedFactory, versionLayers } = await import('@paxakos/coordination');
   const whole = { ...member, state, schemas } as MemberParts;
-  const versions = versionsOf(whole);
+  const versions = await withThawTrials(versionsOf(whole), codec);
   const { below, above, guarded } = typeGate(handledTypesOf(whole));
   const layers = versionLayers(versions, mayCopyState(member, features));
   if (member.running !== undefined) member.running.inForce = layers.inForce;

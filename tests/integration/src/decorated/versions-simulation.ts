@@ -84,10 +84,12 @@ function release({ random, worldMs }: NodeContext): { version: number; state: ne
 
 const switchWatch = defineDecoration()({
   name: 'switchWatch',
-  install({ aroundRoute }): object {
+  install({ aroundRoute, node }): object {
     aroundRoute((next) => ({
       begin(append, listener) {
         if (append.value?.type === 'paxakos/version') run.proposed = Math.max(run.proposed, Object(append.value).to);
+        if (append.value?.type === 'paxakos/version' && append.rounds?.to !== node.round + 1)
+          run.problem = `${node.id} proposes a switch for a state that it has not migrated`;
         return next.begin(append, listener);
       },
     }));

@@ -1,0 +1,93 @@
+// Bugs that let a new version or a new field change an outcome. Each group names the tests that must find them.
+import { mutantsOf } from './mutants-of.mjs';
+
+const versions = ['paxakos', 'versions'];
+const fields = ['paxakos', 'new-fields'];
+const of = (file, tests, changes) =>
+  mutantsOf(
+    `packages/${file.replace('/', '/src/')}.ts`,
+    changes.map(([title, ...rest]) => [`H109 ${title}`, ...rest]),
+    tests,
+  );
+
+export const versionMutants = [
+  ...of('coordination/own/versions/version-switch', versions, [
+    ['a switch ignores an older standby', 'memberVersion', 'coordination'],
+    [
+      'a switch does not keep the log still',
+      'await this.#route?.holding(() => this.#switch(state, from, to))',
+      'await (this.#route && this.#switch(state, from, to))',
+    ],
+    ['the leader proposes a switch without a last trial', ' || !this.#trial.run(state)', ''],
+    [
+      'no snapshot follows a switch',
+      'await (await this.#host.openSnapshot(',
+      'if (last.round < 0) await (await this.#host.openSnapshot(',
+    ],
+    ['previous can be deleted while a member is silent', 'report?.stored ?? 0', 'report?.stored ?? newest'],
+    ['the first call does not wait for the switch', '#isSettled = false', '#isSettled = true'],
+  ]),
+  ...of(
+    'coordination/own/versions/version-switch',
+    ['integration', 'campaigns/versions'],
+    [['a switch may get a later round than its trial', 'to: node.round + 1 }', 'to: node.round + 99 }']],
+  ),
+  ...of('coordination/own/versions/version-status', versions, [
+    ['a switch ignores a member that is down', "return 'does not answer'", 'return undefined'],
+    ['a switch ignores a failed trial of a follower', 'return report.hasFailed', 'return own.hasFailed'],
+  ]),
+  ...of('coordination/own/versions/switch-route', versions, [
+    ['an overtaken entry uses its ticket up', '!append.isInDoubt', 'append.isInDoubt'],
+  ]),
+  ...of('coordination/own/versions/version-records', versions, [
+    ['a type of a former version is needed for ever', 'await usedTypes.delete(type)', 'void usedTypes'],
+  ]),
+  ...of('coordination/own/versions/newest-reads', versions, [
+    ['a read gets the state of a former version', 'fn(newest(state),', 'fn(state ?? newest(state),'],
+  ]),
+  ...of('coordination/state/versioned-state', versions, [
+    ['a handler gets an entry of a former schema', 'if (this.skips(entry))', "if (entry.id === '')"],
+    [
+      'a switch uses the copy of an earlier state',
+      'this.#isFresh = false;\n    this.#successors = undefined;',
+      'this.#isFresh = false;',
+    ],
+    ['a later version thaws a state without its previous', 'version === wanted', 'version >= wanted'],
+  ]),
+  ...of('coordination/state/migration', versions, [
+    ['migrate gets the live state', 'codec.decode(former.slice())', 'state.freeze()'],
+    ['a switch loses what thaw ignores', 'if (!isTrial) return next;', 'if (given.length > 0) return next;'],
+  ]),
+  ...of('coordination/state/version-marks', versions, [
+    ['a state opens although previous is deleted too early', 'version <= state.inForce', 'version < state.inForce'],
+    ['a state is migrated to the version that it has', 'version >= next.version', 'version > next.version'],
+  ]),
+  ...of('core/formats/snapshot', versions, [
+    ['older code thaws a switched state', '=== true ? 2 : 1', '=== true ? 1 : 1'],
+  ]),
+  ...of('paxakos/member/with-member', versions, [
+    ['authorize does not follow the switch', 'version === inForce', 'version <= (inForce ?? 0)'],
+  ]),
+  ...of('coordination/own/checked-appends', versions, [
+    ['a skipped entry is acknowledged', 'if (!isSkipped(outcome))', 'if (!isSkipped([outcome]))'],
+    ['the former schema drops a field of the next version', '?? byNewest()', '?? dropped'],
+  ]),
+  ...of('coordination/own/checked-appends', fields, [
+    ['an old host drops a field of its client', 'description.version < inForce', 'description.version <= inForce'],
+  ]),
+  ...of('coordination/own/fields/dropped-fields', fields, [
+    ['a nested field is dropped', 'depthMax = 32', 'depthMax = 0'],
+  ]),
+  ...of('coordination/own/fields/peer-fields', fields, [
+    ['a new field reaches an old member', 'all.length === 1', 'all.length >= 1'],
+    [
+      'a new field passes while an old member is down',
+      '{ dropped: remembered }',
+      '{ dropped: remembered.slice(0, 0) }',
+    ],
+    ['a new field reaches a member after its rollback', '    this.#known = new Map();\n', ''],
+  ]),
+  ...of('link/connection/request-sender', fields, [
+    ['a new host gets an entry without its description', 'version === 0 &&', 'version < 0 &&'],
+  ]),
+];
