@@ -19,7 +19,7 @@ import { type Admin, loadOperatorAdmin } from '../../preset/load-admin.ts';
 import { realTimers } from '../../preset/real-timers.ts';
 import { type AnyOptions, startMember } from '../../preset/start-node.ts';
 import { release } from '../../release.ts';
-import { Census } from '../census/census.ts';
+import type { Census } from '../census/census.ts';
 import { announceStart, publish } from '../folder/meeting-place.ts';
 import type { OperatorApi } from '../folder/operator-socket.ts';
 import { type Hosted, problemOf, tendFolder } from '../folder/tend-folder.ts';
@@ -46,22 +46,26 @@ export interface HostContext extends TakeoverContext {
 export async function hostMember(given: HostTask, context: HostContext): Promise<void> {
   const definition = given.member.member as DefinedMember | undefined;
   let task = given;
+  let newCensus: () => Census;
   try {
+    // Every program imports this file, but only one with locks or maps may load their package.
+    const loaded = await import('../census/census.ts');
+    newCensus = () => new loaded.Census(given.directory);
     if (definition !== undefined) task = { ...given, member: withMember(given.member, definition) };
     await tryPorts(task.directory, task.member, context.signal);
   } catch (error) {
     return context.report({ type: 'ended', error: error as Error });
   }
-  await driveTakeover(attemptOf(task, context), context, realTimers);
+  await driveTakeover(attemptOf(task, newCensus, context), context, realTimers);
 }
 
-function attemptOf(task: HostTask, context: HostContext): Attempt {
+function attemptOf(task: HostTask, newCensus: () => Census, context: HostContext): Attempt {
   let spare = task.member.transport;
   return async (tell) => {
     const transport = spare;
     // A transport opens only once.
     if (transport !== undefined && !isAddress(transport)) spare = transport.unopened?.();
-    const census = new Census(task.directory);
+    const census = newCensus();
     const started = await start(task, transport, census, context, tell).catch((error: Error) => ({ error }));
     if ('error' in started) {
       census.end();
