@@ -62,6 +62,9 @@ export const versionMutants = [
     ['a state opens although previous is deleted too early', 'version <= state.inForce', 'version < state.inForce'],
     ['a state is migrated to the version that it has', 'version >= next.version', 'version > next.version'],
   ]),
+  ...of('core/node/snapshots/snapshots', versions, [
+    ['a new member replays the entries of a former version', '? 2 : 0', '? 1 : 0'],
+  ]),
   ...of('core/formats/snapshot', versions, [
     ['older code thaws a switched state', '=== true ? 2 : 1', '=== true ? 1 : 1'],
   ]),

@@ -104,7 +104,9 @@ for (const locks of [true, false]) {
   });
 
   test(title('a member joins a switched cluster with or without previous'), async (t) => {
-    const cluster = await booked(ids, more);
+    const cluster = await new MemberCluster().startAll(one, more);
+    await cluster.clock.run(outcomeOf(cluster.node('a'), { type: 'ping' }));
+    await book(cluster, 60);
     for (const id of ids) await cluster.restart(id, two, more);
     for (const [id, member] of [
       ['d', two],

@@ -31,7 +31,7 @@ process.on('message', async (fields) => {
 process.send(await starting.then(() => 'ready', (error) => error.code));`;
 
 test.before('install', () => {
-  installRelease(pathOf('tests/releases/9ab94b9a'), former);
+  installRelease(pathOf('tests/releases/9ab94b9a/packages.tar.br'), former);
   symlinkSync(pathOf('examples/node_modules'), join(present, 'node_modules'));
   for (const folder of [former, present]) writeFileSync(join(folder, 'app.mjs'), program);
 });

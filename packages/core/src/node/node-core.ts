@@ -111,7 +111,12 @@ export class NodeCore {
     const hooks = { voter: this.voter, votesWanted, bidGuard, tuning: this.pace.tuning };
     const settings = replicaSettings(options, identity, hooks);
     const retained = (): RoundNum => Math.max(storage.retainedFrom, this.driver.readableFrom);
-    this.replica = new Replica(settings, retained, () => this.snapshots.isStorageWhole);
+    this.replica = new Replica(
+      settings,
+      retained,
+      () => this.snapshots.isStorageWhole,
+      () => this.snapshots.offeredFrom,
+    );
     this.contacts = new Contacts(clock, this.replica);
     this.likelyLeader = new LeaderWatch(this.replica, onHookError);
     this.driver = this.#createDriver();

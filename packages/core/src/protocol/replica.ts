@@ -59,16 +59,21 @@ export class Replica {
 
   /**
    * `retained` returns the first round whose entry the storage still has. `isStorageWhole` returns false while part of the log is missing
-   * from the storage, and the storage has no snapshot that replaces it.
+   * from the storage, and the storage has no snapshot that replaces it. A peer that lacks a round before `offered` needs a snapshot.
    */
-  constructor(settings: ReplicaSettings, retained: () => RoundNum, isStorageWhole: () => boolean = () => true) {
+  constructor(
+    settings: ReplicaSettings,
+    retained: () => RoundNum,
+    isStorageWhole: () => boolean = () => true,
+    offered: () => RoundNum = () => 0,
+  ) {
     const shared = new SharedState(settings, isStorageWhole);
     this.#shared = shared;
     this.#queue = new ProposalQueue(shared);
     this.#election = new Election(shared, (mandate) => this.#proposer.place(mandate));
     this.#proposer = new Proposer(shared, this.#queue, this.#election, (run) => this.#learned(run));
     this.#appliedLog = new AppliedLog(shared);
-    this.#fetcher = new Fetcher(shared, retained);
+    this.#fetcher = new Fetcher(shared, retained, offered);
     this.#recovery = new Recovery(shared, this.#fetcher);
     this.#acceptorHandler = new AcceptorHandler(
       shared,

@@ -169,6 +169,12 @@ export class Snapshots {
     return this.#installed === 0 && (this.#hasBase || this.#parts.replica.view.storedFrom === 1);
   }
 
+  /** Once the state is migrated, a new member must begin with a snapshot. It may lack the code for the first entries (H109). */
+  get offeredFrom(): RoundNum {
+    const { applier, options } = this.#parts;
+    return applier.state !== undefined && options.state.versionOf?.(applier.state) !== undefined ? 2 : 0;
+  }
+
   get #growth(): LogGrowth {
     const { applier, driver, options } = this.#parts;
     const { round, at, workMs } = this.#last;

@@ -22,6 +22,7 @@ const skippedMax = 256;
 export class Fetcher {
   readonly #shared: SharedState;
   readonly #stored: () => RoundNum;
+  readonly #offered: () => RoundNum;
   #asked: { readonly peer: NodeId; readonly from: RoundNum } | undefined;
   /** The time limit of a request. It grows each time that no peer has answered, because an answer takes longer on a slow link. */
   readonly #resend = new Resend();
@@ -44,14 +45,15 @@ export class Fetcher {
   /** The time at which this node last asked all members for an answer, to find out which ones are reachable. */
   #probedAt = Number.NEGATIVE_INFINITY;
 
-  /** `stored` returns the first round whose entry the storage still has. */
-  constructor(shared: SharedState, stored: () => RoundNum) {
+  /** `stored` returns the first round whose entry the storage still has, and `offered` the first that a peer may get. */
+  constructor(shared: SharedState, stored: () => RoundNum, offered: () => RoundNum) {
+    this.#offered = offered;
     this.#shared = shared;
     this.#stored = () => Math.max(stored(), shared.storedFrom);
   }
 
   get #retained(): RoundNum {
-    return Math.min(this.#stored(), this.#shared.learner.inMemoryFrom);
+    return Math.max(Math.min(this.#stored(), this.#shared.learner.inMemoryFrom), this.#offered());
   }
 
   /** True if this node lacks committed entries that another node is known to have. */
@@ -325,7 +327,7 @@ export class Fetcher {
   fetch(sender: NodeInfo, { from, to }: FetchMessage): void {
     const { learner, effects, settings } = this.#shared;
     const last = Math.min(to, learner.committed, from + roundsPerFetch - 1);
-    if (from > last) return this.sendProgress([sender], false);
+    if (from > last || from < this.#offered()) return this.sendProgress([sender], false);
     const entries = learner.slice(from, last, settings.tuning.messageEntryBytesMax);
     if (entries.length > 0) effects.send([sender], { type: 'entries', entries, committed: learner.committed });
     else if (from >= this.#stored()) effects.serve(sender, from, last, learner.committed);
