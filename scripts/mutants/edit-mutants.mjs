@@ -27,13 +27,14 @@ export const editMutants = [
   ),
   ...of('code-digest', ['H108 an imported helper does not count', 'files.add(each)', 'void each']),
   ...of('journal', ['H108 outcomes after a gap count', ' || found.head.after > head.after', '']),
-  ...of('log-rehearsal', ['H108 the outcomes of another log count', 'digestOf(id) !== idDigest', 'false']),
+  ...of('journal-format', ['H108 a damaged line counts', '|| !line.startsWith(', '&& !line.startsWith(']),
+  ...of('log-rehearsal', ['H108 the outcomes of another log count', 'idDigestOf(id) !== idDigest', 'false']),
   ...of('thaw-trial', ['H108 a conversion counts as a loss', 'leaves.every(isIgnored)', 'true']),
   ...of('freeze-trial', ['H108 a forgetful freeze passes its trial', 'repeated(sample, true)', 'expected']),
-  ...at('paxakos/src/edits/edit-guard', withProcesses, [
+  ...at('paxakos/src/edits/guard-edits', withProcesses, [
     'H108 an append resolves before its record',
-    'host.aroundAppend(',
-    'void (',
+    '.then(same).then(same)',
+    '',
   ]),
   ...at('cli/src/check/trial-member', withProcesses, [
     'H108 check passes a loss',

@@ -27,7 +27,7 @@ import { type Difference, rehearseSamples } from './rehearsal.ts';
 import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
 import { compareLargeThaw, misreadKind, type ThawChange, trySmallThaw } from './thaw-trial.ts';
-import { digestOf } from './value-digest.ts';
+import { digestOf, idDigestOf } from './value-digest.ts';
 import { fieldsOf } from './value-leaves.ts';
 
 /** A larger snapshot, with its locks and maps, is stored only as the log grows. */
@@ -125,7 +125,7 @@ export class EditGuard {
   apply(state: AnyState, own: AnyState, entry: AnyLogEntry, context: ApplyContext<never>): unknown {
     const { round } = context;
     const { id, type } = entry;
-    const complete = this.#sampler.begin(own, entry, round);
+    const complete = this.#sampler.begin(own, entry, round, this.#journal.isInBatch);
     let outcome: unknown;
     try {
       outcome = state.apply(entry as never, context);
@@ -135,7 +135,7 @@ export class EditGuard {
       throw error;
     }
     const digest = digestOf(outcome);
-    const isSame = this.#journal.add(round, digestOf(id), digest, complete?.(digest));
+    const isSame = this.#journal.add(round, idDigestOf(id), digest, complete?.(digest));
     if (!isSame && !this.#findings.has('accepted') && !this.#findings.has('replay'))
       this.#report(otherReplay(round, type));
     if (type === versionKey) this.#journal.dropSamples();
@@ -155,9 +155,6 @@ export class EditGuard {
     if (this.#isEdited)
       for (const { round } of this.#formerSamples) if (round <= this.#parts.stored.round) journal.samples.delete(round);
     this.#host = host;
-    // An append would resolve just before its entry is applied and recorded, and its caller may end the process at once. These two
-    // microtasks let the record come first.
-    host.aroundAppend((next) => async (entry, options) => await next(entry, options));
     host.problems?.add(() => this.#problem());
     host.onEvent('init', ({ round }) => {
       journal.begin();

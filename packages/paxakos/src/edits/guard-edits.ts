@@ -5,6 +5,7 @@ import {
   defineDecoration,
   jsonCodec,
   type NodeOptions,
+  type PaxakosNode,
   type StateFactory,
   type Storage,
   systemClock,
@@ -33,6 +34,7 @@ export interface GuardedParts {
   readonly decorations: readonly never[];
   /** Wraps the `state` option of the node. `isCombined` is true if that state has locks or maps beside the application's own. */
   observed(this: void, whole: Factory, isCombined: boolean): Factory;
+  equipped(this: void, node: PaxakosNode): PaxakosNode;
 }
 
 type Combined = AnyState & { readonly wholeOwn: AnyState; coordinates(type: string): boolean };
@@ -107,6 +109,7 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
     own: overriding(factory, { thaw: (frozen) => guard?.thaw(frozen) ?? factory.thaw(frozen) }),
     storage: overriding(storage, { open, saveSnapshot, close }),
     decorations: [defineDecoration()({ name: 'editGuard', install }) as never],
+    equipped,
     observed: (whole, isCombined) =>
       overriding(whole, {
         aroundApply(state: Combined, entry: AnyLogEntry, context) {
@@ -116,6 +119,17 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
         },
       }),
   };
+}
+
+/**
+ * An append would resolve two microtasks before its entry is applied and recorded, and its caller may end the process at once. A wrapper of
+ * `aroundAppend` would check each entry a second time.
+ */
+function equipped(node: PaxakosNode): PaxakosNode {
+  const early = node.append.bind(node);
+  const same = <Value>(value: Value): Value => value;
+  node.append = (entry, options) => early(entry, options).then(same).then(same);
+  return node;
 }
 
 /** Returns a view with other methods. The original may be an instance with private fields, and may lack optional members. */

@@ -38,13 +38,22 @@ export function lineOf(value: object): string {
   return `${crc32(json)} ${json}\n`;
 }
 
+/** Returns some of the numbers as little-endian doubles in base64, which is faster than their digits. */
+export function outcomesLine(outcomes: readonly number[], from = 0, to: number = outcomes.length): string {
+  const bytes = Buffer.allocUnsafe((to - from) * 8);
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  for (let at = from; at < to; at += 1) view.setFloat64((at - from) * 8, outcomes[at] as number, true);
+  const json = `"${bytes.toString('base64')}"`;
+  return `${crc32(json)} ${json}\n`;
+}
+
 export function sampleLine(sample: Sample): string {
   const texts = binaryFields.map((name) => [name, Buffer.from(sample[name]).toString('base64')]);
   return lineOf({ ...sample, ...Object.fromEntries(texts) });
 }
 
 /** Ends at the first line that a power cut has torn or zeroed, because the outcomes after it would follow a gap. */
-function* valuesIn(text: string): Generator<object> {
+function* valuesIn(text: string): Generator<object | string> {
   for (const line of text.split('\n')) {
     const json = line.slice(line.indexOf(' ') + 1);
     if (json === '' || !line.startsWith(`${crc32(json)} `)) return;
@@ -60,10 +69,12 @@ export function parseJournal(text: string): JournalContent | undefined {
   const outcomes: number[] = [];
   const samples: Sample[] = [];
   for (const value of values) {
-    if (Array.isArray(value)) {
+    if (typeof value === 'string') {
+      const bytes = Buffer.from(value, 'base64');
+      if (bytes.length === 0) continue;
       // After a restart, the node applies its last rounds again.
-      while ((outcomes.at(-outcomeWidth) ?? 0) >= value[0]) outcomes.length -= outcomeWidth;
-      for (const number of value) outcomes.push(number);
+      while ((outcomes.at(-outcomeWidth) ?? 0) >= bytes.readDoubleLE(0)) outcomes.length -= outcomeWidth;
+      for (let at = 0; at < bytes.length; at += 8) outcomes.push(bytes.readDoubleLE(at));
     } else {
       const bytes = binaryFields.map((name) => [name, Buffer.from(Reflect.get(value, name), 'base64')]);
       samples.push({ ...value, ...Object.fromEntries(bytes) });

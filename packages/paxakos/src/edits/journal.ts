@@ -6,6 +6,7 @@ import {
   type JournalHead,
   journalName,
   lineOf,
+  outcomesLine,
   outcomeWidth,
   parseJournal,
   type Sample,
@@ -55,6 +56,11 @@ export class Journal {
     this.#outcomes = [...found.outcomes];
     for (const sample of found.samples) this.#keep(sample);
     this.dropThrough(head.after);
+  }
+
+  /** True between the entries that the node applies together. */
+  get isInBatch(): boolean {
+    return this.#isDue;
   }
 
   get outcomes(): readonly number[] {
@@ -134,7 +140,7 @@ export class Journal {
   readonly #flush = (): void => {
     const file = this.#file;
     if (file !== undefined && this.#written < this.#applied) {
-      const text = lineOf(this.#outcomes.slice(this.#written, this.#applied)) + this.#sampleLines;
+      const text = outcomesLine(this.#outcomes, this.#written, this.#applied) + this.#sampleLines;
       this.#tolerating(() => writeFileSync(file, text));
     }
     this.#isDue = false;
@@ -146,7 +152,7 @@ export class Journal {
     if (!this.#isWriting) return;
     this.#close();
     this.#flush();
-    const lines = [lineOf(this.#head), lineOf(this.#outcomes), ...[...this.samples.values()].map(sampleLine)];
+    const lines = [lineOf(this.#head), outcomesLine(this.#outcomes), ...[...this.samples.values()].map(sampleLine)];
     const draft = `${this.#path}.tmp`;
     this.#tolerating(() => {
       rmSync(draft, { force: true });

@@ -7,7 +7,7 @@ import type { Journal } from './journal.ts';
 import { outcomeWidth } from './journal-format.ts';
 import { type Difference, type Origin, rehearse, type Step } from './rehearsal.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
-import { digestOf } from './value-digest.ts';
+import { idDigestOf } from './value-digest.ts';
 
 /** Resolves to the first entry of the journal that the code treats differently. Changes no file. */
 export async function rehearseLog(
@@ -70,7 +70,7 @@ async function stepsOf({ outcomes, samples }: Journal, stored: AsyncIterable<rea
     const entry = entries.get(round);
     if (entry?.kind !== 'application') break;
     const id = Buffer.from(entry.id).toString();
-    if (digestOf(id) !== idDigest) break;
+    if (idDigestOf(id) !== idDigest) break;
     steps.push({
       round,
       id,

@@ -5,8 +5,8 @@ import type { StateCopies } from './state-copies.ts';
 
 /** The bytes that samples may encode: at once, and then in each millisecond. */
 const budgetBytesMax = 512 * 1024;
-const budgetBytesPerMs = 32;
-/** What a sample costs at least. So a tiny state has 64 samples at once, and then four in a second. */
+const budgetBytesPerMs = 16;
+/** What a sample costs at least. So a tiny state has 64 samples at once, and then two in a second. */
 const sampleBytesMin = 8 * 1024;
 
 /** Takes samples of the entries of a small state. */
@@ -17,6 +17,7 @@ export class Sampler {
   readonly #clock: Clock;
   /** The time at which the budget is zero. */
   #emptyAt = Number.NEGATIVE_INFINITY;
+  #isEmpty = false;
 
   constructor(copies: StateCopies, clock: Clock) {
     this.#copies = copies;
@@ -24,8 +25,16 @@ export class Sampler {
   }
 
   /** If the budget allows, returns a function that completes the sample once the entry is applied. */
-  begin(state: AnyState, entry: AnyLogEntry, round: RoundNum): ((outcome: number) => Sample | undefined) | undefined {
-    if (!this.isSmall || this.#clock.now() < this.#emptyAt) return undefined;
+  begin(
+    state: AnyState,
+    entry: AnyLogEntry,
+    round: RoundNum,
+    isInBatch: boolean,
+  ): ((outcome: number) => Sample | undefined) | undefined {
+    // Reading the clock costs as much as a small entry.
+    if (!this.isSmall || (this.#isEmpty && isInBatch)) return undefined;
+    this.#isEmpty = this.#clock.now() < this.#emptyAt;
+    if (this.#isEmpty) return undefined;
     const { id, ...fields } = entry;
     const payload = this.#copies.encode(fields);
     const before = this.#copies.freeze(state);

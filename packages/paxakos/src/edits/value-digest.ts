@@ -19,6 +19,14 @@ export function digestOf(value: unknown): number {
   }
 }
 
+/** Tells the entry of a round from that of another log. The ends of an id suffice for that, and cost a fraction of a whole UUID. */
+export function idDigestOf(id: string): number {
+  let digest = id.length;
+  for (let at = Math.min(id.length, 4) - 1; at >= 0; at -= 1)
+    digest = mixed(digest, (id.charCodeAt(at) << 16) | id.charCodeAt(id.length - 1 - at));
+  return digest;
+}
+
 function mixed(digest: number, word: number): number {
   const product = Math.imul(digest ^ word, 0x9e3779b1);
   return product ^ (product >>> 15);

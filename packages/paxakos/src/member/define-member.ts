@@ -1,3 +1,4 @@
+import type { ClientRequest } from '@paxakos/client';
 import type { QueryFunctions } from '@paxakos/coordination';
 import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
@@ -48,10 +49,19 @@ export function defineMember<
   const D extends readonly object[] = readonly [],
   P = never,
 >(
-  parts: MemberParts<S, Q, V, I, D, P> &
+  parts: MemberParts<
+    S,
+    Q,
+    V,
+    I,
+    D,
+    P,
+    (request: ClientRequest, explain: (reason: string) => void, state: NoInfer<S>) => boolean | Promise<boolean>
+  > &
     NoInfer<[FrozenOf<P>] extends [FrozenOf<S>] ? unknown : { readonly migrate: unknown }>,
 ): MemberDefinition<S & Queried<Q>, V, I, D>;
-export function defineMember(parts: MemberParts): object {
+export function defineMember(given: object): object {
+  const parts = given as MemberParts;
   if (typeof parts !== 'object' || parts === null)
     throw new InvalidError('options', parts, 'pass an object such as { state, queries } to defineMember()');
   checkNames('defineMember', parts, partNames);

@@ -1,4 +1,4 @@
-import type { Authorize, ClientRequest } from '@paxakos/client';
+import type { Authorize } from '@paxakos/client';
 import type {
   ClientRecipe,
   MapInputs,
@@ -19,6 +19,7 @@ export interface MemberParts<
   I = object,
   D = readonly object[],
   P = unknown,
+  A = Authorize,
 > extends Pick<NodeOptions<NoInfer<S>>, 'version' | 'entryVersions'> {
   /**
    * The definition with the `version` before this one. Its `state`, `schemas`, `queries` and `authorize` stay in force until every member
@@ -42,11 +43,7 @@ export interface MemberParts<
   /** Encodes entries, outcomes, snapshots, the values of maps, and the arguments and results of queries. */
   readonly codec?: Codec;
   /** Allows or refuses each request of a client or a replica. It must only read the state. */
-  readonly authorize?: (
-    request: ClientRequest,
-    explain: (reason: string) => void,
-    state: NoInfer<S>,
-  ) => ReturnType<Authorize>;
+  readonly authorize?: A;
   /** Decorations, which run only on the member, and recipes, which replicas and clients get too. */
   readonly decorations?: D;
   /** The built-in decorations, as in `startNode`. */

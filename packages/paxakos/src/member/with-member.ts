@@ -43,13 +43,12 @@ function joinedShared<Options extends Joinable>(
 /** Returns a function that asks `authorize` of the version in force. */
 function authorizeOf(definition: DefinedMember, running: NonNullable<DefinedMember['running']>): Authorize | undefined {
   const chain = chainOf(definition);
-  if (chain.length === 1 || chain.every(({ authorize }) => authorize === undefined))
-    return definition.authorize as Authorize | undefined;
+  if (chain.length === 1 || chain.every(({ authorize }) => authorize === undefined)) return definition.authorize;
   return (request, explain) =>
     running.inForce?.((inForce, state) => {
       const found = chain.find(({ version = 1 }) => version === inForce);
       if (found === undefined) return false;
-      return found.authorize === undefined || (found.authorize as Authorize)(request, explain, state);
+      return found.authorize === undefined || found.authorize(request, explain, state);
     }) ?? false;
 }
 

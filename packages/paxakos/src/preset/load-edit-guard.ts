@@ -10,7 +10,13 @@ export async function loadEditGuard(
   options: GuardOptions & { readonly flags: Readonly<Record<string, boolean>> },
 ): Promise<GuardedParts> {
   const name = 'editGuard';
-  const unguarded: GuardedParts = { own, storage, decorations: [], observed: (whole) => whole };
+  const unguarded: GuardedParts = {
+    own,
+    storage,
+    decorations: [],
+    observed: (whole) => whole,
+    equipped: (node) => node,
+  };
   // A flag must name a decoration.
   if (spelledFlags(Object(options.flags), [name])[name] === false)
     return { ...unguarded, decorations: [defineDecoration()({ name, install: () => ({}) }) as never] };

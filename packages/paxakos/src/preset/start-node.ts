@@ -278,18 +278,8 @@ async function startWith(
   admin: AdminDecoration | undefined,
   { wait, wrapBus = (bus) => bus as Transport, operatorAdmin, callers = [] }: Sharing,
 ): Promise<PaxakosNode> {
-  const {
-    transport,
-    storage,
-    features: given = {},
-    decorations = [],
-    state,
-    locks,
-    elections,
-    maps,
-    ...others
-  } = options;
-  const { logger, schemas, schedules, presence, ...more } = others;
+  const { transport, storage, decorations = [], state, locks, elections, maps, ...others } = options;
+  const { features: given = {}, logger, schemas, schedules, presence, ...more } = others;
   const { metrics: setting, tracing, member, ...rest } = more;
   const features = given as Features;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
@@ -346,7 +336,7 @@ async function startWith(
   const node = await all.reduce((below, decoration) => below.with(decoration as never), builder).start();
   try {
     if (isAddress(transport)) checkFounders(transport, bus as Transport, node, rest.members);
-    return node;
+    return guard.equipped(node);
   } catch (error) {
     await node.stop();
     throw error;

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { digestOf, idDigestOf } from '../../src/edits/value-digest.ts';
 import type { StateEditedError } from '../../src/index.ts';
 import { book, booking, type Edit, EditedShop, limited, problemOf, withList } from './edited-shop.ts';
 import { eventually } from './eventually.ts';
@@ -139,7 +140,7 @@ test('H108 a torn, damaged or foreign record refuses nothing', async (t) => {
   const damages: ((text: string) => string)[] = [
     (text) => text.slice(0, -20),
     (text) => '\0'.repeat(text.length),
-    (text) => text.replace(/\d\]\n/, ']\n'),
+    (text) => text.replace(/[^"]{4}"\n/, 'AAAA"\n'),
     () => foreign,
   ];
   for (const damage of damages) {
@@ -313,4 +314,11 @@ test('H108 a member that dies before it has stored an installed snapshot refuses
   await shop.crash(b);
   t.is(await (await shop.start(commented(edit)[1], 'b')).query('all'), 40);
   t.is(shop.log, '');
+});
+
+test('H108 the digests are those that directories have stored', (t) => {
+  t.deepEqual(
+    [digestOf([true, undefined, 1.5, 'seat', { free: [1, null] }, Uint8Array.of(1)]), idDigestOf('order-17')],
+    [-1913946347, -1053351191],
+  );
 });
