@@ -21,7 +21,9 @@ skipUnless(
   chownSync(project, 4_001, 4_001);
   const [data, backup] = [join(project, 'data'), join(project, 'backup')];
   const replica = await startReplica({ storage: data, logger: false });
-  t.like(await ran(t, ['backup', backup, '--data', data]).finally(() => replica.stop()), { code: 0 });
+  t.teardown(() => replica.stop());
+  t.like(await ran(t, ['backup', backup, '--data', data]), { code: 0 });
+  await replica.stop();
   const restore = async (flag: string, path: string): Promise<string> => {
     const { code, err } = await ran(t, ['restore', backup, flag, path, '--yes']);
     t.is(code, 0, err);
