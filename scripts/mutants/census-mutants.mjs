@@ -13,9 +13,9 @@ export const censusMutants = [
     [
       ['H106 a member declares more than its standbys read', 'standby.reads(name)', 'standby.reads(name) + 999'],
       [
-        'H106 the memory of a member outranks its answer',
-        'this.#exchange.hasHeard(member)',
-        '!this.#memory.versionsOf(member)',
+        'H106 a member that is down counts with its first answer',
+        'if (told) this.#memory',
+        'if (told && !this.#memory.versionsOf(sender.id)) this.#memory',
       ],
     ],
     formats,
