@@ -14,7 +14,7 @@ import {
 } from './contents.mjs';
 import { inlinedFiles, inlinedIn, inlinedPathOf } from './inlined.mjs';
 import { commonJsLinkOf, linkFiles, linkNameOf } from './links.mjs';
-import { commonJsCopies, mergedModules } from './scripts-of.mjs';
+import { commonJsCopies, mergedModules, minified } from './scripts-of.mjs';
 import { replaceSpecifiers, specifiersOf, usesImportMeta } from './specifiers.mjs';
 
 const shortNameOf = ({ name }) => name.replace('@paxakos/', '');
@@ -124,7 +124,9 @@ async function copyPackage(each, home, locate, replaced) {
 /** Completes the copy of a package that lies inside another one. */
 function writeInnerFiles(each, home) {
   const { version, type, sideEffects, imports } = each.manifest;
-  write(join(home, 'package.json'), `${JSON.stringify({ version, type, sideEffects, imports })}\n`);
+  // For any other package, the manifest of the tarball says the same, and a file takes a block of the disk.
+  if (imports !== undefined || !isMovable(each))
+    write(join(home, 'package.json'), `${JSON.stringify({ version, type, sideEffects, imports })}\n`);
   for (const { file } of entryPointsOf(each).filter((entryPoint) => !entryPoint.file.endsWith('/index.js'))) {
     const index = join(home, indexFolderOf(file), 'index.js');
     if (existsSync(index)) throw new Error(`${each.manifest.name}: rename ${file}, or the folder of the same name`);
@@ -188,7 +190,12 @@ export async function writeCode(own, packages, target) {
   const { libraries, programs } = await inlinedFiles(inlined);
   for (const [file, text] of libraries) writeLocated(join(target, file), text, locate);
   if (fixed === undefined) await writeCommonJs(target);
-  for (const [file, text] of programs) writeLocated(join(target, file), text, locate);
+  for (const [file, text] of programs) {
+    const path = join(target, file);
+    writeLocated(path, text, locate);
+    // No application steps through the command line, so its copy saves room.
+    if (isModule(file)) write(path, minified(path, readFileSync(path, 'utf8')));
+  }
   for (const entryPoint of linked) await writeLink(name, entryPoint, packages, target);
 }
 

@@ -1,6 +1,12 @@
 // Turns the compiled modules of a package into the scripts of a tarball: a few ES modules, and a CommonJS copy for Jest.
 import { join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
+import { minifySync } from 'rolldown/utils';
+
+const minify = { compress: false, mangle: { keepNames: true } };
+
+/** Returns an ES module without its white space and local names. Functions and classes keep their names, for stack traces. */
+export const minified = (path, text) => minifySync(path, text, { ...minify, module: true }).code;
 
 /** Resolves to a map from the path of each generated script to its text. */
 export async function generate(options, output) {
@@ -54,5 +60,5 @@ export const commonJsCopies = (folder, files) =>
     dynamicImportInCjs: false,
     esModule: true,
     exports: 'named',
-    minify: { compress: false, mangle: { keepNames: true } },
+    minify,
   });
