@@ -53,10 +53,11 @@ export class World extends SimulatedEnvironment {
     const { plan } = this;
     const calm = { latencyMs: 1, jitterMs: 1, loss: 0, duplication: 0 };
     const seed = this.random.fork(name).below(2 ** 32);
+    const version = changes.backup && this.factory.versionOf?.(changes.backup.state);
     // The application's hooks belong to this cluster, so they must not see the other cluster's nodes.
     const checked: EnvironmentParts['checked'] = {
       ...this.checked,
-      application: {},
+      application: version === undefined ? {} : { release: () => ({ version, state: this.factory }) },
       consistencies: ['linearizable'],
       requireUnpromptedLeader: false,
       operatorInstallsSnapshots: true,
