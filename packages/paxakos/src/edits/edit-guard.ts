@@ -182,7 +182,8 @@ export class EditGuard {
       this.#refuse(next, `${lost(leaves, this.#fields, undefined).message}, on which round ${next} builds`);
     const snapshot = this.#thawChange && (await storage.openSnapshot());
     const kind = leaves.length > 0 ? 'lost' : 'converted';
-    const file = snapshot && (await keepFormerState(directory, kind, snapshot).finally(() => snapshot.close()));
+    const file = snapshot && (await keepFormerState(directory, kind, snapshot));
+    await snapshot?.close();
     this.#lostFile = kind === 'lost' ? file : (await formerStates(directory, 'lost'))[0];
     if (kind !== 'lost' && this.#lostFile !== undefined) this.#report(lost([], [], this.#lostFile));
     this.#reportThaw(file);

@@ -10,7 +10,12 @@ const optionNames = ['admin', 'locks', 'elections', 'maps', 'schedules', 'presen
 
 /** The type of the `flags` option of a node whose additional decorations are `D`. */
 export type FlagsOf<D extends readonly object[]> = {
-  readonly [Name in keyof Features | 'logging' | (typeof optionNames)[number] | keyof AddedApis<D>]?: boolean;
+  readonly [Name in
+    | keyof Features
+    | 'logging'
+    | 'editGuard'
+    | (typeof optionNames)[number]
+    | keyof AddedApis<D>]?: boolean;
 };
 
 /** Returns the flags. Throws an `InvalidError` if a flag has an unknown name, or switches on a decoration that is not installed. */
