@@ -130,7 +130,8 @@ export class RedisConnection {
     const onAnswer = (): void => {
       if (stream === redis.stream && stream.writable) this.#onReady();
     };
-    redis.ping().then(onAnswer, onAnswer);
+    // The permissions in the README do not include PING.
+    redis.call('HELLO', 2).then(onAnswer, onAnswer);
   }
 
   #onReady(): void {
