@@ -34,6 +34,8 @@ const guards = {
   'takes the state': [taking, {}],
   'takes a state without locks': [taking, { locks: false }],
   'uses the state that was made last': [defineMember({ ...capturing(), queries }), {}],
+  'uses that state, without locks': [defineMember({ ...capturing(), queries }), { locks: false }],
+  'uses that state, in version 2': [defineMember({ ...capturing(), queries, version: 2 }), {}],
   'is a feature, and uses that state': [
     defineMember({ ...captured, queries }),
     { features: { clients: { authorize } } },
@@ -49,7 +51,12 @@ for (const [name, [member, options]] of Object.entries(guards)) {
     await clock.run(eve.append(ban('eve')));
     await t.throwsAsync(clock.run(eve.append(ban('ada'))), { code: 'PAXAKOS_FORBIDDEN' });
     await t.throwsAsync(clock.run(cluster.node('a').query('mutating')), { code: 'PAXAKOS_QUERY' });
-    t.is(await clock.run(cluster.node('a').query('count')), member === taking ? 1 : 2);
+    t.is(await clock.run(cluster.node('a').query('count')), 1);
+    const ada = await cluster.connect(member, 'ada');
+    await clock.run(ada.append(ban('ada')));
+    await t.throwsAsync(clock.run(ada.append(ban('bob'))), { code: 'PAXAKOS_FORBIDDEN' });
+    await cluster.restart('a', member, options);
+    t.is(await clock.run(cluster.node('a').query('count')), 2);
   });
 }
 

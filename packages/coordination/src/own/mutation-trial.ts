@@ -13,7 +13,8 @@ const trialBytesMin = 256;
  * fields, so the query first runs on a copy. That is affordable only for a small state, as in development and in tests.
  */
 export class MutationTrial {
-  readonly #factory: StateFactory<OwnState, never> | undefined;
+  readonly #factory: StateFactory<OwnState, never>;
+  readonly #mayCopy: boolean;
   readonly #codec: Codec;
   readonly #clock: Clock;
   #budgetBytes = budgetBytesMax;
@@ -21,16 +22,17 @@ export class MutationTrial {
   #canCopy = true;
   #hasMutated = false;
 
-  /** Without a factory, the query runs on the state itself, so its first change is noticed but not prevented. */
-  constructor(factory: StateFactory<OwnState, never> | undefined, codec: Codec, clock: Clock) {
+  /** Without `mayCopy`, the query runs on the state itself, and a change is undone. So `thaw` only makes states that the member uses. */
+  constructor(factory: StateFactory<OwnState, never>, mayCopy: boolean, codec: Codec, clock: Clock) {
+    this.#mayCopy = mayCopy;
     this.#factory = factory;
     this.#codec = codec;
     this.#clock = clock;
     this.#filledAt = clock.now();
   }
 
-  /** Returns true if `run` changes a copy of `state`, or if an earlier call has done so. */
-  mutates(state: OwnState, run: (copy: OwnState) => unknown): boolean {
+  /** Returns true if `run` changes a copy of `state`, or if an earlier call has done so. `replace` gets the successor of a changed `state`. */
+  mutates(state: OwnState, run: (copy: OwnState) => unknown, replace: (restored: OwnState) => void): boolean {
     if (this.#hasMutated || !this.#canCopy) return this.#hasMutated;
     const now = this.#clock.now();
     this.#budgetBytes = Math.min(this.#budgetBytes + (now - this.#filledAt) * budgetBytesPerMs, budgetBytesMax);
@@ -44,6 +46,7 @@ export class MutationTrial {
     run(copy);
     const after = this.#encoded(copy);
     this.#hasMutated = after?.length !== before.length || after.some((byte, at) => byte !== before[at]);
+    if (this.#hasMutated && !this.#mayCopy) replace(this.#thawed(before));
     return this.#hasMutated;
   }
 
@@ -51,14 +54,17 @@ export class MutationTrial {
     try {
       const frozen = state.freeze();
       if (!isSmallValue(frozen)) return undefined;
-      const copy =
-        this.#factory?.thaw(this.#codec.decode(new Uint8Array(this.#codec.encode(frozen))) as never) ?? state;
+      const copy = this.#mayCopy ? this.#thawed(this.#codec.encode(frozen)) : state;
       const before = this.#encoded(copy);
       return before && { copy, before };
     } catch {
       // The next snapshot reports this fault of the state.
       return undefined;
     }
+  }
+
+  #thawed(bytes: Uint8Array): OwnState {
+    return this.#factory.thaw(this.#codec.decode(new Uint8Array(bytes)) as never);
   }
 
   #encoded(state: OwnState): Uint8Array | undefined {

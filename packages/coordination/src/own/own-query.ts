@@ -26,12 +26,12 @@ export class OwnQuery {
     this.#trial = trial;
   }
 
-  answer(state: OwnState, argument: Uint8Array | undefined): QueryAnswer {
+  answer(state: OwnState, argument: Uint8Array | undefined, replace: (restored: OwnState) => void): QueryAnswer {
     let tried: { readonly copy: OwnState; readonly answer: QueryAnswer } | undefined;
     const run = (copy: OwnState): void => {
       tried = { copy, answer: this.#run(copy, argument) };
     };
-    if (this.#trial.mutates(state, run))
+    if (this.#trial.mutates(state, run, replace))
       return failure('mutation', 'changes the state, so this member refuses it: only read, and sort or edit a copy');
     if (tried?.copy === state) return tried.answer;
     const answer = this.#run(state, argument);

@@ -58,7 +58,7 @@ export function versionedQueries<Q>(
       for (const version of versions) {
         const queries = new Map<string, OwnQuery>();
         for (const [name, read] of Object.entries(version.queries)) {
-          const trial = new MutationTrial(mayCopy ? version.state : undefined, codec, clock);
+          const trial = new MutationTrial(version.state, mayCopy, codec, clock);
           const onForgotten = (): void => host.reportTrouble({ type: 'warning', reason: forgottenText(name) });
           queries.set(name, new OwnQuery(read, codec, trial, onForgotten));
         }
@@ -78,6 +78,16 @@ const forgottenText = (query: string): string =>
 
 function serviceOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): ClientService {
   const sweeper = new WatchSweeper(host);
+  // Several queries share one read, so the later ones still get a state that is replaced.
+  const successors = new WeakMap<object, OwnState>();
+  const ownOf = (state: unknown): OwnState =>
+    (state instanceof CombinedState ? state.own : (successors.get(state as object) ?? state)) as OwnState;
+  const replace = (state: unknown, restored: OwnState): void => {
+    const holder = state instanceof CombinedState ? state : versionedIn(state);
+    successors.set(state as object, restored);
+    if (holder === undefined) host.replaceState(restored);
+    else holder.replace(restored);
+  };
   return {
     // The sweeper wakes the watches.
     isAffectedBy: () => false,
@@ -92,7 +102,7 @@ function serviceOf(host: DecorationHost, queriesOf: (state: unknown) => Queries,
       const run = (state: unknown): QueryAnswer =>
         queriesOf(state)
           .get(name)
-          ?.answer((state instanceof CombinedState ? state.own : state) as OwnState, argument) ?? {
+          ?.answer(ownOf(state), argument, (restored) => replace(state, restored)) ?? {
           type: 'unknown',
           known: [...queriesOf(state).keys()].slice(0, listedMax),
         };

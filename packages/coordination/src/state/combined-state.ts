@@ -44,7 +44,7 @@ export interface FrozenCombination {
 export class CombinedState {
   /** The application's state, in the version that is in force. */
   own: OwnState | undefined;
-  readonly #own: OwnState | undefined;
+  #own: OwnState | undefined;
   readonly leases: LeaseTable;
   readonly maps: MapTable;
   /** The last restored cluster in which tokens and versions were raised. */
@@ -77,6 +77,13 @@ export class CombinedState {
   /** The own state as its factory has made it: with all versions, while `own` is the one in force. */
   get wholeOwn(): OwnState | undefined {
     return this.#own;
+  }
+
+  /** Puts an equal state in the place of `own`. */
+  replace(own: OwnState): void {
+    this.own = own;
+    if (this.#own instanceof VersionedState) this.#own.replace(own);
+    else this.#own = own;
   }
 
   get isOwnUsed(): boolean {

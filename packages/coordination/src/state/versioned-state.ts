@@ -171,6 +171,12 @@ export class VersionedState implements OwnState {
     owners.set(this.current, this);
   }
 
+  /** Puts an equal state in the place of `current`. */
+  replace(current: OwnState): void {
+    this.current = current;
+    owners.set(current, this);
+  }
+
   freeze(): unknown {
     const state = this.current.freeze();
     return this.last === undefined ? state : { [versionKey]: this.last, state };

@@ -345,6 +345,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the state cannot be frozen.
    */
   freezeState(this: void): (Iterable<Uint8Array> & { prepare?(): boolean; discard?(): void }) | undefined;
+  /** Undoes a change that a reader has made. Call it within that read, with a state that was frozen in it and thawed again. */
+  replaceState(this: void, state: object): void;
   /**
    * Opens a snapshot of this node that includes round `atLeast`, for example to send it to a peer. If the storage already has
    * such a snapshot, no new one is taken. The caller must close the snapshot.

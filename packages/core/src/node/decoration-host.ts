@@ -309,6 +309,10 @@ export class CoreDecorationHost implements DecorationHost {
     return frozen && Object.assign(frozen.parts(), { prepare: () => frozen.detach(), discard: () => frozen.release() });
   }
 
+  replaceState(state: object): void {
+    this.#core.applier.state &&= state as never;
+  }
+
   get retainedFrom(): RoundNum {
     return retainedFrom(this.#core);
   }
