@@ -1,23 +1,26 @@
 // Tells an unchanged program from an edited one. Source text never causes a refusal: it only exempts an unchanged program from one.
 import { createHash } from 'node:crypto';
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { attempt } from './state-copies.ts';
 
 /** The files that are nearest to the roots count, up to these limits. */
 const filesMax = 500;
+const installedMax = 100;
 const bytesMax = 32 * 1024 * 1024;
 
-const imports = /\b(?:from|import|require)\s{0,9}\(?\s{0,99}["']([^"'\n]{1,300})["']/g;
-const suffixes = ['', '.js', '.ts', '.json', '/index.js', '/index.ts'];
+const imports = /\b(?:from|import|require)\s{0,9}\(?\s{0,99}["'`]([^"'`\n]{1,300})["'`]/g;
+/** The paths in a manifest. They include the entry points that only `import` finds. */
+const entryPoints = /"(\.\/[^"\n]{1,300}\.(?:m?js|(?<!\.d\.)ts))"/g;
+const suffixes = ['', '.js', '.ts', '.tsx', '.json', '/index.js', '/index.ts'];
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('base64url');
 const isInstalled = (file: string): boolean => /[\\/]node_modules[\\/]/.test(file);
 
 /**
- * Returns a digest of the files `roots`, of all that they import, and of `functions`. An installed package counts by its manifest and its
- * entry point. Paths do not count, because each release may have its own folder.
+ * Returns a digest of the files `roots`, of all that they import, and of `functions`. The dependencies of an installed package do not count.
+ * Neither do paths, because each release may have its own folder.
  */
 export function codeDigest(roots: readonly string[], functions: readonly unknown[]): string {
   const found = roots.flatMap(fileAt);
@@ -26,13 +29,17 @@ export function codeDigest(roots: readonly string[], functions: readonly unknown
   const files = new Set(own.length > 0 ? own : found.slice(0, 1));
   const hashes = functions.map((each) => hashOf(String(each)));
   let bytes = 0;
+  let installed = 0;
   for (const file of files) {
     if (hashes.length >= filesMax || bytes >= bytesMax) break;
     const text = attempt(() => readFileSync(file, 'utf8')) ?? '';
     hashes.push(hashOf(text));
     bytes += text.length;
-    if (own.length > 0 && isInstalled(file)) continue;
-    for (const [, name = ''] of text.matchAll(imports)) for (const each of importedFiles(file, name)) files.add(each);
+    const isForeign = own.length > 0 && isInstalled(file);
+    for (const [, name = ''] of text.matchAll(basename(file) === 'package.json' ? entryPoints : imports)) {
+      if (isForeign && (!name.startsWith('.') || installed++ >= installedMax)) continue;
+      for (const each of importedFiles(file, name)) files.add(each);
+    }
   }
   return hashOf(hashes.sort().join());
 }
@@ -51,5 +58,14 @@ function importedFiles(file: string, name: string): string[] {
   const folder = name.split('/', name.startsWith('@') ? 2 : 1).join('/');
   const manifests = (find.paths(name) ?? []).flatMap((each) => fileAt(join(each, folder, 'package.json')));
   const entry = attempt(() => find(name));
+  if (entry === undefined && manifests.length === 0) return aliasedFile(dirname(file), name);
   return [...manifests.slice(0, 1), ...(entry !== undefined && isAbsolute(entry) ? [entry] : [])];
+}
+
+/** A loader such as tsx finds `@/rules` or `src/rules` by the settings of the compiler. This tries the usual ones, within the package. */
+function aliasedFile(folder: string, name: string): string[] {
+  const paths = [name.replace(/^[@~#$]/, ''), name.slice(name.indexOf('/') + 1)];
+  const found = paths.flatMap((path) => fileAt(join(folder, path))).filter((file) => /\.[jt]sx?$/.test(file));
+  const isTop = folder === dirname(folder) || existsSync(join(folder, 'package.json'));
+  return found.length > 0 || isTop ? found : aliasedFile(dirname(folder), name);
 }

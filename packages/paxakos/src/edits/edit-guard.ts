@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import type { AnyLogEntry, AnyState, ApplyContext, Clock, DecorationHost, RoundNum, Storage } from '@paxakos/core';
 import { isPaxakosError } from '@paxakos/core';
 import type { DecorationProblem } from '@paxakos/core/contracts';
@@ -13,6 +14,7 @@ import {
   differenceText,
   type Finding,
   forgotten,
+  lastingTrial,
   lost,
   otherReplay,
   refusal,
@@ -26,9 +28,10 @@ import { ownForm, versionKey } from './own-form.ts';
 import { type Difference, rehearseSamples } from './rehearsal.ts';
 import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
+import { past, present } from './surroundings.ts';
 import { compareLargeThaw, misreadKind, type ThawChange, trySmallThaw } from './thaw-trial.ts';
 import { digestOf, idDigestOf } from './value-digest.ts';
-import { fieldsOf } from './value-leaves.ts';
+import { fieldsOf, kindOf } from './value-leaves.ts';
 
 /** A larger snapshot, with its locks and maps, is stored only as the log grows. */
 const earlyBytesMax = 1024 * 1024;
@@ -39,8 +42,9 @@ export interface GuardParts {
   readonly directory: string;
   readonly clock: Clock;
   readonly log: ProblemLog;
-  /** The digest of the code, and its frozen initial state. */
+  /** The digest of the code, a state that it has created, and its frozen form. */
   readonly code: string;
+  readonly first: AnyState | undefined;
   readonly initial: unknown;
   /** True if the state comes from `defineMember`. */
   readonly isDefined: boolean;
@@ -57,13 +61,18 @@ export class EditGuard {
   /** True if other code has run here last. False also if the directory does not say. */
   readonly #isEdited: boolean;
   readonly #formerSamples: readonly Sample[];
+  /** The encoded initial state, if it is small, and its kind. */
+  readonly #initial: Uint8Array | undefined;
+  readonly #kind: string;
   #host: DecorationHost | undefined;
   #onEntry: ((round: RoundNum) => void) | undefined;
   #snapshotBytes: number;
   #thawChange: ThawChange | undefined;
   #ruleChange: Difference | undefined;
   #lostFile: string | undefined;
-  #canThaw = false;
+  /** A program that has never needed a snapshot may have a stub for `thaw`. */
+  #canThaw: boolean | undefined;
+  #rewound: AnyState | undefined;
   #isNewDirectory = false;
   /** The state that has applied the last entry. */
   #state: AnyState | undefined;
@@ -73,9 +82,11 @@ export class EditGuard {
     const unwritten = 'the outcomes cannot be recorded, so an edit of the state may go unnoticed';
     const onError = (err: unknown): void => void log.limited('warn', unwritten, { code: 'stateEdited', err });
     this.#parts = parts;
+    this.#initial = parts.copies.encode(initial);
+    this.#kind = kindOf(this.#initial ? attempt(() => parts.copies.recoded(initial)) : initial);
     this.#journal = new Journal(
       directory,
-      { version: 1, code, fields: fieldsOf(initial).slice(0, 100), after: stored.round },
+      { version: 1, code, fields: fieldsOf(initial).slice(0, 100), kind: this.#kind, after: stored.round },
       onError,
     );
     this.#formerSamples = [...this.#journal.samples.values()];
@@ -86,16 +97,28 @@ export class EditGuard {
 
   /** Runs before the node has a state. Rejects if edited code would replay the log differently. */
   async open({ hasBackup, hasPeers }: { readonly hasBackup: boolean; readonly hasPeers: boolean }): Promise<void> {
-    const { copies, storage, stored } = this.#parts;
-    const initial = copies.encode(this.#parts.initial);
-    const rewind = (): unknown => initial && attempt(() => copies.thaw(initial));
-    this.#canThaw = rewind() !== undefined;
+    const { copies, directory, storage, stored } = this.#parts;
+    const samples = hasPeers ? this.#formerSamples : [];
     // Until its first snapshot, the log of a restored node continues the backup.
     if (!this.#isEdited || (hasBackup && stored.bytesLength === 0)) return;
+    if (this.#journal.outcomes.length + samples.length === 0) return;
+    // A state may live in the variables of its module, where the entries of a trial must leave no trace.
+    const rewound = (): string | undefined => past(() => copies.freeze(this.#rewind() as AnyState)?.join());
+    const before = rewound();
     const found = await rehearseLog(copies, storage, this.#journal);
+    this.#ruleChange = await rehearseSamples(copies, samples);
+    const after = rewound();
+    if (after !== before && after === rewound()) throw lastingTrial(directory, stored.round + 1);
     if (found !== undefined) this.#refuse(found.round, differenceText(found), found.cause);
-    if (hasPeers) this.#ruleChange = await rehearseSamples(copies, this.#journal.samples.values());
-    rewind();
+    this.#rewind();
+  }
+
+  /** Thaws the initial state. */
+  #rewind(): AnyState | undefined {
+    const initial = this.#initial;
+    this.#rewound = initial && attempt(() => present(() => this.#parts.copies.thaw(initial)));
+    this.#canThaw = this.#rewound !== undefined;
+    return this.#rewound;
   }
 
   /** The consent names its round, so that a forgotten variable allows no later edit. */
@@ -106,18 +129,37 @@ export class EditGuard {
     this.#report(accepted(problem));
   }
 
-  /** Thaws a state for the node. */
+  /** Creates a state for the node. It must be the one that the program has made last. */
+  create(): AnyState {
+    const { copies, first } = this.#parts;
+    const state = copies.factory.create();
+    // Such a `create` makes nothing, so it cannot take the place of a thawed copy.
+    if (first && copies.viewOf(state) === copies.viewOf(first)) return this.#rewound ?? state;
+    if (this.#canThaw !== undefined) return state;
+    this.#rewind();
+    return present(() => copies.factory.create());
+  }
+
+  /** Thaws a state for the node: only once, unless the result differs from what is stored. */
   thaw(frozen: unknown): AnyState {
-    const { code, initial } = this.#parts;
-    const { copies, stored, formOf } = ownForm(this.#parts.copies, frozen);
-    const bytes = copies.encode(stored);
-    this.#thawChange = bytes && attempt(() => trySmallThaw(copies, bytes));
-    const state = this.#parts.copies.factory.thaw(frozen);
-    const isOwnSnapshot = this.#host === undefined && this.#journal.former?.code === code;
-    if (bytes === undefined && !isOwnSnapshot)
-      this.#thawChange = attempt(() => compareLargeThaw(stored, formOf(state)));
-    // The initial state may belong to an earlier version.
-    if (!isOwnSnapshot && stored === frozen) this.#thawChange ??= misreadKind(frozen, initial);
+    const { code, copies: whole } = this.#parts;
+    const { former } = this.#journal;
+    const { copies, stored, formOf } = ownForm(whole, frozen);
+    const [wholeBytes, bytes] = [whole.encode(frozen), copies.encode(stored)];
+    const isStarting = this.#host === undefined;
+    let state = whole.factory.thaw(frozen);
+    this.#canThaw = true;
+    this.#thawChange = undefined;
+    if (wholeBytes === undefined || bytes === undefined) {
+      if (!isStarting || former?.code !== code)
+        this.#thawChange = attempt(() => compareLargeThaw(stored, formOf(state)));
+    } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
+      this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
+      state = present(() => whole.thaw(wholeBytes));
+    }
+    // The entries themselves may change the kind of a state. After a switch, the initial state belongs to an earlier version.
+    const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
+    if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
     return state;
   }
 
@@ -170,7 +212,7 @@ export class EditGuard {
   /** If the code is in doubt, the log is the way back, and a snapshot would replace it. */
   #wantsSnapshot(): boolean {
     const isDoubted = this.#findings.has('replay') || this.#findings.has('rule');
-    return this.#canThaw && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isDoubted;
+    return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isDoubted;
   }
 
   async #keepFormerState(): Promise<void> {
@@ -245,7 +287,7 @@ export class EditGuard {
     this.#journal.end();
     const frozen = state && this.#host && this.#sampler.isSmall && mode !== 'production' && copies.freeze(state);
     if (!frozen) return;
-    const fieldsDigest = (of: AnyState | undefined): number => digestOf(of && (copies.factory.viewOf?.(of) ?? of));
+    const fieldsDigest = (of: AnyState | undefined): number => digestOf(of && copies.viewOf(of));
     const thawed = (): AnyState | undefined => attempt(() => copies.thaw(frozen));
     const isDevelopment = mode === 'development' || (isDefined && this.#isNewDirectory);
     if (!isDevelopment && fieldsDigest(state) === fieldsDigest(thawed())) return;

@@ -28,6 +28,13 @@ export function refusal(directory: string, round: RoundNum, problem: string, cau
   return new StateEditedError(round, message, cause === undefined ? undefined : { cause });
 }
 
+export function lastingTrial(directory: string, round: RoundNum): StateEditedError {
+  const problem =
+    'the code of the state was edited, and cannot be tried, because thaw keeps data of an earlier state, as in a variable of its module';
+  const ways = 'Let thaw replace all data; or start without trials, with PAXAKOS_FLAG_EDIT_GUARD=off';
+  return new StateEditedError(round, `${problem}. ${directory} is unchanged. ${ways}`);
+}
+
 export const accepted = (problem: string): Finding => ({
   kind: 'accepted',
   message: `${consentVariable} has allowed an edit to change acknowledged results: ${problem}`,

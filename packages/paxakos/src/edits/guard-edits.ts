@@ -15,6 +15,7 @@ import { type DefinedMember, definedKey } from '../member/member-definition.ts';
 import { codeDigest } from './code-digest.ts';
 import { EditGuard } from './edit-guard.ts';
 import { attempt, StateCopies } from './state-copies.ts';
+import { present } from './surroundings.ts';
 
 type Factory = StateFactory<AnyState>;
 
@@ -55,7 +56,7 @@ function digestOfCode(plain: object, { member, callers }: GuardOptions): string 
 /** `storage` must come from `fsStorage`. */
 export function guardEdits(factory: Factory, storage: Storage, options: GuardOptions): GuardedParts {
   const { clock = systemClock, codec = jsonCodec, member, members, starting } = options;
-  const first = attempt(() => factory.create());
+  const first = attempt(() => present(() => factory.create()));
   const code = digestOfCode(factory, options);
   const isDefined = member !== undefined;
   let guard: EditGuard | undefined;
@@ -71,6 +72,7 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
       const ofCode = {
         copies: new StateCopies(factory, codec),
         code,
+        first,
         initial: attempt(() => first?.freeze()),
         isDefined,
       };
@@ -106,7 +108,10 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
     return { examine: async () => await guard?.examine() };
   };
   return {
-    own: overriding(factory, { thaw: (frozen) => guard?.thaw(frozen) ?? factory.thaw(frozen) }),
+    own: overriding(factory, {
+      create: () => guard?.create() ?? factory.create(),
+      thaw: (frozen) => guard?.thaw(frozen) ?? factory.thaw(frozen),
+    }),
     storage: overriding(storage, { open, saveSnapshot, close }),
     decorations: [defineDecoration()({ name: 'editGuard', install }) as never],
     equipped,

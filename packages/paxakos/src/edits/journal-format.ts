@@ -11,6 +11,8 @@ export interface JournalHead {
   readonly code: string;
   /** The fields of its initial state. Unlike other keys, they are no data of the application. */
   readonly fields: readonly string[];
+  /** The kind of its initial state, such as `a number`. */
+  readonly kind: string;
   /** The outcomes begin after this round, and have no gap. */
   readonly after: RoundNum;
 }

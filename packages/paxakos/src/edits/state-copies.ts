@@ -42,6 +42,16 @@ export class StateCopies {
     return this.codec.decode(new Uint8Array(bytes));
   }
 
+  /** Returns a value as a snapshot would restore it. A codec may turn a date into a text. */
+  recoded(value: unknown): unknown {
+    return this.decode(this.codec.encode(value));
+  }
+
+  /** Returns the object that the application has made. */
+  viewOf(state: AnyState): AnyState {
+    return (this.factory.viewOf?.(state) ?? state) as AnyState;
+  }
+
   freeze(state: AnyState): Uint8Array | undefined {
     return attempt(() => this.encode(state.freeze()));
   }

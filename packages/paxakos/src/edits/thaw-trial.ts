@@ -37,7 +37,8 @@ function otherThan(value: unknown): unknown {
 
 /** Tries `thaw` on copies of a small state. A value is lost if the result is the same with another value, and without it. */
 export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange | undefined {
-  const thawed = (frozen: unknown, within = past): unknown => within(() => copies.factory.thaw(frozen).freeze());
+  const thawed = (frozen: unknown, within = past): unknown =>
+    within(() => copies.recoded(copies.factory.thaw(frozen).freeze()));
   const stored = copies.decode(bytes);
   const result = attempt(() => thawed(copies.decode(bytes)));
   if (isSame(stored, result) && fieldsOf(stored).length === fieldsOf(result).length) return undefined;
@@ -77,8 +78,8 @@ export function compareLargeThaw(stored: unknown, result: unknown): ThawChange |
 }
 
 /** After a rollback, `thaw` may take a whole object for its number. It then loses nothing, but the next entry destroys the value. */
-export function misreadKind(stored: unknown, initial: unknown): ThawChange | undefined {
-  const kinds = [kindOf(stored), kindOf(initial)];
+export function misreadKind(stored: unknown, initialKind: string): ThawChange | undefined {
+  const kinds = [kindOf(stored), initialKind];
   if (kinds[0] === kinds[1] || kinds.includes('nothing')) return undefined;
   return { lost: [{ path: [], place: '', value: stored }] };
 }

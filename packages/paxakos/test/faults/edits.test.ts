@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import test from 'ava';
 import { digestOf, idDigestOf } from '../../src/edits/value-digest.ts';
-import type { StateEditedError } from '../../src/index.ts';
+import type { PaxakosNode, StateEditedError } from '../../src/index.ts';
 import { book, booking, type Edit, EditedShop, limited, problemOf, withList } from './edited-shop.ts';
 import { eventually } from './eventually.ts';
 
@@ -77,7 +77,10 @@ test('H108 a new version is a way out of a refusal, and its previous can be dele
 });
 
 const returning = (outcome: string): Edit => ({ book: `${booking} return ${outcome}` });
-const commented = (edit: Edit): readonly [Edit, Edit] => [edit, { ...edit, parts: '/* a comment */' }];
+const commented = (edit: Edit): readonly [Edit, Edit] => [
+  edit,
+  { ...edit, parts: `${edit.parts ?? ''} /* a comment */` },
+];
 const shared: Edit = {
   top: 'const first = { free: 100 };',
   parameter: 'all = first',
@@ -211,6 +214,8 @@ const renaming = (count: number): Edit => ({
   ...guests(count, 'people'),
   thaw: '(old) => seats({ people: old.guests })',
 });
+const plainJson =
+  'codec: { encode: (value) => Buffer.from(JSON.stringify(value)), decode: (bytes) => JSON.parse(Buffer.from(bytes)) }';
 const conversion = /^thaw has converted .*converted-state-\d+\.backup keeps the former state$/;
 const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
   'a conversion': [{}, converting, conversion],
@@ -224,6 +229,11 @@ const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
   'a map that is dropped': [guests(3), guests(3, 'people'), /lost the stored field "guests"/],
   'a large map that is renamed': [guests(9_000), renaming(9_000), conversion],
   'a large map that is dropped': [guests(9_000), guests(9_000, 'people'), /lost the stored field "guests"/],
+  'a codec that turns a date into a text': [
+    ...commented({ ...stamped, frozen: '{ free, at: new Date(at), now: new Date() }', parts: plainJson }),
+    /^$/,
+  ],
+  'a state that begins as a text': [...commented({ parameter: "free = 'closed'", book: 'free = { count }' }), /^$/],
   'a clock in freeze': [...commented({ ...stamped, frozen: '{ free, at: Date.now() }' }), /^$/],
 };
 
@@ -262,6 +272,37 @@ test('H108 the handlers of an unchanged plain state run once for each entry, on 
   const plain = { member: undefined, state: { create: make, thaw: make } };
   await (await new EditedShop(t).run({}, 1, 'stop', plain)).run({}, 1, 'stop', plain);
   t.deepEqual(calls, [true, true]);
+});
+
+test('H108 a program keeps the state of its node, if create always returns the same one', async (t) => {
+  const [former, edited] = commented({
+    top: 'let first, current;',
+    create: '() => (first ??= current = seats())',
+    thaw: '(free) => (current = seats(free))',
+    parts: 'authorize: () => true, queries: { kept: () => current.freeze() }',
+  });
+  const shop = new EditedShop(t);
+  shop.holdsSnapshots = true;
+  const node = await shop.start(former);
+  await book(node, 60);
+  t.is(await node.query('kept'), 40);
+  await shop.crash(node);
+  t.is(await (await shop.start(edited)).query('kept'), 40);
+});
+
+test('H108 no trial doubles the data of a thaw that adds to a variable of its module', async (t) => {
+  const [former, edited] = commented({
+    top: 'const all = [];',
+    book: 'all.push(count)',
+    frozen: 'all',
+    thaw: '(stored) => { all.push(...stored); return seats() }',
+  });
+  const stateOf = (node: PaxakosNode) => node.read((state) => Object(state).freeze(), { consistency: 'linearizable' });
+  const stopped = await new EditedShop(t).run(former, 60, 'stop');
+  t.deepEqual(await stateOf(await stopped.start(edited)), [60]);
+  const crashed = await new EditedShop(t).run(former, 60, 'crash');
+  await t.throwsAsync(crashed.start(edited), { ...refused, message: /Let thaw replace/ });
+  t.deepEqual(await stateOf(await crashed.start(edited, 'a', { flags: { editGuard: false } })), [60]);
 });
 
 const ids = ['a', 'b', 'c'];
