@@ -18,7 +18,10 @@ export const versionMutants = [
       'await this.#route?.holding(() => this.#switch(state, from, to))',
       'await (this.#route && this.#switch(state, from, to))',
     ],
-    ['the leader proposes a switch without a last trial', ' || !this.#trial.run(state)', ''],
+    ['the leader proposes a switch without a last trial', ' && this.#trial.run(state)', ''],
+    ['a follower makes no last trial', 'if (minRound > 0)', 'if (minRound < 0)'],
+    ['a switch ignores a late objection', '(state, answers).length > 0', '(state, answers).length < 0'],
+    ['an entry of a removed schema passes the switch', '...from.checks.keys(), ', ''],
     [
       'no snapshot follows a switch',
       'await (await this.#host.openSnapshot(',
@@ -34,6 +37,7 @@ export const versionMutants = [
   ),
   ...of('coordination/own/versions/version-status', versions, [
     ['a switch ignores a member that is down', "return 'does not answer'", 'return undefined'],
+    ['the members migrate differently', 'if (migratesDifferently(report, own))', 'if (migratesDifferently(own, own))'],
     ['a switch ignores a failed trial of a follower', 'return report.hasFailed', 'return own.hasFailed'],
   ]),
   ...of('coordination/own/versions/switch-route', versions, [
@@ -91,6 +95,7 @@ export const versionMutants = [
     ['a new field reaches a member after its rollback', '    this.#known = new Map();\n', ''],
   ]),
   ...of('link/connection/request-sender', fields, [
+    ['a host of an earlier release drops a new field', 'version < descriptionVersion &&', 'version < 0 &&'],
     ['a new host gets an entry without its description', 'version === 0 &&', 'version < 0 &&'],
   ]),
 ];

@@ -52,6 +52,28 @@ for (const [path, fields] of Object.entries(entries)) {
   });
 }
 
+test('H109 fields: a host that reads no descriptions gets no new field, also if it takes over during the call', async (t) => {
+  const cluster = await new MemberCluster(['a']).startAll(older);
+  const client = await cluster.connect(edited(newer, { version: 2, previous: older }));
+  await cluster.stop('a');
+  const interrupted = outcomeOf(client, entries.note);
+  await cluster.start('a', older, { formatVersionMax: 5 });
+  t.like(await cluster.clock.failure(interrupted), refusal);
+  t.deepEqual(await cluster.clock.run(outcomeOf(client, { count: 2 })), { count: 2 });
+});
+
+test('fields: members with the same schema accept a value that the codec changes', async (t) => {
+  const validate = (value: unknown) =>
+    Object(value).at instanceof Date ? { value: { at: 0 } as never } : { issues: [{ message: 'no date' }] };
+  const codec = {
+    encode: (value: unknown) => Buffer.from(JSON.stringify(value)),
+    decode: (bytes: Uint8Array): unknown => JSON.parse(Buffer.from(bytes).toString()),
+  };
+  const member = memberWith({ '~standard': { version: 1, validate } });
+  const cluster = await new MemberCluster().startAll(member, { codec, locks: false });
+  t.deepEqual(await cluster.clock.run(outcomeOf(cluster.node('a'), { at: new Date(0) })), { at: 0 });
+});
+
 test('fields: a schema still drops what its caller does not know, or what a new version has given up', async (t) => {
   const cluster = await new MemberCluster(['a']).startAll(edited(older, { version: 2, previous: newer }));
   for (const caller of [

@@ -1,5 +1,6 @@
 // Goal: a new version of a definition comes into force on all members at one round, and no acknowledged outcome changes. Method: nodes on
 // a virtual clock restart with other definitions of the seats.
+import { usedBy } from '@paxakos/coordination';
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { defineMember, type MemberDefinition, type VersionStatus } from '../src/index.ts';
@@ -23,16 +24,17 @@ const fail = (): never => {
 /** A process of version 1 that could host, until it leaves. */
 function oldStandby() {
   const listeners = new Set<() => void>();
-  const all = [{ name: 'pid 7', reads: (name: string) => (name === 'memberVersion' ? 1 : 254), handles: () => true }];
+  const old = { name: 'pid 7', reads: (name: string) => (name === 'memberVersion' ? 1 : 254), handles: () => true };
+  const all = [old];
   const onChange = (listener: () => void) => {
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  const leave = (): void => {
-    all.pop();
+  const set = (...standbys: typeof all): void => {
+    all.splice(0, 1, ...standbys);
     for (const listener of listeners) listener();
   };
-  return { standbys: { all, onChange }, leave };
+  return { standbys: { all, onChange }, leave: () => set(), come: () => set(old) };
 }
 
 async function booked(
@@ -198,9 +200,10 @@ test('H109 versions: a migrate that throws on one follower holds all members bac
   t.regex((await cluster.clock.run(cluster.node('a').health())).problems.join(), /migrate to version 2 fails on "c"/);
 });
 
+const picky = edited(two, { migrate: (free: number) => (free === 40 ? { free, waiting: [] } : fail()) });
+
 for (const failing of [ids, ['b']])
-  test(`H109 versions: the members agree if migrate begins to throw on ${failing.join()} after its trial`, async (t) => {
-    const picky = edited(two, { migrate: (free: number) => (free === 40 ? { free, waiting: [] } : fail()) });
+  test(`H109 versions: previous stays in force if migrate begins to throw on ${failing.join()} after its trial`, async (t) => {
     const cluster = await booked(ids);
     const { standbys, leave } = oldStandby();
     for (const id of ids) await cluster.restart(id, failing.includes(id) ? picky : two, { standbys });
@@ -208,9 +211,64 @@ for (const failing of [ids, ['b']])
     await book(cluster, 1);
     leave();
     await cluster.clock.pass(5_000);
-    t.deepEqual(await answersOf(cluster, 'rule'), Array(3).fill(failing === ids ? 'any' : 'ten'));
+    t.deepEqual(await answersOf(cluster, 'rule'), ['any', 'any', 'any']);
     t.deepEqual(await answersOf(cluster, 'free'), [39, 39, 39]);
   });
+
+test('H109 versions: a migrate with different results holds the switch back, until all members have the same', async (t) => {
+  const cluster = await booked(ids);
+  const { standbys, leave } = oldStandby();
+  const generous = edited(two, { migrate: (free: number) => ({ free: free + 1, waiting: [] }) });
+  for (const id of ids) {
+    await cluster.restart(id, id === 'c' ? generous : two, { standbys });
+    // So each member has tried another state.
+    await book(cluster, 1);
+  }
+  leave();
+  await cluster.clock.pass(2_000);
+  t.deepEqual(await answersOf(cluster, 'free'), [37, 37, 37]);
+  t.like(await statusOf(cluster), { inForce: 1, heldBackBy: [{ member: 'c' }] });
+  t.like(await cluster.clock.run(cluster.node('a').health()), { details: [{ code: 'migrationFailed' }] });
+  t.regex(cluster.warnings.join('\n'), /has another result on "c"/);
+  await cluster.restart('c', two);
+  t.deepEqual(await answersOf(cluster, 'rule'), ['ten', 'ten', 'ten']);
+  t.deepEqual(await answersOf(cluster, 'free'), [37, 37, 37]);
+});
+
+test('H109 versions: a standby that appears while the log drains holds the switch back', async (t) => {
+  const cluster = await booked(['a']);
+  const { standbys, leave, come } = oldStandby();
+  await cluster.restart('a', two, { standbys });
+  leave();
+  cluster.node('a').on('apply', come);
+  await cluster.clock.pass(2_000);
+  t.like(await statusOf(cluster), { inForce: 1 });
+});
+
+test('H109 versions: the census learns the version in force, and runs no migrate for that', async (t) => {
+  const cluster = await booked(['a'], {}, two);
+  for (const member of [three, edited(three, { migrate: fail })]) {
+    await cluster.restart('a', member, { standbys: oldStandby().standbys });
+    const used = await cluster.node('a').read(usedBy, { consistency: 'stale' });
+    t.like(used, { formats: { memberVersion: 2 }, entryTypes: ['book'] });
+  }
+});
+
+test('H109 versions: a follower that misses the last trial, and fails at the switch, fetches a snapshot', async (t) => {
+  const cluster = await booked(ids);
+  const { standbys, leave } = oldStandby();
+  for (const id of ids) await cluster.restart(id, id === 'b' ? picky : two, { standbys });
+  await cluster.clock.run(cluster.node('a').leadership.transfer('a'));
+  await book(cluster, 1);
+  leave();
+  const unlisten = cluster.node('a').on('apply', () => cluster.network.cut('b'));
+  await cluster.clock.pass(3_000);
+  unlisten();
+  cluster.network.heal();
+  await cluster.clock.pass(5_000);
+  t.deepEqual(await answersOf(cluster, 'rule'), ['ten', 'ten', 'ten']);
+  t.deepEqual(await answersOf(cluster, 'free'), [39, 39, 39]);
+});
 
 test('versions: what only the new version has waits for the switch, and old callers go on after it', async (t) => {
   const guarded = edited(two, { authorize: ({ client }: { client: string }) => client !== 'banned' });
@@ -261,6 +319,22 @@ test('H109 versions: an entry that the switch overtakes is checked again, and ta
   await cluster.clock.run(ticketed);
   t.deepEqual(await answersOf(cluster, 'free'), [39, 39, 39]);
   t.deepEqual(await answersOf(cluster, 'waiting', ['c']), [['nobody', 'nobody']]);
+});
+
+test('H109 versions: a version without a schema gets no entry that the former schema has changed', async (t) => {
+  const cluster = await booked(ids);
+  let release = (): void => {};
+  const doubled = new Promise((resolve) => {
+    release = () => resolve({ value: { count: 2 } });
+  });
+  const previous = edited(one, { schemas: { book: { '~standard': { version: 1, validate: () => doubled } } } });
+  const member = edited(one, { version: 2, previous, schemas: {} });
+  for (const id of ['a', 'b']) await cluster.restart(id, member);
+  const outcome = outcomeOf(cluster.node('a'), { count: 1 });
+  await cluster.restart('c', member);
+  release();
+  await cluster.clock.run(outcome);
+  t.deepEqual(await answersOf(cluster, 'free'), [39, 39, 39]);
 });
 
 test('H109 versions: an entry that a new leader places behind the switch is skipped, and appended again', async (t) => {

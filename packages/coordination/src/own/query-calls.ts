@@ -4,10 +4,10 @@ import { QueryError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
+import { digestOf } from '../state/bytes-digest.ts';
 import type { QueryCalls, RunQueryOptions, WatchQueryOptions } from './query-api.ts';
 import {
   argumentBytesMax,
-  digestOf,
   nameLengthMax,
   type QueryAnswer,
   type QueryMessage,

@@ -1,6 +1,6 @@
 import { mapOutlineIn } from '../maps/member/map-listing.ts';
 import { CombinedState, coordinationVersion } from '../state/combined-state.ts';
-import { versionedIn } from '../state/versioned-state.ts';
+import { VersionedState } from '../state/versioned-state.ts';
 
 /** This map has a key for each type that the log may contain. It is an ordinary map, so every release reads it, and snapshots keep it. */
 export const usedTypesMap = 'paxakos/entry-types';
@@ -23,7 +23,7 @@ export function usedBy(state: unknown): LogUsage {
     leases: state.leases.entryVersion,
     maps: state.maps.format,
     coordination: state.raisedIn === undefined ? 1 : coordinationVersion,
-    memberVersion: versionedIn(state)?.last?.version ?? 1,
+    memberVersion: (state.wholeOwn instanceof VersionedState && state.wholeOwn.last?.version) || 1,
   };
   return { formats, entryTypes: usedTypesIn(state) };
 }

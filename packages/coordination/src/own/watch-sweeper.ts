@@ -1,7 +1,8 @@
 import type { DecorationHost, DueTimer, RoundNum } from '@paxakos/core/contracts';
 import type { QueryWait } from '@paxakos/link';
+import { digestOf } from '../state/bytes-digest.ts';
 import { CombinedState } from '../state/combined-state.ts';
-import { digestOf, type QueryAnswer } from './query-messages.ts';
+import type { QueryAnswer } from './query-messages.ts';
 
 /** The number of different pairs of a query and an argument that may wait on one member. A further watch fails. */
 const groupsMax = 10_000;

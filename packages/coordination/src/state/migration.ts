@@ -1,4 +1,5 @@
 import type { Codec, StateFactory } from '@paxakos/core/contracts';
+import { digestOf } from './bytes-digest.ts';
 import type { OwnState } from './own-state.ts';
 
 /** One version of the application's own state. */
@@ -16,6 +17,17 @@ export interface StateVersion {
 /** Returns the state of the version `to`. `migrate` and `thaw` get copies, so `state` stays as it is, even if they throw. */
 export type Migration = (state: OwnState, from: StateVersion, to: StateVersion, isTrial: boolean) => OwnState;
 
+/** The digests of what `migrate` has got, and of what it has returned. */
+export interface MigrationDigests {
+  readonly argument: string;
+  readonly result: string;
+}
+
+const digests = new WeakMap<OwnState, MigrationDigests>();
+
+/** Returns `undefined` unless a `migrate` has made this state. */
+export const migrationDigestsOf = (state: OwnState): MigrationDigests | undefined => digests.get(state);
+
 export function migrationOf(versions: readonly StateVersion[], codec: Codec): Migration {
   const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
   // These states are created first, because a program may keep the last one that its factory has returned.
@@ -30,6 +42,7 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
       migrate === undefined ? former : encoded(checkedResult(migrate(codec.decode(former.slice()) as never)));
     const lost = (isTrial && to.lostByThaw?.(given)) || [];
     const next = to.state.thaw(codec.decode(given.slice()) as never);
+    if (migrate !== undefined) digests.set(next, { argument: digestOf(former), result: digestOf(given) });
     // These checks guess, so they must not refuse a switch that the log has already.
     if (!isTrial) return next;
     const kept = encoded(next.freeze());

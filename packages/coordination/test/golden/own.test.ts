@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { decodeTypesMessage, encodeTypesMessage, type TypesMessage } from '../../src/own/peer-types.ts';
-import { digestOf, type QueryAnswer, type QueryMessage, queryService } from '../../src/own/query-messages.ts';
+import { type QueryAnswer, type QueryMessage, queryService } from '../../src/own/query-messages.ts';
+import { digestOf } from '../../src/state/bytes-digest.ts';
 
 const text = (value: QueryMessage | QueryAnswer): string => new TextDecoder().decode(jsonCodec.encode(value));
 const value = Uint8Array.of(49, 50);

@@ -305,6 +305,8 @@ export class RequestSender {
     if (version === 0 && body.type === 'append' && body.description !== undefined) return void this.#unsent.add(id);
     this.#unsent.delete(id);
     transmission.copies += 1;
+    const error = body.type === 'append' && version < descriptionVersion && body.description?.refusalBy?.(current.id);
+    if (error) return this.#onAnswer(current.id, id, { type: 'failure', error });
     const isAttempt = body.payload.length <= attemptBytesMax && version >= attemptVersion;
     const asked =
       body.type === 'append'

@@ -1,4 +1,5 @@
 import { type AnyLogEntry, InvalidError, type Need, type NodeId } from '@paxakos/core/contracts';
+import type { WireError } from '@paxakos/core/plugin-kit';
 
 /** Something that a client wants to do. */
 export interface ClientAccess {
@@ -51,6 +52,8 @@ export interface EntryDescription {
   readonly version: number;
   /** The paths of the fields that its schema drops. */
   readonly droppedFields: readonly string[];
+  /** Only on the client: returns the error of the append if its member reads no descriptions, and so would drop a field. */
+  readonly refusalBy?: (member: NodeId) => WireError;
 }
 
 /** The client that has sent a request. */

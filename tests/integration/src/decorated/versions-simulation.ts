@@ -14,7 +14,7 @@ import { withDecorations } from './decorated-testbed.ts';
 
 const newest = 3;
 /** A version comes out at this interval, in simulated milliseconds. */
-const releaseMs = 2_500;
+const releaseMs = 1_500;
 const types = ['add', 'book'];
 
 type Entry = AnyLogEntry & { readonly count: number; readonly checkedBy?: number };

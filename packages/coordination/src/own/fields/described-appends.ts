@@ -1,12 +1,9 @@
 import { type AnyLogEntry, type Commit, InvalidError } from '@paxakos/core/contracts';
-import { checkNames } from '@paxakos/core/plugin-kit';
-import type { ClusterLink } from '@paxakos/link';
+import { checkNames, wireErrorOf } from '@paxakos/core/plugin-kit';
+import type { ClusterLink, EntryDescription } from '@paxakos/link';
 import { andThen, inOrder } from '../in-order.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, tooNewFor } from './dropped-fields.ts';
-
-/** From this version of the format `clients` on, a member refuses to drop a field that its client knows. */
-const guardingVersion = 6;
 
 /**
  * Returns the `append` of a client that has a definition. It tells the member which fields the client's own schema drops, so that an older
@@ -18,16 +15,21 @@ export function describedAppends(
 ): (entry: AnyLogEntry, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Commit<unknown>> {
   const [oldest, newest] = [versions[0], versions.at(-1)] as [MemberVersion, MemberVersion];
   const [append, ordered] = [link.createAppender(), inOrder()];
-  const describe = (entry: AnyLogEntry): readonly string[] | Promise<readonly string[]> =>
+  const describe = (entry: AnyLogEntry): EntryDescription | Promise<EntryDescription> =>
     andThen(
       () => droppedBy(newest.checks.get(entry?.type), entry),
       (dropped = []) => {
-        if (oldest === newest || (link.formatOf?.('clients') ?? guardingVersion) >= guardingVersion) return dropped;
-        // A member of such a release has never switched.
-        const compare = (theirs: readonly string[] = []): readonly string[] => {
+        const description = { version: newest.version, droppedFields: dropped };
+        if (oldest === newest) return description;
+        // A member that reads no descriptions has never switched. It may take over during the call.
+        const compare = (theirs: readonly string[] = []): EntryDescription => {
           const field = theirs.find((path) => !dropped.includes(path));
-          if (field !== undefined) throw tooNewFor('the member', oldest.version, entry.type, field);
-          return dropped;
+          if (field === undefined) return description;
+          const { type } = entry;
+          return {
+            ...description,
+            refusalBy: (id) => wireErrorOf(tooNewFor(id, oldest.version, type, field), link.codec),
+          };
         };
         return andThen(() => droppedBy(oldest.checks.get(entry?.type), entry), compare);
       },
@@ -39,9 +41,9 @@ export function describedAppends(
       throw new InvalidError('signal', signal, 'pass an AbortSignal');
     let entry = given;
     let isPassed = false;
-    const appending = ordered(describe(given), signal, (droppedFields) => {
+    const appending = ordered(describe(given), signal, (description) => {
       isPassed = true;
-      return append(entry, signal, { version: newest.version, droppedFields });
+      return append(entry, signal, description);
     });
     // While the entry waits, the caller may fill its object for the next append.
     if (!isPassed) entry = copyOf(link, given);

@@ -15,6 +15,7 @@ const greetMs = 200;
 /** Lets the schemas of the other members try each entry that has a new field. A handler that ignored the field would diverge. */
 export class PeerFields {
   readonly #host: DecorationHost;
+  readonly #versions: readonly MemberVersion[];
   readonly #questions: PeerQuestions<FieldsAnswer>;
   /** The fields that no member has objected to, for each version and type. */
   #known = new Map<unknown, FieldTree>();
@@ -26,19 +27,23 @@ export class PeerFields {
 
   constructor(host: DecorationHost, versions: readonly MemberVersion[]) {
     this.#host = host;
-    this.#questions = new PeerQuestions<FieldsAnswer>(host, 'fields', async (question, member) => {
-      if (question.length === 0) return this.#meet(member);
-      const reader = new ByteReader(question);
-      const asked = reader.varint();
-      const entry = forwardedEntry('trial', reader.block(question.length), host.codec);
-      const checks = versions.findLast(({ version }) => version <= asked)?.checks;
-      return { dropped: await droppedBy(checks?.get(entry.type), entry) };
-    });
+    this.#versions = versions;
+    this.#questions = new PeerQuestions<FieldsAnswer>(host, 'fields', async (question, member) =>
+      question.length === 0 ? this.#meet(member) : await this.#answer(question),
+    );
     host.poll(async () => {
       if (host.node.clusterId === undefined || host.isExiled === true) return greetMs;
       await this.#ask(new Uint8Array());
       return undefined;
     });
+  }
+
+  async #answer(question: Uint8Array): Promise<FieldsAnswer> {
+    const reader = new ByteReader(question.slice());
+    const asked = reader.varint();
+    const entry = forwardedEntry('trial', reader.block(question.length), this.#host.codec);
+    const checks = this.#versions.findLast(({ version }) => version <= asked)?.checks;
+    return { dropped: await droppedBy(checks?.get(entry.type), entry) };
   }
 
   /** An empty question says that a member has started, perhaps with another definition. */
@@ -81,6 +86,8 @@ export class PeerFields {
         const theirs = (answers.get(member) ?? { dropped: remembered }).dropped;
         const field = theirs?.find((path) => !dropped.includes(path));
         if (theirs !== undefined && field === undefined) continue;
+        // The codec may have changed the entry, such as a date into a text, so that the same schema objects.
+        if (JSON.stringify((await this.#answer(question)).dropped) === JSON.stringify(theirs)) continue;
         this.#older.set(member, former.set(key, theirs ?? []));
         throw tooNewFor(member, version, given.type, field);
       }

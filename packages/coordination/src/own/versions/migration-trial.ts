@@ -1,4 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
+import { type MigrationDigests, migrationDigestsOf } from '../../state/migration.ts';
 import type { VersionedState } from '../../state/versioned-state.ts';
 
 /** A failed migration is tried again after this many milliseconds, because an entry may have mended the state. */
@@ -9,7 +10,9 @@ const restFactor = 20;
 /** Tries the next migration on a copy of the state, and logs its failure. */
 export class MigrationTrial {
   readonly #host: DecorationHost;
-  #last: { readonly from: number; readonly failure: string | undefined } | undefined;
+  #last:
+    | { readonly from: number; readonly failure?: string; readonly digests?: MigrationDigests | undefined }
+    | undefined;
   #restsUntil = Number.NEGATIVE_INFINITY;
 
   constructor(host: DecorationHost) {
@@ -19,6 +22,11 @@ export class MigrationTrial {
   /** Returns the last verdict, without a trial. */
   hasFailed({ inForce }: VersionedState): boolean {
     return this.#last?.from === inForce.version && this.#last.failure !== undefined;
+  }
+
+  /** Returns the digests of the last trial, if that has succeeded. */
+  digestsOf({ inForce }: VersionedState): MigrationDigests | undefined {
+    return this.#last?.from === inForce.version ? this.#last.digests : undefined;
   }
 
   /** Runs a trial unless a recent or a successful one exists. */
@@ -32,8 +40,7 @@ export class MigrationTrial {
     const { clock } = this.#host;
     const [from, begunAt] = [state.inForce.version, clock.now()];
     try {
-      state.successor(1);
-      this.#last = { from, failure: undefined };
+      this.#last = { from, digests: migrationDigestsOf(state.successor(1)) };
       return true;
     } catch (error) {
       const failure = String(Object(error).message ?? error);

@@ -28,7 +28,11 @@ export function newestReads({ clock, node, signal }: DecorationHost, next: ReadF
   const newest = (state: unknown): unknown => {
     const versioned = versionedIn(state);
     if (!versioned?.pending.length) return state;
-    return state instanceof CombinedState ? replacing(state, 'own', copyOf(versioned)) : copyOf(versioned);
+    if (!(state instanceof CombinedState)) return copyOf(versioned);
+    // The census reads the other parts four times in a second, and must neither wait for `migrate` nor fail with it.
+    return new Proxy(replacing(state, 'own', undefined), {
+      get: (parts, name): unknown => (name === 'own' ? copyOf(versioned) : Reflect.get(parts, name)),
+    });
   };
   return async (fn, options) => {
     if (clock.now() < restsUntil) await pause(clock, restsUntil - clock.now(), signal);

@@ -1,4 +1,5 @@
 import type { NodeId } from '@paxakos/core/contracts';
+import type { MigrationDigests } from '../../state/migration.ts';
 
 /** The versions of a member definition in its cluster. */
 export interface VersionStatus {
@@ -26,9 +27,16 @@ export interface VersionReport {
   readonly next?: number | undefined;
   /** True if its last trial of the next `migrate` has failed. */
   readonly hasFailed: boolean;
+  readonly digests?: MigrationDigests | undefined;
   /** The version of its stored snapshot, once it has switched. */
   readonly stored?: number | undefined;
   readonly isLeading: boolean;
+}
+
+/** Returns true if two members have made different states of the same one. */
+export function migratesDifferently(report: VersionReport | undefined, own: VersionReport): boolean {
+  const isSameStep = report?.next === own.next && report?.digests?.argument === own.digests?.argument;
+  return isSameStep && report?.digests?.result !== own.digests?.result;
 }
 
 /** Returns why a member that the gate of formats lets pass is not ready for the same switch as this one. */
@@ -36,5 +44,6 @@ export function objectionOf(report: VersionReport | undefined, own: VersionRepor
   if (report === undefined) return 'does not answer';
   if (report.inForce !== own.inForce) return `has version ${report.inForce} in force`;
   if (report.next !== own.next) return `lacks the step from version ${own.inForce} to ${own.next}`;
+  if (migratesDifferently(report, own)) return 'gets another result from migrate';
   return report.hasFailed ? 'cannot migrate the state: see its log' : undefined;
 }

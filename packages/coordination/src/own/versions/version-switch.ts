@@ -7,20 +7,20 @@ import {
   type NodeId,
   showText,
 } from '@paxakos/core/contracts';
-import { endWithin, never, randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { ByteReader, ByteWriter, endWithin, never, randomId, whenAborted } from '@paxakos/core/plugin-kit';
 import { type SwitchEntry, type VersionedState, versionKey } from '../../state/versioned-state.ts';
 import { type MemberVersion, versionedStateOf } from '../member-version.ts';
 import { PeerQuestions } from '../peer-questions.ts';
 import { MigrationTrial } from './migration-trial.ts';
 import { SwitchRoute } from './switch-route.ts';
-import { objectionOf, type VersionReport, type VersionStatus } from './version-status.ts';
+import { migratesDifferently, objectionOf, type VersionReport, type VersionStatus } from './version-status.ts';
 
 /** The pauses between two steps, in milliseconds: until the first verdict, and later. */
 const hurriedMs = 20;
 const calmMs = 250;
 /** Calls wait for the first verdict for at most this many milliseconds. */
 const verdictMsMax = 5_000;
-/** The log stands still for at most this many milliseconds, plus the time of `migrate`. */
+/** The log stands still for at most this many milliseconds, plus the time of the last trials. */
 const holdMsMax = 5_000;
 
 /** Puts the next version in force once all members are ready for it, and then stores a snapshot (H109). */
@@ -32,8 +32,10 @@ export class VersionSwitch {
   #route: SwitchRoute | undefined;
   #state: VersionedState | undefined;
   #stored: number | undefined;
-  /** The other members whose trial of the migration from this version has failed. */
-  #failed: { readonly from: number; readonly members: readonly NodeId[] } | undefined;
+  /** The members whose trial of the migration from this version has failed, and those with another result than this one. */
+  #trials: { readonly from: number; readonly failed: NodeId[]; readonly differing: NodeId[] } | undefined;
+  /** The round for which a leader has last asked for a trial. It repeats its question while a slow one runs. */
+  #triedRound = 0;
   #isSettled = false;
   #verdict: Promise<void> | undefined;
   #endWait = (): void => {};
@@ -44,7 +46,7 @@ export class VersionSwitch {
     this.#host = host;
     this.#format = host.format('memberVersion');
     this.#trial = new MigrationTrial(host);
-    this.#questions = new PeerQuestions(host, 'reports', async () => this.state && this.#report(this.state));
+    this.#questions = new PeerQuestions(host, 'reports', (question) => this.#answer(question));
     host.aroundRoute((next) => {
       this.#route = new SwitchRoute(next, () => this.state);
       return this.#route;
@@ -101,23 +103,35 @@ export class VersionSwitch {
     return { inForce: state.inForce.version, newest, heldBackBy: this.#objections(state, reports), previous };
   }
 
+  /** A question with a round asks for a trial on the state of that round. */
+  async #answer(question: Uint8Array): Promise<VersionReport | undefined> {
+    const minRound = question.length === 0 ? 0 : new ByteReader(question).varint();
+    const tryAgain = (): void => {
+      if (minRound !== this.#triedRound && this.state?.pending.length) this.#trial.run(this.state);
+      this.#triedRound = minRound;
+    };
+    if (minRound > 0) await this.#host.node.read(tryAgain, { consistency: 'stale', minRound }).catch(() => {});
+    return this.state && this.#report(this.state);
+  }
+
   #report(state: VersionedState): VersionReport {
     this.#trial.runIfDue(state);
     return {
       inForce: state.inForce.version,
       next: state.pending[0]?.version,
       hasFailed: this.#trial.hasFailed(state),
+      digests: this.#trial.digestsOf(state),
       stored: this.#stored,
       isLeading: this.#host.mandate() !== undefined,
     };
   }
 
   /** Resolves to the report of each member, also of this one. A member with version 1 would not answer. */
-  async #survey(): Promise<ReadonlyMap<NodeId, VersionReport | undefined>> {
+  async #survey(question: Uint8Array = new Uint8Array()): Promise<ReadonlyMap<NodeId, VersionReport | undefined>> {
     const { id } = this.#host.node;
     const unversioned = this.#olderThan(2);
     const asked = this.#questions.peers.filter((peer) => !unversioned.has(peer));
-    const answers = await this.#questions.ask(asked, new Uint8Array());
+    const answers = await this.#questions.ask(asked, question);
     const reports = new Map(this.#questions.peers.map((peer) => [peer, answers.get(peer)]));
     return reports.set(id, this.state && this.#report(this.state));
   }
@@ -171,8 +185,12 @@ export class VersionSwitch {
     if (state !== this.state || state.inForce !== from) return;
     const all = [...reports.values()];
     const failed = [...reports.keys()].filter((id) => reports.get(id)?.hasFailed);
-    this.#failed = { from: from.version, members: failed };
-    if (failed.length > 0 || all.includes(undefined)) this.#settle();
+    const differing = [...reports.keys()].filter((id) => migratesDifferently(reports.get(id), this.#report(state)));
+    const hasDiffered = Boolean(this.#trials?.differing.length);
+    this.#trials = { from: from.version, failed, differing };
+    const problem = differing.length > 0 && !hasDiffered && this.#problem();
+    if (problem) this.#host.reportTrouble({ type: 'warning', reason: `${problem.message}: ${problem.remedy}` });
+    if (failed.length > 0 || differing.length > 0 || all.includes(undefined)) this.#settle();
     if (this.#objections(state, reports).length > 0) return;
     // Without `ensureLeadership`, an idle cluster has no leader.
     const first = node.members.all.find(({ id, votes }) => votes !== false && reports.has(id));
@@ -182,8 +200,8 @@ export class VersionSwitch {
   }
 
   /**
-   * Migrates a copy of the state, and proposes the switch for the very next round only. So the log has no switch whose `migrate` throws. A
-   * corrected `migrate` would replay such an entry differently.
+   * Lets all members migrate a copy of the same state, and proposes the switch for the very next round only. So the log has no switch whose
+   * `migrate` throws. A corrected `migrate` would replay such an entry differently.
    */
   async #switch(state: VersionedState, from: MemberVersion, to: MemberVersion): Promise<void> {
     const { clock, node, random } = this.#host;
@@ -192,7 +210,14 @@ export class VersionSwitch {
     const draining = this.#host.appendNoop(options).then(applied);
     if (!(await endWithin(clock, holdMsMax, draining))) return;
     await draining;
-    if (state !== this.state || state.inForce !== from || !this.#trial.run(state)) return;
+    const isReady = (): boolean => state === this.state && state.inForce === from && this.#trial.run(state);
+    if (!isReady()) return;
+    const question = new ByteWriter();
+    question.varint(node.round);
+    const reports = await this.#survey(question.copy());
+    // A member that has answered a moment ago is silent while it migrates a large state.
+    const answers = new Map([...reports].filter(([, report]) => report !== undefined));
+    if (!isReady() || this.#objections(state, answers).length > 0) return;
     const dropped = (from.types ?? []).filter((type) => to.types?.includes(type) === false);
     const entry: SwitchEntry = {
       id: randomId(random),
@@ -200,7 +225,7 @@ export class VersionSwitch {
       from: from.version,
       to: to.version,
       isFresh: state.isFresh,
-      checkedTypes: [...to.checks.keys(), ...dropped],
+      checkedTypes: [...new Set([...to.checks.keys(), ...from.checks.keys(), ...dropped])],
     };
     const round = { from: node.round + 1, to: node.round + 1 };
     await endWithin(clock, holdMsMax, node.append(entry as AnyLogEntry, { ...options, round }).then(applied));
@@ -210,14 +235,23 @@ export class VersionSwitch {
     const { state } = this;
     if (state === undefined) return undefined;
     const { version } = state.inForce;
-    const members = new Set(this.#failed?.from === version ? this.#failed.members : []);
-    if (this.#trial.hasFailed(state)) members.add(this.#host.node.id);
-    if (members.size === 0) return undefined;
-    const names = [...members].sort().map((id) => showText(id));
+    const trials = this.#trials?.from === version ? this.#trials : undefined;
+    const failed = new Set(trials?.failed);
+    if (this.#trial.hasFailed(state)) failed.add(this.#host.node.id);
+    const [members, what, remedy] =
+      failed.size > 0
+        ? [[...failed], 'fails', 'find the error in the log of that member, correct migrate or thaw, and reload']
+        : [
+            trials?.differing ?? [],
+            'has another result',
+            'reload all members with the same migrate, which uses no clock and no chance',
+          ];
+    if (members.length === 0) return undefined;
+    const names = members.toSorted().map((id) => showText(id));
     return {
       code: 'migrationFailed',
-      message: `version ${version} stays in force, because migrate to version ${state.pending[0]?.version} fails on ${names.join(', ')}`,
-      remedy: 'find the error in the log of that member, correct migrate or thaw, and reload',
+      message: `version ${version} stays in force, because migrate to version ${state.pending[0]?.version} ${what} on ${names.join(', ')}`,
+      remedy,
       isTolerated: true,
     };
   }
