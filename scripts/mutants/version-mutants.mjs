@@ -32,7 +32,7 @@ export const versionMutants = [
   ]),
   ...of(
     'coordination/own/versions/version-switch',
-    ['integration', 'campaigns/versions'],
+    ['paxakos', 'switch-round'],
     [['a switch may get a later round than its trial', 'to: node.round + 1 }', 'to: node.round + 99 }']],
   ),
   ...of('coordination/own/versions/version-status', versions, [
