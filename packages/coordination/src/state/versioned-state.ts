@@ -8,17 +8,20 @@ import {
   type StateFactory,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
-import { type Migration, migrationOf, type StateVersion } from './migration.ts';
+import { type Migration, migrationDigestsOf, migrationOf, type StateVersion } from './migration.ts';
 import { methodOf, type OwnState, typesOf } from './own-state.ts';
 
 /** The type of the switch. It is also the key that marks a switched state, a checked entry, and the outcome of a skipped one. */
 export const versionKey = 'paxakos/version';
 
-/** Puts the next version in force. With `isFresh`, the state has applied no entry, so that version creates it. */
+/**
+ * Puts the next version in force. With `isFresh`, the state has applied no entry, so that version creates it. The outcome is a digest of what
+ * `migrate` has returned, so that a replay notices an edit of it.
+ */
 export type SwitchEntry = LogEntry<
   typeof versionKey,
   { readonly from: number; readonly to: number; readonly isFresh: boolean; readonly checkedTypes: readonly string[] },
-  void
+  string | undefined
 >;
 
 /** What a state remembers of its last switch. */
@@ -153,7 +156,7 @@ export class VersionedState implements OwnState {
   }
 
   /** The leader has migrated this very state. A member that cannot follow throws, because it must not go on with the former version. */
-  #switch({ from, to, isFresh, checkedTypes }: SwitchEntry, round: RoundNum): void {
+  #switch({ from, to, isFresh, checkedTypes }: SwitchEntry, round: RoundNum): string | undefined {
     if (this.versions.every(({ version }) => version < to)) throw new UnknownEntryError(versionKey);
     const next = find(this.versions, to);
     if (!isFresh && (find(this.versions, from) !== this.inForce || next !== this.pending[0])) {
@@ -169,6 +172,7 @@ export class VersionedState implements OwnState {
     this.#checks = new Map([...this.#checks, ...checkedTypes.map((type) => [type, to] as const)]);
     this.last = { version: to, round, checks: [...this.#checks] };
     owners.set(this.current, this);
+    return migrationDigestsOf(this.current)?.result;
   }
 
   /** Puts an equal state in the place of `current`. */
