@@ -253,8 +253,8 @@ const ofAccess = [
     [
       [
         'P14 any truthy result allows a request',
-        '(await authorize(request, explain)) === true',
-        'Boolean(await authorize(request, explain))',
+        '(await authorize(request, explain, state)) === true',
+        'Boolean(await authorize(request, explain, state))',
       ],
       ['P14 an error in authorize allows the request', '      return false;', '      return true;'],
       ['P14 every id counts as proven', 'isProven === true', 'true'],
@@ -349,12 +349,12 @@ const ofAttempts = [
     [
       [
         'H55 a client leaves its member after each change of leader',
-        'if (delayMs === undefined && !hasTriedAll) this',
+        'if (delayMs === undefined && !hasTriedAll && transmission.faults === 0) this',
         'if (true) this',
       ],
       ['P14 a client moves without a pause between overloaded members', ' && !hasTriedAll', ''],
       ['H55 a client gives up while a version is not known yet', 'delayMs === undefined && !is', '!is'],
-      ['P16 an older member is asked for one attempt', 'this.#versionRead(current.id) >= attemptVersion', 'true'],
+      ['P16 an older member is asked for one attempt', 'version >= attemptVersion', 'true'],
       ['H58 a withdrawn append is sent again', 'return false;\n    endPause(transmission);', 'return false;'],
       ['P14 a probe cuts the pause of an append short', 'transmission.cancelPause !== undefined || ', ''],
     ],

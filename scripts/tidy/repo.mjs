@@ -74,7 +74,9 @@ function strayChangesets(files) {
 }
 
 const machinePath = /(?:^|[\s'"`(=:])(?:\/(?:work|farm)\/[\w.]|\/(?:home|Users)\/[a-z][\w.-]*\/|\/tmp\/[a-z_]+_jobs)/;
-const registryHost = /\bregistry\.[a-z0-9-]+\.[a-z]{2,}|\bnpm\.pkg\.[a-z]|_auth[T]oken|^\s*@?[\w:-]*registry\s*=/i;
+// npm publishes only with some token, also to the registry that a test runs on loopback. That one is `none`.
+const registryHost =
+  /\bregistry\.[a-z0-9-]+\.[a-z]{2,}|\bnpm\.pkg\.[a-z]|_auth[T]oken(?!=none\b)|^\s*@?[\w:-]*registry\s*=/i;
 
 function* linesMatching(text, pattern, says) {
   for (const [at, line] of text.split('\n').entries())
