@@ -30,6 +30,9 @@ const book = async (caller: { append(entry: never): Promise<{ applied(): unknown
 
 const free = (caller: object) => (caller as QueryCalls).query('free');
 
+const alone = (storage: string) =>
+  ({ id: 'a', members: ['a'], transport: `memory:${storage}`, storage, logger: false }) as const;
+
 function log() {
   const lines: string[] = [];
   const note = (_: object, line: string): void => void lines.push(line);
@@ -58,6 +61,14 @@ test('H105 a handler throws: replicas and commands name it, a backup works, and 
   follow(heir.watch('free'));
   await heir.maps.m.set('k', 1);
   t.is(await book(heir, 60), 40);
+  let terms = 0;
+  const reading = async (): Promise<void> => {
+    seen.push(`term ${++terms}`);
+    await until('the outage', heir.hasTold);
+    await heir.maps.m.get('k');
+  };
+  heir.elections.run('reader', reading).catch((error) => ends.push(error));
+  await until('the first term', () => terms > 0);
 
   await t.throwsAsync(book(heir, 13), fault);
   // These begin during the outage, and must outlast it.
@@ -89,7 +100,7 @@ test('H105 a handler throws: replicas and commands name it, a backup works, and 
   await idle.maps.m.set('late', 'set');
   await until(
     'the watches and the jobs',
-    () => ends.length > 0 || [27, 'set', 'run', 'term'].every((each) => seen.includes(each)),
+    () => ends.length > 0 || [27, 'set', 'run', 'term', 'term 2'].every((each) => seen.includes(each)),
   );
   t.deepEqual(ends, []);
 });
@@ -125,16 +136,8 @@ test('H105 a handler throws on three members: each node and client names it, and
 
 test('H105 a handler throws: a snapshot has each earlier entry once, also those that only the disk has', async (t) => {
   const member = seats(t, false);
-  const alone = (storage: string) => ({
-    id: 'a',
-    members: ['a'],
-    transport: `memory:${storage}`,
-    storage,
-    member,
-    logger: false as const,
-  });
   // Without the guard, the node stores no snapshot between these entries.
-  const options = { ...alone(dataFolder(t)), flags: { editGuard: false }, tuning: { recentBytesMax: 256 } };
+  const options = { ...alone(dataFolder(t)), member, flags: { editGuard: false }, tuning: { recentBytesMax: 256 } };
   const first = await startNode(options);
   await book(first, 10);
   await first.stop();
@@ -145,7 +148,25 @@ test('H105 a handler throws: a snapshot has each earlier entry once, also those 
   await t.throwsAsync(free(client), fault);
   await using copy = await startNode({
     ...alone(dataFolder(t)),
+    member,
     starting: { as: 'founder', snapshot: await node.takeSnapshot() },
   });
   t.is(await free(copy), 70);
+});
+
+test('H105 a handler throws: a snapshot is right although all results of create share an object', async (t) => {
+  const initial = { free: 100 };
+  const thaw = (data: typeof initial) => ({
+    freeze: () => ({ ...data }),
+    apply({ count }: { id: string; type: string; count: number }): void {
+      data.free -= count;
+      if (count === 13) throw new RangeError('unlucky');
+    },
+  });
+  const state = { create: () => thaw(initial), thaw };
+  await using node = await startNode({ ...alone(dataFolder(t)), state });
+  await Promise.all([book(node, 60), t.throwsAsync(book(node, 13))]);
+  const starting = { as: 'founder', snapshot: await node.takeSnapshot() } as const;
+  await using copy = await startNode({ ...alone(dataFolder(t)), state, starting });
+  t.deepEqual(await copy.read((seen) => seen.freeze(), { consistency: 'linearizable' }), { free: 40 });
 });

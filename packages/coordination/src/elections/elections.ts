@@ -237,6 +237,7 @@ function isInterruption(error: unknown): boolean {
 function isOutage(error: unknown): boolean {
   return (
     isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ||
+    isPaxakosError(error, 'PAXAKOS_DISORIENTED') ||
     (isPaxakosError(error, 'PAXAKOS_LEASE_TIMEOUT') && error.reason !== 'held')
   );
 }

@@ -74,6 +74,7 @@ export class EditGuard {
   #canThaw: boolean | undefined;
   #rewound: AnyState | undefined;
   #isNewDirectory = false;
+  #hasThrown = false;
   /** The state that has applied the last entry. */
   #state: AnyState | undefined;
 
@@ -132,6 +133,8 @@ export class EditGuard {
   /** Creates a state for the node. It must be the one that the program has made last. */
   create(): AnyState {
     const { copies, first } = this.#parts;
+    // A backup then replays the log, but the results of `create` may share an object that the entries have changed.
+    if (this.#hasThrown) return this.#rewind() ?? copies.factory.create();
     const state = copies.factory.create();
     // Such a `create` makes nothing, so it cannot take the place of a thawed copy.
     if (first && copies.viewOf(state) === copies.viewOf(first)) return this.#rewound ?? state;
@@ -172,6 +175,7 @@ export class EditGuard {
     try {
       outcome = state.apply(entry as never, context);
     } catch (error) {
+      this.#hasThrown = true;
       // This code can never stop cleanly, so its correction need only keep the outcomes.
       if (!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#journal.dropSamples();
       throw error;
