@@ -8,6 +8,7 @@ import test, { type ExecutionContext } from 'ava';
 import {
   type ClientRequest,
   connect,
+  defineMember,
   type QueryCalls,
   type Replica,
   type ReplicaOptions,
@@ -230,4 +231,12 @@ test('P13 startReplica: authorize sees its own processes as proven, and nobody o
     await t.throwsAsync(connect({ id, members: ['a'], transport, signal: sent.signal, logger: false }));
   }
   t.deepEqual(new Set(delivered), new Set(['stranger']));
+});
+
+test('startReplica: rejects if create throws a value that is no error', async (t) => {
+  const create = (): never => {
+    throw 'no seats' as unknown;
+  };
+  const starting = start(t, dataFolder(t), { member: defineMember({ state: { create, thaw: create } }) });
+  t.is(await starting.catch((thrown: unknown) => thrown), 'no seats');
 });

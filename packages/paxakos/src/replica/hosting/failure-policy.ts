@@ -40,7 +40,7 @@ interface Rule extends Readonly<Record<Phase, Verdict>> {
 const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
 
 const isShortage = (error: Error): boolean =>
-  [error, error.cause].some((each) => ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(each)));
+  [error, Object(error).cause].some((each) => ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(each)));
 
 /** A port or a login that stays refused needs another setting. A broker or a name server that is down does not. */
 export const isRefusal = (error: Error): boolean =>
@@ -57,7 +57,8 @@ const isOfEdit = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_STATE
 
 const isOfRelease = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_STORAGE_VERSION');
 
-const lacksBus = (error: Error): boolean => 'lacksBus' in error;
+/** The application's `create` may throw any value. */
+const lacksBus = (error: unknown): boolean => 'lacksBus' in Object(error);
 
 const hasMadeWay = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_DISORIENTED');
 
