@@ -44,6 +44,17 @@ export function codeDigest(roots: readonly string[], functions: readonly unknown
   return hashOf(hashes.sort().join());
 }
 
+/** A deployment may replace the files while a process still runs the former code. */
+const digests: WeakMap<object, string> = new WeakMap();
+
+/** Returns the digest that the code of a state had at the first call. */
+export function loadedDigest(factory: object, files: readonly string[]): string {
+  const functions = ['create', 'thaw'].map((name) => Reflect.get(factory, name));
+  const digest = digests.get(factory) ?? codeDigest(files, functions);
+  digests.set(factory, digest);
+  return digest;
+}
+
 function fileAt(path: string): string[] {
   const paths = [...suffixes.map((suffix) => path + suffix), path.replace(/\.([cm]?)js$/, '.$1ts')];
   const file = paths.find((each) => attempt(() => statSync(each, { throwIfNoEntry: false })?.isFile()));

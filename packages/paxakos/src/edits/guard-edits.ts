@@ -12,7 +12,7 @@ import {
 } from '@paxakos/core';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { type DefinedMember, definedKey } from '../member/member-definition.ts';
-import { codeDigest } from './code-digest.ts';
+import { loadedDigest } from './code-digest.ts';
 import { EditGuard } from './edit-guard.ts';
 import { attempt, StateCopies } from './state-copies.ts';
 import { present } from './surroundings.ts';
@@ -40,17 +40,11 @@ export interface GuardedParts {
 
 type Combined = AnyState & { readonly wholeOwn: AnyState; coordinates(type: string): boolean };
 
-/** A deployment may replace the files while a process still runs the former code. */
-const digests: WeakMap<object, string> = new WeakMap();
-
 function digestOfCode(plain: object, { member, callers }: GuardOptions): string {
   // A script on the command line may load a plain state under a computed name.
   const scripts = process.argv.filter((each, at) => at === 1 || /\.[cm]?[jt]s$/.test(each));
   const { files, factory } = member?.[definedKey].source ?? { files: [...callers, ...scripts], factory: plain };
-  const functions = ['create', 'thaw'].map((name) => Reflect.get(factory, name));
-  const digest = digests.get(factory) ?? codeDigest(files, functions);
-  digests.set(factory, digest);
-  return digest;
+  return loadedDigest(factory, files);
 }
 
 /** `storage` must come from `fsStorage`. */

@@ -1,8 +1,8 @@
 // Goal: a member module computes in the thread what it computes in its process, or the process says why not. Method: real programs that
 // print what the module has seen in both places.
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { dataFolder, livenessMs, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -16,6 +16,8 @@ interface Program {
   readonly before?: string;
   /** Runs while the process is a reserve. */
   readonly asReserve?: string;
+  /** Runs while it hosts. */
+  readonly after?: string;
   readonly flags?: readonly string[];
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: NodeJS.ProcessEnv;
@@ -30,7 +32,7 @@ const memberOf = ({ seen, asked = '0' }: Program): string => `
   export const member = defineMember({ state: { create: empty, thaw: empty }, queries: { look } });`;
 
 /** A host and two heirs make the fourth process a reserve. */
-const appOf = ({ before = '', asReserve }: Program): string => `
+const appOf = ({ before = '', asReserve, after = '' }: Program): string => `
   import { fork } from 'node:child_process';
   import { once } from 'node:events';
   import fs from 'node:fs';
@@ -52,6 +54,7 @@ const appOf = ({ before = '', asReserve }: Program): string => `
     ${asReserve ?? ''};
     await Promise.all(others.map((other) => other.kill('SIGKILL') && once(other, 'exit')));
     const answer = await replica.query('look');
+    ${after};
     await replica.stop();
     const own = await import(member).catch(() => ({}));
     console.log(JSON.stringify({ ...answer, own: own.seen, log: lines.join() }));
@@ -60,7 +63,10 @@ const appOf = ({ before = '', asReserve }: Program): string => `
 async function run(t: ExecutionContext, program: Program) {
   const cwd = dataFolder(t);
   const files = { 'member.mjs': memberOf(program), 'app.mjs': appOf(program), ...program.files };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), text);
+  }
   const args = [...(program.flags ?? []), 'app.mjs', '--fee', '5'];
   const options = { cwd, env: { PATH: process.env['PATH'], ...program.env }, timeout: 2 * livenessMs };
   const { stdout } = await promisify(execFile)(process.execPath, args, options);
@@ -135,9 +141,20 @@ test.serial('H107 a reserve loads the module with the variables of its start', a
 test.serial(
   'H107 a reserve runs the code that it has loaded, although a deployment has replaced an import',
   async (t) => {
-    const asReserve = "fs.renameSync('five.mjs', 'old.mjs'); fs.writeFileSync('five.mjs', 'export default 6')";
-    const { seen, log } = await run(t, { files: fees, seen: "(await import('./five.mjs')).default", asReserve });
+    // This file changes too, but a new copy of the library is no reason to leave the thread.
+    const library = './node_modules/@paxakos/part/index.mjs';
+    const recorded = `/"code":"(.+?)"/.exec(fs.readFileSync('data/outcomes', 'utf8'))[1]`;
+    const asReserve = `const former = ${recorded}; fs.writeFileSync('${library}', ';');
+      fs.renameSync('five.mjs', 'old.mjs'); fs.writeFileSync('five.mjs', 'export default 6')`;
+    const after = `lines.push(former === ${recorded} ? 'the former code' : 'other code')`;
+    const { seen, log } = await run(t, {
+      files: { ...fees, [library]: '' },
+      seen: `(await import('${library}'), await import('./five.mjs')).default`,
+      asReserve,
+      after,
+    });
     t.is(seen, 5);
+    t.regex(log, /the former code$/, 'otherwise, the new code would pass for unchanged');
     t.regex(log, /five\.mjs has changed/);
   },
 );

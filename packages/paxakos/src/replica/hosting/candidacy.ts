@@ -1,7 +1,8 @@
 import { hostname } from 'node:os';
 import { fakeTime } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
-import type { DefinedMember } from '../../member/member-definition.ts';
+import { loadedDigest } from '../../edits/code-digest.ts';
+import { type DefinedMember, definedKey } from '../../member/member-definition.ts';
 import { ofProcess } from '../../preset/of-process.ts';
 import { realTimers } from '../../preset/real-timers.ts';
 import { release } from '../../release.ts';
@@ -49,11 +50,15 @@ export class Candidacy {
       (this.#candidates[0] ?? first).log.always(level, message, details);
     };
     const line = key === undefined ? undefined : new HeirLine(task.directory, key, task.moduleUrl);
+    const definition = task.member.member as DefinedMember | undefined;
+    const source = definition?.[definedKey].source;
+    // After a deployment, a reserve hosts this code on the main thread. With the digest of the new files, the edit would go unnoticed.
+    if (source !== undefined) loadedDigest(source.factory, source.files);
     const begunAt = Date.now();
     let abilities: Abilities | undefined;
     const content = (): Card => {
       // If `create` throws, there is no card, and the member reports the error.
-      abilities ??= abilitiesOf(task.member.member as DefinedMember | undefined);
+      abilities ??= abilitiesOf(definition);
       const role = this.standby.state.name;
       const startingSince = this.standby.stage === 'running' ? undefined : begunAt;
       const standing = { role, startingSince, hasPlace: line?.hasPlace === true };

@@ -46,6 +46,8 @@ const changedFile = `(url, since) => {
   }
   const files = urls.filter((each) => each.startsWith('file:')).map((each) => require('node:url').fileURLToPath(each));
   return [...files, ...Object.keys(require.cache)].find((file) => {
+    // The main thread loads parts of this library late, so it would mix two releases, or remember a failure during npm ci.
+    if (/node_modules[/]@?paxakos[/]/.test(file)) return false;
     const stats = require('node:fs').statSync(file, { throwIfNoEntry: false });
     // An archive brings its own mtime, and chown changes only ctime.
     return stats && Math.floor(Math.min(stats.ctimeMs, Math.max(stats.mtimeMs, stats.birthtimeMs))) > since;
