@@ -29,7 +29,7 @@ import { type Difference, rehearseSamples } from './rehearsal.ts';
 import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
 import { past, present } from './surroundings.ts';
-import { compareLargeThaw, misreadKind, type ThawChange, trySmallThaw } from './thaw-trial.ts';
+import { compareLargeThaw, misreadKind, type ThawChange, tryRenamedFields, trySmallThaw } from './thaw-trial.ts';
 import { digestOf, idDigestOf } from './value-digest.ts';
 import { fieldsOf, kindOf } from './value-leaves.ts';
 
@@ -145,17 +145,18 @@ export class EditGuard {
 
   /** Thaws a state for the node: only once, unless the result differs from what is stored. */
   thaw(frozen: unknown): AnyState {
-    const { code, copies: whole } = this.#parts;
+    const { code, copies: whole, initial } = this.#parts;
     const { former } = this.#journal;
     const { copies, stored, formOf } = ownForm(whole, frozen);
     const [wholeBytes, bytes] = [whole.encode(frozen), copies.encode(stored)];
     const isStarting = this.#host === undefined;
+    const isForeign = !isStarting || former?.code !== code;
+    const renamed = isForeign && !wholeBytes ? attempt(() => tryRenamedFields(copies, stored, initial)) : undefined;
     let state = whole.factory.thaw(frozen);
     this.#canThaw = true;
-    this.#thawChange = undefined;
+    this.#thawChange = renamed;
     if (wholeBytes === undefined || bytes === undefined) {
-      if (!isStarting || former?.code !== code)
-        this.#thawChange = attempt(() => compareLargeThaw(stored, formOf(state)));
+      if (isForeign) this.#thawChange ??= attempt(() => compareLargeThaw(stored, formOf(state)));
     } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
       this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
       state = present(() => whole.thaw(wholeBytes));
@@ -230,19 +231,21 @@ export class EditGuard {
     const kind = leaves.length > 0 ? 'lost' : 'converted';
     const file = snapshot && (await keepFormerState(directory, kind, snapshot));
     await snapshot?.close();
-    this.#lostFile = kind === 'lost' ? file : (await formerStates(directory, 'lost'))[0];
+    const [oldest] = await formerStates(directory, 'lost');
+    this.#lostFile = kind === 'lost' ? file : oldest;
     if (kind !== 'lost' && this.#lostFile !== undefined) this.#report(lost([], [], this.#lostFile));
-    this.#reportThaw(file);
+    this.#reportThaw(file, oldest);
   }
 
   get #fields(): readonly string[] {
     return [...(this.#journal.former?.fields ?? []), ...fieldsOf(this.#parts.initial)];
   }
 
-  #reportThaw(file: string | undefined): void {
+  #reportThaw(file: string | undefined, oldest?: string): void {
     const leaves = this.#thawChange?.lost;
     this.#thawChange = undefined;
-    if (leaves !== undefined) this.#report(leaves.length > 0 ? lost(leaves, this.#fields, file) : converted(file));
+    if (leaves !== undefined)
+      this.#report(leaves.length > 0 ? lost(leaves, this.#fields, file, oldest) : converted(file));
   }
 
   #report(finding: Finding): void {
@@ -275,6 +278,12 @@ export class EditGuard {
     const found = await rehearseSamples(this.#parts.copies, this.#formerSamples);
     if (found !== undefined) this.#report(changedRule(found));
     this.#tryFreeze(this.#formerSamples);
+    // The former code may still run, and store this form when it stops.
+    const last = this.#formerSamples.at(-1);
+    if (last !== undefined && last.round > this.#parts.stored.round && !this.#findings.has('lost')) {
+      this.thaw(this.#parts.copies.decode(last.after));
+      this.#reportThaw(undefined);
+    }
     return [...this.#findings.values()];
   }
 

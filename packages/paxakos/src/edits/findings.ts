@@ -65,8 +65,13 @@ export const converted = (file: string | undefined): Finding => ({
   remedy: `The former code may not read that form${file === undefined ? '' : `, so ${file} keeps the former state`}`,
 });
 
-/** `fields` are the names that are known to be no data. Without `leaves`, an earlier life has found the loss. */
-export function lost(leaves: readonly Leaf[], fields: readonly string[], file: string | undefined): Finding {
+/** `fields` are the names that are known to be no data. Without `leaves`, an earlier life has found the loss. `oldest` is the file of the first loss. */
+export function lost(
+  leaves: readonly Leaf[],
+  fields: readonly string[],
+  file: string | undefined,
+  oldest: string | undefined = file,
+): Finding {
   const nameOf = ({ path: [field], value }: Leaf): string => {
     if (field === undefined) return `the whole stored state, ${kindOf(value)}`;
     return fields.includes(field as string) ? `the stored field ${showText(field as string)}` : 'stored values';
@@ -74,7 +79,8 @@ export function lost(leaves: readonly Leaf[], fields: readonly string[], file: s
   // A text may be a secret.
   const shown = ({ place, value }: Leaf): string =>
     `state${place.slice(0, 60)} was ${typeof value === 'number' || typeof value === 'boolean' ? value : kindOf(value)}`;
-  const back = `To get the former state back, stop all members, move their directories aside, and run paxakos restore FILE --data DIRECTORY with ${file}, which lacks all later entries. If the loss is intended, delete that file`;
+  const earlier = oldest === file ? '' : `. Only ${oldest} has what an earlier start has lost`;
+  const back = `To get the former state back, stop all members, move their directories aside, and run paxakos restore FILE --data DIRECTORY with ${file}, which lacks all later entries. If the loss is intended, delete that file${earlier}`;
   return {
     kind: 'lost',
     message: `thaw has lost ${[...new Set(leaves.map(nameOf))].join(', ') || 'stored values at an earlier start'}`,

@@ -1,7 +1,17 @@
 // Finds out what `thaw` does to a stored state, by freezing its result again.
 import { attempt, type StateCopies } from './state-copies.ts';
 import { future, past } from './surroundings.ts';
-import { fieldsOf, hasLeaf, isSame, kindOf, type Leaf, leavesOf, valueAt, withLeaf } from './value-leaves.ts';
+import {
+  fieldsOf,
+  hasLeaf,
+  isSame,
+  kindOf,
+  type Leaf,
+  leavesOf,
+  shortened,
+  valueAt,
+  withLeaf,
+} from './value-leaves.ts';
 
 /** How the thawed state differs from the stored one. If nothing is lost, `thaw` has converted it. */
 export interface ThawChange {
@@ -75,6 +85,20 @@ export function compareLargeThaw(stored: unknown, result: unknown): ThawChange |
     missing.delete(value);
   }
   return { lost: growth < 0 ? places.flatMap((leaves) => leaves.find(({ value }) => missing.has(value)) ?? []) : [] };
+}
+
+/**
+ * Tries a shortened copy of a large state in which a field has a new name, because a default value hides that loss from `compareLargeThaw`.
+ * Only single values count: a conversion may need the other items of a collection.
+ */
+export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: unknown): ThawChange | undefined {
+  const [former, present] = [new Set(fieldsOf(stored)), new Set(fieldsOf(initial))];
+  if ([...present].every((name) => former.has(name)) || [...former].every((name) => present.has(name)))
+    return undefined;
+  const bytes = copies.encode(shortened(stored, leavesPerPlace));
+  if (bytes === undefined || attempt(() => past(() => copies.thaw(bytes))) === undefined) return undefined;
+  const lost = trySmallThaw(copies, bytes)?.lost.filter(({ path }) => path.length === 1 && !present.has(`${path[0]}`));
+  return lost?.length ? { lost } : undefined;
 }
 
 /** After a rollback, `thaw` may take a whole object for its number. It then loses nothing, but the next entry destroys the value. */

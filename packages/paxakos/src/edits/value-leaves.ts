@@ -18,6 +18,7 @@ const fieldsMax = 32;
 type AnyMap = Map<unknown, unknown> & { freeze?(): unknown };
 
 const isMap = (value: unknown): value is AnyMap => typeof (value as AnyMap | undefined)?.get === 'function';
+const frozenMap = (map: AnyMap): unknown => map.freeze?.() ?? map;
 const isRecord = (value: unknown): value is object =>
   Object.prototype.toString.call(value) === '[object Object]' && !isMap(value);
 
@@ -45,6 +46,17 @@ export function* leavesOf(
     if (left-- === 0) return;
     yield* leavesOf(item, itemsMax, [...path, key], `${place}.${isNamed ? String(key) : '*'}`);
   }
+}
+
+/** Returns a copy with only the first items of each collection. */
+export function shortened(value: unknown, itemsMax: number): unknown {
+  const first = (items: Iterable<[unknown, unknown]>, count: number): [unknown, unknown][] =>
+    [...items].slice(0, count).map(([key, item]) => [key, shortened(item, itemsMax)]);
+  if (Array.isArray(value)) return value.slice(0, itemsMax).map((item) => shortened(item, itemsMax));
+  if (isMap(value)) return frozenMap(new (value.constructor as MapConstructor)(first(value, itemsMax)));
+  if (!isRecord(value)) return value;
+  const fields = Object.entries(value);
+  return Object.fromEntries(first(fields, fields.length > fieldsMax ? itemsMax : fieldsMax));
 }
 
 export function valueAt(value: unknown, path: Path): unknown {
@@ -77,5 +89,5 @@ export function withLeaf(value: unknown, path: Path, leaf: unknown): unknown {
     : new Map(Object.entries(value as object));
   if (inner === undefined) copy.delete(key as string);
   else copy.set(key as string, inner);
-  return isMap(value) ? ((copy as AnyMap).freeze?.() ?? copy) : Object.fromEntries(copy);
+  return isMap(value) ? frozenMap(copy) : Object.fromEntries(copy);
 }

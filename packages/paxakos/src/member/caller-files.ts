@@ -9,8 +9,11 @@ export function callerFiles(callee: (...args: never) => unknown): readonly strin
   Error.captureStackTrace(trace, callee);
   const sites = Array.isArray(trace.stack) ? (trace.stack as readonly NodeJS.CallSite[]) : [];
   Reflect.set(Error, 'prepareStackTrace', original);
-  return sites
-    .map((site) => site.getFileName() ?? '')
+  const names = sites.map((site) => site.getFileName() ?? '');
+  // Beyond the loader are the importers of the module, which differ between a service and the command line.
+  const loaderAt = names.findIndex((name) => name.startsWith('node:internal/modules/'));
+  return names
+    .slice(0, loaderAt < 0 ? undefined : loaderAt)
     .map((name) => (name.startsWith('file:') ? fileURLToPath(name) : name))
     .filter((path) => isAbsolute(path));
 }

@@ -205,6 +205,25 @@ test('H108 a loss in thaw is refused if entries follow the snapshot, because its
   t.deepEqual(await (await shop.start(converting)).query('all'), { free: 35, waiting: [] });
 });
 
+test('H108 the rollback after a loss in thaw still names the backup from before that loss', async (t) => {
+  const shop = await (await new EditedShop(t).run({}, 60, 'stop')).run(withList, 1, 'stop');
+  const first = /\S+\.backup/.exec(shop.log)?.[0] as string;
+  t.true((await problemOf(await shop.start()))?.remedy.includes(first));
+});
+
+test('H108 the trials of paxakos check thaw the form that the former code has not stored yet', async (t) => {
+  const node = await (await new EditedShop(t).run({}, 60, 'crash')).start(withList);
+  t.like(await Object(node).editGuard.examine(), [{ kind: 'lost', values: 'state was 40' }]);
+});
+
+test('H108 a member module is unchanged, whichever file imports it', async (t) => {
+  const shop = new EditedShop(t);
+  const edit = { ...returning('life'), top: 'const life = crypto.randomUUID();' };
+  await shop.run(edit, 60, 'crash');
+  const { member } = await import(shop.release(edit).href);
+  t.is(await (await shop.start(edit, 'a', { member })).query('all'), 40);
+});
+
 const guests = (count: number, name = 'guests'): Edit => ({
   parameter: `{ ${name} } = {}, all = new StateMap(${name})`,
   book: `for (let at = 0; at < ${count}; at++) all.set('guest' + at, { count })`,
@@ -213,6 +232,11 @@ const guests = (count: number, name = 'guests'): Edit => ({
 const renaming = (count: number): Edit => ({
   ...guests(count, 'people'),
   thaw: '(old) => seats({ people: old.guests })',
+});
+const besideGuests = (name: string): Edit => ({
+  parameter: `{ guests, ${name}: free = 100 } = {}, all = new StateMap(guests)`,
+  book: `${booking} ${guests(9_000).book}`,
+  frozen: `{ guests: all.freeze(), ${name}: free }`,
 });
 const plainJson =
   'codec: { encode: (value) => Buffer.from(JSON.stringify(value)), decode: (bytes) => JSON.parse(Buffer.from(bytes)) }';
@@ -234,6 +258,16 @@ const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
     /^$/,
   ],
   'a state that begins as a text': [...commented({ parameter: "free = 'closed'", book: 'free = { count }' }), /^$/],
+  'a number with a new name, in a large state': [
+    besideGuests('free'),
+    besideGuests('left'),
+    /lost the stored field "free"/,
+  ],
+  'a number with a new name and unit, in a large state': [
+    besideGuests('free'),
+    { ...besideGuests('halves'), thaw: '(old) => seats({ halves: old.free * 2, ...old })' },
+    conversion,
+  ],
   'a clock in freeze': [...commented({ ...stamped, frozen: '{ free, at: Date.now() }' }), /^$/],
 };
 
