@@ -15,6 +15,16 @@ export const replicaMutants = [
     'faults > faultTicks',
     'faults < 0',
   ]),
+  ...ofFault('paxakos/src/edits/edit-guard', [
+    'H105 a backup after a throw begins with a changed object',
+    'this.#hasThrown = true',
+    'this.#hasThrown = false',
+  ]),
+  ...ofFault('coordination/src/elections/elections', [
+    'H105 an election ends after a throw',
+    'PAXAKOS_DISORIENTED',
+    'PAXAKOS_PASSIVE',
+  ]),
   ...ofFault('core/src/node/snapshots/rebuild-state', [
     'H105 a rebuilt state lacks its snapshot',
     'base === undefined ? options',
