@@ -10,6 +10,7 @@ import { HostWatch } from './folder/host-watch.ts';
 import { folderOf, makeFolder, type Notice, noticeIn } from './folder/meeting-place.ts';
 import { MemberAddress } from './folder/member-address.ts';
 import { Candidacy, type Candidate } from './hosting/candidacy.ts';
+import { hasMadeWay } from './hosting/failure-policy.ts';
 import type { Stage, StandbyState } from './hosting/standby-terms.ts';
 import { isReplica, newReplicaId } from './machine-bus.ts';
 import type { ReplicaParts } from './replica-options.ts';
@@ -93,7 +94,8 @@ export class ReplicaRun implements Candidate {
         code: 'unfit',
         err,
       });
-    const line = `this process cannot take the member over, and will try again: ${err.message}`;
+    const deed = hasMadeWay(err) ? 'makes way for a new one' : 'cannot take the member over, and will try again';
+    const line = `this process ${deed}: ${err.message}`;
     this.log.limited('warn', line, { code: 'takeover', err });
   }
 

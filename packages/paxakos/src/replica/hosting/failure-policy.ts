@@ -60,7 +60,7 @@ const isOfRelease = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_ST
 /** The application's `create` may throw any value. */
 const lacksBus = (error: unknown): boolean => 'lacksBus' in Object(error);
 
-const hasMadeWay = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_DISORIENTED');
+export const hasMadeWay = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_DISORIENTED');
 
 /**
  * A host whose handler has thrown keeps the directory, so that it votes, names the error and serves backups. But a reload ends it only once
