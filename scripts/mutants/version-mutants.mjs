@@ -58,6 +58,11 @@ export const versionMutants = [
     ],
     ['a later version thaws a state without its previous', 'version === wanted', 'version >= wanted'],
   ]),
+  ...of(
+    'coordination/state/versioned-state',
+    ['paxakos', 'faults/edited-migration'],
+    [['an edited migrate replays its switch unnoticed', '(this.current)?.result', '(this.current)?.argument']],
+  ),
   ...of('coordination/state/migration', versions, [
     ['migrate gets the live state', 'codec.decode(former.slice())', 'state.freeze()'],
     ['a switch loses what thaw ignores', 'if (!isTrial) return next;', 'if (given.length > 0) return next;'],
