@@ -75,7 +75,7 @@ for (const [moved, type] of [
     await first.command('client', 'kill', 'type', type);
     await reach(t, a, b);
     await reach(t, b, a);
-    t.true(a.troubles.some(({ reason = '' }) => reason.endsWith('do not come back to it')));
+    t.true(a.troubles.some(({ reason = '' }) => reason.includes('do not come back to it (at ')));
   });
 }
 
