@@ -5,7 +5,7 @@ import { type AnyLogEntry, defineMember, type FieldsSchema } from '../src/index.
 import { MemberCluster } from './member-cluster.ts';
 import { edited, keeping, outcomeOf } from './seat-versions.ts';
 
-const echo = () => ({ apply: ({ id: _, type: __, ...fields }: AnyLogEntry) => fields, freeze: () => 0 });
+const echo = () => ({ apply: ({ id: _id, type: _type, ...fields }: AnyLogEntry) => fields, freeze: () => 0 });
 const memberWith = (book: FieldsSchema<never>) =>
   defineMember({ state: { create: echo, thaw: echo }, schemas: { book } });
 const newSchema = keeping({ count: true, note: true, guests: [{ name: true, diet: true }] });

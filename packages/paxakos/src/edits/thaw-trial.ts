@@ -97,7 +97,9 @@ export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: 
     return undefined;
   const bytes = copies.encode(shortened(stored, leavesPerPlace));
   if (bytes === undefined || attempt(() => past(() => copies.thaw(bytes))) === undefined) return undefined;
-  const lost = trySmallThaw(copies, bytes)?.lost.filter(({ path }) => path.length === 1 && !present.has(`${path[0]}`));
+  const lost = trySmallThaw(copies, bytes)?.lost.filter(
+    ({ path }) => path.length === 1 && !present.has(String(path[0])),
+  );
   return lost?.length ? { lost } : undefined;
 }
 

@@ -56,7 +56,11 @@ export function defineMember<
     I,
     D,
     P,
-    (request: ClientRequest, explain: (reason: string) => void, state: NoInfer<S>) => boolean | Promise<boolean>
+    (
+      request: ClientRequest,
+      explain: ((reason: string) => void) | undefined,
+      state: NoInfer<S>,
+    ) => boolean | Promise<boolean>
   > &
     NoInfer<[FrozenOf<P>] extends [FrozenOf<S>] ? unknown : { readonly migrate: unknown }>,
 ): MemberDefinition<S & Queried<Q>, V, I, D>;

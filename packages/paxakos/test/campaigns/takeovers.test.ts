@@ -14,9 +14,9 @@ const roleOf = ({ driver, isPaused, obstacle }: SimulatedProcess) =>
 
 async function disturb(machine: SimulatedMachine, random: () => number): Promise<void> {
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(random() * items.length)] as Item;
-  const name = pick([...'abcdef']);
+  const name = pick('abcdef'.split(''));
   const target = machine.processes.get(name);
-  if (target === undefined) return void machine.start(name, pick([...'1111112', undefined]));
+  if (target === undefined) return void machine.start(name, pick([...'1111112'.split(''), undefined]));
   if (target.driver.state.name === 'failed') return target.kill();
   const fault = pick(['kill', 'stop', 'pause', 'pause', 'load', 'load', 'any', 'mend', 'mend', 'clean']);
   if (fault === 'stop' && !target.isPaused) await machine.time.run(target.driver.stop());

@@ -1,9 +1,9 @@
 import { type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
-import { frameOf, textOf } from '../runs/error-text.ts';
-import type { Schedule } from '../runs/run-arguments.ts';
 import { repeats } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, isoOf, type ScheduleRecord } from '../record/schedule-record.ts';
 import { lockOf } from '../record/schedule-store.ts';
+import { frameOf, textOf } from '../runs/error-text.ts';
+import type { Schedule } from '../runs/run-arguments.ts';
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 

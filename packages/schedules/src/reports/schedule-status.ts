@@ -1,9 +1,10 @@
 // What `list`, `history` and the metrics tell about a record.
-import type { Schedule } from '../runs/run-arguments.ts';
+
 import { type EndedRun, historyOf } from '../record/schedule-history.ts';
 import { type ClaimedRun, isoOf, isPaused, type ScheduleRecord } from '../record/schedule-record.ts';
-import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
 import { storedTimetable } from '../record/tick-transitions.ts';
+import type { Schedule } from '../runs/run-arguments.ts';
+import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
 
 /** The range of the time after which a run without `timeoutMs` is overdue, unless earlier runs were that slow, in milliseconds. */
 const patienceMsMin = 5_000;

@@ -25,6 +25,10 @@ export async function readNote(files: FileSystem, path: string): Promise<Uint8Ar
 /** Does not sync, so a power cut may leave the former note, or a damaged one. */
 export async function writeNote(files: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
   const file = await files.open(`${path}.new`, 'create');
-  await writeAll(file, [bytes], 0).finally(() => file.close());
+  try {
+    await writeAll(file, [bytes], 0);
+  } finally {
+    await file.close();
+  }
   await files.rename(`${path}.new`, path);
 }

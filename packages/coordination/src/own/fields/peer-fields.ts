@@ -98,7 +98,8 @@ export class PeerFields {
     return admitting;
   }
 
-  #questionOf(version: number, { id: _, ...given }: AnyLogEntry): Uint8Array | undefined {
+  #questionOf(version: number, entry: AnyLogEntry): Uint8Array | undefined {
+    const { id: _, ...given } = entry;
     const writer = new ByteWriter();
     writer.varint(version);
     try {

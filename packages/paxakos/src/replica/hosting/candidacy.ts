@@ -113,7 +113,11 @@ export class Candidacy {
     if (this.#candidates.length > 0) return;
     this.#unlist();
     const closing = this.card.close();
-    await this.standby.stop().finally(() => closing);
+    try {
+      await this.standby.stop();
+    } finally {
+      await closing;
+    }
   }
 
   #unlist(): void {
