@@ -7,6 +7,7 @@ export type {
   ClientServices,
   ClientsNeeds,
   ClusterLink,
+  EntryDescription,
   EntryGuard,
   QueryOptions,
   QueryWait,

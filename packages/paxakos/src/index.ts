@@ -22,8 +22,10 @@ export type {
   DecorationProblem,
   DecorationProblemCode,
   DueTimer,
+  LoggedEntry,
   ReplacedEntry,
 } from '@paxakos/core/contracts';
+export type { WireError, WireRefusal } from '@paxakos/core/plugin-kit';
 export type { DelegateeContext, Delegation, DelegationOptions } from '@paxakos/delegation';
 export type { EnsureLeadership, EnsureLeadershipOptions } from '@paxakos/ensure-leadership';
 export {
