@@ -27,7 +27,8 @@ async function folderOf(t: ExecutionContext): Promise<UserFolder> {
   const folder = await new UserFolder(t).save('shop/seats', 'seats/seats-2', 'seats/seats-3');
   const textOf = (name: string): string => readFileSync(join(folder.path, name), 'utf8');
   folder.write('seats-1.js', textOf('seats.js'));
-  folder.write('seats-4.js', /## Roll back.*?```js\n(.*?)```/s.exec(page)?.[1] ?? '');
+  const rollback = /## Roll back.*?```js\n(.*?)```/s.exec(page)?.[1] ?? '';
+  folder.write('seats-4.js', textOf('seats-2.js').replace('seats-1', 'seats-3').replace('version: 2,', rollback));
   for (const version of [2, 3])
     folder.write(`alone-${version}.js`, textOf(`seats-${version}.js`).replaceAll(/^.*(previous|migrate).*$/gm, ''));
   folder.write('desk.js', desk);
