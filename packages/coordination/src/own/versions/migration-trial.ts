@@ -46,7 +46,7 @@ export class MigrationTrial {
       const failure = String(Object(error).message ?? error);
       if (failure !== this.#last?.failure)
         this.#host.reportError(
-          `migrate to version ${state.pending[0]?.version}, so version ${from} stays in force`,
+          `migrate to version ${state.pending[0]?.version} (version ${from} stays in force)`,
           error,
         );
       this.#last = { from, failure };
