@@ -20,7 +20,7 @@ export async function generate(options, output) {
   try {
     // The name of an error is the name of its class.
     const chunks = (await build.generate({ keepNames: true, comments: false, ...output })).output;
-    return new Map(chunks.map(({ fileName, code }) => [fileName, code]));
+    return new Map(chunks.map(({ fileName, code }) => [fileName, withBundlerHints(code)]));
   } finally {
     await build.close();
   }
@@ -62,3 +62,11 @@ export const commonJsCopies = (folder, files) =>
     exports: 'named',
     minify,
   });
+
+/** webpack makes the import of a computed name fail, unless it has a hint. The compiler wraps each such name in this helper. */
+function withBundlerHints(code) {
+  return code.replaceAll(
+    /\bimport\((?=__rewriteRelativeImportExtension)/g,
+    '$&/* webpackIgnore: true */ /* @vite-ignore */ ',
+  );
+}

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
 import { folderOf, placesOfApplication } from '../packages/installed-packages.ts';
+import { requireFrom } from '../packages/require-from.ts';
 
 /** Names no command, because on a registry without this project, `npm install` with our name could fetch the package of a stranger. */
 export const installRemedy = (name: string): string =>
@@ -81,7 +81,7 @@ export function requireForApplication(name: string): LoadedPackage['exports'] | 
   if (found === undefined) return undefined;
   try {
     const entry = join(found, entryOf(found));
-    return createRequire(entry)(entry) as LoadedPackage['exports'];
+    return requireFrom(entry)(entry) as LoadedPackage['exports'];
   } catch (error) {
     throw doesNotLoad(name, error);
   }

@@ -1,8 +1,8 @@
 // Tells an unchanged program from an edited one. Source text never causes a refusal: it only exempts an unchanged program from one.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { requireFrom } from '../packages/require-from.ts';
 import { attempt } from './state-copies.ts';
 
 /** The files that are nearest to the roots count, up to these limits. */
@@ -65,7 +65,7 @@ function importedFiles(file: string, name: string): string[] {
   if (name.startsWith('.') || isAbsolute(name)) return fileAt(resolve(dirname(file), name));
   // A program stays unchanged if only this library is upgraded.
   if (/^(node:|@paxakos\/|paxakos(\/|$))/.test(name)) return [];
-  const { resolve: find } = createRequire(file);
+  const { resolve: find } = requireFrom(file);
   const folder = name.split('/', name.startsWith('@') ? 2 : 1).join('/');
   const manifests = (find.paths(name) ?? []).flatMap((each) => fileAt(join(each, folder, 'package.json')));
   const entry = attempt(() => find(name));

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { ownFile } from './own-file.ts';
+import { requireFrom } from './require-from.ts';
 
 /** A package on the disk. */
 export interface InstalledPackage {
@@ -11,22 +11,24 @@ export interface InstalledPackage {
   readonly needs: Readonly<Record<string, string>> | undefined;
 }
 
-const placesAbove = (file: string): readonly string[] => createRequire(file).resolve.paths('paxakos') ?? [];
+function placesAbove(fileOf: () => string): readonly string[] {
+  try {
+    return requireFrom(fileOf()).resolve.paths('paxakos') ?? [];
+  } catch {
+    // A deployment may have deleted the current directory.
+    return [];
+  }
+}
 
 /** Returns the `node_modules` of the current directory, and those of the program. */
 export function placesOfApplication(): readonly string[] {
   const [, script = '.'] = process.argv;
-  return [process.cwd(), dirname(resolve(script))].flatMap((folder) => placesAbove(join(folder, 'x')));
+  return ['x', script].flatMap((file) => placesAbove(() => resolve(file)));
 }
 
 /** Returns the `node_modules` in which an import of this code finds its package. */
 export function placesBeside(): readonly string[] {
-  try {
-    return placesAbove(ownFile());
-  } catch {
-    // webpack drops the call of `createRequire`.
-    return [];
-  }
+  return placesAbove(ownFile);
 }
 
 export function folderOf(name: string, places: readonly string[]): string | undefined {

@@ -1,6 +1,9 @@
 // Goal: `connectTransport` creates the right transport for each address, and reports an invalid address in one sentence. Method: call
 // it here, and in applications outside the workspace that have only some packages installed.
-import { resolve } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join as joinPath, resolve } from 'node:path';
 import { isPaxakosError } from '@paxakos/core';
 import { ApplicationFolder } from '@paxakos/testing';
 import test from 'ava';
@@ -140,6 +143,16 @@ test('connectTransport: finds a third-party package in the application, wherever
       addresses.map((address) => `third of ${address.replace('Foo', 'foo')}`),
     );
   }
+});
+
+test('connectTransport: looks for a package although the current directory is deleted', (t) => {
+  const folder = JSON.stringify(mkdtempSync(joinPath(tmpdir(), 'paxakos-release-')));
+  const program = `import { rmdirSync } from 'node:fs';
+    import { connectTransport } from './dist/index.js';
+    process.chdir(${folder});
+    rmdirSync(${folder});
+    await connectTransport('foo://x').catch(({ code }) => console.log(code));`;
+  t.is(String(execFileSync(process.execPath, ['--input-type=module', '-e', program])), 'PAXAKOS_INVALID\n');
 });
 
 test('connectTransport: reports an installed package that does not load or exports no transport', (t) => {

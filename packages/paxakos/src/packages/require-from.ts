@@ -1,0 +1,4 @@
+import { Module } from 'node:module';
+
+/** Returns the `require` of a file. webpack would replace a call of the named export `createRequire` with `undefined`. */
+export const requireFrom = (file: string): NodeJS.Require => Module.createRequire(file);

@@ -1,0 +1,39 @@
+// Goal: a bundle of webpack runs a state, and finds the drivers. Method: bundle a program with the installed tarball, and run it.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { dataFolder } from '@paxakos/testing';
+import test from 'ava';
+import { extraCertificates } from '../../bootstrap.mjs';
+import { vendorFolder } from '../packed-once.mjs';
+import { succeeds } from '../workspace.mjs';
+
+const member = `import { defineMember } from 'paxakos';
+const counter = (count = 0) => ({ apply: () => ++count, freeze: () => count });
+export const state = { create: counter, thaw: counter };
+export const member = defineMember({ state });`;
+
+const program = `import { connectTransport, startNode, startReplica } from 'paxakos';
+import { member, state } from './member.mjs';
+for (const entrance of [
+  await startNode({ id: 'a', members: ['a'], transport: 'memory:', storage: 'node', state, logger: false }),
+  await startReplica({ storage: 'replica', member, logger: false }),
+  await startReplica({ storage: 'module', member: 'member.mjs', logger: false }),
+]) {
+  const commit = await entrance.append({ id: 'first', type: 'count' });
+  console.log(await commit.applied());
+  await entrance.stop();
+}
+for (const bus of ['redis', 'zmq+tcp', 'nats'])
+  console.log(await connectTransport(bus + '://127.0.0.1:1').then(() => bus, (error) => error.message));`;
+
+test('webpack: a bundle runs a state, loads the installed drivers, and names a missing one', async (t) => {
+  const cwd = dataFolder(t);
+  const env = { NODE_EXTRA_CA_CERTS: extraCertificates, NODE_PATH: undefined };
+  const shell = (line) => succeeds(t, 'sh', ['-c', line], { cwd, env });
+  const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz webpack@5.114.5 webpack-cli@8.0.0 ioredis@6.0.0 zeromq@6.8.0`;
+  writeFileSync(join(cwd, 'member.mjs'), member);
+  writeFileSync(join(cwd, 'program.mjs'), program);
+  await shell(`npm install --prefix=. --ignore-scripts --no-audit ${packages}`);
+  await shell('node_modules/.bin/webpack ./program.mjs --target node --mode production');
+  t.regex(await shell('node dist/main.js'), /^1\n1\n1\nredis\nzmq\+tcp\nNATS needs .* run "npm install /);
+});
