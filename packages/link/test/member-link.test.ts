@@ -1,4 +1,5 @@
 // Goal: the waiting queries of a member never go back. Method: a stand-in for a node, because a real one replays a short log at once.
+import { systemClock } from '@paxakos/core';
 import test from 'ava';
 import { MemberLink } from '../src/index.ts';
 
@@ -13,7 +14,12 @@ test('H26 a waiting query skips the rounds before that of an earlier answer', as
       return () => listeners.delete(listener);
     },
   };
-  const link = MemberLink.of({ node, onEvent: () => {}, signal: new AbortController().signal } as never);
+  const link = MemberLink.of({
+    node,
+    clock: systemClock,
+    onEvent: () => {},
+    signal: new AbortController().signal,
+  } as never);
   link.serve('state', { prepare: () => (state) => state, isAffectedBy: () => false }, undefined);
   await link.query('state', null, { mode: 'waiting' });
   node.round = 1;

@@ -165,6 +165,8 @@ function notLoaded(error: unknown, hasModule = false): string {
   if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
   if (['ERR_WORKER_INIT_FAILED', 'EAGAIN', 'EMFILE', 'ENFILE'].includes(codeOf(error)))
     return `${problem}. Raise the limits on threads and open files (ulimit -u and -n)`;
+  if (hasModule && codeOf(error) === 'ERR_WORKER_UNSUPPORTED_OPERATION')
+    return `the thread cannot load the member module (${reasonOf(error)}). Move that call into the program`;
   if (hasModule)
     return `the thread cannot load the member module (${reasonOf(error)}). It has no loader but tsx, so compile the module, and keep its file`;
   return `${problem}. Keep paxakos out of the bundle, or install it beside the bundle`;
