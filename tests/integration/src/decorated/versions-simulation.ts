@@ -126,10 +126,8 @@ function drive(node: PaxakosNode, context: DriveContext): void {
   next();
 }
 
-const [delegating, bidding] = [
-  await loadFeatures({ clients: false }),
-  await loadFeatures({ clients: false, delegation: false }),
-];
+const delegating = await loadFeatures({ clients: false });
+const bidding = await loadFeatures({ clients: false, delegation: false });
 
 /** The export that `paxakos simulate --state` reads. Only one run may be in progress at a time. */
 export const simulation: CampaignOptions = {
