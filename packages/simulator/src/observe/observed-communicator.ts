@@ -29,9 +29,9 @@ export function observedCommunicator(
   };
   const inner = overTransport(observer === undefined ? transport : counted, { cluster, clock: life });
   return {
-    open: (self, id, deliver) => {
+    open: (self, id, deliver, version) => {
       life.id = id;
-      return inner.open(self, id, deliver);
+      return inner.open(self, id, deliver, version);
     },
     setCluster: (id) => inner.setCluster(id),
     send: (receivers, message) => {
