@@ -1,5 +1,5 @@
 // One life: if two lives of one incarnation run at the same time, only one of them votes (P15).
-import type { IncarnationId } from '@paxakos/core/contracts';
+import { type IncarnationId, StorageError } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
 import { isVote } from './participation-checker.ts';
@@ -8,17 +8,25 @@ export class OneLifeChecker implements Checker {
   readonly name = 'one life';
   readonly #reportViolation: ReportViolation;
   readonly #voters = new Map<IncarnationId, Life>();
+  /** These have halted for good, and answer no challenge. To the others, a copy of such a disk is a restart. */
+  readonly #failed = new Set<Life>();
 
   constructor(reportViolation: ReportViolation) {
     this.#reportViolation = reportViolation;
   }
 
   see(observation: Observation): void {
+    if (
+      observation.type === 'event' &&
+      observation.event.type === 'failure' &&
+      observation.event.error instanceof StorageError
+    )
+      this.#failed.add(observation.life);
     if (observation.type !== 'sent' || !isVote(observation.message)) return;
     const { life, message } = observation;
     const before = this.#voters.get(message.incarnation);
     this.#voters.set(message.incarnation, life);
-    if (before !== life && before?.node === life.node && before.isAlive)
+    if (before !== life && before?.node === life.node && before.isAlive && !this.#failed.has(before))
       this.#reportViolation(`two lives of ${life.node} vote as incarnation ${message.incarnation} (P15)`);
   }
 }

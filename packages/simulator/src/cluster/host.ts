@@ -198,7 +198,9 @@ export class Host {
   #redeploy(life: Life, afterMs: number): void {
     this.#world.scheduler.after(afterMs, () => {
       if (!life.isAlive || this.#world.isOver) return;
-      if (this.processStatus === 'starting') this.#redeploy(life, restartAfterMs);
+      // Before the founding, a stop has no final snapshot. A founder without a disk would forget its part, which no fault may cause either.
+      const wouldForget = this.isVolatile && !this.#world.log.isFoundedIn(this.#world.plan.founders);
+      if (this.processStatus === 'starting' || wouldForget) this.#redeploy(life, restartAfterMs);
       else this.stop(0);
     });
   }
