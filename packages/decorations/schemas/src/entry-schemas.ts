@@ -52,8 +52,13 @@ export function validated(
       'is refused by its schema',
     );
   };
-  const entryOf = (result: FieldsResult<object>): AnyLogEntry =>
-    result.issues === undefined ? { ...result.value, id, type } : refuse(textOf(result.issues));
+  const entryOf = (result: FieldsResult<object>): AnyLogEntry => {
+    if (result.issues !== undefined) return refuse(textOf(result.issues));
+    // If the literal began with the spread, V8 would create a hidden class for each entry.
+    const entry = { id, ...result.value, type };
+    entry.id = id;
+    return entry;
+  };
   const onThrow = (error: unknown): never => refuse(`the schema has thrown ${String(error)}`);
   let result: FieldsResult<object> | Promise<FieldsResult<object>>;
   try {

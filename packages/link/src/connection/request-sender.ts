@@ -310,9 +310,10 @@ export class RequestSender {
     const isAttempt = body.payload.length <= attemptBytesMax && version >= attemptVersion;
     const asked =
       body.type === 'append'
-        ? { ...body, isAttempt, description: version >= descriptionVersion ? body.description : undefined }
+        ? { isAttempt, ...body, description: version >= descriptionVersion ? body.description : undefined }
         : body;
-    this.#send(current, { ...asked, id, floor: this.#outbox.floor, stamp });
+    // If a literal began with its spread, V8 would create a hidden class for each request.
+    this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
   }
 
   #resend(id: number): void {

@@ -21,7 +21,7 @@ export async function attemptFor(
   // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
   const sent = forwardedEntry(entryId, payload.slice(), codec);
   const content = new EntryContent(sent, payload);
-  const entry = await order.keep(policy.admit(sent, description === undefined ? caller : { ...caller, description }));
+  const entry = await order.keep(policy.admit(sent, description === undefined ? caller : { description, ...caller }));
   let isRetryable = false;
   let isOutage = false;
   const once: RetryPolicy = (context) => {
