@@ -515,6 +515,24 @@ for (const ends of [true, false])
     t.deepEqual(cluster.failedCheckers, ends ? [] : ['one life']);
   });
 
+test('one life: accepts a clone of a node whose storage has failed, but no further vote of that node', (t) => {
+  const cluster = ledByA();
+  const vote = {
+    type: 'rejection',
+    number: n1,
+    incarnation: incarnations['b'] as string,
+    round: 1,
+    data: new Uint8Array(),
+  } as const;
+  const clone = cluster.clone('b');
+  cluster.send('b', vote);
+  cluster.event('b', { type: 'failure', error: new StorageError('PAXAKOS_STORAGE_POISONED', 'EIO') });
+  cluster.see({ type: 'sent', life: clone, to: [], message: vote });
+  t.false(cluster.failedCheckers.includes('one life'));
+  cluster.send('b', vote);
+  t.true(cluster.failedCheckers.includes('one life'));
+});
+
 test('invariants: detects a node that stops with an IdentityError although no other process has its id', (t) => {
   const failure = { type: 'failure', error: new IdentityError('cloned', 'proof') } as const;
   const alone = ledByA();

@@ -30,6 +30,8 @@ export class InvariantsChecker implements Checker {
   readonly #conflicts = new Map<NodeId, Set<string>>();
   #isIntruded = false;
   #hasOtherFormat = false;
+  /** Catch-up fetches a snapshot for these, which they must refuse if it contains an entry that their code does not handle. */
+  readonly #ejectedWithOldCode = new Set<Life>();
 
   constructor(reportViolation: ReportViolation) {
     this.#reportViolation = reportViolation;
@@ -57,9 +59,11 @@ export class InvariantsChecker implements Checker {
   }
 
   #event(life: Life, event: PaxakosEvent): void {
+    if (event.type === 'eject' && life.unknownType !== undefined) this.#ejectedWithOldCode.add(life);
     if (event.type === 'failure') this.#failed(life, event.error);
     else if (event.type === 'hookError') {
-      if (!isCausedBy(this.#harms(life), event.error))
+      const isTooNew = this.#ejectedWithOldCode.has(life) && isPaxakosError(event.error, 'PAXAKOS_SNAPSHOT');
+      if (!isTooNew && !isCausedBy(this.#harms(life), event.error))
         this.#reportViolation(`${event.hook} failed on ${life.node}: ${String(event.error)}`);
     } else if (event.type === 'eject' && event.reason !== ejectedOnPurpose)
       this.#reportViolation(`${life.node} ejects its state: ${String(event.reason)}`);
