@@ -12,10 +12,11 @@ import {
   type QueryCalls,
   type Replica,
   type ReplicaOptions,
+  startNode,
   startReplica,
 } from '../../src/index.ts';
 import { MachineBus, newReplicaId } from '../../src/replica/machine-bus.ts';
-import { fee, member, pay, schemaOf } from '../bank.ts';
+import { bankWithFees, fee, member, pay, schemaOf } from '../bank.ts';
 
 const bank = new URL('../bank.js', import.meta.url);
 let starts = 0;
@@ -162,6 +163,31 @@ for (const [end, more] of [
       [false, false, true],
     );
   });
+
+test('H100 startReplica: a host that meets an entry which its module lacks leaves the member to another process', async (t) => {
+  const folder = dataFolder(t);
+  const [storage, cluster] = [join(folder, 'a'), { members: ['a', 'b'], transport: `tcp+unix://${folder}` }];
+  // A node with a plain state holds no type back.
+  const plain = {
+    state: { create: bankWithFees, thaw: bankWithFees },
+    locks: true,
+    maps: { config: true },
+    logger: false,
+  } as const;
+  const [host, other] = await Promise.all([
+    start(t, storage, { ...cluster, id: 'a', member: bank }),
+    startNode({ ...cluster, ...plain, id: 'b', storage: join(folder, 'b'), features: { delegation: false } }),
+  ]);
+  t.teardown(() => other.stop());
+  await other.append(fee('ada'));
+  await until('the refusal', () => host.says('leaves the member to another one: this node is outdated'));
+  const successor = await start(t, storage, {
+    ...cluster,
+    id: 'a',
+    member: moduleWith(t, 'export const member = bank.newer;'),
+  });
+  t.deepEqual([host.isHost, successor.isHost, await host.query('balance', 'ada')], [false, true, -1]);
+});
 
 test('startReplica: the first calls of a process with a module wait until the host without one has ended', async (t) => {
   const storage = dataFolder(t);
