@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
 import { folderOf, placesOfApplication } from '../packages/installed-packages.ts';
-import { requireFrom } from '../packages/require-from.ts';
+import { requireAt } from '../packages/require-at.ts';
 
 /** Names no command, because on a registry without this project, `npm install` with our name could fetch the package of a stranger. */
 export const installRemedy = (name: string): string =>
@@ -81,7 +81,7 @@ export function requireForApplication(name: string): LoadedPackage['exports'] | 
   if (found === undefined) return undefined;
   try {
     const entry = join(found, entryOf(found));
-    return requireFrom(entry)(entry) as LoadedPackage['exports'];
+    return requireAt(entry)(entry) as LoadedPackage['exports'];
   } catch (error) {
     throw doesNotLoad(name, error);
   }

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { requireFrom } from '../packages/require-from.ts';
+import { requireAt } from '../packages/require-at.ts';
 import { attempt } from './state-copies.ts';
 
 /** The files that are nearest to the roots count, up to these limits. */
@@ -65,7 +65,7 @@ function importedFiles(file: string, name: string): string[] {
   if (name.startsWith('.') || isAbsolute(name)) return fileAt(resolve(dirname(file), name));
   // A program stays unchanged if only this library is upgraded.
   if (/^(node:|@paxakos\/|paxakos(\/|$))/.test(name)) return [];
-  const { resolve: find } = requireFrom(file);
+  const { resolve: find } = requireAt(file);
   const folder = name.split('/', name.startsWith('@') ? 2 : 1).join('/');
   const manifests = (find.paths(name) ?? []).flatMap((each) => fileAt(join(each, folder, 'package.json')));
   const entry = attempt(() => find(name));

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { ownFile } from './own-file.ts';
-import { requireFrom } from './require-from.ts';
+import { requireAt } from './require-at.ts';
 
 /** A package on the disk. */
 export interface InstalledPackage {
@@ -13,7 +13,7 @@ export interface InstalledPackage {
 
 function placesAbove(fileOf: () => string): readonly string[] {
   try {
-    return requireFrom(fileOf()).resolve.paths('paxakos') ?? [];
+    return requireAt(fileOf()).resolve.paths('paxakos') ?? [];
   } catch {
     // A deployment may have deleted the current directory.
     return [];

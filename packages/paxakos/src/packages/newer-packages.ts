@@ -5,7 +5,7 @@ import { InvalidError, systemClock } from '@paxakos/core';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { carriedVersions } from './carried-packages.ts';
 import { type InstalledPackage, installedPackage, placesBeside } from './installed-packages.ts';
-import { requireFrom } from './require-from.ts';
+import { requireAt } from './require-at.ts';
 import { isInRange, isOlder } from './version-range.ts';
 
 /** Each newer package by name, with the warning for it if it cannot be used. */
@@ -51,7 +51,7 @@ function obstacleTo({ folder, needs }: InstalledPackage): string | undefined {
 /** A second core has other classes, so a plugin would not recognise the errors of its node. */
 function sharesCore(folder: string): boolean {
   try {
-    return requireFrom(join(realpathSync(folder), 'x'))('paxakos/bundled/core/dist').InvalidError === InvalidError;
+    return requireAt(join(realpathSync(folder), 'x'))('paxakos/bundled/core/dist').InvalidError === InvalidError;
   } catch {
     return false;
   }
