@@ -23,6 +23,8 @@ export interface BenchOptions {
   readonly takeover: boolean;
   /** If true, compares a replica with Redis, `proper-lockfile` and BullMQ. */
   readonly oneMachine: boolean;
+  /** If true, measures transactions, queries and appends that overlap. */
+  readonly overlap: boolean;
   /** If true, measures maps of 100,000 and 1,000,000 keys. */
   readonly maps: boolean;
   /** If true, measures linearizable reads while the leader appends. */
@@ -39,7 +41,28 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine, --replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine, --overlap, --replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+
+const flags = {
+  bus: { type: 'string' },
+  authenticated: { type: 'boolean', default: false },
+  volatile: { type: 'boolean', default: false },
+  scale: { type: 'string', default: '1' },
+  'hand-over': { type: 'boolean', default: false },
+  'one-machine': { type: 'boolean', default: false },
+  overlap: { type: 'boolean', default: false },
+  replicas: { type: 'boolean', default: false },
+  maps: { type: 'boolean', default: false },
+  takeover: { type: 'boolean', default: false },
+  raw: { type: 'boolean', default: false },
+  all: { type: 'boolean', default: false },
+  idle: { type: 'boolean', default: false },
+  reads: { type: 'boolean', default: false },
+  'edit-guard': { type: 'boolean', default: false },
+  metrics: { type: 'boolean', default: false },
+  page: { type: 'string' },
+  ...compareFlags,
+} as const;
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
@@ -47,29 +70,11 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     const { values, tokens } = parseArgs({
       tokens: true,
       args: [...args],
-      options: {
-        bus: { type: 'string' },
-        authenticated: { type: 'boolean', default: false },
-        volatile: { type: 'boolean', default: false },
-        scale: { type: 'string', default: '1' },
-        'hand-over': { type: 'boolean', default: false },
-        'one-machine': { type: 'boolean', default: false },
-        replicas: { type: 'boolean', default: false },
-        maps: { type: 'boolean', default: false },
-        takeover: { type: 'boolean', default: false },
-        raw: { type: 'boolean', default: false },
-        all: { type: 'boolean', default: false },
-        idle: { type: 'boolean', default: false },
-        reads: { type: 'boolean', default: false },
-        'edit-guard': { type: 'boolean', default: false },
-        metrics: { type: 'boolean', default: false },
-        page: { type: 'string' },
-        ...compareFlags,
-      },
+      options: flags,
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    for (const kind of ['one-machine', 'replicas', 'takeover', 'maps'] as const)
+    for (const kind of ['one-machine', 'overlap', 'replicas', 'takeover', 'maps'] as const)
       if (values[kind] && given.some((name) => name !== kind && name !== 'scale'))
         throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
     const peers = compareOptionsOf(values, given);
@@ -105,6 +110,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       idle,
       handOver,
       oneMachine: values['one-machine'],
+      overlap: values.overlap,
       replicas: values.replicas,
       takeover: values.takeover,
       maps: values.maps,

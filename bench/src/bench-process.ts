@@ -2,6 +2,7 @@
 import type { BenchNode } from './bench-node.ts';
 import type { BenchClient, BenchMember, BenchReplica } from './compare/coordinator.ts';
 import type { FloorFollower, FloorLeader } from './compare/floor.ts';
+import type { BankReplica } from './overlap/bank-replica.ts';
 import type { Participant } from './participant.ts';
 import type { BullmqClient } from './peers/bullmq-client.ts';
 import type { EtcdClient } from './peers/etcd-client.ts';
@@ -15,6 +16,7 @@ export interface Programs {
   readonly member: typeof BenchMember;
   readonly client: typeof BenchClient;
   readonly replica: typeof BenchReplica;
+  readonly bank: typeof BankReplica;
   readonly floorLeader: typeof FloorLeader;
   readonly floorFollower: typeof FloorFollower;
   readonly etcd: typeof EtcdClient;
@@ -31,6 +33,7 @@ const programs: { readonly [Name in keyof Programs]: () => Promise<Programs[Name
   member: async () => (await import('./compare/coordinator.ts')).BenchMember,
   client: async () => (await import('./compare/coordinator.ts')).BenchClient,
   replica: async () => (await import('./compare/coordinator.ts')).BenchReplica,
+  bank: async () => (await import('./overlap/bank-replica.ts')).BankReplica,
   floorLeader: async () => (await import('./compare/floor.ts')).FloorLeader,
   floorFollower: async () => (await import('./compare/floor.ts')).FloorFollower,
   etcd: async () => (await import('./peers/etcd-client.ts')).EtcdClient,

@@ -8,6 +8,7 @@ import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
 import { printOneMachine } from './print-one-machine.ts';
+import { printOverlap } from './print-overlap.ts';
 import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
 import { printTakeover } from './print-takeover.ts';
@@ -87,6 +88,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.peers !== undefined) await compare(options.peers);
   else if (options.idle) await printIdle(options);
   else if (options.oneMachine) await printOneMachine(options);
+  else if (options.overlap) await printOverlap(options);
   else if (options.replicas) await printReplicas(options);
   else if (options.maps) await printMaps(options);
   else if (options.takeover) await printTakeover(options);

@@ -2,7 +2,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { Profiler, Session } from 'node:inspector/promises';
 import { type Load, type LoadResult, type Operation, runLoad } from './run-load.ts';
 
-export type OperationName = 'append' | 'set' | 'get' | 'lock' | 'watch' | 'transaction';
+export type OperationName =
+  | 'append'
+  | 'set'
+  | 'get'
+  | 'lock'
+  | 'watch'
+  | 'transaction'
+  | 'transfer'
+  | 'hotTransfer'
+  | 'query';
 export type Operations = Readonly<Partial<Record<OperationName, Operation>>>;
 
 /** The 16 bytes of an entry or a value. */

@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import { type ChainableCommander, Redis } from 'ioredis';
+import { anyAccount, hotAccount } from '../overlap/accounts.ts';
 import {
   keyOf,
   keys,
@@ -20,6 +21,10 @@ type Redlock = new (
   using(names: string[], durationMs: number, fn: (signal: AbortSignal) => Promise<boolean>): Promise<boolean>;
 };
 
+const transferScript = `
+  redis.call('set', KEYS[1], (redis.call('get', KEYS[1]) or 0) - 1)
+  redis.call('set', KEYS[2], (redis.call('get', KEYS[2]) or 0) + 1)`;
+
 const connectAll = (urls: readonly string[]): Redis[] =>
   urls.map((url) => new Redis(url, { enableAutoPipelining: true }));
 
@@ -34,10 +39,13 @@ export class RedisClient extends Participant {
   protected readonly operations: Operations = {
     append: { call: () => this.#written(this.#pipeline().rpush('log', payloadText)) },
     set: { call: (index) => this.#written(this.#pipeline().set(keyOf(index), payloadText)) },
+    hotTransfer: { call: () => this.#written(this.#pipeline().evalsha(this.#transfer, 2, hotAccount, anyAccount())) },
     get: { call: (index) => this.#primary.get(keyOf(index)), isRight: (value) => value === payloadText },
   };
   readonly #servers: readonly Redis[];
   readonly #primary: Redis;
+  /** The hash of `transferScript`. */
+  #transfer = '';
   #writes: ChainableCommander | undefined;
   #sent: Promise<void> | undefined;
 
@@ -54,6 +62,7 @@ export class RedisClient extends Participant {
     const areOnline = async (): Promise<boolean> =>
       ((await client.#primary.info('replication')).match(/state=online/g) ?? []).length === replicas;
     await until(areOnline, () => 'the replicas of Redis have not connected');
+    client.#transfer = String(await client.#primary.script('LOAD', transferScript));
     await client.run('set', { inFlight: keys.length, operations: keys.length });
     await client.#primary.wait(replicas, 0);
     return client;
