@@ -89,7 +89,7 @@ const ofRanges = [
     'return',
   ],
   [
-    `${maps}/remote/remote-map-store.ts`,
+    `${maps}/remote/read-pages.ts`,
     'P12 a range mixes the pages of two moments',
     '[...page.changes, ...page.items]',
     'page.items',

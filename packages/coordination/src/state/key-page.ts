@@ -18,6 +18,8 @@ export class KeyPage {
   next: KeyPage | undefined;
   /** The size of all records, in bytes. */
   length: number;
+  /** No record has a greater version. */
+  versionMax = 0;
   #bytes: Uint8Array;
   /** The offset of each record. */
   readonly #starts: number[] = [];
@@ -30,7 +32,7 @@ export class KeyPage {
     this.firstKey = keyAt(bytes, 0);
     this.length = bytes.length;
     this.#bytes = bytes;
-    for (let at = 0; at < bytes.length; at = recordAt(bytes, at).end) this.#starts.push(at);
+    for (let at = 0; at < bytes.length; at = this.#note(bytes, at)) this.#starts.push(at);
   }
 
   get count(): number {
@@ -84,7 +86,7 @@ export class KeyPage {
     if (shift !== 0)
       for (let later = place + count; later < starts.length; later += 1) (starts[later] as number) += shift;
     const added: number[] = [];
-    for (let at = 0; at < records.length; at = recordAt(records, at).end) added.push(from + at);
+    for (let at = 0; at < records.length; at = this.#note(records, at)) added.push(from + at);
     if (count !== 1 || added.length !== 1) starts.splice(place, count, ...added);
     if (place === 0 && starts.length > 0) this.firstKey = this.keyAt(0);
   }
@@ -117,6 +119,13 @@ export class KeyPage {
     if (this.#bytes.length !== this.length) this.#bytes = this.#bytes.subarray(0, this.length);
     this.#isShared = true;
     return this.#bytes;
+  }
+
+  /** Notes the version of a new record. Returns its end. */
+  #note(bytes: Uint8Array, at: number): number {
+    const { version, end } = recordAt(bytes, at);
+    if (version > this.versionMax) this.versionMax = version;
+    return end;
   }
 
   #startOf(place: number): number {

@@ -117,7 +117,7 @@ export class MapItems {
       last = found.at(-1)?.version ?? last;
     };
     for (const [page, from, to] of this.spans(prefix))
-      for (let place = from; place < to; place += 1) {
+      for (let place = from; place < to && page.versionMax > after; place += 1) {
         const { version } = page.recordAt(place);
         if (after < version && version < last && found.push({ version, page, place }) >= 2 * countMax) trim();
       }

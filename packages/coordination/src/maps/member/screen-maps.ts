@@ -36,7 +36,7 @@ export async function screenPage(page: ItemPage, request: SelectionRequest, scre
 }
 
 export async function screenRange(page: RangePage, request: RangeRequest, screen: AnswerScreen): Promise<RangePage> {
-  const listing = accessTo({ map: request.map, key: request.prefix, isPrefix: true });
+  const listing = accessTo({ map: request.map, key: request.prefix, isPrefix: true }, request.isWatch);
   const items = await shownOf(listing, page.items, screen);
   const last = page.items.at(-1);
   if (items.length > 0 || page.isLast || last === undefined)

@@ -27,6 +27,8 @@ const readBytesMax = 8 * 1024 * 1024;
 const pageBytes = 1024 * 1024;
 /** So many items always exceed the size of a page. */
 const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));
+/** A page of more items would hold the member up, and a busy map could outrun its history before the next one. */
+const rangeItemsMax = 4_096;
 /** Takes the place of a key that the client may not read. No map has this name. */
 const refusedKey: KeyAddress = { map: '', key: '' };
 
@@ -58,13 +60,14 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     (keys) => (table) => itemsAt(table, keys),
   );
   serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request), screenPage);
-  serve(
-    'maps/range',
-    checkedRange,
-    ({ map, prefix }) => [accessTo({ map, key: prefix, isPrefix: true })],
-    (request) => (table) => rangePageOf(table, request),
-    screenRange,
-  );
+  for (const isWatch of [false, true])
+    serve(
+      isWatch ? 'maps/watchedRange' : 'maps/range',
+      (request) => ({ ...checkedRange(request), isWatch }),
+      ({ map, prefix }) => [accessTo({ map, key: prefix, isPrefix: true }, isWatch)],
+      (request) => (table) => rangePageOf(table, request),
+      screenRange,
+    );
   serve(
     'maps/changes',
     checkedSelection,
@@ -171,7 +174,7 @@ function rangePageOf(table: MapTable, request: RangeRequest): RangePage {
   const items: MapItem[] = [];
   let bytes = 0;
   for (const item of table.range(request)) {
-    if (bytes >= pageBytes) return { version, items, changes, isLast: false };
+    if (bytes >= pageBytes || items.length === rangeItemsMax) return { version, items, changes, isLast: false };
     items.push(item);
     bytes += bytesOf(item);
   }

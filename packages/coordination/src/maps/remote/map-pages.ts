@@ -25,6 +25,8 @@ export interface ItemPage {
 export interface RangeRequest extends KeyRange {
   /** The version of the table at the previous page; 0 for the first page. */
   readonly since: number;
+  /** True if the page belongs to a watch. The member sets it, by the name of the service. */
+  readonly isWatch?: boolean;
 }
 
 /** The first items of a range, in the order of their keys. */

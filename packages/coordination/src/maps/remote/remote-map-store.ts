@@ -9,12 +9,11 @@ import type { ChangeContent, ItemSource, MapStore, StoreReadOptions, WatchReceiv
 import type { ChangeBatch } from '../watches/waiting-watches.ts';
 import { KeyFetcher } from './key-fetcher.ts';
 import { readKeysMax } from './key-query.ts';
-import type { ItemPage, RangePage, SelectionRequest } from './map-pages.ts';
+import type { ItemPage, SelectionRequest } from './map-pages.ts';
+import { readRange, readSelection } from './read-pages.ts';
 
 /** The maximum number of times that a transaction fetches keys. Each key whose name depends on another value needs one more fetch. */
 const fetchesMax = 100;
-/** The maximum number of pages that one call reads. The largest maps fill about 2,048 pages, unless they change meanwhile. */
-const pagesMax = 8_192;
 /** While a member is too old for a format, the client asks again after this many milliseconds. */
 const formatMs = 5_000;
 
@@ -69,63 +68,12 @@ export class RemoteMapStore implements MapStore {
   }
 
   async items(map: string, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
-    const { items } = await this.#select({ map, key: '', isPrefix: true }, { mode: modeOf(consistency), signal });
-    return items;
+    const options = { mode: modeOf(consistency), signal };
+    return (await readSelection(this.#link, { map, key: '', isPrefix: true }, options)).items;
   }
 
   async range(range: KeyRange, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
-    const options = { mode: modeOf(consistency), signal };
-    const items = await this.#readRange(range, options).catch(async (error: unknown) => {
-      // An older member lacks the service, and can only send all keys with the prefix.
-      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
-      return (await this.#select({ map: range.map, key: range.prefix, isPrefix: true }, options)).items;
-    });
-    const inOrder = items.filter(({ key }) => key > range.after).sort((one, other) => (one.key < other.key ? -1 : 1));
-    return inOrder.slice(0, range.limit);
-  }
-
-  /** Reads at least the items of a range, page by page. The result is the content at the version of the last page. */
-  async #readRange(range: KeyRange, options: QueryOptions): Promise<readonly MapItem[]> {
-    const items = new Map<string, MapItem>();
-    let position = { after: range.after, since: 0 };
-    for (let pages = 0; pages < pagesMax; pages += 1) {
-      const request = { ...range, ...position, limit: range.limit - items.size };
-      const { value: page } = await this.#link.query<RangePage>('maps/range', request, options);
-      if (page.changes === null) {
-        items.clear();
-        position = { after: range.after, since: 0 };
-        continue;
-      }
-      for (const change of [...page.changes, ...page.items])
-        if (change.value === undefined) items.delete(change.key);
-        else if (change.key > range.after) items.set(change.key, change as MapItem);
-      if (page.isLast || items.size >= range.limit) return [...items.values()];
-      position = { after: page.items.at(-1)?.key ?? position.after, since: page.version };
-    }
-    throw new MapCompactedError(range.map, position.since);
-  }
-
-  /** Reads the selected items page by page. The result is the content at the version of the last page. */
-  async #select(
-    selection: Omit<SelectionRequest, 'after'>,
-    options: QueryOptions,
-  ): Promise<Pick<ItemPage, 'version' | 'items'>> {
-    const items = new Map<string, MapItem>();
-    let position = { after: 0, since: 0 };
-    for (let pages = 0; pages < pagesMax; pages += 1) {
-      const { value: page } = await this.#link.query<ItemPage>('maps/page', { ...selection, ...position }, options);
-      if (page.outdated === null) {
-        items.clear();
-        position = { after: 0, since: 0 };
-        continue;
-      }
-      // A key that was set again has moved to the end of its map, so it appears on this page or on a later one.
-      for (const key of page.outdated) items.delete(key);
-      for (const item of page.items) items.set(item.key, item);
-      if (page.isLast) return { version: page.version, items: [...items.values()] };
-      position = { after: page.items.at(-1)?.version ?? 0, since: page.version };
-    }
-    throw new MapCompactedError(selection.map, position.since);
+    return readRange(this.#link, range, { mode: modeOf(consistency), signal });
   }
 
   async usage(signal: AbortSignal | undefined): Promise<MapUsage> {
@@ -157,7 +105,10 @@ export class RemoteMapStore implements MapStore {
     options: QueryOptions,
   ): Promise<number> {
     if (typeof start !== 'number') {
-      const { version, items } = await this.#select(selection, { ...options, isLinearizable: start === 'latest' });
+      const { version, items } = await readSelection(this.#link, selection, {
+        ...options,
+        isLinearizable: start === 'latest',
+      });
       receiver.begin(items);
       return version;
     }

@@ -1,0 +1,82 @@
+// Reads many keys from a member, page by page. Each result is the content at the version of its last page.
+import { isPaxakosError } from '@paxakos/core/contracts';
+import { MapCompactedError } from '@paxakos/errors';
+import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import type { KeyRange } from '../../state/key-selection.ts';
+import type { MapItem } from '../../state/map-entry.ts';
+import type { ItemPage, RangePage, SelectionRequest } from './map-pages.ts';
+
+/** The maximum number of pages that one call reads. The largest maps fill about 3,000 pages, unless they change meanwhile. */
+const pagesMax = 8_192;
+
+type Link = Pick<ClusterLink, 'query'>;
+type Selection = Omit<SelectionRequest, 'after'>;
+
+interface Content {
+  readonly version: number;
+  readonly items: MapItem[];
+}
+
+/** Resolves to the items of a range, in the order of their keys. */
+export async function readRange(link: Link, range: KeyRange, options: QueryOptions): Promise<readonly MapItem[]> {
+  const { items } =
+    (await byKey(link, 'maps/range', range, options).catch(ignoreOlderMember)) ??
+    (await byVersion(link, { map: range.map, key: range.prefix, isPrefix: true }, options));
+  const inOrder = items.filter(({ key }) => key > range.after).sort((one, other) => (one.key < other.key ? -1 : 1));
+  return inOrder.slice(0, range.limit);
+}
+
+/** Resolves to the selected items, in the order of their versions. The client sorts them: a member would search all keys for each page. */
+export async function readSelection(link: Link, selection: Selection, options: QueryOptions): Promise<Content> {
+  const { map, key: prefix, isPrefix, isWatch } = selection;
+  const range = { map, prefix, after: '', limit: Number.MAX_SAFE_INTEGER };
+  const service = isWatch ? 'maps/watchedRange' : 'maps/range';
+  const content = isPrefix ? await byKey(link, service, range, options).catch(ignoreOlderMember) : undefined;
+  content?.items.sort((one, other) => one.version - other.version);
+  return content ?? byVersion(link, selection, options);
+}
+
+/** An older member lacks the service. */
+function ignoreOlderMember(error: unknown): undefined {
+  if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+}
+
+/** Resolves to at least the items of a range, in any order. */
+async function byKey(link: Link, service: string, range: KeyRange, options: QueryOptions): Promise<Content> {
+  const items = new Map<string, MapItem>();
+  let position = { after: range.after, since: 0 };
+  for (let pages = 0; pages < pagesMax; pages += 1) {
+    const request = { ...range, ...position, limit: range.limit - items.size };
+    const { value: page } = await link.query<RangePage>(service, request, options);
+    if (page.changes === null) {
+      items.clear();
+      position = { after: range.after, since: 0 };
+      continue;
+    }
+    for (const change of [...page.changes, ...page.items])
+      if (change.value === undefined) items.delete(change.key);
+      else if (change.key > range.after) items.set(change.key, change as MapItem);
+    if (page.isLast || items.size >= range.limit) return { version: page.version, items: [...items.values()] };
+    position = { after: page.items.at(-1)?.key ?? position.after, since: page.version };
+  }
+  throw new MapCompactedError(range.map, position.since);
+}
+
+async function byVersion(link: Link, selection: Selection, options: QueryOptions): Promise<Content> {
+  const items = new Map<string, MapItem>();
+  let position = { after: 0, since: 0 };
+  for (let pages = 0; pages < pagesMax; pages += 1) {
+    const { value: page } = await link.query<ItemPage>('maps/page', { ...selection, ...position }, options);
+    if (page.outdated === null) {
+      items.clear();
+      position = { after: 0, since: 0 };
+      continue;
+    }
+    // A key that was set again has moved to the end of its map, so it appears on this page or on a later one.
+    for (const key of page.outdated) items.delete(key);
+    for (const item of page.items) items.set(item.key, item);
+    if (page.isLast) return { version: page.version, items: [...items.values()] };
+    position = { after: page.items.at(-1)?.version ?? 0, since: page.version };
+  }
+  throw new MapCompactedError(selection.map, position.since);
+}
