@@ -5,6 +5,7 @@ import { dataFolder } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { UsageError } from '../src/command-error.ts';
 import { authorizeBy, type Operation } from '../src/serve/client-rules.ts';
+import { absentRecipes } from '../src/serve/rule-methods.ts';
 import { rulesOf } from '../src/serve/rules-file.ts';
 
 function rulesWith(t: ExecutionContext, content: unknown, warn: (message: string) => void = () => {}) {
@@ -126,6 +127,36 @@ function saidAbout(t: ExecutionContext, rule: string, first = '{ "deny": "append
   }
   return said.join('\n');
 }
+
+test('rules: a method in the place of an operation is refused, with the rule that covers it', (t) => {
+  for (const [text, meant] of [
+    ['maps.setLimits', '"set", "name": "paxakos/limits"'],
+    ['setLimits', '"set", "name": "paxakos/limits"'],
+    ['client.maps.getLimits()', '"read", "name": "paxakos/limits"'],
+    ['maps.config.set', '"set", "name": "config"'],
+    ['map.delete', '"delete"'],
+    ['maps.transaction', '["set", "delete"]'],
+    ['maps.*', '["read", "watch", "set", "delete"]'],
+    ['locks.revoke', '"revoke"'],
+    ['Locks.using', '"lock"'],
+    ['elections.campaign', '["elect", "readElection"]'],
+    ['presence.list', '"readPresence"'],
+    ['schedules.pause', '"schedule"'],
+    ['node.append', '"append"'],
+  ]) {
+    const said = saidAbout(t, `{ "deny": "${text}" }`);
+    t.true(said.startsWith('error: "deny" in rule 2 in line 3') && said.endsWith(`write "deny": ${meant}`), said);
+  }
+  t.is(saidAbout(t, '{ "deny": "set", "name": "paxakos/limits" }'), '');
+});
+
+test('rules: the operation of a recipe that the member lacks gets a warning', (t) => {
+  const file = join(dataFolder(t), 'rules.json');
+  writeFileSync(file, JSON.stringify([{ deny: ['queues.push', 'config.set'] }, { allow: '*' }]));
+  const [warning = '', ...others] = absentRecipes(rulesOf(file), { queues: {} });
+  t.regex(warning, /rule 1 in line 1 .* "config.set", but this member has no recipe "config"/);
+  t.deepEqual(others, []);
+});
 
 test('rules: a text that matches less than it seems to gets its line, and the spelling that was meant', (t) => {
   for (const [field, text, meant, level = 'warning'] of [

@@ -8,6 +8,7 @@ import { UsageError } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { type Operation, ofRecipes, type Range, type Rule } from './client-rules.ts';
 import { idleRules, overruling } from './idle-rules.ts';
+import { fieldsForMethod } from './rule-methods.ts';
 import { doubtAbout, itemsIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
 import { example, parseRules } from './rules-syntax.ts';
 
@@ -93,9 +94,7 @@ function ruleOf(source: Source, node: Node): Omit<Rule, 'number' | 'line'> {
     throw new UsageError(`"proven" in ${source.placeOf(proven)} is no boolean: write true or false`);
   const verb = allows ? 'allow' : 'deny';
   const named = textsOf(source, verb, fields.get(verb) as Node);
-  const operations = named.flatMap((text) =>
-    operationsOf(`"${verb}" in ${source.placeOf(text)}`, text.value, fields.has('key')),
-  );
+  const operations = named.flatMap((text) => operationsOf(verb, source.placeOf(text), text.value, fields.has('key')));
   return {
     allows,
     operations,
@@ -131,15 +130,21 @@ function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
   return fields;
 }
 
-function operationsOf(where: string, text: string, hasKey: boolean): readonly Operation[] {
+function operationsOf(verb: string, place: string, text: string, hasKey: boolean): readonly Operation[] {
   const possible = allOperations.filter((operation) => hasKeys[operation] || !hasKey);
   const found = possible.filter((operation) => text === '*' || text === operation);
   if (found.length > 0) return text === '*' && !hasKey ? [...found, ofRecipes] : found;
-  if (/^\w+\.[\w.]+$/.test(text)) return [text as Operation];
+  const fields = fieldsForMethod(verb, text);
+  if (fields === undefined && /^\w+\.[\w.]+$/.test(text)) return [text as Operation];
   const meant = itemsIn(text, true).flatMap(
     (item) => wordLike(item, ['*', ...possible]) ?? synonyms[wordLike(item, Object.keys(synonyms)) ?? ''] ?? '',
   );
   const guess = meant.length > 0 && !meant.includes('') ? `; you may mean ${spelled(meant)}` : '';
+  const where = `"${verb}" in ${place}`;
+  if (fields !== undefined && guess === '' && !Object.hasOwn(hasKeys, text))
+    throw new UsageError(
+      `${where} has ${showText(text)}, which is no operation, and would never match: write ${fields}`,
+    );
   throw new UsageError(
     `${where} has ${showText(text)}: ${hasKey ? 'with "key", ' : ''}use *, ${possible.join(', ')}${guess}`,
   );

@@ -66,7 +66,7 @@ export class NodeServer {
     const route = this.#routes.get(path);
     if (!isLocal(request))
       return sendJson(response, 403, { error: 'FORBIDDEN', reason: 'web pages and other machines have no access' });
-    if (route === undefined) return sendJson(response, 404, { error: 'NOT_FOUND', reason: 'not found' });
+    if (route === undefined) return sendJson(response, 404, { error: 'NOT_FOUND', reason: this.#unknownPath(path) });
     const { method, serve } = route;
     if (request.method !== method) {
       const reason = `${request.method} is not allowed for ${path}: use ${method}`;
@@ -76,6 +76,17 @@ export class NodeServer {
       if (response.headersSent) response.destroy();
       else sendJson(response, 503, { error: 'FAILED', reason: reasonOf(error) });
     });
+  }
+
+  #unknownPath(path: string): string {
+    const meant = `/${
+      path
+        .toLowerCase()
+        .replace(/^\/+(api\/)?/, '')
+        .split(/[^a-z]/)[0]
+    }`;
+    const routes = [...this.#routes].filter(([each]) => each === meant || meant === '/' || !this.#routes.has(meant));
+    return `there is no path ${path.slice(0, 200)}: use ${routes.map(([each, { method }]) => `${method} ${each}`).join(', ')}`;
   }
 
   async #append(request: IncomingMessage, response: ServerResponse): Promise<void> {

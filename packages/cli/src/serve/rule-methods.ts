@@ -1,0 +1,58 @@
+// A rule names operations, but its author knows the methods. With a dot, the name of a method would pass for the operation of a recipe.
+import { type Operation, ofRecipes, type Rule } from './client-rules.ts';
+import { spelled, wordLike } from './rule-spelling.ts';
+
+/** The operations for which `authorize` is asked, by API and method. */
+const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Operation[]>>>> = {
+  maps: {
+    'get entries read getLimits': ['read'],
+    watch: ['watch'],
+    'set increment setLimits': ['set'],
+    delete: ['delete'],
+    'transaction update write': ['set', 'delete'],
+  },
+  locks: {
+    'take using lock acquire': ['lock'],
+    'holdersOf watch read readLock': ['readLock'],
+    'list listLocks': ['listLocks'],
+    revoke: ['revoke'],
+  },
+  elections: { 'run elect': ['elect'], 'leaderOf watch read readElection': ['readElection'] },
+  presence: { 'join update leave': ['join'], 'list watch read readPresence': ['readPresence'] },
+  schedules: {
+    'run pause resume remove schedule': ['schedule'],
+    trigger: ['trigger'],
+    'list history overview listSchedules': ['listSchedules'],
+  },
+  '': { append: ['append'], 'query watch': ['query'] },
+};
+const apis = Object.keys(operationsOf).filter((api) => api !== '');
+
+/** Returns the fields with which a rule covers a method such as `maps.setLimits`, or `undefined` if the text names none. */
+export function fieldsForMethod(verb: string, text: string): string | undefined {
+  const path = text.replace(/^(node|client|replica|paxakos)\.|\(\)$/g, '').split(/[.:/]/);
+  const method = path.pop() ?? '';
+  const [owner, map] = path;
+  const api = owner === undefined ? undefined : wordLike(owner, apis);
+  if (owner !== undefined && api === undefined) return undefined;
+  const all = (api === undefined ? ['', ...apis] : [api]).flatMap((each) => Object.entries(operationsOf[each] ?? {}));
+  const found = all.filter(([methods]) => wordLike(method, methods.split(' ')));
+  // A recipe may be called `lock`, but no recipe can take the name of `locks`.
+  const meant = found.length === 0 && api !== undefined && api === owner ? all : found;
+  if (meant.length === 0) return undefined;
+  const name = /limits?$/i.test(method) ? 'paxakos/limits' : map;
+  const operations = spelled([...new Set(meant.flatMap(([, each]) => each))]);
+  return `"${verb}": ${operations}${name === undefined ? '' : `, "name": ${JSON.stringify(name)}`}`;
+}
+
+/** Returns a warning for each operation whose recipe a member does not seem to have. A recipe is free to name its operations otherwise. */
+export function absentRecipes(rules: readonly Rule[] | undefined, node: object): readonly string[] {
+  return (rules ?? []).flatMap(({ line, number, operations }) =>
+    operations.flatMap((operation) => {
+      const [recipe = '', rest] = operation.split('.');
+      if (rest === undefined || operation === ofRecipes || recipe in node) return [];
+      const problem = `has "${operation}", but this member has no recipe "${recipe}", so it may never match`;
+      return `warning: rule ${number} in line ${line} of --rules ${problem}: add the recipe to --member, or put a map, lock, query or type of entry into "name"`;
+    }),
+  );
+}
