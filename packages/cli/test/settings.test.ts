@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
+import { checkAmbiguity } from '../src/ambiguous-time.ts';
 import { millisecondsOf } from '../src/cli/settings.ts';
 import { clientsOf } from '../src/cluster/connection.ts';
 import { doubtAbout, valueIn } from '../src/cluster/map-values.ts';
@@ -102,6 +103,28 @@ test('a time may be zero, have days, or have several parts', (t) => {
   for (const text of ['', '1h30', '1month', '1e3s', '0x', '-1d'])
     t.throws(() => msOf(text), { instanceOf: UsageError });
   t.throws(() => millisecondsOf('--timeout', '0s'), { message: /from 1ms/ });
+});
+
+test('a time with two readings gets a message that names both', (t) => {
+  const said = (text: string): string => {
+    const lines: string[] = [];
+    checkAmbiguity('--ttl', text, (line) => lines.push(line));
+    return lines.join();
+  };
+  t.is(said('6M'), 'warning: --ttl is "6M", which counts as 6 minutes: write 6m for 6 minutes, or 180d for 6 months');
+  t.is(millisecondsOf('--ttl', '6M'), 360_000);
+  t.regex(said('1M15d'), /1m15d for 1 minute, or 30d15d for 1 month$/);
+  t.regex(said('1.500s'), /1.5s for 1.5 s, or 1500s for 1500 s$/);
+  t.regex(said('1.30h'), /78m for 78 minutes, or 1h30m for 1 hour and 30 minutes$/);
+  for (const plain of ['6m', '6MIN', '500MS', '1H30M', '6M30S', '1.5h', '1.25h', '0.250s', '0'])
+    t.is(said(plain), '', plain);
+  for (const [text, message] of [
+    ['30', /30s for 30 seconds, or 30ms for 30 milliseconds$/],
+    ['1:30', /1h30m for 1 hour and 30 minutes, or 1m30s for 1 minute and 30 seconds$/],
+    ['1,500ms', /1.5ms for 1.5 ms, or 1500ms for 1500 ms$/],
+    ['P6M', /6m for 6 minutes, or 180d for 6 months$/],
+  ] as const)
+    t.throws(() => millisecondsOf('--wait', text), { instanceOf: UsageError, message });
 });
 
 test('a value gets a warning only if it may become something else than was meant', (t) => {

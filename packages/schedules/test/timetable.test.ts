@@ -152,6 +152,8 @@ test('dialects: the error for a foreign spelling gives ours', (t) => {
     ['15 10 ? * 6L 2030-2031', "'0 15 10 * * FRIL 2030-2031'"],
     ['rate(5 minutes)', 'the number 300000'],
     ['@every 1h30m', 'the number 5400000'],
+    ['6M', "the number 360000, which is an interval in milliseconds, for 6 minutes, or as '0 0 1 */6 *' for 6 months"],
+    ['60', 'the number 60, which is an interval in milliseconds, or as 60000 for 60 seconds'],
     ['every hour', 'the number 3600000'],
     ['60000', 'the number 60000'],
     ['*/90 * * * *', 'the number 5400000'],

@@ -2,6 +2,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import * as shared from 'paxakos/environment';
+import { checkAmbiguity } from '../ambiguous-time.ts';
 import { UsageError } from '../command-error.ts';
 import { durationMsOf } from '../duration.ts';
 
@@ -45,6 +46,7 @@ export function millisecondsOf(
   max: number = dayMs,
 ): number | undefined {
   if (text === undefined) return undefined;
+  checkAmbiguity(name, text);
   const ms = Math.round(durationMsOf(text));
   if (ms >= min && ms <= max) return ms;
   const range =

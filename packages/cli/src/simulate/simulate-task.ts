@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { type ProfileName, profileNames } from '@paxakos/simulator';
+import { checkAmbiguity } from '../ambiguous-time.ts';
 import { UsageError } from '../command-error.ts';
 import { parseDuration } from '../duration.ts';
 import type { RunSettings } from './run-settings.ts';
@@ -77,6 +78,7 @@ function campaignOf(given: SimulateArguments, settings: RunSettings): CampaignTa
   const { endless: isEndless, time, shrink: shrinks } = given;
   refuseBeside(given, ['keep', 'trace'], 'needs a single run', 'select the run with --seed');
   if (isEndless) refuseBeside(given, ['seeds', 'time'], 'cannot be combined with --endless', 'leave out one of them');
+  if (time !== undefined) checkAmbiguity('--time', time);
   const timeMs = time === undefined ? Number.POSITIVE_INFINITY : parseDuration(time);
   if (timeMs === undefined || (timeMs > timeMsMax && time !== undefined))
     throw new UsageError(`--time is ${time}: use a duration such as 90s, 10m or 1.5h, at most 500h`);

@@ -13,7 +13,10 @@ export const longMsMax: number = 36_525 * 86_400_000;
  */
 export function checkedMs(option: string, value: unknown, min = 1, max: number = msMax): number {
   if (typeof value === 'number' && value >= min && value <= max) return value;
-  throw new InvalidError(option, value, `pass a number of milliseconds ${rangeOf(min, max)}`);
+  const count = typeof value === 'string' ? Number(/^(\d+) ?M$/.exec(value)?.[1]) : 0;
+  const readings =
+    count > 0 ? `; ${count} minutes are ${count * 60_000}, and ${count} months about ${count * 30 * 86_400_000}` : '';
+  throw new InvalidError(option, value, `pass a number of milliseconds ${rangeOf(min, max)}${readings}`);
 }
 
 /**

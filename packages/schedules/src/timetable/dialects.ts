@@ -74,7 +74,8 @@ function differenceIn(fields: readonly string[]): string | undefined {
 export function ownSpellingOf(given: string): string | undefined {
   const text = given.replace(/^(?:cron|rate)\((.*)\)$|^["'](.*)["']$/i, '$1$2').replace(/ #.*/, '');
   const intervalMs = intervalIn(text.toLowerCase());
-  if (intervalMs !== undefined) return `the number ${intervalMs}, which is an interval in milliseconds`;
+  if (intervalMs !== undefined)
+    return `the number ${intervalMs}, which is an interval in milliseconds${otherReadingOf(text)}`;
   const [, rest, zone] = /^(.*) ([A-Z][a-z]+\/[\w/+-]+|UTC)$/.exec(text) ?? [];
   if (rest !== undefined && isValid(rest)) return `'${rest}', with the option timeZone: '${zone}'`;
   const fields = text.split(' ');
@@ -91,6 +92,15 @@ export function ownSpellingOf(given: string): string | undefined {
     .map((each) => typeof each === 'string' && mended(each))
     .find((each) => each && isValid(each));
   return found ? `'${found}'` : undefined;
+}
+
+/** Some tools read `6M` as months, and `60` as seconds. */
+function otherReadingOf(interval: string): string {
+  if (/^[1-9]\d{0,2}$/.test(interval)) return `, or as ${interval}000 for ${interval} seconds`;
+  const count = Number(/^(?:@?every )?(\d+) ?M$/.exec(interval)?.[1]);
+  if (!(count > 0)) return '';
+  const monthly = 12 % count === 0 ? `'0 0 1 */${count} *'` : 'a cron expression';
+  return `, for ${count} minutes, or as ${monthly} for ${count} months`;
 }
 
 /** Reads `@every 1h30m`, `5 minutes`, `60000`, and a step that is too long for its field. */

@@ -1,0 +1,57 @@
+// Finds the times that people read in two ways. A valid one keeps its meaning, because released scripts may rely on it.
+import { showText } from '@paxakos/settings';
+import { UsageError } from './command-error.ts';
+import { durationMsOf } from './duration.ts';
+import { say } from './terminal/output.ts';
+
+/** What a time may mean, and a spelling that means only that. */
+type Reading = readonly [meaning: string, spelling: string];
+
+const names = { ms: 'millisecond', s: 'second', m: 'minute', h: 'hour', M: 'month' } as const;
+
+const counted = (count: number | string, unit: keyof typeof names): string =>
+  `${Number(count)} ${names[unit]}${Number(count) === 1 ? '' : 's'}`;
+
+const reading = (...parts: readonly (readonly [count: string, unit: keyof typeof names])[]): Reading => [
+  parts.map(([count, unit]) => counted(count, unit)).join(' and '),
+  parts.map(([count, unit]) => `${Number(count)}${unit}`).join(''),
+];
+
+/** If the text is a valid time, the first reading is the one that counts. */
+function readingsOf(text: string): readonly [Reading, Reading] | undefined {
+  // After hours, or before seconds, an M can only be minutes.
+  const [, months, rest = ''] = /^P?(\d+(?:\.\d+)?) ?M( ?\d[\d.]* ?[wdhmWDH].*)?$/.exec(text) ?? [];
+  if (months !== undefined)
+    return [
+      [counted(months, 'm'), `${months}m${rest}`],
+      [counted(months, 'M'), `${Math.round(Number(months) * 30)}d${rest}`],
+    ];
+  if (/^[1-9]\d*$/.test(text)) return [reading([text, 's']), reading([text, 'ms'])];
+  const [, before, after = ''] = /^(\d+):([0-5]\d)$/.exec(text) ?? [];
+  if (before !== undefined) return [reading([before, 'h'], [after, 'm']), reading([before, 'm'], [after, 's'])];
+  const [, whole = '', digits = '', unit = ''] = /^(\d+)[.,](\d+) ?([a-z]+)$/.exec(text.toLowerCase()) ?? [];
+  const fraction = Number(`${whole}.${digits}`);
+  const decimal: Reading = [`${fraction} ${unit}`, `${fraction}${unit}`];
+  const unitMs = durationMsOf(`1${unit}`);
+  if (unitMs > 0 && /^[1-9]\d{0,2}$/.test(whole) && /^\d\d0$/.test(digits))
+    return [decimal, [`${whole}${digits} ${unit}`, `${whole}${digits}${unit}`]];
+  const units = ({ 3600000: ['h', 'm'], 60000: ['m', 's'] } as const)[unitMs];
+  if (units === undefined || !/^([1-4]0|[14]5)$/.test(digits)) return undefined;
+  const [large, small] = units;
+  return [reading([(fraction * 60).toFixed(1), small]), reading([whole, large], [digits, small])];
+}
+
+/** A command may read an option several times. */
+const warned = new Set<string>();
+
+/** Names both readings of an ambiguous time: in a warning if it is valid, and otherwise in a `UsageError`. */
+export function checkAmbiguity(name: string, text: string, warn: (line: string) => void = say): void {
+  const readings = readingsOf(text);
+  if (readings === undefined) return;
+  const remedy = `write ${readings.map(([meaning, spelling]) => `${spelling} for ${meaning}`).join(', or ')}`;
+  if (Number.isNaN(durationMsOf(text)))
+    throw new UsageError(`${name} is ${showText(text)}: use a time with its unit; ${remedy}`);
+  const line = `warning: ${name} is ${showText(text)}, which counts as ${readings[0][0]}: ${remedy}`;
+  if (!warned.has(line)) warn(line);
+  warned.add(line);
+}
