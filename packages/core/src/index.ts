@@ -101,6 +101,7 @@ export type {
   Storage,
   StorageErrorCode,
   StorageHolders,
+  StorageProgress,
   StorageStatus,
   StorageTrouble,
   StoredLog,

@@ -5,6 +5,7 @@ import type {
   RoundRange,
   Snapshot,
   Storage,
+  StorageProgress,
   StorageTrouble,
   StoredLog,
   StoredSnapshot,
@@ -70,6 +71,7 @@ export class StableStorage implements Storage {
   #retainedFrom: RoundNum = 1;
   #onFailure: ((error: StorageError) => void) | undefined;
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
+  #onProgress: ((progress: StorageProgress) => void) | undefined;
   /** The trouble that `open` has found. */
   #found: StorageTrouble | undefined;
   #defersChanges = false;
@@ -115,6 +117,10 @@ export class StableStorage implements Storage {
     if (this.#found !== undefined) this.#report(this.#found);
   }
 
+  onProgress(listener: ((progress: StorageProgress) => void) | undefined): void {
+    this.#onProgress = listener;
+  }
+
   deferChanges(): void {
     this.#defersChanges = true;
   }
@@ -157,7 +163,9 @@ export class StableStorage implements Storage {
   }
 
   async openSnapshot(): Promise<StoredSnapshot | undefined> {
-    return this.#opened().snapshots.open();
+    return this.#opened().snapshots.open((bytes, bytesTotal) =>
+      this.#onProgress?.({ step: 'readSnapshot', bytes, bytesTotal }),
+    );
   }
 
   async *read(rounds: RoundRange): AsyncGenerator<Uint8Array> {
@@ -214,7 +222,9 @@ export class StableStorage implements Storage {
       await makeDirectories(this.#files, this.#directory);
       lock = withChecks(await this.#lock());
       const files = guardedFiles(this.#files, lock);
-      const recovered = await recoverLog(files, this.#directory, segmentBytes, true);
+      const recovered = await recoverLog(files, this.#directory, segmentBytes, true, (scanned, total) =>
+        this.#onProgress?.({ step: 'checkLog', bytes: scanned * segmentBytes, bytesTotal: total * segmentBytes }),
+      );
       const setbacks = new Setbacks(this.#directory, (trouble) => this.#report(trouble));
       const writer = new LogWriter(files, lock, this.#directory, recovered, segmentBytes, setbacks);
       if (!this.#defersChanges) await writer.begin();
@@ -263,19 +273,41 @@ export class StableStorage implements Storage {
       .map((segment) => ({ segment, blocks: segment.blocks() }));
     this.#hasBackup = hasBackup;
     const backup = hasBackup && snapshot === undefined && { backup: this.#readBackup() };
-    return { records: this.#read(captured, { position }), ...backup };
+    const bytesTotal = captured.flatMap(({ blocks }) => blocks).reduce((sum, { offset, end }) => sum + end - offset, 0);
+    let bytes = 0;
+    const onBlock = ({ offset, end }: Block): void => {
+      bytes += end - offset;
+      this.#onProgress?.({ step: 'readLog', bytes, bytesTotal });
+    };
+    return { records: this.#read(captured, { position }, onBlock), ...backup };
   }
 
   async *#readBackup(): AsyncGenerator<Uint8Array> {
     try {
-      yield* readPlacedBackup(this.#files, this.#directory);
+      yield* this.#counted('readSnapshot', readPlacedBackup(this.#files, this.#directory));
     } catch (error) {
       throw storageErrors.failed(this.#directory, error);
     }
   }
 
-  async *#read(captured: readonly SegmentBlocks[], selection: RecordSelection): AsyncGenerator<Uint8Array> {
-    const check = (): void => void this.#opened();
+  async *#counted(step: StorageProgress['step'], parts: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    let bytes = 0;
+    for await (const part of parts) {
+      bytes += part.length;
+      this.#onProgress?.({ step, bytes });
+      yield part;
+    }
+  }
+
+  async *#read(
+    captured: readonly SegmentBlocks[],
+    selection: RecordSelection,
+    onBlock?: (block: Block) => void,
+  ): AsyncGenerator<Uint8Array> {
+    const check = (next?: Block): void => {
+      this.#opened();
+      if (next !== undefined) onBlock?.(next);
+    };
     const done = (segment: Segment): Promise<void> => this.#deleteIfUnread(segment).catch(() => {});
     try {
       yield* readRecords(this.#files, captured, selection, check, done);
@@ -293,9 +325,10 @@ export class StableStorage implements Storage {
     // The records that the snapshot covers must be durable first.
     await writer.append([]);
     const sourceErrors: unknown[] = [];
+    const parts = this.#onProgress === undefined ? snapshot : this.#counted('saveSnapshot', snapshot);
     const data = async function* (): AsyncGenerator<Uint8Array> {
       try {
-        yield* snapshot;
+        yield* parts;
       } catch (error) {
         sourceErrors.push(error);
         throw error;

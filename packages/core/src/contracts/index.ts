@@ -94,7 +94,15 @@ export { type Session, SessionExpiredError, type SessionTicket } from './session
 export type { Snapshot, SnapshotSource } from './snapshot.ts';
 export type { ApplyContext, ApplyHandlers, State, StateFactory } from './state.ts';
 export type { Participation, Status, StorageStatus } from './status.ts';
-export type { LogRecord, Storage, StorageHolders, StorageTrouble, StoredLog, StoredSnapshot } from './storage.ts';
+export type {
+  LogRecord,
+  Storage,
+  StorageHolders,
+  StorageProgress,
+  StorageTrouble,
+  StoredLog,
+  StoredSnapshot,
+} from './storage.ts';
 export type { Transport, TransportTrouble } from './transport.ts';
 export { UpgradeError } from './upgrade-error.ts';
 export type { Versions } from './versions.ts';

@@ -53,6 +53,14 @@ export interface StorageTrouble {
   readonly reason: string;
 }
 
+/** How far a storage has got with one step. */
+export interface StorageProgress {
+  readonly step: 'checkLog' | 'readSnapshot' | 'readLog' | 'saveSnapshot';
+  readonly bytes: number;
+  /** An estimate, if the storage has one. */
+  readonly bytesTotal?: number;
+}
+
 /** The content of a storage at the time it is opened. */
 export interface StoredLog {
   /**
@@ -126,6 +134,8 @@ export interface Storage {
    * listener immediately.
    */
   onTrouble?(listener: (trouble: StorageTrouble) => void): void;
+  /** Sets or removes the listener for the steps that can make a start long. It is first called once `open` no longer waits for another node. */
+  onProgress?(listener: ((progress: StorageProgress) => void) | undefined): void;
   /**
    * Replaces a note: a few bytes beside the log, which a power cut may lose or damage. A failure does not poison the storage. `name` consists of
    * lower-case letters and hyphens. Without notes, a node that restarts forgets which formats the members read that are down.

@@ -41,6 +41,7 @@ import { loadEditGuard } from './load-edit-guard.ts';
 import { loadFeatureLayers } from './load-features.ts';
 import { loadMetrics, loadTracing, type MetricsOption, type TracingOption } from './load-monitoring.ts';
 import { storageOf, storageWait, withRemedies } from './node-storage.ts';
+import { withProgress } from './start-progress.ts';
 import type { StartedNode } from './started-node.ts';
 import { type DrainOptions, stopOnSignals } from './stop-on-signals.ts';
 
@@ -333,7 +334,8 @@ async function startWith(
     ...(wrapped !== undefined && { transport: wrapped }),
     ...(measured.storage !== undefined && { storage: measured.storage }),
   });
-  const node = await all.reduce((below, decoration) => below.with(decoration as never), builder).start();
+  const decorated = all.reduce((below, decoration) => below.with(decoration as never), builder);
+  const node = await withProgress<PaxakosNode>(store, options, () => decorated.start());
   try {
     if (isAddress(transport)) checkFounders(transport, bus as Transport, node, rest.members);
     return guard.equipped(node);

@@ -31,7 +31,7 @@ export async function* readRecords(
   files: FileSystem,
   captured: readonly SegmentBlocks[],
   selection: RecordSelection,
-  check: () => void,
+  check: (next?: Block) => void,
   done: (segment: Segment) => Promise<void>,
 ): AsyncGenerator<Uint8Array> {
   for (const { segment } of captured) segment.readers += 1;
@@ -43,7 +43,7 @@ export async function* readRecords(
       const file = await files.open(segment.path, 'read');
       try {
         for (const block of blocks) {
-          check();
+          check(block);
           yield* recordsOf(segment, block.offset, await blockOf(file, block), selection);
         }
       } finally {

@@ -36,6 +36,7 @@ export async function recoverLog(
   directory: string,
   capacityBytes: number,
   skipsCovered = false,
+  onSegment?: (scanned: number, total: number) => void,
 ): Promise<RecoveredLog> {
   const names = await files.list(directory);
   const newest = names.reduce((highest, name) => Math.max(highest, snapshotNumber(name) ?? 0), 0);
@@ -45,7 +46,7 @@ export async function recoverLog(
   const markedRecords = readSyncMark(names);
   const isNew = numbers.length === 0 && snapshot === undefined && markedRecords === 0;
   if (isNew) return newLog(files, directory, names, capacityBytes);
-  const found = await scanLog(files, directory, numbers, snapshot, markedRecords, skipsCovered);
+  const found = await scanLog(files, directory, numbers, snapshot, markedRecords, skipsCovered, onSegment);
   const repair = async (): Promise<OpenFile> => {
     const file = await repairEnd(files, found);
     try {

@@ -48,11 +48,14 @@ export async function scanLog(
   snapshot: SnapshotHeader | undefined,
   markedRecords: number,
   skipsCovered: boolean,
+  onSegment?: (scanned: number, total: number) => void,
 ): Promise<ScannedLog> {
   const scanner = new LogScanner(files, directory, snapshot, skipsCovered);
   const first = snapshot?.firstSegment ?? 1;
   let next = first;
-  for (const number of numbers.filter((each) => each >= first)) {
+  const needed = numbers.filter((each) => each >= first);
+  for (const [at, number] of needed.entries()) {
+    onSegment?.(at, needed.length);
     if (number > next) scanner.skip(next, number);
     await scanner.scan(number);
     next = number + 1;

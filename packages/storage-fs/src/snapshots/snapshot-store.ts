@@ -23,9 +23,10 @@ export class SnapshotStore {
   }
 
   /** Opens the newest snapshot. Its file remains until the reader is closed. */
-  open(): StoredSnapshot | undefined {
+  open(onRead?: (bytes: number, bytesTotal: number) => void): StoredSnapshot | undefined {
     if (this.#newest === undefined) return undefined;
     const reader = new SnapshotReader(this.#files, this.#directory, this.#newest, (closed) => this.#closed(closed));
+    reader.onRead = onRead;
     this.#open.add(reader);
     return reader;
   }
@@ -63,6 +64,7 @@ class SnapshotReader implements StoredSnapshot {
   readonly #directory: string;
   readonly #onClose: (reader: SnapshotReader) => Promise<void>;
   #isClosed = false;
+  onRead: ((bytes: number, bytesTotal: number) => void) | undefined;
 
   constructor(
     files: FileSystem,
@@ -93,8 +95,11 @@ class SnapshotReader implements StoredSnapshot {
       const path = snapshotPath(this.#directory, this.header.number);
       const file = await this.#files.open(path, 'read');
       try {
+        let bytes = from;
         for await (const data of readBlocks(file, path, this.header, from, to)) {
           check();
+          bytes += data.length;
+          this.onRead?.(bytes, this.bytesLength);
           yield data;
         }
       } finally {

@@ -1,0 +1,46 @@
+// A large directory takes a minute to load. Without a word from it, an operator would take the process for hung, and start it anew.
+import { type Clock, type Storage, type StorageProgress, systemClock } from '@paxakos/core';
+import { type LoggerOption, ProblemLog } from '@paxakos/logging';
+
+/** The time until the first line, and between two lines, in milliseconds. */
+const reportMs = 5_000;
+/** A start that has less to do is slow for another reason, such as a busy machine. */
+const bytesMin = 2 ** 20;
+
+const deeds: Readonly<Record<StorageProgress['step'], string>> = {
+  checkLog: 'checks its log',
+  readSnapshot: 'reads its snapshot',
+  readLog: 'replays its log',
+  saveSnapshot: 'stores a snapshot',
+};
+
+const megabytes = (bytes: number): string => Math.round(bytes / 1e6).toLocaleString('en');
+
+/** Runs `start`, and logs the progress of the storage if that takes long. */
+export async function withProgress<Node>(
+  storage: Storage | false | undefined,
+  {
+    id,
+    logger,
+    clock = systemClock,
+  }: { readonly id: string; readonly logger?: LoggerOption; readonly clock?: Clock | undefined },
+  start: () => Promise<Node>,
+): Promise<Node> {
+  if (!storage || storage.onProgress === undefined) return start();
+  const log = new ProblemLog(logger, clock, String(id));
+  let beganAt: number | undefined;
+  let reportedAt: number | undefined;
+  const time = (): string => `${Math.round((clock.now() - (beganAt ?? 0)) / 1_000)} s`;
+  storage.onProgress(({ step, bytes, bytesTotal }) => {
+    beganAt ??= clock.now();
+    if (clock.now() - (reportedAt ?? beganAt) < reportMs || (bytesTotal ?? bytes) < bytesMin) return;
+    reportedAt = clock.now();
+    const amount = `${megabytes(bytes)}${bytesTotal === undefined ? '' : ` of ${megabytes(bytesTotal)}`} MB`;
+    log.always('warn', `this node is still starting after ${time()}: it ${deeds[step]}, ${amount} so far`, {
+      code: 'longStart',
+    });
+  });
+  const node = await start().finally(() => storage.onProgress?.(undefined));
+  if (reportedAt !== undefined) log.always('warn', `this node has started after ${time()}`, { code: 'longStartEnded' });
+  return node;
+}
