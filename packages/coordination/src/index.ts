@@ -34,6 +34,7 @@ export {
   elections,
   type Term,
 } from './elections/elections.ts';
+export * from './jobs.ts';
 export type { TakeLockOptions } from './locks/lock-options.ts';
 export { type LocksOptions, locks } from './locks/locks.ts';
 export type {
@@ -73,7 +74,11 @@ export {
 export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';
 export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
 export type { TransactionMap } from './maps/transactions/map-transaction.ts';
-export type { TransactionFunction, TransactionOptions } from './maps/transactions/transaction-runner.ts';
+export type {
+  PlanningFunction,
+  TransactionFunction,
+  TransactionOptions,
+} from './maps/transactions/transaction-runner.ts';
 export * from './own/index.ts';
 export type { TypeGate } from './own/type-gate.ts';
 export { eachGroupIn, groupsIn, type PresenceGroup } from './presence/group-listing.ts';
@@ -82,6 +87,7 @@ export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-a
 export * from './recipe/index.ts';
 export type { OwnState } from './state/combined-state.ts';
 export { type CoordinatedState, coordinated } from './state/coordinated.ts';
+export type { JobPlanner, PlanOptions } from './state/job-plans.ts';
 export type {
   ExpireEntry,
   MapCondition,
@@ -90,4 +96,4 @@ export type {
   MapOutcome,
   TransactEntry,
 } from './state/map-entry.ts';
-export type { MapLimits, MapUsage } from './state/map-room.ts';
+export type { MapLimits, MapUsage, RoomUsage } from './state/map-room.ts';

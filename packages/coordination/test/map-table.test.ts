@@ -161,7 +161,7 @@ test('MapTable: remembers 4,096 changes', (t) => {
 });
 
 test('MapTable: refuses to restore an unknown format', (t) => {
-  t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 5 as never }), { code: 'PAXAKOS_INVALID' });
+  t.throws(() => new MapTable({ ...new MapTable().freeze(), format: 99 as never }), { code: 'PAXAKOS_INVALID' });
 });
 
 test('MapTable: a batch has the effect and the outcomes of its transactions, and no bytes make it throw', (t) => {

@@ -18,11 +18,12 @@ export class MapConflictError extends PaxakosError {
 
 /** The maps of the cluster have no room for this change, and nothing has changed. Code: `PAXAKOS_MAP_FULL`. */
 export class MapFullError extends PaxakosError {
-  constructor() {
-    const remedy = 'delete some keys, or raise the limits with maps.setLimits() or "paxakos map limits"';
+  constructor(hasJobs = false) {
+    const jobs = hasJobs ? ', or jobs and finished dates have reached theirs, by default 262,144 and 256 MiB' : '';
+    const remedy = `delete some keys${hasJobs ? ' or jobs' : ''}, or raise the limits with maps.setLimits() or "paxakos map limits"`;
     super(
       'PAXAKOS_MAP_FULL',
-      `all maps together have reached their limit, by default 65,536 keys and 64 MiB: ${remedy}`,
+      `all maps together have reached their limit, by default 65,536 keys and 64 MiB${jobs}: ${remedy}`,
     );
   }
 }

@@ -9,7 +9,7 @@ import type { TransactionRunner } from './transactions/transaction-runner.ts';
 export interface MapParts {
   readonly store: MapStore;
   readonly writer: ChangeWriter;
-  readonly transactions: Pick<TransactionRunner<unknown>, 'carryOut'>;
+  readonly transactions: Pick<TransactionRunner, 'carryOut'>;
   readonly pauses: WorkPauses;
 }
 

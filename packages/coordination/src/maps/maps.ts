@@ -11,7 +11,7 @@ import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { type ClientServices, type ClientsNeeds, Probe } from '@paxakos/link';
 import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
-import type { MapEntry } from '../state/map-entry.ts';
+import { jobsMap, type MapEntry } from '../state/map-entry.ts';
 import { isLibraryMap } from '../state/map-room.ts';
 import { ChangeWriter } from './calls/change-writer.ts';
 import { MapFormat } from './calls/map-format.ts';
@@ -28,10 +28,12 @@ import { guardMaps } from './member/map-guard.ts';
 import { watchRoom } from './member/room-watch.ts';
 import { serveMaps } from './member/serve-maps.ts';
 import {
+  type PlanningFunction,
   type TransactionFunction,
   type TransactionOptions,
   TransactionRunner,
 } from './transactions/transaction-runner.ts';
+import { withJobs } from './transactions/with-jobs.ts';
 
 /** A node's maps, by name. Each has a schema that validates and types its values, or `true` to allow any value. */
 export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };
@@ -55,7 +57,7 @@ export type MapTransactions<Values, Inputs = object> = {
   /**
    * Changes several keys of one or more maps at once: either all changes take effect, or none. `fn` receives the maps and must be
    * synchronous. If another change interferes with the keys that `fn` has read, `fn` runs again. Processes that contend for a key
-   * take turns.
+   * take turns. With `schedules: true`, the second argument of `fn` can `plan` and `cancel` jobs, which count as changed keys.
    *
    * @returns The result of `fn`.
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if other changes interfere 100 times, `MapFullError` (`PAXAKOS_MAP_FULL`) if there
@@ -69,7 +71,7 @@ export type MapTransactions<Values, Inputs = object> = {
    * });
    * ```
    */
-  transaction<Result>(fn: TransactionFunction<Values, Result, Inputs>, options?: TransactionOptions): Promise<Result>;
+  transaction<Result>(fn: PlanningFunction<Values, Result, Inputs>, options?: TransactionOptions): Promise<Result>;
 };
 
 /**
@@ -143,15 +145,23 @@ export function mapsOver(
   whenAborted(store.closed ?? store.signal, () => pauses.end());
   const transactions = new TransactionRunner(store, writer, pauses, formats);
   const parts = { store, writer, transactions, pauses };
+  let hasJobs = false;
   const api = {
     ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, parts)])),
     transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) =>
-      transactions.run(fn, options),
+      transactions.run(withJobs(fn, hasJobs), options),
   };
   const opener: MapOpener = {
     further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined), parts),
-    separate: (name, own) =>
-      mapsOver(store, [[name, undefined]], own, isLibraryMap(name) ? new LibraryWriter(store) : undefined),
+    separate(name, own) {
+      hasJobs ||= name === jobsMap;
+      return mapsOver(
+        store,
+        [[name, undefined]],
+        own,
+        isLibraryMap(name) && name !== jobsMap ? new LibraryWriter(store) : undefined,
+      );
+    },
   };
   // Programs list their maps with `Object.keys`, and may have a map with the name of one of these calls.
   for (const [name, value] of Object.entries(limitCalls(parts)))

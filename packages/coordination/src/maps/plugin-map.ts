@@ -1,5 +1,6 @@
 import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
 import { currentState } from '../state/coordinated.ts';
+import { jobsMap } from '../state/map-entry.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
 import { recipeCodec } from './recipe-codec.ts';
@@ -17,16 +18,25 @@ export interface RecipeData extends PluginMap {
   readonly map: ClusterMap;
 }
 
+const owners = new WeakMap<RecipeData, object>();
+
 /** Returns a further map of the member or the client whose API is `maps`. Applications do not need this function. */
 export function pluginMap(maps: object, name: string): RecipeData {
   const opener = openerOf(maps);
   if (opener === undefined)
     throw new InvalidError('maps', maps, 'pass node.maps or client.maps, and do not switch maps off with a flag');
   const own = opener.separate(name, recipeCodec) as ClusterMaps<Record<string, unknown>>;
-  return {
+  const data: RecipeData = {
     map: own[name] as ClusterMap,
     transaction: (fn, options) => own.transaction((all) => fn(all[name] as TransactionMap), options),
   };
+  owners.set(data, maps);
+  return data;
+}
+
+/** Opens the jobs of the process to which `data` belongs, and lets its transactions plan. Applications do not need this function. */
+export function jobsBeside(data: RecipeData): RecipeData {
+  return pluginMap(owners.get(data) as object, jobsMap);
 }
 
 /**

@@ -5,6 +5,9 @@ import {
   batchVersion,
   type CallOperation,
   type CallOutcome,
+  jobsMap,
+  jobsVersion,
+  limitsVersion,
   type MapCall,
   type MapCondition,
   mapsVersion,
@@ -29,10 +32,18 @@ const turnStep = 7;
 const keptSetStep = 8;
 const keptIncrementStep = 9;
 const limitsStep = 10;
+/** A change of the limits with `addsJobRoom`. It exists from version 6 on. */
+const jobRoomStep = 12;
 /** The kinds that are the only step of their call. */
-const soleSteps: readonly number[] = [incrementStep, prefixStep, keptIncrementStep, limitsStep];
+const soleSteps: readonly number[] = [incrementStep, prefixStep, keptIncrementStep, limitsStep, jobRoomStep];
 /** The last kind of each version. */
-const lastSteps: Readonly<Record<number, number>> = { 2: refusedStep, 3: turnStep, 4: limitsStep };
+const lastSteps: Readonly<Record<number, number>> = {
+  2: refusedStep,
+  3: turnStep,
+  4: limitsStep,
+  5: limitsStep,
+  6: jobRoomStep,
+};
 
 /** Each type and each wish is encoded as its index. `count` and `turn` precede the outcome whose fields they hold. */
 const outcomeTypes = [
@@ -107,8 +118,9 @@ export function readItems<Item>(
 export function versionOf(call: BatchCall): number {
   if (call === 'refused') return batchVersion;
   const { step, operations } = call;
+  if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
   const keepsTtl = step?.kind === 'increment' ? step.keepTtl : operations.some(({ keepTtl }) => keepTtl);
-  return keepsTtl === true || step?.kind === 'limits' ? mapsVersion : step === undefined ? batchVersion : stepVersion;
+  return keepsTtl === true || step?.kind === 'limits' ? limitsVersion : step === undefined ? batchVersion : stepVersion;
 }
 
 /** Writes the lowest version that can express the calls. */
@@ -150,7 +162,7 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
     return writer.u8(wishes.indexOf(step.wish));
   }
   if (step.kind === 'limits') {
-    writer.u8(limitsStep);
+    writer.u8(step.addsJobRoom ? jobRoomStep : limitsStep);
     writer.varint(step.keysMax);
     return writer.varint(step.bytesMax);
   }
@@ -164,6 +176,8 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
 function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']> {
   if (kind === turnStep)
     return { kind: 'turn', place: reader.varint(), skip: reader.varint(), wish: wishes[reader.u8()] ?? 'none' };
+  if (kind === jobRoomStep)
+    return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint(), addsJobRoom: true };
   if (kind === limitsStep) return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint() };
   const { map, key } = reader.key();
   if (kind === prefixStep) return { kind: 'prefix', map, key, upTo: reader.varint() };

@@ -72,8 +72,15 @@ export type Transaction = Pick<TransactEntry, 'conditions' | 'operations'>;
 export const batchVersion = 2;
 /** Version 3 adds the `step` of a call. */
 export const stepVersion = 3;
-/** The highest version of the format `maps`. Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps room of their own. */
-export const mapsVersion = 4;
+/** Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps room of their own. */
+export const limitsVersion = 4;
+/** Version 6 adds `jobsMap`, and gives jobs and finished dates room of their own. */
+export const jobsVersion = 6;
+/** The highest version of the format `maps`. */
+export const mapsVersion = 6;
+
+export const schedulesMap = 'paxakos/schedules';
+export const jobsMap = 'paxakos/jobs';
 
 /** An operation of a batch. With `keepTtl`, a key that has a time to live keeps its deadline, and `ttlMs` applies only to any other. */
 export interface CallOperation extends MapOperation {
@@ -95,6 +102,8 @@ export interface LimitsChange {
   readonly kind: 'limits';
   readonly keysMax: number;
   readonly bytesMax: number;
+  /** Also gives jobs and finished dates their room. */
+  readonly addsJobRoom?: boolean;
 }
 
 /** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. */

@@ -1,4 +1,5 @@
 import type { LimitUse } from '@paxakos/link';
+import { jobsMap, schedulesMap } from './map-entry.ts';
 
 /** The limits of all maps of a cluster together. */
 export interface MapLimits {
@@ -8,14 +9,27 @@ export interface MapLimits {
   readonly bytesMax: number;
 }
 
-/** The limits of the application's maps, and how much of them is in use. */
-export interface MapUsage extends MapLimits {
+/** Limits, and how much of them is in use. */
+export interface RoomUsage extends MapLimits {
   readonly keyCount: number;
   readonly bytes: number;
 }
 
+/** The limits of the application's maps, and how much of them is in use. */
+export interface MapUsage extends RoomUsage {
+  /** Exists if schedules use room of their own. Until they need it, they count with the application's maps. */
+  readonly schedules?: RoomUsage;
+  /** Exists if jobs and finished dates use room of their own. */
+  readonly jobs?: RoomUsage;
+}
+
 /** The limits of a new cluster, and the lowest ones. */
 export const defaultLimits: MapLimits = { keysMax: 65_536, bytesMax: 64 * 1024 * 1024 };
+
+/** The limits of jobs, unless those of the maps are higher. */
+const jobLimits: MapLimits = { keysMax: 262_144, bytesMax: 256 * 1024 * 1024 };
+/** The start or the end of a run adds at most this many bytes to that room. */
+const runBytesMax = 8 * 1024;
 
 /** A number of keys, and their size in bytes. */
 interface MapSize {
@@ -26,64 +40,118 @@ interface MapSize {
 /** Returns true for a map of the library, such as that of schedules. */
 export const isLibraryMap = (map: string): boolean => map.startsWith('paxakos/');
 
+export type RoomName = 'application' | 'library' | 'jobs';
+const roomNames: readonly RoomName[] = ['application', 'library', 'jobs'];
+
+/** Returns the room of a key. Among schedules, only the record of a finished date has a time to live. */
+export function roomOf(map: string, hasTtl: boolean): RoomName {
+  if (!isLibraryMap(map)) return 'application';
+  return map === jobsMap || (hasTtl && map === schedulesMap) ? 'jobs' : 'library';
+}
+
+/** What a change adds to a room, or takes from it. */
+export interface Growth extends MapSize {
+  readonly room: RoomName;
+  /** True if no room had the key before. */
+  readonly isNew: boolean;
+}
+
 /**
- * Counts what the maps contain, and decides whether more fits. From format 4 on, the limits apply twice: to the maps of the application,
- * and to those of the library. Before, all maps share the default limits.
+ * Counts what the maps contain, and decides whether more fits. At first, all maps share the default limits. From format 4 on, the limits
+ * apply twice: to the maps of the application, and to those of the library. Format 6 adds a third room, for jobs and finished dates.
  */
 export class MapRoom {
   /** Exists from the first entry of format 4 on. */
   limits: MapLimits | undefined;
-  readonly #application: MapSize = { keys: 0, bytes: 0 };
-  readonly #library: MapSize = { keys: 0, bytes: 0 };
+  hasJobRoom: boolean;
+  readonly #sizes: Readonly<Record<RoomName, MapSize>> = {
+    application: { keys: 0, bytes: 0 },
+    library: { keys: 0, bytes: 0 },
+    jobs: { keys: 0, bytes: 0 },
+  };
 
-  constructor(limits: MapLimits | undefined) {
+  constructor(limits: MapLimits | undefined, hasJobRoom: boolean) {
     this.limits = limits;
+    this.hasJobRoom = hasJobRoom;
+  }
+
+  /** The rooms that have limits of their own. */
+  get names(): readonly RoomName[] {
+    return roomNames.filter((name) => this.countedIn(name) === name);
   }
 
   get usage(): MapUsage {
-    const { keys, bytes } = this.#usedBy(false);
-    return { ...(this.limits ?? defaultLimits), keyCount: keys, bytes };
+    const [schedules, jobs] = [this.#usageOf('library'), this.#usageOf('jobs')];
+    return {
+      ...this.#usageOf('application'),
+      ...(schedules.keyCount > 0 && { schedules }),
+      ...(jobs.keyCount > 0 && { jobs }),
+    };
   }
 
-  add(map: string, keys: number, bytes: number): void {
-    const size = isLibraryMap(map) ? this.#library : this.#application;
+  get isFullOfJobs(): boolean {
+    const { keyCount, keysMax, bytes, bytesMax } = this.#usageOf('jobs');
+    return keyCount >= keysMax || bytes >= bytesMax;
+  }
+
+  /** Returns the room whose limits apply to the keys of `room` in the present format. */
+  countedIn(room: RoomName): RoomName {
+    if (this.limits === undefined) return 'application';
+    return room === 'jobs' && !this.hasJobRoom ? 'library' : room;
+  }
+
+  add(room: RoomName, keys: number, bytes: number): void {
+    const size = this.#sizes[room];
     size.keys += keys;
     size.bytes += bytes;
   }
 
   /** Returns true if the maps may grow by these sizes. A transaction that frees as much as it takes always fits. */
-  fits(growths: readonly (MapSize & { readonly map: string })[]): boolean {
-    const { keysMax, bytesMax } = this.limits ?? defaultLimits;
-    return [false, true].every((isLibrary) => {
-      const used = this.#usedBy(isLibrary);
-      let keys = 0;
-      let bytes = 0;
-      for (const growth of growths) {
-        if (this.limits !== undefined && isLibraryMap(growth.map) !== isLibrary) continue;
-        keys += growth.keys;
-        bytes += growth.bytes;
-      }
-      return (keys <= 0 || used.keys + keys <= keysMax) && (bytes <= 0 || used.bytes + bytes <= bytesMax);
+  fits(growths: readonly Growth[]): boolean {
+    return this.names.every((name) => {
+      const used = this.#usageOf(name);
+      const own = growths.filter(({ room }) => this.countedIn(room) === name);
+      const { keys, bytes } = sumOf(own);
+      // Work that was accepted must be able to start and to end, also if the room is full or its limits were lowered.
+      if (name === 'jobs' && !own.some(({ isNew }) => isNew) && bytes <= runBytesMax) return true;
+      return (keys <= 0 || used.keyCount + keys <= used.keysMax) && (bytes <= 0 || used.bytes + bytes <= used.bytesMax);
     });
   }
 
   /** Returns true if the maps may grow by this size, whichever of them grow. */
   surelyFits(keys: number, bytes: number): boolean {
     const { keysMax, bytesMax } = this.limits ?? defaultLimits;
-    const [one, other] = [this.#application, this.#library];
-    return one.keys + other.keys + keys <= keysMax && one.bytes + other.bytes + bytes <= bytesMax;
+    const { application, library, jobs } = this.#sizes;
+    const keysLeft = keysMax - application.keys - library.keys - keys;
+    const bytesLeft = bytesMax - application.bytes - library.bytes - bytes;
+    if (jobs.keys <= keysLeft && jobs.bytes <= bytesLeft) return true;
+    const fitsJobs = jobs.keys + keys <= jobLimits.keysMax && jobs.bytes + bytes <= jobLimits.bytesMax;
+    return this.hasJobRoom && fitsJobs && keysLeft >= 0 && bytesLeft >= 0;
   }
 
-  /** Returns the use of the limits that apply to the maps of the application, or to those of the library. */
-  useOf(isLibrary: boolean): { readonly keys: LimitUse; readonly bytes: LimitUse } {
+  useOf(room: RoomName): { readonly keys: LimitUse; readonly bytes: LimitUse } {
+    const { keyCount, keysMax, bytes, bytesMax } = this.#usageOf(room);
+    return { keys: { used: keyCount, max: keysMax }, bytes: { used: bytes, max: bytesMax } };
+  }
+
+  #usageOf(room: RoomName): RoomUsage {
     const { keysMax, bytesMax } = this.limits ?? defaultLimits;
-    const { keys, bytes } = this.#usedBy(isLibrary);
-    return { keys: { used: keys, max: keysMax }, bytes: { used: bytes, max: bytesMax } };
+    const least = room === 'jobs' ? jobLimits : defaultLimits;
+    const { keys, bytes } = sumOf(
+      roomNames.filter((name) => this.countedIn(name) === room).map((name) => this.#sizes[name]),
+    );
+    return {
+      keysMax: Math.max(keysMax, least.keysMax),
+      bytesMax: Math.max(bytesMax, least.bytesMax),
+      keyCount: keys,
+      bytes,
+    };
   }
+}
 
-  #usedBy(isLibrary: boolean): MapSize {
-    const [one, other] = [this.#application, this.#library];
-    if (this.limits === undefined) return { keys: one.keys + other.keys, bytes: one.bytes + other.bytes };
-    return isLibrary ? other : one;
-  }
+function sumOf(sizes: readonly MapSize[]): MapSize {
+  return sizes.reduce((sum, { keys, bytes }) => ({ keys: sum.keys + keys, bytes: sum.bytes + bytes }), {
+    keys: 0,
+    bytes: 0,
+  });
 }

@@ -15,7 +15,9 @@ import {
   type CallOutcome,
   type ExpireEntry,
   type Increment,
+  jobsVersion,
   type LimitsChange,
+  limitsVersion,
   type MapCall,
   type MapChange,
   type MapEntry,
@@ -24,12 +26,13 @@ import {
   type MapOutcome,
   mapsVersion,
   type PrefixDeletion,
+  schedulesMap,
   stepVersion,
   type TickEntry,
   type Transaction,
 } from './map-entry.ts';
 import { MapItems } from './map-items.ts';
-import { defaultLimits, type MapLimits, MapRoom } from './map-room.ts';
+import { defaultLimits, type Growth, type MapLimits, MapRoom, roomOf } from './map-room.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
 
 /** The maximum length of a key or a map name, in characters. */
@@ -40,12 +43,12 @@ export const valueBytesMax: number = 1024 * 1024;
 /** The versions between these two were skipped after a restore. Only a lost cluster can have issued them. */
 type VersionGap = readonly [before: number, after: number];
 
-/** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` in 4. */
+/** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` from 4 on. */
 export interface FrozenMaps {
-  readonly format: 1 | 2 | 3 | 4;
+  readonly format: 1 | 2 | 3 | 4 | 6;
   /** The version of the last change. */
   readonly version: number;
-  /** In format 4, `pages` has the items and their deadlines instead. */
+  /** From format 4 on, `pages` has the items and their deadlines instead. */
   readonly items: readonly MapItem[];
   readonly history: readonly MapChange[];
   /** The version before the first change in `history`. */
@@ -82,7 +85,7 @@ export class MapTable {
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = nothing) {
-    if (![1, 2, 3, 4].includes(frozen.format))
+    if (![1, 2, 3, 4, 6].includes(frozen.format))
       throw new InvalidError(
         'maps.format',
         frozen.format,
@@ -95,14 +98,17 @@ export class MapTable {
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
     this.lifetimes = new KeyLifetimes(elapsedMs);
-    this.room = new MapRoom(frozen.limits);
+    this.room = new MapRoom(frozen.limits, frozen.format === jobsVersion);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
     const deadlines = new Map(frozen.deadlines);
     for (const { map, key, version: since, value, ttlMs } of frozen.items) {
       const lifetime = ttlMs === undefined ? undefined : { ttlMs, since, deadline: deadlines.get(since) };
       this.#itemsOf(map).set(key, since, lifetime, value);
     }
-    for (const [map, { size, bytes }] of this.#maps) this.room.add(map, size, bytes);
+    for (const [map, { size, bytes }] of this.#maps)
+      if (map !== schedulesMap) this.room.add(roomOf(map, false), size, bytes);
+    for (const item of this.range({ map: schedulesMap, prefix: '', after: '', limit: Number.POSITIVE_INFINITY }))
+      this.room.add(roomOf(schedulesMap, item.ttlMs !== undefined), 1, bytesOf(item));
   }
 
   /** The handlers for map entries. */
@@ -124,14 +130,19 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
-    if (this.room.limits !== undefined) return 4;
+    if (this.room.limits !== undefined) return this.room.hasJobRoom ? 6 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
 
   get limits(): Readonly<Record<string, LimitUse>> {
-    const [own, library] = [this.room.useOf(false), this.room.useOf(true)];
+    const [own, library, jobs] = [this.room.useOf('application'), this.room.useOf('library'), this.room.useOf('jobs')];
     const separate = this.room.limits && { library_map_keys: library.keys, library_map_bytes: library.bytes };
-    return { map_keys: own.keys, map_bytes: own.bytes, ...separate };
+    return {
+      map_keys: own.keys,
+      map_bytes: own.bytes,
+      ...separate,
+      ...(this.room.hasJobRoom && { jobs: jobs.keys, job_bytes: jobs.bytes }),
+    };
   }
 
   names(): Iterable<string> {
@@ -236,16 +247,27 @@ export class MapTable {
     this.#forgotten ??= new ForgottenKeys({ floor: this.#history.base, keys: [] });
   }
 
-  #batch({ type, bytes }: BatchEntry): Uint8Array {
-    const version = batchVersionOf(bytes) ?? 0;
-    if (version > mapsVersion) known({ type, version }, mapsVersion);
+  /** Plans and cancels jobs for an entry of the application. That entry has committed, so a lack of room cannot refuse them. */
+  changeJobs(operations: readonly MapOperation[]): void {
+    if (operations.length > 0) this.#enter(jobsVersion);
+    for (const operation of operations) this.#change(operation);
+  }
+
+  #enter(version: number): void {
     this.#upgrade();
     if (version >= stepVersion) this.#queue ??= this.#createQueue();
-    if (version === mapsVersion && this.room.limits === undefined) {
+    if ((version === limitsVersion || version === jobsVersion) && this.room.limits === undefined) {
       this.room.limits = defaultLimits;
       // Until now, the pages have depended on when this node last restored a snapshot. From now on, all members must have the same ones.
       for (const items of this.#maps.values()) items.repack();
     }
+    if (version === jobsVersion) this.room.hasJobRoom = true;
+  }
+
+  #batch({ type, bytes }: BatchEntry): Uint8Array {
+    const version = batchVersionOf(bytes) ?? 0;
+    if (version > mapsVersion) known({ type, version }, mapsVersion);
+    this.#enter(version);
     const calls = decodeBatch(bytes) ?? [];
     const allowed = calls.filter((call) => call !== 'refused');
     const isValid =
@@ -327,13 +349,17 @@ export class MapTable {
   #hasRoomFor(operations: readonly MapOperation[]): boolean {
     const bytesMax = operations.reduce((sum, operation) => sum + bytesOf(operation), 0);
     if (this.room.surelyFits(operations.length, bytesMax)) return true;
-    const growths = operations.map((operation) => {
-      const { map, key, value } = operation;
+    const growths: Growth[] = [];
+    for (const operation of operations) {
+      const { map, key, value, ttlMs } = operation;
       const former = this.#recordOf(operation);
-      const freed = former === undefined ? 0 : bytesOf({ map, key }) + former.valueBytes;
-      const keys = Number(value !== undefined) - Number(former !== undefined);
-      return { map, keys, bytes: (value === undefined ? 0 : bytesOf(operation)) - freed };
-    });
+      const isNew = former === undefined;
+      if (value !== undefined)
+        growths.push({ room: roomOf(map, ttlMs !== undefined), keys: 1, bytes: bytesOf(operation), isNew });
+      if (isNew) continue;
+      const bytes = -bytesOf({ map, key }) - former.valueBytes;
+      growths.push({ room: roomOf(map, former.lifetime !== undefined), keys: -1, bytes, isNew });
+    }
     return this.room.fits(growths);
   }
 
@@ -341,14 +367,17 @@ export class MapTable {
   #change({ map, key, value, ttlMs }: CallOperation, keepsTtl = false): void {
     if (value === undefined && !this.#maps.has(map)) return;
     const items = this.#itemsOf(map);
-    const { size, bytes } = items;
+    const { size } = items;
     const version = this.#version + 1;
     const kept = keepsTtl ? items.recordOf(key)?.lifetime : undefined;
     const lifetime = kept ?? (ttlMs === undefined ? undefined : { ttlMs, since: version, deadline: undefined });
     const former = value === undefined ? items.delete(key) : items.set(key, version, lifetime, value);
     if (former === undefined && value === undefined) return;
     this.#version = version;
-    this.room.add(map, items.size - size, items.bytes - bytes);
+    const keyBytes = bytesOf({ map, key });
+    if (former !== undefined)
+      this.room.add(roomOf(map, former.lifetime !== undefined), -1, -keyBytes - former.valueBytes);
+    if (value !== undefined) this.room.add(roomOf(map, lifetime !== undefined), 1, keyBytes + value.length);
     // A map whose only key is replaced moves to the end of the frozen table, as it does in older releases.
     if (former !== undefined && size === 1) this.#maps.delete(map);
     if (items.size === 1) this.#maps.set(map, items);

@@ -99,3 +99,5 @@ export function groupOf(lock: string): string | undefined {
 export function blocksGroup({ names, limit }: ClaimRequest): boolean {
   return names.some((name) => name.startsWith(groupPrefix)) && (names.length > 1 || limit !== Number.MAX_SAFE_INTEGER);
 }
+
+export const jobLockOf = (id: string): string => `paxakos/schedule/job/${id}`;

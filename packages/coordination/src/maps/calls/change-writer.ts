@@ -2,7 +2,7 @@ import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxak
 import { realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { bytesOf, entryChangesMax, excessOf } from '../../state/change-history.ts';
 import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../../state/map-batch.ts';
-import { batchVersion, type CallOutcome, type MapCall, mapsVersion, stepVersion } from '../../state/map-entry.ts';
+import { batchVersion, type CallOutcome, limitsVersion, type MapCall, stepVersion } from '../../state/map-entry.ts';
 import type { ChangeContent, MapStore } from '../map-store.ts';
 import { requestFor, SharedCall } from '../shared-call.ts';
 import { errorOf } from './outcome-errors.ts';
@@ -13,7 +13,7 @@ const batchBytesMax = 256 * 1024;
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
 /**
- * Members that have just started do not know each other's formats yet. So the first call that needs the highest one asks again, at this
+ * Members that have just started do not know each other's formats yet. So the first call that needs a recent one asks again, at this
  * interval and for this long, in milliseconds.
  */
 const formatAskMs = 100;
@@ -118,7 +118,7 @@ export class ChangeWriter {
       try {
         const wanted = this.#wanted;
         let format = await this.#store.formatUpTo(wanted);
-        if (format < wanted && wanted === mapsVersion) format = await this.#askAgain(format);
+        if (format < wanted && wanted >= limitsVersion) format = await this.#askAgain(format, wanted);
         // A call with a step may have arrived meanwhile.
         if (wanted === this.#wanted) await this.#send(this.#take(format >= batchVersion), format);
       } catch (error) {
@@ -129,16 +129,16 @@ export class ChangeWriter {
     this.#watchTime();
   }
 
-  async #askAgain(known: number): Promise<number> {
+  async #askAgain(known: number, wanted: number): Promise<number> {
     const { clock, signal } = this.#store;
     this.#asksUntil ??= clock.now() + formatWaitMsMax;
     const first = this.#first?.transaction;
     // A client's knowledge may be seconds old, and the last older process may have gone since.
     const isRefused = first !== undefined && !isReadable(first, known);
-    let format = isRefused ? await this.#store.formatUpTo(mapsVersion, true) : known;
-    while (format < mapsVersion && clock.now() < this.#asksUntil && !signal.aborted) {
-      format = await this.#store.formatUpTo(mapsVersion, true);
-      if (format < mapsVersion) await this.#pauses.pause(formatAskMs);
+    let format = isRefused ? await this.#store.formatUpTo(wanted, true) : known;
+    while (format < wanted && clock.now() < this.#asksUntil && !signal.aborted) {
+      format = await this.#store.formatUpTo(wanted, true);
+      if (format < wanted) await this.#pauses.pause(formatAskMs);
     }
     return format;
   }

@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError, MapConflictError, MapFullError } from '@paxakos/errors';
 import type { KeyAddress } from '../../state/key-selection.ts';
-import type { CallOutcome, MapCall, MapCondition } from '../../state/map-entry.ts';
+import { type CallOutcome, jobsMap, type MapCall, type MapCondition } from '../../state/map-entry.ts';
 
 /** Returns the error of a call that has changed nothing. */
 export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'committed' }>): Error {
@@ -11,7 +11,7 @@ export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'co
       return new MapConflictError(map, key, outcome.version === 0 ? undefined : outcome.version);
     }
     case 'full':
-      return new MapFullError();
+      return new MapFullError(call.operations.some(({ map, value }) => map === jobsMap && value !== undefined));
     case 'void':
       return new InvalidError('transaction', undefined, 'use a codec that preserves byte arrays', 'arrived malformed');
     case 'refused':
@@ -38,5 +38,7 @@ function textOf({ operations, step }: MapCall): string {
   if (step?.kind === 'prefix') return `delete the keys that begin with ${JSON.stringify(step.key)} of map ${step.map}`;
   const first = step?.kind === 'increment' ? step : operations[0];
   const others = operations.length > 1 ? ' together with the other keys of its transaction' : '';
+  if (first?.map === jobsMap)
+    return `plan or cancel jobs of the kind ${JSON.stringify(first.key.split('\n', 1)[0])}${others}`;
   return `change key ${JSON.stringify(first?.key)} of map ${first?.map}${others}`;
 }

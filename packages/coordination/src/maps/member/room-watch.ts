@@ -1,7 +1,7 @@
 import { type DecorationHost, type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { LimitUse } from '@paxakos/link';
 import { currentState } from '../../state/coordinated.ts';
-import { isLibraryMap } from '../../state/map-room.ts';
+import { type RoomName, roomOf } from '../../state/map-room.ts';
 import type { MapTable } from '../../state/map-table.ts';
 
 const checkMs = 500;
@@ -10,12 +10,19 @@ const warnedShares = [0.8, 0.99];
 const calmShare = 0.1;
 const namedMax = 3;
 
-const remedy = 'delete keys, give them a ttlMs, or raise the limits with maps.setLimits() or "paxakos map limits"';
+const subjects = { application: 'the maps', library: 'the maps of schedules', jobs: 'jobs and finished dates' };
+const ways = {
+  application: 'delete keys, give them a ttlMs',
+  library: 'remove schedules',
+  jobs: 'handle or cancel jobs',
+};
+const remedyOf = ({ room }: Tightest): string =>
+  `${ways[room]}, or raise the limits with maps.setLimits() or "paxakos map limits"`;
 
 /** The limit of which the greatest share is in use. */
 interface Tightest extends LimitUse {
   readonly unit: 'keys' | 'bytes';
-  readonly isLibrary: boolean;
+  readonly room: RoomName;
 }
 
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
@@ -26,7 +33,7 @@ export function watchRoom(host: DecorationHost): void {
     const use = table && tightestOf(table);
     if (use === undefined || levelOf(shareOf(use)) === 0) return undefined;
     // Every client can read this text, so only the warning names maps.
-    return { code: 'mapsNearlyFull', message: textOf(use), remedy, isTolerated: true };
+    return { code: 'mapsNearlyFull', message: textOf(use), remedy: remedyOf(use), isTolerated: true };
   });
   host.poll(async () => {
     const table = currentState(host)?.maps;
@@ -36,7 +43,7 @@ export function watchRoom(host: DecorationHost): void {
     if (level > warned)
       host.reportTrouble({
         type: 'warning',
-        reason: `${textOf(use)}; the largest are ${largestOf(table, use)}: ${remedy}`,
+        reason: `${textOf(use)}; the largest are ${largestOf(table, use)}: ${remedyOf(use)}`,
       });
     warned = Math.max(level, Math.min(warned, levelOf(shareOf(use) + calmShare)));
     return checkMs;
@@ -47,8 +54,8 @@ const shareOf = ({ used, max }: LimitUse): number => used / max;
 const levelOf = (share: number): number => warnedShares.filter((each) => share >= each).length;
 
 function tightestOf({ room }: MapTable): Tightest {
-  const all = [false, true].flatMap((isLibrary) =>
-    (['keys', 'bytes'] as const).map((unit) => ({ ...room.useOf(isLibrary)[unit], unit, isLibrary })),
+  const all = room.names.flatMap((name) =>
+    (['keys', 'bytes'] as const).map((unit) => ({ ...room.useOf(name)[unit], unit, room: name })),
   );
   return all.reduce((tightest, use) => (shareOf(use) > shareOf(tightest) ? use : tightest));
 }
@@ -58,14 +65,12 @@ function amountOf(count: number, unit: Tightest['unit']): string {
 }
 
 function textOf(use: Tightest): string {
-  const maps = use.isLibrary ? 'the maps of schedules' : 'the maps';
-  return `${maps} use ${Math.floor(100 * shareOf(use))} % of their limit of ${amountOf(use.max, use.unit)}`;
+  return `${subjects[use.room]} use ${Math.floor(100 * shareOf(use))} % of their limit of ${amountOf(use.max, use.unit)}`;
 }
 
-function largestOf(table: MapTable, { unit, isLibrary }: Tightest): string {
-  const isShared = table.room.limits === undefined;
+function largestOf(table: MapTable, { unit, room }: Tightest): string {
   return [...table.names()]
-    .filter((name) => isShared || isLibraryMap(name) === isLibrary)
+    .filter((name) => [false, true].some((hasTtl) => table.room.countedIn(roomOf(name, hasTtl)) === room))
     .map((name) => ({ name, size: unit === 'keys' ? table.sizeOf(name) : table.bytesIn(name) }))
     .sort((one, other) => other.size - one.size)
     .slice(0, namedMax)

@@ -86,6 +86,9 @@ export class MapTransaction {
     };
   }
 
+  /** Adds a change that depends on no read. */
+  readonly write = (operation: MapOperation): void => this.#change(operation, undefined);
+
   #change(operation: CallOperation, condition: MapCondition | undefined): void {
     const { map, key } = operation;
     if (condition !== undefined) {

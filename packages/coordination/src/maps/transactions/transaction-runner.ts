@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames, type WorkPauses } from '@paxakos/core/plugin-kit';
+import type { JobPlanner } from '../../state/job-plans.ts';
 import type { Transaction, Turn } from '../../state/map-entry.ts';
 import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
 import type { MapFormat } from '../calls/map-format.ts';
@@ -9,6 +10,7 @@ import type { ItemSource, MapStore } from '../map-store.ts';
 import { checkedSignal, SharedCall } from '../shared-call.ts';
 import { MapTransaction, type TransactionMap } from './map-transaction.ts';
 import { lingerMs, QueuePlace } from './queue-place.ts';
+import type { TransactionBody } from './with-jobs.ts';
 
 /** The number of attempts after which a transaction fails if other changes interfere each time. A wait for its turn does not count. */
 const attemptsMax = 100;
@@ -18,6 +20,12 @@ export type TransactionFunction<Values, Result, Inputs = object> = (
   maps: {
     readonly [Name in keyof Values]: TransactionMap<Values[Name], InputOf<Values, Inputs, Name>>;
   },
+) => Result;
+
+/** The body of a transaction that can also plan and cancel jobs. They are stored with its other changes, or not at all. */
+export type PlanningFunction<Values, Result, Inputs = object> = (
+  maps: Parameters<TransactionFunction<Values, Result, Inputs>>[0],
+  jobs: JobPlanner,
 ) => Result;
 
 /** The options of `transaction`. */
@@ -42,7 +50,7 @@ interface Plan<Result> {
 const firstTurn: Turn = { kind: 'turn', place: 0, skip: 0, wish: 'none' };
 
 /** Runs the transactions of one node or client. */
-export class TransactionRunner<Values> {
+export class TransactionRunner {
   readonly #store: MapStore;
   readonly #writer: ChangeWriter;
   readonly #pauses: WorkPauses;
@@ -61,7 +69,7 @@ export class TransactionRunner<Values> {
     this.#place = new QueuePlace(store, writer);
   }
 
-  async run<Result>(fn: TransactionFunction<Values, Result>, options: TransactionOptions = {}): Promise<Result> {
+  async run<Result>(fn: TransactionBody<Result>, options: TransactionOptions = {}): Promise<Result> {
     if (typeof fn !== 'function') throw new InvalidError('transaction', fn, 'pass a function that receives the maps');
     checkNames('transaction', options, ['signal']);
     const signal = checkedSignal('transaction', options.signal);
@@ -128,9 +136,9 @@ export class TransactionRunner<Values> {
     return { transaction, result, outcome };
   }
 
-  #draft<Result>(fn: TransactionFunction<Values, Result>, table: ItemSource): Draft<Result> {
+  #draft<Result>(fn: TransactionBody<Result>, table: ItemSource): Draft<Result> {
     const recorded = new MapTransaction(table);
-    const result = fn(recorded.maps(this.#formats) as never);
+    const result = fn(recorded.maps(this.#formats) as never, recorded.write);
     if (result instanceof Promise) {
       result.catch(() => {});
       throw new InvalidError('transaction', fn, 'pass a function that returns its result, not a promise');

@@ -1,0 +1,93 @@
+// A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
+import { InvalidError } from '@paxakos/core/contracts';
+import { checkNames } from '@paxakos/core/plugin-kit';
+import { recipeCodec } from '../maps/recipe-codec.ts';
+import { jobsMap, type MapOperation } from './map-entry.ts';
+
+/** The options of `plan`. */
+export interface PlanOptions<Data = unknown> {
+  /**
+   * The job does not run before this date, which lies in the years 1970 to 8999.
+   * @defaultValue at once
+   */
+  readonly at?: Date | undefined;
+  /** The job receives a copy. It must be plain JSON of at most 16 KiB. */
+  readonly data?: Data;
+}
+
+/** Plans jobs as a part of a change. Both calls throw `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
+export interface JobPlanner {
+  /** Stores a job for `schedules.handle`. It replaces the job with the same kind and key. */
+  plan<Data = unknown>(this: void, kind: string, key: string, options?: PlanOptions<Data>): void;
+  /** Removes a job if it exists, and aborts the signal of its run. */
+  cancel(this: void, kind: string, key: string): void;
+}
+
+/** The value that `plan` stores. Runs add further fields. */
+export interface JobPlan {
+  readonly format: 1;
+  /** In milliseconds since 1970. Without it, the job is due at once. */
+  readonly at?: number | undefined;
+  readonly data?: unknown;
+  /** The token of the run that has planned its own key again. That run is not aborted. */
+  readonly by?: number | undefined;
+  /** Set once the job has failed for good. */
+  readonly error?: string | undefined;
+}
+
+const dataBytesMax = 16 * 1024;
+const dateMsMax = 221_845_392_000_000;
+
+/** Returns the prefix of the stored keys of a kind. Throws an `InvalidError` if the kind is invalid. */
+export function jobPrefixOf(call: string, kind: unknown): string {
+  if (typeof kind === 'string' && /^[^\p{Cc}\p{Cs}]+$/u.test(kind) && kind.length <= 255) return `${kind}\n`;
+  throw new InvalidError(`${call}: the kind`, kind, 'pass a string of 1 to 255 characters, without control characters');
+}
+
+/** Returns the key under which a job is stored. Throws an `InvalidError` if the kind or the key is invalid. */
+export function jobIdOf(call: string, kind: unknown, key: unknown): string {
+  const prefix = jobPrefixOf(call, kind);
+  if (typeof key === 'string' && /^\P{Cs}+$/u.test(key) && key.length <= 512) return prefix + key;
+  throw new InvalidError(`${call}: the key`, key, 'pass a well-formed string of 1 to 512 characters');
+}
+
+/** Returns the calls that pass their changes to `write`. `runOf` returns the token of a job's run if the calls come from that run. */
+export function jobPlanner(
+  write: (operation: MapOperation) => void,
+  runOf?: (id: string) => number | undefined,
+): JobPlanner {
+  return {
+    plan(kind, key, options = {}) {
+      const id = jobIdOf('plan', kind, key);
+      write(operationOf(id, checkedPlan(options, runOf?.(id))));
+    },
+    cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
+  };
+}
+
+/** Returns the change that stores a job as failed for good, for a caller that must not throw. */
+export function failedPlan(kind: string, key: string, error: string): MapOperation {
+  return operationOf(jobIdOf('plan', kind, key), { format: 1, error: error.slice(0, 200) });
+}
+
+const operationOf = (key: string, plan: JobPlan): MapOperation => ({
+  map: jobsMap,
+  key,
+  value: recipeCodec.encode(plan),
+});
+
+/** Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
+export function checkedPlan(options: PlanOptions, by: number | undefined, others: readonly string[] = []): JobPlan {
+  // A date has no properties, so the job would run at once.
+  if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }');
+  checkNames('plan', options, ['at', 'data', ...others]);
+  const { at, data } = options;
+  if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax))
+    throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999');
+  const bytes = data === undefined ? 0 : recipeCodec.encode(data).length;
+  if (bytes <= dataBytesMax) return { format: 1, at: at?.getTime(), data, by };
+  throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', `has ${bytes} bytes`);
+}
+
+/** The date may come from another realm, or from fake timers. */
+const isDate = (value: unknown): boolean => Object.prototype.toString.call(value) === '[object Date]';

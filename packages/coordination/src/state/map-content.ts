@@ -1,0 +1,27 @@
+import { combinedState } from './coordinated.ts';
+
+/** A key as its last change has left it. A deleted key has no value. */
+export interface StoredKey {
+  readonly map: string;
+  readonly key: string;
+  readonly version: number;
+  readonly value?: Uint8Array;
+}
+
+/** The maps in the state of a member. The object follows each entry, until a snapshot replaces the state. */
+export interface MapContent {
+  /** The version of the last change. */
+  readonly version: number;
+  readonly room: { readonly isFullOfJobs: boolean };
+  sizeOf(map: string): number;
+  get(map: string, key: string): StoredKey | undefined;
+  /** Yields keys in their order. The maps must not change meanwhile. */
+  range(range: { map: string; prefix: string; after: string; limit: number }): Iterable<StoredKey>;
+  /** Returns `undefined` if some of these changes are forgotten. */
+  changesAfter(version: number): readonly StoredKey[] | undefined;
+}
+
+/** Returns the maps in a coordinated state, for the services of schedules. Applications do not need this function. */
+export function mapsIn(state: unknown): MapContent {
+  return combinedState(state).maps;
+}
