@@ -248,11 +248,13 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    *
    * Pass `mayWait: true` if the wrapper can wait before it calls `next`. It then gets a copy of each entry, because the caller may meanwhile
    * fill its object for the next append.
+   *
+   * An entry for whose type `skips` returns true goes past the wrapper. It is neither copied nor encoded again.
    */
   aroundAppend(
     this: void,
     wrap: (next: AppendFunction) => AppendFunction,
-    options?: { readonly mayWait?: boolean },
+    options?: { readonly mayWait?: boolean; readonly skips?: (type: string) => boolean },
   ): void;
   /**
    * Wraps each attempt of an append from the application and from the layers above, and of a change of the members. The entry is already

@@ -1,3 +1,4 @@
+import { exceedsAsJson } from '../bytes/encode-within.ts';
 import { decodeUtf8, isText } from '../bytes/utf8.ts';
 import type { AnyLogEntry, Codec, Entry, SessionTicket } from '../contracts/index.ts';
 import { InvalidError } from '../contracts/index.ts';
@@ -24,6 +25,8 @@ export class EntryCodec {
   #payloadOf(value: AnyLogEntry): Uint8Array | string {
     const { id: _, ...rest } = checked(value);
     try {
+      if (this.application === jsonCodec && exceedsAsJson(rest, this.#entryBytesMax))
+        throw this.#tooLarge('has too many bytes');
       // The text of the default codec goes straight into the entry, without bytes of its own.
       return this.application === jsonCodec ? jsonTextOf(rest) : checkedBytes(this.application.encode(rest));
     } catch (error) {
@@ -46,8 +49,12 @@ export class EntryCodec {
     if (entry.bytes.length <= most) return entry;
     // The ticket does not count. Otherwise, an entry could fit on its own node, but not on a node to which it is delegated.
     if (entry.bytes.length <= most + 1 + (ticketBytesOf(entry)?.length ?? -1)) return entry;
-    const remedy = `an entry may have at most ${most} bytes: append a smaller one, or raise tuning.entryBytesMax on all nodes`;
-    throw new InvalidError('entry', value, remedy, `has ${entry.bytes.length} bytes`);
+    throw this.#tooLarge(`has ${entry.bytes.length} bytes`);
+  }
+
+  #tooLarge(problem: string): InvalidError {
+    const remedy = `an entry may have at most ${this.#entryBytesMax} bytes: append a smaller one, or raise tuning.entryBytesMax on all nodes`;
+    return new InvalidError('entry', undefined, remedy, problem);
   }
 
   /** Throws an `InvalidError` for a system entry or a malformed one. Codec errors propagate. */

@@ -2,6 +2,7 @@ import type {
   AppendFunction,
   Decoration,
   DecorationErrorCode,
+  DecorationHost,
   Need,
   Needs,
   ReadFunction,
@@ -11,6 +12,7 @@ import { DecorationAppendError, DecorationError, InvalidError, isPaxakosError } 
 import { isAppendError } from '../plugin-kit/index.ts';
 import { copyForCaller } from '../values/value-copy.ts';
 import { noOptions } from './append/append-options.ts';
+import type { LayerAppend } from './append/appends.ts';
 import { wrapperRoute } from './append/wrapper-route.ts';
 import { CoreDecorationHost } from './decoration-host.ts';
 import type { NodeCore } from './node-core.ts';
@@ -97,10 +99,11 @@ export async function installDecorations(
     const checkTime = (what: string): void => {
       if (!isInstalling) throw new InvalidError(what, undefined, 'call it while install() runs', 'was called too late');
     };
-    const aroundAppend = (wrap: (next: AppendFunction) => AppendFunction, { mayWait = false } = {}): void => {
+    const aroundAppend: DecorationHost['aroundAppend'] = (wrap, { mayWait = false, skips } = {}) => {
       checkTime('aroundAppend()');
       const wrapper = wrap(append);
-      append = wrapped(mayWait ? (entry, options) => wrapper(copyForCaller(entry), options) : wrapper, core);
+      const through = wrapped(mayWait ? (entry, options) => wrapper(copyForCaller(entry), options) : wrapper, core);
+      append = skips === undefined ? through : skipping(skips, append, through);
       wrappers = append;
       appends.outermost = wrapperRoute(append, appends.outermost);
     };
@@ -124,6 +127,11 @@ export async function installDecorations(
     }
   }
   return { append, read, apis };
+}
+
+function skipping(skips: (type: string) => boolean, below: LayerAppend, through: AppendFunction): LayerAppend {
+  return (entry, options, payload) =>
+    typeof entry?.type === 'string' && skips(entry.type) ? below(entry, options, payload) : through(entry, options);
 }
 
 /**

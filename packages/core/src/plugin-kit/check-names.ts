@@ -17,11 +17,11 @@ export function checkNames(
 ): void {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError(where, options, `pass an object with any of ${known.join(', ')}`);
-  for (const [name, value] of Object.entries(options))
+  for (const name of Object.keys(options))
     if (!known.includes(name) && !deprecated.includes(name))
       throw new InvalidError(
         `${where}.${name}`,
-        value,
+        Reflect.get(options, name),
         `this option does not exist; the options are ${known.join(', ')}`,
       );
 }

@@ -1,3 +1,4 @@
+import { writingJson } from '../bytes/encode-within.ts';
 import { copyOfBytes } from '../bytes/is-bytes.ts';
 import type { Codec } from '../contracts/index.ts';
 import { decodeJson, encodeJson } from './encode-json.ts';
@@ -15,7 +16,7 @@ import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
  * with up to 100,000 items, and for more than 500 nested levels. The message says where in the value the problem is.
  */
 export const jsonCodec: Required<Codec<unknown>> = {
-  encode: (value) => encodeJson(value),
+  encode: writingJson((value) => encodeJson(value)),
   decode: (bytes) => decodeJson(bytes),
   encodeParts: encodeJsonParts,
   decodeParts: decodeJsonParts,

@@ -1,9 +1,9 @@
 import type { Codec, Commit, Entry, RoundNum, SessionTicket } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError } from '../../contracts/index.ts';
 import { ticketBytesOf } from '../../formats/entry.ts';
-import { ByteReader, MalformedError, OutcomeSlot, readTicket } from '../../plugin-kit/index.ts';
+import { ByteReader, encodeWithin, MalformedError, OutcomeSlot, readTicket } from '../../plugin-kit/index.ts';
 import { unshared } from '../../values/json-codec.ts';
-import { SessionTable } from './session-table.ts';
+import { outcomeBytesMax, SessionTable } from './session-table.ts';
 
 /** Takes the place of the outcome if an entry has no effect, because its ticket was used before or has expired. */
 export class SkippedEntry {
@@ -48,7 +48,7 @@ export class SessionFilter {
 
   #encoded(outcome: unknown): Uint8Array | undefined {
     try {
-      return outcome === undefined ? noValue : unshared(this.#codec, this.#codec.encode(outcome));
+      return outcome === undefined ? noValue : encodeWithin(this.#codec, outcome, outcomeBytesMax);
     } catch {
       // The entry has taken effect nevertheless. Only a repeated append needs the outcome, and that append reports the problem.
       return undefined;

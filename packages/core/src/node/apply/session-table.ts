@@ -13,7 +13,7 @@ const appendsMax = 131_072;
 /**
  * The maximum total size of the outcomes, in bytes. It never affects whether an entry takes effect, because outcomes may differ in size.
  */
-const outcomeBytesMax = 16 * 1_024 * 1_024;
+export const outcomeBytesMax: number = 16 * 1_024 * 1_024;
 
 /** An append that has taken effect. */
 export interface AppliedAppend {

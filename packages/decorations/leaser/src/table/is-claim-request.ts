@@ -1,3 +1,4 @@
+import { exceedsAsJson } from '@paxakos/core/plugin-kit';
 import type { ClaimRequest } from './lease-entry.ts';
 import { plainCopy } from './plain-copy.ts';
 
@@ -31,7 +32,7 @@ export function isLimit(value: unknown): value is number {
 /** Returns true for plain data whose JSON is at most 1,024 characters long. */
 export function isPublishable(value: unknown): boolean {
   try {
-    return JSON.stringify(plainCopy(value)).length <= valueTextMax;
+    return !exceedsAsJson(value, valueTextMax) && JSON.stringify(plainCopy(value)).length <= valueTextMax;
   } catch {
     return false;
   }
