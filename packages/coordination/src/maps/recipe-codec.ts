@@ -1,4 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
+import { writingJson } from '@paxakos/core/plugin-kit';
 import { hasLostProperty } from '@paxakos/leaser';
 
 /** The maximum nesting of a value. It is far below the depth at which the stack overflows. */
@@ -9,7 +10,7 @@ const depthMax = 500;
  * leaves out a property that is `undefined`, because that reads back the same. Bytes that are no JSON decode to `null`.
  */
 export const recipeCodec: Codec = {
-  encode: (value) => new TextEncoder().encode(textOf(value, [])),
+  encode: writingJson((value) => new TextEncoder().encode(textOf(value, []))),
   decode: (bytes): unknown => {
     try {
       return JSON.parse(new TextDecoder().decode(bytes));

@@ -41,6 +41,11 @@ export class SharedCall<Result> {
     this.#reject(error);
   }
 
+  /** Leaves the signal to a request that this call has to itself. The error of that request also says what the call was waiting for. */
+  leaveSignal(): void {
+    this.#unwatch?.();
+  }
+
   protected end(): void {
     this.isOver = true;
     this.#unwatch?.();

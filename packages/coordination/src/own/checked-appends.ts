@@ -23,7 +23,7 @@ import type { VersionSwitch } from './versions/version-switch.ts';
 /** Checks each entry of the application with the version in force, and again if a switch overtakes it. */
 export class CheckedAppends {
   /** What clients say of their entries. The signal of a request is the key, because it passes through all layers. */
-  readonly descriptions: WeakMap<AbortSignal, EntryDescription> = new WeakMap();
+  readonly descriptions: WeakMap<AbortSignal, EntryDescription | undefined> = new WeakMap();
   /** False while the flag `schemas` is off. */
   usesSchemas = false;
   readonly #host: DecorationHost;
@@ -32,6 +32,7 @@ export class CheckedAppends {
   readonly #switch: VersionSwitch | undefined;
   readonly #peers: PeerFields;
   readonly #inOrder = inOrder();
+  readonly #library = new CombinedState(undefined);
 
   constructor(host: DecorationHost, versions: readonly MemberVersion[], versionSwitch: VersionSwitch | undefined) {
     this.#host = host;
@@ -41,13 +42,17 @@ export class CheckedAppends {
     this.#peers = new PeerFields(host, versions);
   }
 
-  over(next: AppendFunction): AppendFunction {
-    const library = new CombinedState(undefined);
-    const isOwn = (type: string): boolean =>
+  /** Returns true if the entries of this type need a check. */
+  checks(type: string): boolean {
+    return (
       this.#newest.checks.has(type) ||
-      (this.#switch !== undefined && typeof type === 'string' && !library.coordinates(type));
+      (this.#switch !== undefined && typeof type === 'string' && !this.#library.coordinates(type))
+    );
+  }
+
+  over(next: AppendFunction): AppendFunction {
     return (entry, options) => {
-      if (!isOwn(entry?.type)) return next(entry, options);
+      if (!this.checks(entry?.type)) return next(entry, options);
       if (entry.type === versionKey)
         throw new InvalidError(
           'entry.type',

@@ -1,17 +1,21 @@
 import { AbortedError } from '@paxakos/core/contracts';
 import { unlessAborted } from '@paxakos/core/plugin-kit';
 
-/** Calls `pass` with a value as soon as that and the values of all earlier calls have settled: at once if none is a promise. */
-export type InOrder = <Value, Result>(
-  value: Value | Promise<Value>,
-  signal: AbortSignal | undefined,
-  pass: (value: Value) => Promise<Result>,
-) => Promise<Result>;
+export interface InOrder {
+  /** Calls `pass` with a value as soon as that and the values of all earlier calls have settled: at once if none is a promise. */
+  <Value, Result>(
+    value: Value | Promise<Value>,
+    signal: AbortSignal | undefined,
+    pass: (value: Value) => Promise<Result>,
+  ): Promise<Result>;
+  /** Returns true if no call waits. */
+  isIdle(): boolean;
+}
 
 /** Returns a queue that keeps appends in their order while some of them wait for a check. */
 export function inOrder(): InOrder {
   let last: Promise<unknown> | undefined;
-  return (value, signal, pass) => {
+  const queue: InOrder = (value, signal, pass) => {
     if (last === undefined && !(value instanceof Promise)) return pass(value);
     const aborted = (reason: unknown): Error => new AbortedError('none', reason);
     const checked = unlessAborted(Promise.resolve(value), signal, aborted);
@@ -24,6 +28,8 @@ export function inOrder(): InOrder {
     last = passed;
     return result;
   };
+  queue.isIdle = () => last === undefined;
+  return queue;
 }
 
 /** `Promise.then` for a result that is usually at hand. */

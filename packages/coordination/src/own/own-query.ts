@@ -1,4 +1,5 @@
 import type { Codec } from '@paxakos/core/contracts';
+import { encodeWithin } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
 import type { OwnState } from '../state/combined-state.ts';
 import type { MutationTrial } from './mutation-trial.ts';
@@ -68,16 +69,19 @@ export class OwnQuery {
       Promise.resolve(result).catch(() => {});
       return failure('result', 'returns a promise: make it synchronous, because entries change the state meanwhile');
     }
-    const bytes = this.#codec.encode(result);
-    // Keeps a copy, because some codecs reuse their output buffer.
-    if (bytes.length <= resultBytesMax) return { type: 'result', value: new Uint8Array(bytes) };
-    return failure('result', `returns ${bytes.length} bytes, but a result can be up to 1 MiB: return it in pages`);
+    const value = encodeWithin(this.#codec, result, resultBytesMax);
+    if (value !== undefined) return { type: 'result', value };
+    return failure('result', 'returns too many bytes, because a result can be up to 1 MiB: return it in pages');
   }
 }
 
 function isSame(one: QueryAnswer, other: QueryAnswer): boolean {
   if (one.type !== 'result' || other.type !== 'result') return one.type === other.type;
-  return one.value?.length === other.value?.length && !one.value?.some((byte, at) => byte !== other.value?.[at]);
+  return isSameBytes(one.value, other.value);
+}
+
+export function isSameBytes(one: Uint8Array | undefined, other: Uint8Array | undefined): boolean {
+  return one?.length === other?.length && !one?.some((byte, at) => byte !== other?.[at]);
 }
 
 function failure(reason: QueryFailure, problem: string): Extract<QueryAnswer, { type: 'failure' }> {

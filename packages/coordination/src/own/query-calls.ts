@@ -1,10 +1,11 @@
 import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
-import { checkNames } from '@paxakos/core/plugin-kit';
+import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
-import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import type { ClusterLink } from '@paxakos/link';
 import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
 import { digestOf } from '../state/bytes-digest.ts';
+import { QueryFetcher } from './batches/query-fetcher.ts';
 import type { QueryCalls, RunQueryOptions, WatchQueryOptions } from './query-api.ts';
 import {
   argumentBytesMax,
@@ -23,6 +24,7 @@ const isLacking = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_IN
  */
 export function queryCalls(link: ClusterLink, expected: readonly string[]): QueryCalls {
   const decoded = (value: Uint8Array | undefined): unknown => value && link.codec.decode(value);
+  const fetchers = { linearizable: new QueryFetcher(link, 'linearizable'), stale: new QueryFetcher(link, 'stale') };
   const query = async (name: string, argument?: unknown, options: RunQueryOptions = {}): Promise<unknown> => {
     const signal = signalIn('query', options, ['consistency']);
     const { consistency: mode = 'linearizable' } = options;
@@ -30,7 +32,8 @@ export function queryCalls(link: ClusterLink, expected: readonly string[]): Quer
       throw new InvalidError('query.consistency', mode, "pass 'linearizable' or 'stale'");
     const message = messageOf(link, name, argument);
     const isTooOld = (error: unknown): boolean => isLacking(error) && expected.includes(name);
-    return decoded(await untilReloaded(link, () => ask(link, message, { mode, signal }), { isTooOld, signal }));
+    const ask = (): Promise<Uint8Array | undefined> => resultOf(name, fetchers[mode].ask(message, signal));
+    return decoded(await untilReloaded(link, ask, { isTooOld, signal }));
   };
   const watch = (name: string, argument?: unknown, options: WatchQueryOptions = {}): AsyncIterableIterator<unknown> => {
     const given = signalIn('watch', options, []);
@@ -40,7 +43,8 @@ export function queryCalls(link: ClusterLink, expected: readonly string[]): Quer
       isLacking(error) && (message.last !== undefined || expected.includes(name));
     const next = async (signal: AbortSignal): Promise<readonly unknown[]> => {
       const asked = { mode: 'waiting', isLinearizable: message.last === undefined, signal } as const;
-      const value = await untilReloaded(link, () => ask(link, message, asked), { isTooOld, signal, isPatient: true });
+      const ask = async (): Promise<QueryAnswer> => (await link.query<QueryAnswer>(queryService, message, asked)).value;
+      const value = await untilReloaded(link, () => resultOf(name, ask()), { isTooOld, signal, isPatient: true });
       message = { ...message, last: digestOf(value) };
       return [decoded(value)];
     };
@@ -62,17 +66,15 @@ function messageOf({ codec }: ClusterLink, name: string, given: unknown): QueryM
   if (typeof name !== 'string' || name === '' || name.length > nameLengthMax)
     throw new InvalidError('query: name', name, 'pass the name of one of the queries in defineMember()');
   if (given === undefined) return { name };
-  // Keeps a copy, because some codecs reuse their output buffer.
-  const argument = new Uint8Array(codec.encode(given));
-  if (argument.length <= argumentBytesMax) return { name, argument };
-  throw new InvalidError('query: argument', undefined, 'it can be up to 64 KiB', `has ${argument.length} bytes`);
+  const argument = encodeWithin(codec, given, argumentBytesMax);
+  if (argument !== undefined) return { name, argument };
+  throw new InvalidError('query: argument', undefined, 'it can be up to 64 KiB', 'has too many bytes');
 }
 
-async function ask(link: ClusterLink, message: QueryMessage, options: QueryOptions): Promise<Uint8Array | undefined> {
-  const { name } = message;
+async function resultOf(name: string, asking: Promise<QueryAnswer>): Promise<Uint8Array | undefined> {
   const lacking = (remedy: string): InvalidError =>
     new InvalidError('query', name, remedy, `${showText(name)} does not exist on the member`);
-  const { value: answer } = await link.query<QueryAnswer>(queryService, message, options).catch((cause: unknown) => {
+  const answer = await asking.catch((cause: unknown) => {
     // The message is well-formed, so the member refuses the service itself.
     if (!isPaxakosError(cause, 'PAXAKOS_INVALID')) throw cause;
     const remedy = 'it has no queries; pass the option member to each node, and to each replica that can host';

@@ -10,6 +10,8 @@ import { type ClientService, type ClientServices, type ClientsNeeds, checkReques
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { CombinedState, type OwnState } from '../state/combined-state.ts';
 import { versionedIn } from '../state/versioned-state.ts';
+import { batchService } from './batches/batch-messages.ts';
+import { batchesOf, type QuerySteps } from './batches/serve-batches.ts';
 import type { MemberVersion } from './member-version.ts';
 import { MutationTrial } from './mutation-trial.ts';
 import { OwnQuery } from './own-query.ts';
@@ -67,7 +69,9 @@ export function versionedQueries<Q>(
       const queriesOf = (state: unknown): Queries =>
         byVersion.get(versionedIn(state)?.inForce ?? versions[0]) as Queries;
       const link = MemberLink.of(host);
-      link.serve(queryService, serviceOf(host, queriesOf, verdict), host.uses.clients);
+      const steps = stepsOf(host, queriesOf, verdict);
+      link.serve(queryService, serviceOf(steps, new WatchSweeper(host)), host.uses.clients);
+      link.serve(batchService, batchesOf(steps, clock), host.uses.clients);
       return queryCalls(link, Object.keys(versions.at(-1)?.queries ?? {})) as QueryCalls<Q>;
     },
   });
@@ -76,8 +80,7 @@ export function versionedQueries<Q>(
 const forgottenText = (query: string): string =>
   `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;
 
-function serviceOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): ClientService {
-  const sweeper = new WatchSweeper(host);
+function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): QuerySteps {
   // Several queries share one read, so the later ones still get a state that is replaced.
   const successors = new WeakMap<object, OwnState>();
   const ownOf = (state: unknown): OwnState =>
@@ -89,26 +92,33 @@ function serviceOf(host: DecorationHost, queriesOf: (state: unknown) => Queries,
     else holder.replace(restored);
   };
   return {
-    // The sweeper wakes the watches.
-    isAffectedBy: () => false,
-    async authorize(request, caller) {
-      const { name, argument } = checked(request);
+    async demand({ name, argument }, caller) {
       const decoded = argument && { argument: host.codec.decode(argument.slice()) };
       await caller.demand([{ operation: 'query', name, ...decoded }]);
-      return request;
     },
+    isReady: (wait) => wait === undefined || verdict()?.then(() => wait.wake()) === undefined,
+    run: ({ name, argument }, state) =>
+      queriesOf(state)
+        .get(name)
+        ?.answer(ownOf(state), argument, (restored) => replace(state, restored)) ?? {
+        type: 'unknown',
+        known: [...queriesOf(state).keys()].slice(0, listedMax),
+      },
+  };
+}
+
+/** The service for watches, and for a query that comes alone. */
+function serviceOf(steps: QuerySteps, sweeper: WatchSweeper): ClientService {
+  return {
+    // The sweeper wakes the watches.
+    isAffectedBy: () => false,
+    authorize: async (request, caller) => steps.demand(checked(request), caller).then(() => request),
     prepare(request, wait) {
-      const { name, argument, last } = checked(request);
-      const run = (state: unknown): QueryAnswer =>
-        queriesOf(state)
-          .get(name)
-          ?.answer(ownOf(state), argument, (restored) => replace(state, restored)) ?? {
-          type: 'unknown',
-          known: [...queriesOf(state).keys()].slice(0, listedMax),
-        };
-      if (wait === undefined) return run;
-      if (last !== undefined) return sweeper.lookFor(JSON.stringify([name, argument?.join()]), run, last, wait);
-      return (state) => (verdict()?.then(() => wait.wake()) === undefined ? run(state) : undefined);
+      const query = checked(request);
+      const { name, argument, last } = query;
+      const run = (state: unknown): QueryAnswer => steps.run(query, state);
+      if (wait === undefined || last === undefined) return (state) => (steps.isReady(wait) ? run(state) : undefined);
+      return sweeper.lookFor(JSON.stringify([name, argument?.join()]), run, last, wait);
     },
   };
 }

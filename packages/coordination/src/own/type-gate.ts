@@ -1,6 +1,5 @@
 // Keeps a member with older code from getting an entry that it does not handle, and from thawing a state that such an entry has changed.
 import {
-  type AppendFunction,
   type Commit,
   type DecorationHost,
   defineDecoration,
@@ -37,8 +36,7 @@ export function typeGate(types: HandledTypes): TypeGate {
     install(host): object {
       const peers = new PeerTypes(host, types);
       const admit = (type: string): Promise<void> => admitType(host, peers, type, record);
-      if (types !== undefined && types.length > 0)
-        host.aroundAppend((next) => holding(types, admit, next), { mayWait: true });
+      if (types !== undefined && types.length > 0) holdBack(host, types, admit);
       if (types === undefined) host.onEvent('init', () => host.reportTrouble({ type: 'warning', reason: unlisted }));
       return {};
     },
@@ -119,11 +117,7 @@ function tooOld(
 }
 
 /** Holds the entries of a type back until it is admitted. The application's later entries keep their order behind them. */
-function holding(
-  types: readonly string[],
-  admit: (type: string) => Promise<void>,
-  next: AppendFunction,
-): AppendFunction {
+function holdBack(host: DecorationHost, types: readonly string[], admit: (type: string) => Promise<void>): void {
   const admissions = new Map<string, Promise<void> | 'admitted' | undefined>(types.map((type) => [type, undefined]));
   const admissionOf = (type: string): Promise<void> | 'admitted' => {
     const admission =
@@ -139,8 +133,13 @@ function holding(
     return admission;
   };
   const ordered = inOrder();
-  return (entry, options) =>
-    admissions.has(entry?.type)
-      ? ordered<unknown, Commit<unknown>>(admissionOf(entry.type), options.signal, () => next(entry, options))
-      : next(entry, options);
+  const skips = (type: string): boolean =>
+    !admissions.has(type) || (admissions.get(type) === 'admitted' && ordered.isIdle());
+  host.aroundAppend(
+    (next) => (entry, options) =>
+      admissions.has(entry?.type)
+        ? ordered<unknown, Commit<unknown>>(admissionOf(entry.type), options.signal, () => next(entry, options))
+        : next(entry, options),
+    { mayWait: true, skips },
+  );
 }

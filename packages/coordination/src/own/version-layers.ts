@@ -42,7 +42,8 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
     install(host): object {
       const made = new CheckedAppends(host, versions, versionSwitch);
       appends = made;
-      if (isVersioned || hasSchemas) host.aroundAppend((next) => made.over(next), { mayWait: true });
+      if (isVersioned || hasSchemas)
+        host.aroundAppend((next) => made.over(next), { mayWait: true, skips: (type) => !made.checks(type) });
       return {};
     },
   });
@@ -60,9 +61,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
     install(host): object {
       const { clients, maps } = host.uses;
       if (versionSwitch !== undefined && maps !== undefined) versionSwitch.keepRecords = versionRecords(host, maps);
-      clients?.guard?.(
-        (_, { signal, description }) => void (description && appends?.descriptions.set(signal, description)),
-      );
+      clients?.guard?.((_, { signal, description }) => void appends?.descriptions.set(signal, description));
       return {};
     },
   });

@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
+import { checkedMs, encodeWithin, longMsMax } from '@paxakos/core/plugin-kit';
 import { writesJsonNumbers } from '../../state/counter-bytes.ts';
 import type { CallOperation, Increment, MapChange, MapCondition } from '../../state/map-entry.ts';
 import { keyLengthMax, valueBytesMax } from '../../state/map-table.ts';
@@ -47,11 +47,10 @@ export class MapFormat<Value> {
     const what = (): string => `value of ${JSON.stringify(key)} in map ${this.name}`;
     if (result.issues !== undefined)
       throw new InvalidError(what(), undefined, result.issues.map(({ message }) => message).join('; '), 'is refused');
-    const value = this.#codec.encode(result.value);
-    if (value.length > valueBytesMax)
-      throw new InvalidError(what(), undefined, 'a value can be up to 1 MiB', `has ${value.length} bytes`);
-    // Keeps a copy, because some codecs reuse their output buffer.
-    const operation = { map: this.name, key, value: new Uint8Array(value) };
+    const value = encodeWithin(this.#codec, result.value, valueBytesMax);
+    if (value === undefined)
+      throw new InvalidError(what(), undefined, 'a value can be up to 1 MiB', 'has too many bytes');
+    const operation = { map: this.name, key, value };
     const timed = ttlMs === undefined ? operation : { ...operation, ttlMs };
     return keepTtl ? { ...timed, keepTtl } : timed;
   }

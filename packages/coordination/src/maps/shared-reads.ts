@@ -1,0 +1,72 @@
+import { realTime } from '@paxakos/core/plugin-kit';
+import { requestFor, type SharedCall } from './shared-call.ts';
+
+/** What differs between two kinds of reads. */
+export interface ReadKind<Call> {
+  /** A request leaves at once if it has this many calls, or if their sizes add up to `sizeMax`. */
+  readonly callsMax: number;
+  readonly sizeMax: number;
+  /** Sends the calls, usually with `readTogether`. */
+  send(calls: readonly Call[]): void;
+}
+
+/** Gathers the reads of one turn. No call joins a request that has left, because that might miss a change which its caller has seen. */
+export class SharedReads<Call> {
+  readonly #kind: ReadKind<Call>;
+  #calls: Call[] = [];
+  #size = 0;
+
+  constructor(kind: ReadKind<Call>) {
+    this.#kind = kind;
+  }
+
+  add(call: Call, size: number): void {
+    if (this.#calls.length === 0) realTime.queueMicrotask(() => this.#flush());
+    this.#calls.push(call);
+    this.#size += size;
+    if (this.#calls.length >= this.#kind.callsMax || this.#size >= this.#kind.sizeMax) this.#flush();
+  }
+
+  #flush(): void {
+    const calls = this.#calls;
+    this.#calls = [];
+    this.#size = 0;
+    this.#kind.send(calls);
+  }
+}
+
+/** One way to ask for several calls. */
+export interface ReadRequest<Call, Result> {
+  /** Resolves to the results of the first calls, at least one. A long answer ends early. */
+  ask(calls: readonly Call[], signal: AbortSignal | undefined): Promise<readonly Result[]>;
+  settle(call: Call, result: Result): void;
+  /** Returns true if it has sent the calls of a failed request in another way. */
+  recover?(calls: readonly Call[], error: unknown): boolean;
+}
+
+type OpenCall = Pick<SharedCall<never>, 'signal' | 'isOver' | 'reject' | 'leaveSignal'>;
+
+/** Settles the calls, with one request at a time. Never rejects. */
+export async function readTogether<Call extends OpenCall, Result>(
+  all: readonly Call[],
+  request: ReadRequest<Call, Result>,
+): Promise<void> {
+  const calls = all.filter(({ isOver }) => !isOver);
+  if (calls.length === 0) return;
+  if (calls.length === 1) calls[0]?.leaveSignal();
+  try {
+    const results = await requestFor(calls, (signal) => request.ask(calls, signal));
+    for (const [at, call] of calls.slice(0, results.length).entries()) request.settle(call, results[at] as Result);
+    if (results.length < calls.length) void readTogether(calls.slice(results.length), request);
+  } catch (error) {
+    if (request.recover?.(calls, error) === true) return;
+    for (const [at, call] of calls.entries()) call.reject(at === 0 ? error : copyOf(error));
+  }
+}
+
+/** A caller may add to the error that it gets. */
+function copyOf(error: unknown): unknown {
+  if (!(error instanceof Error)) return error;
+  const copy = Object.setPrototypeOf(new Error(error.message), Object.getPrototypeOf(error)) as Error;
+  return Object.assign(Object.defineProperties(copy, Object.getOwnPropertyDescriptors(error)), { stack: error.stack });
+}

@@ -1,0 +1,56 @@
+// The bytes of queries that share a request. A request has a name and an optional argument for each query. An answer has a tag for each of
+// the first queries, and then its value, or any other answer as JSON.
+import { type ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { readItems } from '../../state/map-batch.ts';
+import { argumentBytesMax, type QueryAnswer, type QueryMessage } from '../query-messages.ts';
+
+/** Another form of the messages needs another name. */
+export const batchService = 'paxakos/query-batches';
+/** The maximum number of queries in one request. */
+export const batchQueriesMax = 64;
+
+/** `'alone'`: the caller must send this query by itself, to get the verdict of `authorize`. */
+export type BatchAnswer = QueryAnswer | 'alone';
+
+/** Each tag is encoded as its index. */
+const tags = ['nothing', 'value', 'other'] as const;
+
+export function encodeQueries(queries: readonly QueryMessage[]): Uint8Array {
+  const writer = new ByteWriter();
+  for (const { name, argument } of queries) {
+    writeCodeUnits(writer, name);
+    writer.u8(argument === undefined ? 0 : 1);
+    if (argument !== undefined) writer.block(argument);
+  }
+  return writer.view();
+}
+
+/** The arguments are views of `bytes`. Malformed bytes have no queries. */
+export function decodeQueries(bytes: unknown): readonly QueryMessage[] {
+  const read = (reader: ByteReader): QueryMessage => {
+    const name = readCodeUnits(reader);
+    return reader.boolean() ? { name, argument: reader.block(argumentBytesMax) } : { name };
+  };
+  return readItems(bytes, 0, batchQueriesMax, read) ?? [];
+}
+
+export function writeAnswer(writer: ByteWriter, answer: BatchAnswer): void {
+  const isResult = answer !== 'alone' && answer.type === 'result';
+  const bytes = isResult ? answer.value : new TextEncoder().encode(JSON.stringify(answer));
+  writer.u8(tags.indexOf(bytes === undefined ? 'nothing' : isResult ? 'value' : 'other'));
+  if (bytes !== undefined) writer.block(bytes);
+}
+
+/** Malformed bytes have no answers. */
+export function decodeAnswers(bytes: unknown): readonly BatchAnswer[] {
+  return readItems(bytes, 0, batchQueriesMax, readAnswer) ?? [];
+}
+
+function readAnswer(reader: ByteReader): BatchAnswer {
+  const tag = tags[reader.u8()];
+  if (tag === 'nothing') return { type: 'result' };
+  // A codec may decode to views, whose buffer must not hold the results of other callers.
+  if (tag === 'value') return { type: 'result', value: new Uint8Array(reader.block()) };
+  if (tag === 'other') return JSON.parse(new TextDecoder().decode(reader.block())) as BatchAnswer;
+  throw new MalformedError('an unknown tag');
+}

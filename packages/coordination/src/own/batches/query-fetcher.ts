@@ -1,0 +1,69 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import { type ClusterLink, checkRequest, type QueryOptions } from '@paxakos/link';
+import { SharedCall } from '../../maps/shared-call.ts';
+import { type ReadRequest, readTogether, SharedReads } from '../../maps/shared-reads.ts';
+import { argumentBytesMax, type QueryAnswer, type QueryMessage, queryService } from '../query-messages.ts';
+import { type BatchAnswer, batchQueriesMax, batchService, decodeAnswers, encodeQueries } from './batch-messages.ts';
+
+/** After a member has refused a batch, queries travel alone for this many milliseconds. It may have been upgraded by then. */
+const aloneMs = 10_000;
+
+class QueryCall extends SharedCall<QueryAnswer> {
+  readonly message: QueryMessage;
+
+  constructor(message: QueryMessage, signal: AbortSignal | undefined) {
+    super(signal);
+    this.message = message;
+  }
+}
+
+/** Sends the queries of the application. The calls of one turn share a request, and so a linearizable read. */
+export class QueryFetcher {
+  readonly #link: ClusterLink;
+  readonly #mode: QueryOptions['mode'];
+  readonly #reads = new SharedReads<QueryCall>({
+    callsMax: batchQueriesMax,
+    sizeMax: argumentBytesMax,
+    send: (calls) => void readTogether(calls, this.#batch),
+  });
+  #aloneUntil: number | undefined;
+
+  constructor(link: ClusterLink, mode: QueryOptions['mode']) {
+    this.#link = link;
+    this.#mode = mode;
+  }
+
+  ask(message: QueryMessage, signal: AbortSignal | undefined): Promise<QueryAnswer> {
+    const call = new QueryCall(message, signal);
+    if (this.#aloneUntil !== undefined && this.#link.clock.now() < this.#aloneUntil) this.#askAlone(call);
+    else this.#reads.add(call, message.argument?.length ?? 0);
+    return call.result;
+  }
+
+  readonly #batch: ReadRequest<QueryCall, BatchAnswer> = {
+    ask: async (calls, signal) => {
+      const request = encodeQueries(calls.map(({ message }) => message));
+      const { value } = await this.#link.query(batchService, request, { mode: this.#mode, isBinary: true, signal });
+      const answers = decodeAnswers(value);
+      checkRequest(value, answers.length > 0);
+      return answers;
+    },
+    settle: (call, answer) => (answer === 'alone' ? this.#askAlone(call) : call.resolve(answer)),
+    recover: (calls, error) => {
+      // Members up to release 0.4 lack the service.
+      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) return false;
+      this.#aloneUntil = this.#link.clock.now() + aloneMs;
+      for (const call of calls) this.#askAlone(call);
+      return true;
+    },
+  };
+
+  #askAlone(call: QueryCall): void {
+    if (call.isOver) return;
+    call.leaveSignal();
+    this.#link.query<QueryAnswer>(queryService, call.message, { mode: this.#mode, signal: call.signal }).then(
+      ({ value }) => call.resolve(value),
+      (error: unknown) => call.reject(error),
+    );
+  }
+}
