@@ -125,7 +125,7 @@ const ofCalls = [
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/remote/key-fetcher.ts',
-    [['P14 each get of a client has a request of its own', 'this.#calls.length >= readKeysMax', 'true']],
+    [['P14 each get of a client has a request of its own', 'callsMax: readKeysMax', 'callsMax: readKeysMax && 1']],
     ['coordination', 'map-changes'],
   ),
   ...mutantsOf(
