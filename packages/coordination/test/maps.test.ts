@@ -95,7 +95,7 @@ test('maps: conflicting transactions are retried, so none of them is lost', asyn
   await cluster.stopAll();
 });
 
-test('maps: conflicting transactions on the same node need at most two attempts', async (t) => {
+test('maps: conflicting transactions that begin together on one node need one attempt', async (t) => {
   const cluster = await startedCluster();
   const { maps } = cluster.node('a');
   let attempts = 0;
@@ -106,7 +106,7 @@ test('maps: conflicting transactions on the same node need at most two attempts'
     });
   await cluster.clock.run(Promise.all(Array.from({ length: 50 }, increase)));
   t.is((await cluster.clock.run(maps.stock.get('apple')))?.value, 50);
-  t.is(attempts, 99);
+  t.is(attempts, 50);
   await cluster.stopAll();
 });
 

@@ -34,8 +34,12 @@ export interface MapStore {
   /** Aborted when the calls of a client end, which is after the graces of its jobs. */
   readonly closed?: AbortSignal;
   get(address: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined>;
-  /** Resolves to the result of `fn`. May call `fn` several times. */
-  lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions): Promise<Result>;
+  /** Resolves to the result of `fn`. May call `fn` several times, and once less if it reads only the `expected` keys. */
+  lookUp<Result>(
+    fn: (items: ItemSource) => Result,
+    options: StoreReadOptions,
+    expected?: readonly KeyAddress[],
+  ): Promise<Result>;
   /** Resolves to all items of a map, in the order of their versions. */
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** Resolves to the items that a range had at one moment, in the order of their keys. */

@@ -1,4 +1,5 @@
 import type { Lease, LeaseCaller } from '@paxakos/leaser';
+import { type AsyncContext, loadAsyncHooks } from './async-hooks.ts';
 
 /** A lock whose function has not ended yet, as the calls that this function makes see it. */
 export interface EnclosingLock {
@@ -9,22 +10,8 @@ export interface EnclosingLock {
   isRunning: boolean;
 }
 
-/** The part of `AsyncLocalStorage` that is used here. */
-interface AsyncContext {
-  getStore(): readonly EnclosingLock[] | undefined;
-  run<Result>(store: readonly EnclosingLock[], fn: () => Result): Result;
-  disable(): void;
-}
-
-interface Runtime {
-  readonly process?: {
-    getBuiltinModule?(id: 'node:async_hooks'): { readonly AsyncLocalStorage: new () => AsyncContext } | undefined;
-  };
-}
-
-/** Loaded without an import, because this package also runs in browsers. */
-function loadContext(): AsyncContext | undefined {
-  const hooks = (globalThis as Runtime).process?.getBuiltinModule?.('node:async_hooks');
+function loadContext(): AsyncContext<readonly EnclosingLock[]> | undefined {
+  const hooks = loadAsyncHooks();
   return hooks && new hooks.AsyncLocalStorage();
 }
 

@@ -3,13 +3,14 @@ import { entryChangesMax } from './change-history.ts';
 import type { KeyAddress } from './key-selection.ts';
 import {
   batchVersion,
+  type CallCondition,
   type CallOperation,
   type CallOutcome,
+  chainVersion,
   jobsMap,
   jobsVersion,
   limitsVersion,
   type MapCall,
-  type MapCondition,
   mapsVersion,
   stepVersion,
 } from './map-entry.ts';
@@ -32,6 +33,8 @@ const turnStep = 7;
 const keptSetStep = 8;
 const keptIncrementStep = 9;
 const limitsStep = 10;
+/** A condition with `follows`. It exists from version 5 on. */
+const followStep = 11;
 /** A change of the limits with `addsJobRoom`. It exists from version 6 on. */
 const jobRoomStep = 12;
 /** The kinds that are the only step of their call. */
@@ -41,7 +44,7 @@ const lastSteps: Readonly<Record<number, number>> = {
   2: refusedStep,
   3: turnStep,
   4: limitsStep,
-  5: limitsStep,
+  5: followStep,
   6: jobRoomStep,
 };
 
@@ -119,6 +122,7 @@ export function versionOf(call: BatchCall): number {
   if (call === 'refused') return batchVersion;
   const { step, operations } = call;
   if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
+  if (call.conditions.some(({ follows }) => follows !== undefined)) return chainVersion;
   const keepsTtl = step?.kind === 'increment' ? step.keepTtl : operations.some(({ keepTtl }) => keepTtl);
   return keepsTtl === true || step?.kind === 'limits' ? limitsVersion : step === undefined ? batchVersion : stepVersion;
 }
@@ -136,9 +140,10 @@ export function encodeBatch(calls: readonly BatchCall[]): Uint8Array {
     writer.varint(call.conditions.length + call.operations.length + Number(call.step !== undefined));
     if (call.step !== undefined) writeStep(writer, call.step);
     for (const condition of call.conditions) {
-      writer.u8(conditionStep);
+      writer.u8(condition.follows === undefined ? conditionStep : followStep);
       writer.key(condition);
       writer.varint(condition.version);
+      if (condition.follows !== undefined) writer.varint(condition.follows);
     }
     for (const operation of call.operations) writeOperation(writer, operation);
   }
@@ -185,6 +190,12 @@ function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']>
   return { kind: 'increment', map, key, by, ttlMs: reader.varint() || undefined, keepTtl: kind === keptIncrementStep };
 }
 
+function readCondition(reader: KeyReader, kind: number): CallCondition {
+  const { map, key } = reader.key();
+  const version = reader.varint();
+  return kind === conditionStep ? { map, key, version } : { map, key, version, follows: reader.varint() };
+}
+
 function readOperation(reader: KeyReader, kind: number): CallOperation {
   const { map, key } = reader.key();
   if (kind === deleteStep) return { map, key };
@@ -213,7 +224,7 @@ export function batchVersionOf(bytes: unknown): number | undefined {
 }
 
 function readCall(reader: KeyReader, version: number): BatchCall {
-  const conditions: MapCondition[] = [];
+  const conditions: CallCondition[] = [];
   const operations: CallOperation[] = [];
   const count = reader.count(1);
   let step: MapCall['step'];
@@ -224,7 +235,7 @@ function readCall(reader: KeyReader, version: number): BatchCall {
     const isMisplaced = kind === refusedStep || (isSole && count > 1) || (kind === turnStep && at > 0);
     if (isMisplaced || kind > (lastSteps[version] as number)) throw new MalformedError('an unknown step');
     if (isSole || kind === turnStep) step = readStep(reader, kind);
-    else if (kind === conditionStep) conditions.push({ ...reader.key(), version: reader.varint() });
+    else if (kind === conditionStep || kind === followStep) conditions.push(readCondition(reader, kind));
     else operations.push(readOperation(reader, kind));
   }
   return step === undefined ? { conditions, operations } : { conditions, operations, step };

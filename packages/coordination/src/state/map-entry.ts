@@ -74,6 +74,8 @@ export const batchVersion = 2;
 export const stepVersion = 3;
 /** Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps room of their own. */
 export const limitsVersion = 4;
+/** Version 5 adds `follows`. */
+export const chainVersion = 5;
 /** Version 6 adds `jobsMap`, and gives jobs and finished dates room of their own. */
 export const jobsVersion = 6;
 /** The highest version of the format `maps`. */
@@ -81,6 +83,12 @@ export const mapsVersion = 6;
 
 export const schedulesMap = 'paxakos/schedules';
 export const jobsMap = 'paxakos/jobs';
+
+/** A condition of a batch. */
+export interface CallCondition extends MapCondition {
+  /** The key must be as the call so many places earlier has left it. `version` is then 1 if that call sets it, and 0 if it deletes it. */
+  readonly follows?: number;
+}
 
 /** An operation of a batch. With `keepTtl`, a key that has a time to live keeps its deadline, and `ttlMs` applies only to any other. */
 export interface CallOperation extends MapOperation {
@@ -126,6 +134,7 @@ export interface Turn {
 
 /** One call of a batch. Only a turn comes with conditions and operations. */
 export interface MapCall extends Transaction {
+  readonly conditions: readonly CallCondition[];
   readonly operations: readonly CallOperation[];
   readonly step?: Increment | PrefixDeletion | Turn | LimitsChange;
 }

@@ -2,6 +2,7 @@ import { type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/co
 import { markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { LimitUse } from '@paxakos/link';
+import { applyChain } from './call-chain.ts';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
@@ -13,6 +14,7 @@ import {
   type BatchEntry,
   type CallOperation,
   type CallOutcome,
+  chainVersion,
   type ExpireEntry,
   type Increment,
   jobsVersion,
@@ -45,7 +47,7 @@ type VersionGap = readonly [before: number, after: number];
 
 /** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` from 4 on. */
 export interface FrozenMaps {
-  readonly format: 1 | 2 | 3 | 4 | 6;
+  readonly format: 1 | 2 | 3 | 4 | 5 | 6;
   /** The version of the last change. */
   readonly version: number;
   /** From format 4 on, `pages` has the items and their deadlines instead. */
@@ -82,10 +84,12 @@ export class MapTable {
   #gaps: readonly VersionGap[];
   /** Exists from the first entry of format 3 on. */
   #queue: TransactionQueue | undefined;
+  /** Format 5 stores nothing new. But a release without it cannot apply the log, and `format` must tell that. */
+  #hasChains: boolean;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = nothing) {
-    if (![1, 2, 3, 4, 6].includes(frozen.format))
+    if (![1, 2, 3, 4, 5, 6].includes(frozen.format))
       throw new InvalidError(
         'maps.format',
         frozen.format,
@@ -94,6 +98,7 @@ export class MapTable {
     const { version, history, base = version - history.length, forgotten, gaps = [], elapsedMs = 0 } = frozen;
     this.#version = version;
     this.#gaps = gaps;
+    this.#hasChains = frozen.format === chainVersion;
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
@@ -130,7 +135,7 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
-    if (this.room.limits !== undefined) return this.room.hasJobRoom ? 6 : 4;
+    if (this.room.limits !== undefined) return this.room.hasJobRoom ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
 
@@ -256,11 +261,12 @@ export class MapTable {
   #enter(version: number): void {
     this.#upgrade();
     if (version >= stepVersion) this.#queue ??= this.#createQueue();
-    if ((version === limitsVersion || version === jobsVersion) && this.room.limits === undefined) {
+    if (version >= limitsVersion && this.room.limits === undefined) {
       this.room.limits = defaultLimits;
       // Until now, the pages have depended on when this node last restored a snapshot. From now on, all members must have the same ones.
       for (const items of this.#maps.values()) items.repack();
     }
+    if (version === chainVersion) this.#hasChains = true;
     if (version === jobsVersion) this.room.hasJobRoom = true;
   }
 
@@ -274,7 +280,11 @@ export class MapTable {
       excessOf(allowed.flatMap(({ operations }) => operations)) === undefined &&
       allowed.reduce((sum, call) => sum + changesOf(call), 0) <= entryChangesMax;
     return encodeOutcomes(
-      (isValid ? calls : []).map((call) => (call === 'refused' ? { type: call } : this.#call(call))),
+      applyChain(isValid ? calls : [], {
+        queue: this.#queue,
+        versionOf: (address) => this.#recordOf(address)?.version ?? 0,
+        apply: (call, rank) => this.#call(call, rank),
+      }),
     );
   }
 
@@ -288,13 +298,13 @@ export class MapTable {
     );
   }
 
-  #call(call: MapCall): CallOutcome {
+  #call(call: MapCall, rank: number): CallOutcome {
     const { step } = call;
     if (step === undefined) return this.#transact(call);
     if (step.kind === 'increment') return this.#increment(step);
     if (step.kind === 'prefix') return this.#deletePrefix(step);
     if (step.kind === 'limits') return this.#setLimits(step);
-    return this.#queue !== undefined && isTransaction(call) ? this.#queue.apply(call, step) : { type: 'void' };
+    return this.#queue !== undefined && isTransaction(call) ? this.#queue.apply(call, step, rank) : { type: 'void' };
   }
 
   #setLimits(change: LimitsChange): CallOutcome {

@@ -36,13 +36,19 @@ export class TransactionQueue {
     for (const [place, keys] of places) this.#put(place, keys);
   }
 
-  apply(transaction: Transaction, { place: claimed, skip, wish }: Turn): CallOutcome {
+  /** Returns the place that a transaction claims if it still exists, and otherwise the next new one. */
+  placeOf(claimed: number): number {
+    return this.#places.has(claimed) ? claimed : this.#last + 1;
+  }
+
+  /** A transaction that follows another one has the `rank` of that one, so that both commit in one turn. Else it is infinite. */
+  apply(transaction: Transaction, { place: claimed, skip, wish }: Turn, rank: number): CallOutcome {
     if (this.#places.size === 0 && wish === 'none') return this.#table.transact(transaction);
     this.#remove(skip);
-    const place = this.#places.has(claimed) ? claimed : this.#last + 1;
+    const place = this.placeOf(claimed);
     const read = transaction.conditions.map(idOf);
     const written = transaction.operations.map(idOf);
-    const awaited = read.length === 0 ? [] : written.filter((key) => this.#firstOf(key) < place);
+    const awaited = read.length === 0 ? [] : written.filter((key) => this.#firstOf(key) < Math.min(place, rank));
     const outcome = awaited.length === 0 ? this.#table.transact(transaction) : this.#refusal(transaction);
     if (outcome.type !== 'conflict') {
       this.#remove(place);

@@ -2,13 +2,21 @@ import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxak
 import { realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { bytesOf, entryChangesMax, excessOf } from '../../state/change-history.ts';
 import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../../state/map-batch.ts';
-import { batchVersion, type CallOutcome, limitsVersion, type MapCall, stepVersion } from '../../state/map-entry.ts';
+import {
+  batchVersion,
+  type CallOutcome,
+  chainVersion,
+  limitsVersion,
+  type MapCall,
+  stepVersion,
+} from '../../state/map-entry.ts';
 import type { ChangeContent, MapStore } from '../map-store.ts';
 import { requestFor, SharedCall } from '../shared-call.ts';
+import { isFollower, linked } from './call-links.ts';
 import { errorOf } from './outcome-errors.ts';
 
 /** A batch has at most this many bytes, unless it consists of one call. Larger entries would gain nothing. */
-const batchBytesMax = 256 * 1024;
+export const batchBytesMax: number = 256 * 1024;
 /** The limits on waiting calls: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
@@ -49,6 +57,8 @@ export class ChangeWriter {
   #isDraining = false;
   /** The highest version of the format that a call has needed. */
   #wanted = batchVersion;
+  /** The same, but with the version that followers need. They can do without it, so no call waits for that one. */
+  #useful = batchVersion;
   #asksUntil: number | undefined;
   readonly #pauses: WorkPauses;
   /** The error of the last entry if it found no majority. */
@@ -93,6 +103,7 @@ export class ChangeWriter {
       );
     call.transaction = transaction;
     this.#wanted = Math.max(this.#wanted, versionOf(transaction));
+    this.#useful = Math.max(this.#useful, this.#wanted, isFollower(transaction) ? chainVersion : 0);
     this.#schedule();
   }
 
@@ -117,7 +128,7 @@ export class ChangeWriter {
     while (this.#first?.transaction !== undefined) {
       try {
         const wanted = this.#wanted;
-        let format = await this.#store.formatUpTo(wanted);
+        let format = await this.#store.formatUpTo(this.#useful);
         if (format < wanted && wanted >= limitsVersion) format = await this.#askAgain(format, wanted);
         // A call with a step may have arrived meanwhile.
         if (wanted === this.#wanted) await this.#send(this.#take(format >= batchVersion), format);
@@ -169,12 +180,13 @@ export class ChangeWriter {
     const isBatch = format >= batchVersion;
     if (format < this.#wanted)
       for (const call of all) if (!isReadable(call.transaction as MapCall, format)) call.reject(tooNew());
+    const readable = this.#link(all, format);
     const calls = all.filter(({ isOver }) => !isOver);
     if (calls.length === 0) return;
     if (!isBatch && calls.length > 1) return void (await Promise.all(calls.map((call) => this.#send([call], format))));
     for (const call of calls) call.effect = 'unknown';
     try {
-      const content = this.#contentOf(calls, format);
+      const content = this.#contentOf(readable, format);
       const outcome = await requestFor(calls, (signal) => this.#store.append(content, signal));
       const outcomes = isBatch ? decodeOutcomes(outcome) : [outcome as CallOutcome];
       this.#outage = undefined;
@@ -184,8 +196,18 @@ export class ChangeWriter {
     }
   }
 
-  #contentOf(calls: readonly ChangeCall[], format: number): ChangeContent {
-    const all = calls.map(({ transaction }) => transaction as MapCall);
+  /** Returns the content of the calls that go on. A follower ends with a conflict unless it shares its entry with those that it follows. */
+  #link(all: readonly ChangeCall[], format: number): readonly MapCall[] {
+    const calls = all.filter(({ isOver }) => !isOver);
+    const given = calls.map(({ transaction }) => transaction as MapCall);
+    if (!given.some(isFollower)) return given;
+    const sent = format >= chainVersion ? linked(given) : given.map((call) => (isFollower(call) ? undefined : call));
+    for (const [at, call] of calls.entries())
+      if (sent[at] === undefined) call.resolve({ type: 'conflict', condition: 0, version: 0 });
+    return sent.filter((call) => call !== undefined);
+  }
+
+  #contentOf(all: readonly MapCall[], format: number): ChangeContent {
     const readable = format < stepVersion ? all.map(({ conditions, operations }) => ({ conditions, operations })) : all;
     if (format >= batchVersion) return { type: 'map/batch', bytes: encodeBatch(readable) };
     return { type: 'map/transact', ...(readable[0] as MapCall) };
@@ -195,6 +217,8 @@ export class ChangeWriter {
     const hasNoEffect = isPaxakosError(error) && !('effect' in error && error.effect === 'unknown');
     const code = format >= batchVersion && hasNoEffect ? error.code : '';
     if (hasNoEffect) for (const call of calls) call.effect = 'none';
+    const isChain = calls.some(({ transaction }) => isFollower(transaction as MapCall));
+    if (tooNewCodes.includes(code) && isChain) return this.#send(calls, chainVersion - 1);
     if (tooNewCodes.includes(code)) return this.#send(calls, 1);
     if (contentCodes.includes(code) && calls.length > 1) {
       await this.#send(calls.slice(0, calls.length >>> 1), format);

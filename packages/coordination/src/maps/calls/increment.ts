@@ -2,8 +2,7 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { sumOf } from '../../state/counter-bytes.ts';
 import type { Increment, MapOperation, Transaction } from '../../state/map-entry.ts';
 import { commitStep, type MapParts } from '../map-parts.ts';
-import type { ItemSource } from '../map-store.ts';
-import type { Draft } from '../transactions/transaction-runner.ts';
+import type { Draft, DraftView } from '../transactions/shared-view.ts';
 import type { MapFormat } from './map-format.ts';
 import { uncountable } from './outcome-errors.ts';
 
@@ -21,9 +20,11 @@ export async function increment(
   return parts.transactions.carryOut({ draft: (table) => draftOf(format, step, table), attemptsMax, signal });
 }
 
-function draftOf(format: MapFormat<unknown>, step: Increment, table: ItemSource): Draft<number> {
+function draftOf(format: MapFormat<unknown>, step: Increment, table: DraftView): Draft<number> {
   const { map, key, by, ttlMs } = step;
-  const item = table.get(map, key);
+  const seen = table.get(map, key);
+  // A pending change with `keepTtl` does not tell the time to live that this one would renew.
+  const item = seen?.keepTtl && !step.keepTtl && ttlMs === undefined ? table.committed(map, key) : seen;
   const sum = sumOf(item === undefined ? 0 : format.decoded(item).value, by);
   if (typeof sum === 'string') throw uncountable(step, sum);
   const transactionOf = (operation: MapOperation): Transaction => {

@@ -2,7 +2,7 @@ import { type Clock, type Consistency, InvalidError, isPaxakosError } from '@pax
 import { randomId } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
-import type { KeyAddress, KeyRange, KeySelection } from '../../state/key-selection.ts';
+import { idOf, type KeyAddress, type KeyRange, type KeySelection } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { MapUsage } from '../../state/map-room.ts';
 import type { ChangeContent, ItemSource, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from '../map-store.ts';
@@ -42,27 +42,32 @@ export class RemoteMapStore implements MapStore {
   }
 
   /** Runs `fn` with the keys that are known. If `fn` asks for others, discards its result, fetches all its keys at once, and runs it again. */
-  async lookUp<Result>(fn: (items: ItemSource) => Result, { consistency, signal }: StoreReadOptions): Promise<Result> {
+  async lookUp<Result>(
+    fn: (items: ItemSource) => Result,
+    { consistency, signal }: StoreReadOptions,
+    expected: readonly KeyAddress[] = [],
+  ): Promise<Result> {
     const mode = modeOf(consistency);
-    let known = new Map<string, MapItem | undefined>();
+    const keys: (readonly [map: string, key: string])[] = [];
+    /** The index of each key in `keys` and in `known`. */
+    const wanted = new Map<string, number>();
+    let known: readonly (MapItem | null)[] = [];
+    const get = (map: string, key: string): MapItem | undefined => {
+      const id = idOf({ map, key });
+      // The error also ends a loop that searches for a key, and that would never find one among the unknown keys.
+      if (!wanted.has(id) && wanted.size >= readKeysMax) throw excessiveReads();
+      if (!wanted.has(id)) wanted.set(id, keys.push([map, key]) - 1);
+      return known[wanted.get(id) as number] ?? undefined;
+    };
+    for (const { map, key } of expected) get(map, key);
     for (let fetches = 0; fetches <= fetchesMax; fetches += 1) {
-      const wanted = new Set(known.keys());
-      const get = (map: string, key: string): MapItem | undefined => {
-        const id = JSON.stringify([map, key]);
-        // The error also ends a loop that searches for a key, and that would never find one among the unknown keys.
-        if (!wanted.has(id) && wanted.size >= readKeysMax) throw excessiveReads();
-        wanted.add(id);
-        return known.get(id);
-      };
+      if (keys.length > 0) known = (await this.#link.query<typeof known>('maps/keys', keys, { mode, signal })).value;
       try {
         const result = fn({ get });
-        if (wanted.size === known.size) return result;
+        if (wanted.size === known.length) return result;
       } catch (error) {
-        if (wanted.size === known.size) throw error;
+        if (wanted.size === known.length) throw error;
       }
-      const keys = Array.from(wanted, (id): unknown => JSON.parse(id));
-      const { value } = await this.#link.query<readonly (MapItem | null)[]>('maps/keys', keys, { mode, signal });
-      known = new Map(Array.from(wanted, (id, at) => [id, value[at] ?? undefined]));
     }
     throw excessiveReads();
   }

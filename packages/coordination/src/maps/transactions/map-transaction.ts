@@ -5,7 +5,7 @@ import { idOf } from '../../state/key-selection.ts';
 import type { CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
 import { checkedExpiry, type MapFormat } from '../calls/map-format.ts';
 import type { DeleteOptions, SetOptions } from '../calls/versioned-map.ts';
-import type { ItemSource } from '../map-store.ts';
+import type { DraftView } from './shared-view.ts';
 
 /** A map inside a transaction. */
 export interface TransactionMap<Value = unknown, Input = Value> {
@@ -26,9 +26,9 @@ export class MapTransaction {
   /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
   readonly #conditions = new Map<string, MapCondition>();
   readonly #operations = new Map<string, CallOperation>();
-  readonly #table: ItemSource;
+  readonly #table: DraftView;
 
-  constructor(table: ItemSource) {
+  constructor(table: DraftView) {
     this.#table = table;
   }
 
@@ -92,7 +92,7 @@ export class MapTransaction {
   #change(operation: CallOperation, condition: MapCondition | undefined): void {
     const { map, key } = operation;
     if (condition !== undefined) {
-      const current = this.#table.get(map, key)?.version;
+      const current = this.#table.committed(map, key)?.version;
       // Recorded even if it fails, because the function may catch the error, and act on it.
       this.#conditions.set(idOf(operation), { map, key, version: current ?? 0 });
       if (condition.version !== (current ?? 0)) throw new MapConflictError(map, key, current);

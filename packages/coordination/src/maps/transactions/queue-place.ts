@@ -31,12 +31,14 @@ export class QueuePlace {
     whenAborted(store.signal, () => this.leave());
   }
 
-  /** Takes the place that the last transaction has left behind. Returns false if there is none. */
-  inherit(): boolean {
-    if (this.#cancelLeave === undefined) return false;
-    this.#cancelLeave();
+  get isLingering(): boolean {
+    return this.#cancelLeave !== undefined;
+  }
+
+  /** Takes the place that the last transaction has left behind, if there is one. */
+  inherit(): void {
+    this.#cancelLeave?.();
     this.#cancelLeave = undefined;
-    return true;
   }
 
   turn(wish: Turn['wish']): Turn {

@@ -1,15 +1,17 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkNames, type WorkPauses } from '@paxakos/core/plugin-kit';
+import { checkNames, realTime, type WorkPauses } from '@paxakos/core/plugin-kit';
 import type { JobPlanner } from '../../state/job-plans.ts';
-import type { Transaction, Turn } from '../../state/map-entry.ts';
-import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
+import type { ChangeWriter } from '../calls/change-writer.ts';
 import type { MapFormat } from '../calls/map-format.ts';
-import { errorOf } from '../calls/outcome-errors.ts';
 import type { InputOf } from '../calls/value-schema.ts';
-import type { ItemSource, MapStore } from '../map-store.ts';
-import { checkedSignal, SharedCall } from '../shared-call.ts';
+import type { MapStore } from '../map-store.ts';
+import { checkedSignal } from '../shared-call.ts';
 import { MapTransaction, type TransactionMap } from './map-transaction.ts';
-import { lingerMs, QueuePlace } from './queue-place.ts';
+import { lingerMs } from './queue-place.ts';
+import { type AttemptParts, SharedAttempt, sharersMax } from './shared-attempt.ts';
+import type { Draft, DraftView } from './shared-view.ts';
+import { type Plan, TransactionCall } from './transaction-call.ts';
+import { WaitingTransactions } from './waiting-transactions.ts';
 import type { TransactionBody } from './with-jobs.ts';
 
 /** The number of attempts after which a transaction fails if other changes interfere each time. A wait for its turn does not count. */
@@ -34,39 +36,23 @@ export interface TransactionOptions {
   readonly signal?: AbortSignal;
 }
 
-/** The changes of one attempt, if it has any, and its result if they commit. */
-export interface Draft<Result> {
-  readonly transaction: Transaction | Promise<Transaction> | undefined;
-  readonly result: Result;
-}
-
-interface Plan<Result> {
-  /** Runs for each attempt. A conflict that it throws is the result of the call, and is not retried. */
-  draft(this: void, table: ItemSource): Draft<Result>;
-  readonly attemptsMax: number;
-  readonly signal: AbortSignal | undefined;
-}
-
-const firstTurn: Turn = { kind: 'turn', place: 0, skip: 0, wish: 'none' };
-
-/** Runs the transactions of one node or client. */
+/** Runs the transactions of one node or client. Those that begin together share their first attempt, which waits for no earlier one. */
 export class TransactionRunner {
   readonly #store: MapStore;
-  readonly #writer: ChangeWriter;
-  readonly #pauses: WorkPauses;
   readonly #formats: ReadonlyMap<string, MapFormat<unknown>>;
-  readonly #place: QueuePlace;
-  /** This node retries its transactions one at a time, so that they do not conflict again, and share one place. */
-  #repeated: Promise<unknown> = Promise.resolve();
-  #repeating = 0;
+  readonly #parts: AttemptParts;
+  readonly #waiting: WaitingTransactions;
+  #begun: TransactionCall[] = [];
   #endedAt = Number.NEGATIVE_INFINITY;
 
   constructor(store: MapStore, writer: ChangeWriter, pauses: WorkPauses, formats: readonly MapFormat<unknown>[]) {
     this.#store = store;
-    this.#writer = writer;
-    this.#pauses = pauses;
     this.#formats = new Map(formats.map((format) => [format.name, format]));
-    this.#place = new QueuePlace(store, writer);
+    const onCommit = (): void => {
+      this.#endedAt = store.clock.now();
+    };
+    this.#parts = { store, writer, onCommit, onSetback: (call) => this.#waiting.add(call) };
+    this.#waiting = new WaitingTransactions(this.#parts, pauses);
   }
 
   async run<Result>(fn: TransactionBody<Result>, options: TransactionOptions = {}): Promise<Result> {
@@ -76,67 +62,23 @@ export class TransactionRunner {
     return this.carryOut({ draft: (table) => this.#draft(fn, table), attemptsMax, signal });
   }
 
-  async carryOut<Result>(plan: Plan<Result>): Promise<Result> {
-    const isInLoop = this.#store.clock.now() - this.#endedAt <= lingerMs;
-    const isFirstSkipped = this.#place.inherit();
-    if (!isFirstSkipped) {
-      const { result, outcome } = await this.#attempt(plan, () => firstTurn);
-      if (outcome?.type !== 'conflict') return result;
-      this.#place.inherit();
-    }
-    const turn = new SharedCall<void>(plan.signal);
-    this.#repeating += 1;
-    const result = turn.result
-      .then(() => this.#repeat(plan, isFirstSkipped ? 0 : 1, isInLoop))
-      .finally(() => {
-        this.#repeating -= 1;
-        if (this.#repeating === 0) this.#place.linger();
-      });
-    this.#repeated = this.#repeated.then(() => {
-      turn.resolve();
-      return result.catch(() => {});
-    });
-    return result;
+  carryOut<Result>(plan: Plan<Result>): Promise<Result> {
+    const call = new TransactionCall(plan, this.#store.clock.now() - this.#endedAt <= lingerMs);
+    if (this.#begun.push(call) === 1) realTime.queueMicrotask(() => this.#flush());
+    return call.result as Promise<Result>;
   }
 
-  async #repeat<Result>(plan: Plan<Result>, failed: number, isInLoop: boolean): Promise<Result> {
-    // A process that has more to do keeps a place. Otherwise, nearer processes would commit freely until it has lost again.
-    const turn = (): Turn => this.#place.turn(isInLoop || this.#repeating > 1 ? 'stay' : 'wait');
-    let isCommitted = false;
-    try {
-      for (let attempts = failed; ; ) {
-        const { transaction, result, outcome } = await this.#attempt(plan, turn);
-        if (outcome === undefined) return result;
-        const pauseMs = this.#place.note(outcome);
-        isCommitted = outcome.type === 'committed';
-        if (outcome.type === 'committed') return result;
-        if (pauseMs === undefined) attempts += 1;
-        else if (pauseMs > 0) await this.#pauses.pause(pauseMs);
-        if (attempts >= plan.attemptsMax) throw errorOf((await transaction) as Transaction, outcome);
-      }
-    } finally {
-      if (!isCommitted) this.#place.leave();
+  #flush(): void {
+    const begun = this.#begun;
+    this.#begun = [];
+    for (let from = 0; from < begun.length; from += sharersMax) {
+      const calls = begun.slice(from, from + sharersMax);
+      if (this.#waiting.hasFreePlace) for (const call of calls) this.#waiting.add(call);
+      else void new SharedAttempt(this.#parts).run(calls);
     }
   }
 
-  async #attempt<Result>(
-    { draft, signal }: Plan<Result>,
-    turn: () => Turn,
-  ): Promise<Draft<Result> & { readonly outcome?: CallResult }> {
-    const { transaction, result } = await this.#store.lookUp(draft, {
-      consistency: 'linearizable',
-      ...(signal !== undefined && { signal }),
-    });
-    if (transaction === undefined) return { transaction, result };
-    const step = turn();
-    const call =
-      transaction instanceof Promise ? transaction.then((ready) => ({ ...ready, step })) : { ...transaction, step };
-    const outcome = await this.#writer.commit(call, signal);
-    if (outcome.type === 'committed') this.#endedAt = this.#store.clock.now();
-    return { transaction, result, outcome };
-  }
-
-  #draft<Result>(fn: TransactionBody<Result>, table: ItemSource): Draft<Result> {
+  #draft<Result>(fn: TransactionBody<Result>, table: DraftView): Draft<Result> {
     const recorded = new MapTransaction(table);
     const result = fn(recorded.maps(this.#formats) as never, recorded.write);
     if (result instanceof Promise) {

@@ -1,0 +1,134 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import type { MapCall, Transaction, Turn } from '../../state/map-entry.ts';
+import { isFollower } from '../calls/call-links.ts';
+import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
+import { errorOf } from '../calls/outcome-errors.ts';
+import type { ItemSource, MapStore } from '../map-store.ts';
+import { requestFor } from '../shared-call.ts';
+import { type Attempt, type Draft, SharedView } from './shared-view.ts';
+import type { TransactionCall } from './transaction-call.ts';
+
+/** The number of transactions that share one attempt. */
+export const sharersMax = 256;
+/** A client runs the functions again after each fetch of keys. After this many runs, each transaction goes on alone. */
+const passesMax = 8;
+/** A turn takes no further transaction after this many milliseconds, so that slow functions do not cost the process its place. */
+const turnMsMax = 50;
+
+/** The codes of the errors that the keys or the values of one transaction can cause. */
+const contentCodes: readonly string[] = [
+  'PAXAKOS_FORBIDDEN',
+  'PAXAKOS_INVALID',
+  'PAXAKOS_UNACCEPTABLE',
+  'PAXAKOS_UPGRADE',
+];
+const isOfContent = (error: unknown): boolean =>
+  isPaxakosError(error) && contentCodes.includes(error.code) && !('effect' in error && error.effect === 'unknown');
+
+const noTurn: Turn = { kind: 'turn', place: 0, skip: 0, wish: 'none' };
+
+export interface AttemptParts {
+  readonly store: MapStore;
+  readonly writer: ChangeWriter;
+  onCommit(): void;
+  /** Gets each transaction that needs another attempt. */
+  onSetback(call: TransactionCall): void;
+}
+
+/** The turn of the process in the queue. The first transaction with changes takes it. */
+export interface OfferedTurn {
+  take(call: TransactionCall): Turn;
+  /** Returns true if the transaction has only waited for other processes. */
+  note(outcome: CallResult): boolean;
+}
+
+/**
+ * One attempt at several transactions. They run in order over one view, and each becomes a call of its own in one batch. So the members
+ * authorize, limit and number the changes of each as if it were alone.
+ */
+export class SharedAttempt {
+  readonly #parts: AttemptParts;
+  readonly #turn: OfferedTurn | undefined;
+
+  /** A first attempt has no turn. */
+  constructor(parts: AttemptParts, turn?: OfferedTurn) {
+    this.#parts = parts;
+    this.#turn = turn;
+  }
+
+  /** Resolves when each call has ended, or has had a setback. Never rejects. */
+  async run(all: readonly TransactionCall[], hasTurn = true): Promise<void> {
+    const calls = all.filter(({ isOver }) => !isOver);
+    if (calls.length === 0) return;
+    let attempts: readonly (Attempt | undefined)[] | undefined;
+    try {
+      attempts = await (calls[0] as TransactionCall).within(() => this.#draft(calls));
+    } catch (error) {
+      if (calls.length === 1 || !isOfContent(error)) for (const call of calls) call.reject(error);
+    }
+    if (attempts === undefined) return void (await Promise.all(calls.map((call, at) => this.run([call], at === 0))));
+    const writes: Promise<void>[] = [];
+    for (const [at, call] of calls.entries()) {
+      const attempt = attempts[at];
+      if (call.isOver) continue;
+      if (attempt === undefined) this.#parts.onSetback(call);
+      else if ('error' in attempt) call.reject(attempt.error);
+      else if (attempt.transaction === undefined) call.resolve(attempt.result);
+      else writes.push(call.within(() => this.#write(call, attempt, hasTurn && writes.length === 0)));
+    }
+    await Promise.all(writes);
+  }
+
+  /** Resolves to `undefined` if the calls read too much to share a view. */
+  #draft(calls: readonly TransactionCall[]): Promise<readonly (Attempt | undefined)[] | undefined> {
+    const { store } = this.#parts;
+    const isShared = calls.length > 1;
+    let passes = 0;
+    let isOverdrawn = false;
+    const pass = (table: ItemSource): readonly (Attempt | undefined)[] | undefined => {
+      passes += 1;
+      if (isOverdrawn || (isShared && passes > passesMax)) return undefined;
+      const view = new SharedView(table);
+      const until = store.clock.now() + turnMsMax;
+      const attempts: (Attempt | undefined)[] = [];
+      for (const call of calls) {
+        attempts.push(call.isOver ? undefined : view.attempt(call));
+        isOverdrawn = isShared && view.isOverdrawn;
+        if (isOverdrawn) return undefined;
+        if (this.#turn !== undefined && (view.isFull || store.clock.now() > until)) break;
+      }
+      return attempts;
+    };
+    const expected = isShared ? calls.flatMap(({ reads }) => reads) : [];
+    return requestFor(calls, (signal) =>
+      store.lookUp(pass, { consistency: 'linearizable', ...(signal && { signal }) }, expected),
+    );
+  }
+
+  async #write(call: TransactionCall, { transaction, result }: Draft<unknown>, isFirst: boolean): Promise<void> {
+    const turn = isFirst ? this.#turn : undefined;
+    const step = turn?.take(call) ?? noTurn;
+    const withStep = ({ conditions, operations }: Transaction): MapCall => ({ conditions, operations, step });
+    const change = transaction instanceof Promise ? transaction.then(withStep) : withStep(transaction as Transaction);
+    const follows = !(change instanceof Promise) && isFollower(change);
+    try {
+      call.isWriting = true;
+      const outcome = await this.#parts.writer.commit(change, call.signal);
+      call.isWriting = false;
+      const hasWaited = turn?.note(outcome);
+      if (outcome.type === 'committed') {
+        this.#parts.onCommit();
+        return call.resolve(result);
+      }
+      // A follower may have lost through its neighbour, and a repetition without the turn through the queue.
+      if (!follows && (this.#turn === undefined || hasWaited === false)) call.failures += 1;
+      if (call.failures >= call.plan.attemptsMax) throw errorOf(await change, outcome);
+    } catch (error) {
+      call.isWriting = false;
+      // What was refused may stem from a change that never commits (H110).
+      if (!(follows && isOfContent(error))) return call.reject(error);
+    }
+    call.checkSignal();
+    if (!call.isOver) this.#parts.onSetback(call);
+  }
+}

@@ -1,0 +1,111 @@
+import { bytesOf, entryChangesMax } from '../../state/change-history.ts';
+import { idOf, type KeyAddress } from '../../state/key-selection.ts';
+import type { CallOperation, MapCondition, MapItem, Transaction } from '../../state/map-entry.ts';
+import type { PendingCondition } from '../calls/call-links.ts';
+import { batchBytesMax } from '../calls/change-writer.ts';
+import type { ItemSource } from '../map-store.ts';
+
+/** What one attempt at a transaction reads. */
+export interface DraftView {
+  /** May return the pending change of an earlier transaction. Its version serves only for a condition. */
+  get(map: string, key: string): (MapItem & CallOperation) | undefined;
+  /** For an attempt that needs what only a commit decides, such as a version. If the key has a pending change, the attempt waits for it. */
+  committed(map: string, key: string): MapItem | undefined;
+}
+
+/** The changes of one attempt, if it has any, and its result if they commit. */
+export interface Draft<Result> {
+  readonly transaction: Transaction | Promise<Transaction> | undefined;
+  readonly result: Result;
+}
+
+/** A draft, or the error that its function has thrown. */
+export type Attempt = Draft<unknown> | { readonly transaction: undefined; readonly error: unknown };
+
+interface Drafter {
+  draft(view: DraftView): Attempt;
+  /** The keys that its last attempt has read. */
+  reads: readonly KeyAddress[];
+}
+
+/** The maps at one moment, with the changes of the transactions that have run over this view so far. */
+export class SharedView implements DraftView {
+  /** True if the table has refused a key. The reads of all transactions count for that, so no single one is to blame. */
+  isOverdrawn = false;
+  readonly #table: ItemSource;
+  readonly #pending = new Map<string, CallOperation>();
+  #changes = 0;
+  #bytes = 0;
+  /** These describe the present attempt. */
+  #reads: KeyAddress[] = [];
+  #hasSeenPending = false;
+  #mustWait = false;
+
+  constructor(table: ItemSource) {
+    this.#table = table;
+  }
+
+  /** True if one entry has no room for further changes. */
+  get isFull(): boolean {
+    return this.#changes >= entryChangesMax || this.#bytes >= batchBytesMax;
+  }
+
+  get(map: string, key: string): (MapItem & CallOperation) | undefined {
+    // Also for a pending key, so that `authorize` sees the read.
+    const item = this.#read(map, key);
+    const change = this.#pendingAt({ map, key });
+    if (change === undefined) return item;
+    this.#hasSeenPending = true;
+    return change.value && ({ version: 1, ...change } as MapItem);
+  }
+
+  committed(map: string, key: string): MapItem | undefined {
+    if (this.#pendingAt({ map, key }) !== undefined) this.#hasSeenPending = this.#mustWait = true;
+    return this.#read(map, key);
+  }
+
+  /** Runs the next transaction. Returns `undefined` if it has to wait for the result of the earlier ones. */
+  attempt(drafter: Drafter): Attempt | undefined {
+    drafter.reads = this.#reads = [];
+    this.#hasSeenPending = this.#mustWait = false;
+    const attempt = drafter.draft(this);
+    const { transaction } = attempt;
+    if (transaction !== undefined && !(transaction instanceof Promise) && !this.#mustWait)
+      return { transaction: this.#add(transaction), result: attempt.result };
+    if (!this.#hasSeenPending) return attempt;
+    // No commit would check what this attempt has seen (H110). But it may count as the first of all, if it changes nothing there.
+    const get = (map: string, key: string): MapItem | undefined => this.#read(map, key);
+    const first = drafter.draft({ get, committed: get });
+    return first.transaction === undefined ? first : undefined;
+  }
+
+  #add({ conditions, operations }: Transaction): Transaction {
+    const all = this.#hasSeenPending ? conditions.map((condition) => this.#conditionFor(condition)) : conditions;
+    for (const operation of operations) {
+      this.#pending.set(idOf(operation), operation);
+      this.#bytes += bytesOf(operation);
+    }
+    this.#changes += operations.length;
+    return { conditions: all, operations };
+  }
+
+  #conditionFor(condition: MapCondition): PendingCondition {
+    const { map, key, version } = condition;
+    const change = this.#pendingAt(condition);
+    return change === undefined ? condition : { map, key, version, change };
+  }
+
+  #pendingAt(address: KeyAddress): CallOperation | undefined {
+    return this.#pending.size === 0 ? undefined : this.#pending.get(idOf(address));
+  }
+
+  #read(map: string, key: string): MapItem | undefined {
+    this.#reads.push({ map, key });
+    try {
+      return this.#table.get(map, key);
+    } catch (error) {
+      this.isOverdrawn = true;
+      throw error;
+    }
+  }
+}

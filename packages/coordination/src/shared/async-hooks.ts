@@ -1,0 +1,25 @@
+/** The part of `AsyncLocalStorage` that this package uses. */
+export interface AsyncContext<Store> {
+  getStore(): Store | undefined;
+  run<Result>(store: Store, fn: () => Result): Result;
+  disable(): void;
+}
+
+/** The async context in which this object was created. */
+export interface AsyncScope {
+  runInAsyncScope<Result>(fn: () => Result): Result;
+}
+
+interface AsyncHooks {
+  readonly AsyncLocalStorage: new <Store>() => AsyncContext<Store>;
+  readonly AsyncResource: new (type: string) => AsyncScope;
+}
+
+interface Runtime {
+  readonly process?: { getBuiltinModule?(id: 'node:async_hooks'): AsyncHooks | undefined };
+}
+
+/** Loaded without an import, because this package also runs in browsers. */
+export function loadAsyncHooks(): AsyncHooks | undefined {
+  return (globalThis as Runtime).process?.getBuiltinModule?.('node:async_hooks');
+}
