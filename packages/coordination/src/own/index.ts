@@ -1,5 +1,6 @@
 // The parts of a member definition: queries on the application's own state, and the gate for its new types of entries.
 
+export type { HandlerContext } from '../state/handler-jobs.ts';
 export type { StateVersion } from '../state/migration.ts';
 export { versionedFactory } from '../state/versioned-state.ts';
 export { describedAppends } from './fields/described-appends.ts';

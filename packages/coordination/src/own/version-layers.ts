@@ -1,6 +1,7 @@
 import { defineDecoration, optional } from '@paxakos/core/contracts';
 import type { ClientServices } from '@paxakos/link';
 import { CheckedAppends } from './checked-appends.ts';
+import { watchHandlerJobs } from './handler-job-watch.ts';
 import type { MemberVersion } from './member-version.ts';
 import { versionedQueries } from './serve-queries.ts';
 import { newestReads } from './versions/newest-reads.ts';
@@ -57,9 +58,10 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
   });
   const above = defineDecoration()({
     name: 'versionRecords',
-    needs: { maps: optional<object>(), clients: optional<ClientServices>() },
+    needs: { maps: optional<object>(), schedules: optional<object>(), clients: optional<ClientServices>() },
     install(host): object {
-      const { clients, maps } = host.uses;
+      const { clients, maps, schedules } = host.uses;
+      if (maps !== undefined) watchHandlerJobs(host, schedules !== undefined);
       if (versionSwitch !== undefined && maps !== undefined) versionSwitch.keepRecords = versionRecords(host, maps);
       clients?.guard?.((_, { signal, description }) => void appends?.descriptions.set(signal, description));
       return {};

@@ -7,6 +7,7 @@ import {
   UnknownEntryError,
 } from '@paxakos/core/contracts';
 import { type FrozenLeases, LeaseTable } from '@paxakos/leaser';
+import { HandlerJobs } from './handler-jobs.ts';
 import { type FrozenMaps, known, MapTable } from './map-table.ts';
 import { methodOf, type OwnState, typesOf } from './own-state.ts';
 import { checkMarks } from './version-marks.ts';
@@ -47,6 +48,7 @@ export class CombinedState {
   #own: OwnState | undefined;
   readonly leases: LeaseTable;
   readonly maps: MapTable;
+  readonly handlerJobs: HandlerJobs;
   /** The last restored cluster in which tokens and versions were raised. */
   raisedIn: ClusterId | undefined;
   readonly #handlers: Readonly<Record<string, (entry: never, context: never) => unknown>>;
@@ -58,6 +60,7 @@ export class CombinedState {
     this.#own = own;
     this.leases = new LeaseTable(frozen.leases);
     this.maps = new MapTable(frozen.maps);
+    this.handlerJobs = new HandlerJobs(this.maps);
     this.raisedIn = frozen.raisedIn;
     const raise = (entry: RaiseEntry): void => this.#raise(known(entry, 2));
     this.#handlers = { ...this.leases.handlers, ...this.maps.handlers, 'coordination/raise': raise };
@@ -115,7 +118,7 @@ export class CombinedState {
     const { type } = entry;
     if (this.coordinates(type)) return this.#handlers[type]?.(entry as never, context as never);
     if (this.#own === undefined) throw new UnknownEntryError(type, this.entryTypes);
-    const outcome = this.#own.apply(entry as never, context);
+    const outcome = this.handlerJobs.apply(this.#own, entry, context);
     this.#isOwnUsed = true;
     return outcome;
   }

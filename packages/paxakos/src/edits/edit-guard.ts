@@ -30,11 +30,14 @@ import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
 import { past, present } from './surroundings.ts';
 import { compareLargeThaw, misreadKind, type ThawChange, tryRenamedFields, trySmallThaw } from './thaw-trial.ts';
-import { digestOf, idDigestOf } from './value-digest.ts';
+import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, kindOf } from './value-leaves.ts';
 
 /** A larger snapshot, with its locks and maps, is stored only as the log grows. */
 const earlyBytesMax = 1024 * 1024;
+
+/** A state with maps. That of an older `@paxakos/coordination` has no jobs. */
+type Planning = { readonly handlerJobs?: { readonly calls: readonly unknown[] } };
 
 export interface GuardParts {
   readonly copies: StateCopies;
@@ -181,7 +184,7 @@ export class EditGuard {
       if (!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#journal.dropSamples();
       throw error;
     }
-    const digest = digestOf(outcome);
+    const digest = resultDigestOf(outcome, state === own ? undefined : (state as Planning).handlerJobs?.calls);
     const isSame = this.#journal.add(round, idDigestOf(id), digest, complete?.(digest));
     if (!isSame && !this.#findings.has('accepted') && !this.#findings.has('replay'))
       this.#report(otherReplay(round, type));

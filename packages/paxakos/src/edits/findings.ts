@@ -49,7 +49,7 @@ export const changedRule = (difference: Difference): Finding => ({
 
 export const otherReplay = (round: RoundNum, type: string): Finding => ({
   kind: 'replay',
-  message: `${entryText(round, type)} has another outcome than before the restart`,
+  message: `${entryText(round, type)} has another outcome than before the restart, or other jobs`,
   remedy: 'Let create and the handlers use no clock, random number or setting, and let freeze return the whole state',
 });
 

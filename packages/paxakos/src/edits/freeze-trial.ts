@@ -13,7 +13,7 @@ export function forgottenBy(copies: StateCopies, samples: Iterable<Sample>): Sam
       const first = past(() => copies.thaw(sample.before));
       past(() => copies.apply(first, sample));
       const second = restarts ? past(() => copies.thaw(copies.codec.encode(first.freeze()))) : first;
-      return past(() => `${digestOf(copies.apply(second, sample))} ${digestOf(second.freeze())}`);
+      return past(() => `${copies.apply(second, sample)} ${digestOf(second.freeze())}`);
     });
   return [...samples].find((sample) => {
     const expected = repeated(sample, false);

@@ -16,7 +16,7 @@ export interface Step extends StoredEntry {
 export interface Difference {
   readonly round: RoundNum;
   readonly type: string;
-  readonly what: 'returns another outcome' | 'leaves another state' | 'throws';
+  readonly what: 'returns another outcome or plans other jobs' | 'leaves another state' | 'throws';
   readonly cause?: unknown;
 }
 
@@ -56,13 +56,13 @@ function* differencesOf(copies: StateCopies, state: AnyState, steps: readonly St
     if (listedBy(state)?.includes(type) === false) return;
     let outcome: number;
     try {
-      outcome = digestOf(copies.apply(state, step));
+      outcome = copies.apply(state, step);
     } catch (cause) {
       if (!isPaxakosError(cause, 'PAXAKOS_UNKNOWN_ENTRY')) yield [`${round}`, { round, type, what: 'throws', cause }];
       return;
     }
     if (outcome !== step.outcome)
-      return yield [`${round} ${outcome}`, { round, type, what: 'returns another outcome' }];
+      return yield [`${round} ${outcome}`, { round, type, what: 'returns another outcome or plans other jobs' }];
     for (const change of (after && attempt(() => changesOf(copies, state, after))) ?? [])
       yield [`${round} ${change}`, { round, type, what: 'leaves another state' }];
   }

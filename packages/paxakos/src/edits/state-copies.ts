@@ -1,5 +1,7 @@
+import type { HandlerContext } from '@paxakos/coordination';
 import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxakos/core';
 import { isSmallValue } from '@paxakos/core/plugin-kit';
+import { resultDigestOf } from './value-digest.ts';
 
 /** An entry whose fields are encoded, because a handler may change the object that it gets. */
 export interface StoredEntry {
@@ -65,8 +67,18 @@ export class StateCopies {
     return new Uint8Array(this.codec.encode(this.factory.create().freeze()));
   }
 
-  apply(state: AnyState, { round, id, type, payload }: StoredEntry): unknown {
+  /** Returns the digest of the entry's outcome and jobs. A trial stores no job. */
+  apply(state: AnyState, { round, id, type, payload }: StoredEntry): number {
     const entry: AnyLogEntry = { id, type, ...(this.decode(payload) as object) };
-    return state.apply(entry as never, { round, change: ignore, setMembers: ignore, setConcurrency: ignore });
+    const calls: unknown[] = [];
+    const context: HandlerContext = {
+      round,
+      change: ignore,
+      setMembers: ignore,
+      setConcurrency: ignore,
+      plan: (kind, key, options = {}) => void calls.push(['plan', kind, key, options]),
+      cancel: (kind, key) => void calls.push(['cancel', kind, key]),
+    };
+    return resultDigestOf(state.apply(entry as never, context), calls);
   }
 }

@@ -19,6 +19,13 @@ export function digestOf(value: unknown): number {
   }
 }
 
+/** Returns the digest of an outcome, and of the handler's calls of `plan` and `cancel`. Without calls, it is that of the outcome. */
+export function resultDigestOf(outcome: unknown, jobCalls: readonly unknown[] | undefined): number {
+  let digest = digestOf(outcome);
+  if (jobCalls !== undefined) for (const call of jobCalls) digest = mixed(digest, digestOf(call));
+  return digest;
+}
+
 /** Tells the entry of a round from that of another log. The ends of an id suffice for that, and cost a fraction of a whole UUID. */
 export function idDigestOf(id: string): number {
   let digest = id.length;

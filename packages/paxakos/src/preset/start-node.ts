@@ -22,6 +22,7 @@ import { callerFiles } from '../member/caller-files.ts';
 import { loadMember } from '../member/load-member.ts';
 import { loadOwn } from '../member/load-own.ts';
 import type { DefinedMember, MemberDefinition, MemberOption } from '../member/member-definition.ts';
+import { refusingJobs } from '../member/refuse-jobs.ts';
 import { withMember } from '../member/with-member.ts';
 import { warnOfUnusedPackages } from '../packages/newer-packages.ts';
 import type { AddedDecoration, NeedsMet } from './added-decoration.ts';
@@ -327,10 +328,11 @@ async function startWith(
   if (wait === undefined) await listen();
   const bus = isAddress(transport) ? await connectTransport(transport) : transport;
   const wrapped = wrapBus(bus);
+  const whole = guard.observed(own.guarded(coordination.state as StateFactory<AnyState>), isCombined);
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
     flags: switches,
-    state: guard.observed(own.guarded(coordination.state as StateFactory<AnyState>), isCombined),
+    state: member && whole && !isCombined ? refusingJobs(whole) : whole,
     ...(wrapped !== undefined && { transport: wrapped }),
     ...(measured.storage !== undefined && { storage: measured.storage }),
   });

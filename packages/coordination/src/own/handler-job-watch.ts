@@ -1,0 +1,47 @@
+// No gate can hold the job of a handler back, because nobody knows of it before its entry has committed. So the member acts afterwards.
+import type { DecorationHost, DecorationProblem } from '@paxakos/core/contracts';
+import { currentState } from '../state/coordinated.ts';
+import { type HandlerJobs, invalidKind } from '../state/handler-jobs.ts';
+import { jobsVersion } from '../state/map-entry.ts';
+
+/** Keeps older releases from replaying an entry without its jobs, and reports the jobs of handlers that cannot run (H112). */
+export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): void {
+  const format = host.format('maps');
+  const warn = (reason: string): void => host.reportTrouble({ type: 'warning', reason });
+  let jobs: HandlerJobs | undefined;
+
+  const problem = (): DecorationProblem | undefined => {
+    if (jobs?.first === undefined) return undefined;
+    const refusal = format.refusalOf(jobsVersion, 'a job');
+    if (refusal?.isRetryable === false) {
+      const message = `a handler has planned a job in round ${jobs.first.round}, which an older release cannot store`;
+      return { code: 'statesDiffer', message, remedy: refusal.message, isTolerated: true };
+    }
+    if (hasSchedules) return undefined;
+    const message = 'a handler has planned a job, but this member has no schedules to run it';
+    return { code: 'workOverdue', message, remedy: 'start it with schedules: true', isTolerated: true };
+  };
+
+  const onFirst = (): void => {
+    const found = problem();
+    if (found !== undefined) warn(`${found.message}: ${found.remedy}`);
+    if (jobs?.first?.raisesFormat !== true) return;
+    // An older release refuses this snapshot, whereas the log shows it nothing new. The node itself reports a failing disk.
+    host
+      .openSnapshot(jobs.first.round)
+      .then((snapshot) => snapshot.close())
+      .catch(() => {});
+  };
+
+  const follow = (): void => {
+    jobs = currentState(host)?.handlerJobs;
+    if (jobs === undefined) return;
+    // Neither a snapshot nor a listener may see the state amid an entry.
+    jobs.onFirst = () => void Promise.resolve().then(onFirst);
+    jobs.onInvalid = ({ message }) =>
+      void Promise.resolve(`a handler's job is invalid, see "paxakos jobs list ${invalidKind}": ${message}`).then(warn);
+    jobs.onFirst();
+  };
+  for (const type of ['init', 'install'] as const) host.onEvent(type, follow);
+  host.problems?.add(problem);
+}

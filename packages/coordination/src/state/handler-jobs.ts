@@ -1,0 +1,92 @@
+import {
+  type AnyLogEntry,
+  type ApplyContext,
+  InvalidError,
+  isPaxakosError,
+  type RoundNum,
+} from '@paxakos/core/contracts';
+import { failedPlan, type JobPlanner, jobPlanner } from './job-plans.ts';
+import { jobsVersion, type MapOperation } from './map-entry.ts';
+import type { MapTable } from './map-table.ts';
+import type { OwnState } from './own-state.ts';
+
+/**
+ * The context of a handler in a member module. Its jobs commit with the entry. Here, `plan` and `cancel` do not throw for an invalid argument,
+ * because that would stop every member. They store a failed job of the kind `paxakos/invalid` instead.
+ */
+export interface HandlerContext<Change = unknown> extends ApplyContext<Change>, JobPlanner {}
+
+/** No process handles this kind, so a retry cannot run a job with a wrong key, date or data. */
+export const invalidKind = 'paxakos/invalid';
+
+type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, options?: object];
+
+/** Gives the handlers of the application `plan` and `cancel` (H112). Their jobs are a part of the state, and so is the end of each job. */
+export class HandlerJobs {
+  /** The calls of the last entry, for the edit guard. */
+  calls: JobCall[] = [];
+  /** The first round in which a handler of this very object has changed jobs, and whether that has raised the format of the maps. */
+  first: { readonly round: RoundNum; readonly raisesFormat: boolean } | undefined;
+  onFirst: (() => void) | undefined;
+  onInvalid: ((error: Error) => void) | undefined;
+  readonly #maps: MapTable;
+  readonly #planner = jobPlanner((operation) => this.#operations.push(operation));
+  #operations: MapOperation[] = [];
+  #isApplying = false;
+  /** A node passes the same context with each entry, so one copy serves them all. */
+  #source: ApplyContext<never> | undefined;
+  #context = { round: 0 };
+
+  constructor(maps: MapTable) {
+    this.#maps = maps;
+  }
+
+  /** If the handler throws, no job changes. */
+  apply(own: OwnState, entry: AnyLogEntry, context: ApplyContext<never>): unknown {
+    if (context !== this.#source) [this.#source, this.#context] = [context, { ...context, ...this.#ofHandler }];
+    if (this.calls.length > 0) [this.calls, this.#operations] = [[], []];
+    this.#context.round = context.round;
+    this.#isApplying = true;
+    try {
+      const outcome = own.apply(entry as never, this.#context as HandlerContext<never>);
+      if (this.calls.length > 0) this.#commit(context.round);
+      return outcome;
+    } finally {
+      this.#isApplying = false;
+    }
+  }
+
+  readonly #ofHandler: JobPlanner = {
+    plan: (kind, key, options = {}) => this.#take(['plan', kind, key, options]),
+    cancel: (kind, key) => this.#take(['cancel', kind, key]),
+  };
+
+  #take(call: JobCall): void {
+    const [name, kind, key, options] = call;
+    if (!this.#isApplying)
+      throw new InvalidError(name, undefined, 'call it before the handler returns', 'was called after its entry');
+    this.calls.push(call);
+    try {
+      this.#planner[name](kind, key, options);
+    } catch (error) {
+      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+      // All members must store the same bytes, but the message of an error depends on the release.
+      const text = `a handler has called ${name}(${shown(kind)}, ${shown(key)}) with an invalid argument`;
+      this.#operations.push(failedPlan(invalidKind, `${this.#context.round}.${this.calls.length}`, text));
+      this.onInvalid?.(error);
+    }
+  }
+
+  #commit(round: RoundNum): void {
+    const raisesFormat = this.#maps.format < jobsVersion;
+    this.#maps.changeJobs(this.#operations);
+    if (this.first !== undefined) return;
+    this.first = { round, raisesFormat };
+    this.onFirst?.();
+  }
+}
+
+function shown(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value.slice(0, 64));
+  return typeof value === 'number' ? String(value) : typeof value;
+}

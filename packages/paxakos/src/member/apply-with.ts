@@ -1,0 +1,48 @@
+import type { HandlerContext } from '@paxakos/coordination';
+import {
+  type AnyLogEntry,
+  type ApplyHandlers,
+  applyWith as applyOfCore,
+  type OutcomeOf,
+  type TestableApply,
+} from '@paxakos/core';
+
+/** One handler for each entry type. A handler returns the outcome of its entry, and may plan jobs. */
+export type MemberHandlers<E extends AnyLogEntry, Change = unknown> = {
+  readonly [Type in E['type']]: (
+    entry: Extract<E, { readonly type: Type }>,
+    context: HandlerContext<Change>,
+  ) => OutcomeOf<Extract<E, { readonly type: Type }>>;
+};
+
+/** The result of `applyWith`. A unit test may also pass `plan` and `cancel`, which otherwise do nothing. */
+export interface MemberApply<E extends AnyLogEntry, Change = unknown> extends TestableApply<E, Change> {
+  <Type extends E['type']>(
+    entry: { readonly type: Type } & (E extends unknown ? Omit<E, 'id'> & { readonly id?: string } : never),
+    context: Partial<HandlerContext<Change>> & (Pick<HandlerContext, 'plan'> | Pick<HandlerContext, 'cancel'>),
+  ): OutcomeOf<Extract<E, { readonly type: Type }>>;
+}
+
+const ignore = (): void => {};
+
+/**
+ * Creates the `apply` function of a state from one handler for each entry type. The compiler checks that no handler is missing, and that
+ * each handler returns the outcome of its type. A handler's `plan` and `cancel` need a member with `schedules: true`.
+ *
+ * The node refuses to append an entry that has no handler. If the log has such an entry, the node keeps its state and becomes `outdated`.
+ *
+ * @returns The function. It throws an `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if the entry has no handler.
+ * @example
+ * ```ts
+ * const apply = applyWith<Order>({ order: ({ id, guest }, { plan }) => plan('mail', id, { data: guest }) });
+ * ```
+ */
+export function applyWith<E extends AnyLogEntry, Change = unknown>(
+  handlers: MemberHandlers<E, Change>,
+): MemberApply<E, Change> {
+  const inner = applyOfCore(handlers as unknown as ApplyHandlers<E, Change>);
+  // Only a unit test passes a part of a context. On a node that cannot store jobs, `plan` must fail.
+  const apply = (entry: E, context?: HandlerContext<Change>): OutcomeOf<E> =>
+    inner(entry, context?.setConcurrency ? context : ({ plan: ignore, cancel: ignore, ...context } as never));
+  return Object.assign(apply, { entryTypes: inner.entryTypes }) as never;
+}
