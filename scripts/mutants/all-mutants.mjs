@@ -25,6 +25,7 @@ import { sessionMutants } from './session-mutants.mjs';
 import { snapshotMutants } from './snapshot-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 import { surroundingsMutants } from './surroundings-mutants.mjs';
+import { transactionMutants } from './transaction-mutants.mjs';
 import { verifyMutants } from './verify-mutants.mjs';
 import { versionMutants } from './version-mutants.mjs';
 
@@ -45,6 +46,7 @@ export const allMutants = [
   ...lockMutants,
   ...revocationMutants,
   ...mapMutants,
+  ...transactionMutants,
   ...counterMutants,
   ...clientMutants,
   ...presenceMutants,

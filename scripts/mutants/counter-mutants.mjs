@@ -56,7 +56,7 @@ const ofCounters = [
     '',
   ],
   [
-    `${maps}/transactions/transaction-runner.ts`,
+    `${maps}/transactions/waiting-transactions.ts`,
     'P11 a transaction that throws keeps its turn',
     'if (!isCommitted) this.#place.leave();',
     'if (!isCommitted) this.#place.note({});',
