@@ -15,6 +15,7 @@ const warned: ReadonlySet<string> = new Set([
   'stateEdited',
   'statesDiffer',
   'mapsNearlyFull',
+  'watchesFull',
   'migrationFailed',
 ]);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;

@@ -25,6 +25,7 @@ function remoteTable(link: ClusterLink): RemoteTable {
   const report: RemoteTable['report'] = (request, signal) =>
     link.query<SessionReport>('locks/session', request, {
       mode: request.seen === undefined ? 'stale' : 'waiting',
+      isVital: true,
       signal,
     });
   let isServed = false;

@@ -20,7 +20,7 @@ export function watchHolder(
 ): AsyncIterableIterator<LockHolder | undefined> {
   let seen = -1;
   const fetch = async (end: AbortSignal): Promise<readonly (LockHolder | undefined)[]> => {
-    const [holder] = await holdersOf(link, { name, seen }, { mode: 'waiting', signal: end });
+    const [holder] = await holdersOf(link, { name, seen }, { mode: 'waiting', isShared: true, signal: end });
     seen = holder?.token ?? 0;
     return [holder];
   };
@@ -43,7 +43,7 @@ export function watchStatus(
 ): AsyncIterableIterator<LockStatus> {
   let seen = '';
   const fetch = async (end: AbortSignal): Promise<readonly LockStatus[]> => {
-    const { mark, status } = await statusOf(link, { name, seen }, { mode: 'waiting', signal: end });
+    const { mark, status } = await statusOf(link, { name, seen }, { mode: 'waiting', isShared: true, signal: end });
     seen = mark;
     return [status];
   };

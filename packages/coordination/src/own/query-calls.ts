@@ -42,7 +42,7 @@ export function queryCalls(link: ClusterLink, expected: readonly string[]): Quer
     const isTooOld = (error: unknown): boolean =>
       isLacking(error) && (message.last !== undefined || expected.includes(name));
     const next = async (signal: AbortSignal): Promise<readonly unknown[]> => {
-      const asked = { mode: 'waiting', isLinearizable: message.last === undefined, signal } as const;
+      const asked = { mode: 'waiting', isShared: true, isLinearizable: message.last === undefined, signal } as const;
       const ask = async (): Promise<QueryAnswer> => (await link.query<QueryAnswer>(queryService, message, asked)).value;
       const value = await untilReloaded(link, () => resultOf(name, ask()), { isTooOld, signal, isPatient: true });
       message = { ...message, last: digestOf(value) };

@@ -1,4 +1,4 @@
-import type { DecorationHost, DueTimer, RoundNum } from '@paxakos/core/contracts';
+import type { DecorationHost, DecorationProblem, DueTimer, RoundNum } from '@paxakos/core/contracts';
 import type { QueryWait } from '@paxakos/link';
 import { digestOf } from '../state/bytes-digest.ts';
 import { CombinedState } from '../state/combined-state.ts';
@@ -10,6 +10,13 @@ const groupsMax = 10_000;
 const sliceMs = 4;
 const pauseFactor = 4;
 const pauseMsMin = 10;
+
+const watchesFull: DecorationProblem = {
+  code: 'watchesFull',
+  message: 'this member has 10,000 different watches of queries, and refuses further ones',
+  remedy: 'end some, or combine them',
+  isTolerated: true,
+};
 
 /** A watch that waits for another result than `last`. */
 interface Waiter {
@@ -35,6 +42,8 @@ export class WatchSweeper {
   readonly #groups = new Map<string, Group>();
   /** The groups whose query must run, in the order in which they became due. */
   readonly #due = new Set<Group>();
+  /** The latest groups that have left with a result. They may return beyond the limit, if newcomers have taken their places (H113). */
+  readonly #away = new Set<string>();
   readonly #timer: DueTimer;
   #isChanged = false;
   #pausedUntil = Number.NEGATIVE_INFINITY;
@@ -43,6 +52,7 @@ export class WatchSweeper {
 
   constructor(host: DecorationHost) {
     this.#host = host;
+    host.problems?.add(() => (this.#groups.size >= groupsMax ? watchesFull : undefined));
     this.#timer = host.dueTimer(
       () => (this.#isChanged || this.#due.size > 0 ? this.#pausedUntil : Number.POSITIVE_INFINITY),
       () => this.#sweep(),
@@ -55,7 +65,7 @@ export class WatchSweeper {
     wait.onEnd(() => this.#leave(key, waiter));
     return () => {
       if (waiter.answer !== undefined) return waiter.answer;
-      if (!this.#groups.has(key) && this.#groups.size >= groupsMax) {
+      if (!this.#groups.has(key) && !this.#admits(key)) {
         const problem = `cannot be watched, because the member has ${groupsMax} different watches: end some, or combine them`;
         return { type: 'failure', reason: 'limit', problem };
       }
@@ -70,10 +80,17 @@ export class WatchSweeper {
     };
   }
 
+  #admits(key: string): boolean {
+    const isBack = this.#away.size > 0 && this.#away.delete(shortened(key));
+    return this.#groups.size < (isBack ? 2 * groupsMax : groupsMax);
+  }
+
   #leave(key: string, waiter: Waiter): void {
     const group = this.#groups.get(key);
     if (!group?.waiters.delete(waiter) || group.waiters.size > 0) return;
     this.#groups.delete(key);
+    if (waiter.answer !== undefined && this.#away.add(shortened(key)).size > 2 * groupsMax)
+      this.#away.delete(this.#away.values().next().value as string);
     this.#due.delete(group);
     if (this.#groups.size > 0) return;
     this.#unlisten?.();
@@ -104,6 +121,8 @@ export class WatchSweeper {
     this.#pausedUntil = clock.now() + Math.max((clock.now() - startedAt) * pauseFactor, pauseMsMin);
   }
 }
+
+const shortened = (key: string): string => (key.length <= 128 ? key : digestOf(new TextEncoder().encode(key)));
 
 function offer({ run, waiters }: Group, state: unknown, round: RoundNum): void {
   const answer = run(state);

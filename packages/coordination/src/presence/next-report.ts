@@ -16,7 +16,7 @@ export async function nextReport(
   cursor: string,
   signal: AbortSignal,
 ): Promise<GroupReport> {
-  const options = { mode: 'waiting', signal } as const;
+  const options = { mode: 'waiting', isShared: true, signal } as const;
   try {
     const request: ChangesRequest = { group: groupOf(lock) as string, cursor };
     return (await link.query<GroupReport>('presence/changes', request, options)).value;

@@ -34,6 +34,7 @@ export interface RecentError {
 
 /**
  * The problems that decorations find. `'statesDiffer'`: `verify` has found different states, and cannot tell which is right.
+ * `'watchesFull'`: the member refuses further watches.
  * `'mapsNearlyFull'`: the maps use 80 % of a limit. `'migrationFailed'`: `migrate` of the member definition fails.
  * `'stateEdited'`: the application's code treats its stored data differently than before.
  * `'workOverdue'`: no process takes a job or a tick that is due.
@@ -43,6 +44,7 @@ export type DecorationProblemCode =
   | 'migrationFailed'
   | 'stateEdited'
   | 'statesDiffer'
+  | 'watchesFull'
   | 'workOverdue';
 
 /** The kind of a problem. With `'memberDown'` and the codes after it, the node still serves all calls. */

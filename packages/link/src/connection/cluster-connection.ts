@@ -32,13 +32,22 @@ import {
 import { ClusterReplacedError, ForbiddenError } from '@paxakos/errors';
 import { showText } from '@paxakos/settings';
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
-import { type AppendRequest, entryBytesMax, type QueryRequest, queryBytesMax } from '../wire/client-message.ts';
+import {
+  type AppendRequest,
+  entryBytesMax,
+  establishedAnswers,
+  type QueryRequest,
+  queryBytesMax,
+  type WatchStanding,
+} from '../wire/client-message.ts';
 import { type Answer, forbiddenMark } from '../wire/member-message.ts';
 import type { ClientEvents } from './client-events.ts';
 import type { ClusterMonitor } from './cluster-monitor.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import { isTransient } from './is-transient.ts';
 import type { MemberBus } from './member-bus.ts';
+import { OpenWatches } from './open-watches.ts';
+import { type Place, RequestWindow } from './request-window.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
 const callMsMax = 30_000;
@@ -47,9 +56,29 @@ const retry = backoff({ elapsedMsMax: callMsMax });
 /** The maximum length of an entry's id that fits into a request. The members enforce the exact limit. */
 const entryIdLengthMax = 1_024;
 
+const fewerCalls = 'make fewer calls at once';
+/** A call that runs out of time was waiting its turn if its line has completed another one within this many milliseconds. */
+const progressMs = 2_000;
+const utf8 = new TextDecoder();
+
 interface Completion {
   readonly answer: Exclude<Answer, { type: 'failure' }>;
   readonly member: NodeId;
+}
+
+/** An append or a query, from its place in the window to its result. */
+interface Call {
+  readonly body: AppendRequest | QueryRequest;
+  readonly resolve: (completion: Completion) => void;
+  readonly fail: (error: Error) => void;
+  startedAt: number;
+  effect: AppendEffect;
+  attempts: number;
+  hasFailed?: boolean;
+  place?: Place | undefined;
+  setback?: AppendError;
+  withdraw?: () => void;
+  cancelLimit?: (() => void) | undefined;
 }
 
 /** Turns appends and queries into requests, and their answers into results and errors. */
@@ -64,6 +93,8 @@ export class ClusterConnection implements ClusterLink {
   readonly #bus: MemberBus;
   readonly #monitor: ClusterMonitor;
   readonly #events: ClientEvents;
+  readonly #window = new RequestWindow();
+  readonly #watches: OpenWatches;
   /** Each function ends one open call, with an error for the effect that the call may have had. */
   readonly #open = new Set<(errorOf: (effect: AppendEffect) => Error) => void>();
   readonly #lossListeners: ((error: Error) => void)[] = [];
@@ -86,6 +117,11 @@ export class ClusterConnection implements ClusterLink {
     this.#bus = bus;
     this.#monitor = monitor;
     this.#events = events;
+    this.#watches = new OpenWatches({
+      clock,
+      call: (body, signal) => this.#call({ ...body, minRound: bus.choice.round }, signal),
+      refusal: (message, remedy) => this.#refusal(message, remedy),
+    });
     monitor.onLoss = (error) => {
       this.#loss = error;
       for (const end of Array.from(this.#open)) end((effect) => withEffect(error, effect));
@@ -131,7 +167,7 @@ export class ClusterConnection implements ClusterLink {
       const { answer, member } = await queue.run(
         (ticket) =>
           queue === tickets
-            ? this.#call({ type: 'append', ticket, description, ...encoded }, false, signal)
+            ? this.#call({ type: 'append', ticket, description, ...encoded }, signal)
             : Promise.reject(this.#loss),
         signal,
       );
@@ -167,7 +203,7 @@ export class ClusterConnection implements ClusterLink {
   async query<Value>(
     service: string,
     request: unknown,
-    { mode, isLinearizable = false, isBinary = false, signal }: QueryOptions,
+    { mode, isLinearizable = false, isBinary = false, isShared = false, isVital = false, signal }: QueryOptions,
   ): Promise<{ readonly round: RoundNum; readonly value: Value }> {
     const payload = isBinary ? (request as Uint8Array) : jsonCodec.encode(request);
     if (payload.length > queryBytesMax)
@@ -185,67 +221,107 @@ export class ClusterConnection implements ClusterLink {
       isLinearizable: isLinearizable || mode === 'linearizable',
       payload,
     };
-    const { answer } = await this.#call(body, mode === 'waiting', signal);
+    const key = isShared && !isBinary ? `${body.isLinearizable} ${service}\n${utf8.decode(payload)}` : body;
+    const asked = mode === 'waiting' && isVital ? { watch: { answers: establishedAnswers }, ...body } : body;
+    const answer =
+      mode === 'waiting' && !isVital
+        ? await this.#watches.ask(body, key, signal)
+        : (await this.#call(asked, signal)).answer;
     const bytes = answer.type === 'value' ? answer.value : undefined;
     const value = isBinary || bytes === undefined ? bytes : jsonCodec.decode(bytes);
     return { round: answer.round, value: value as Value };
   }
 
-  #call(body: AppendRequest | QueryRequest, isWaiting: boolean, signal: AbortSignal | undefined): Promise<Completion> {
-    const { sender } = this.#bus;
+  #call(body: AppendRequest | QueryRequest, signal: AbortSignal | undefined): Promise<Completion> {
     if (this.closed.aborted) return Promise.reject(new ShutDownError('none'));
     if (this.#monitor.failure !== undefined) return Promise.reject(this.#monitor.failure);
     if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
-    if (sender.isFull) return Promise.reject(overloaded());
     this.#monitor.onCall();
-    const effect = body.type === 'append' ? 'unknown' : 'none';
-    let setback: AppendError | undefined;
-    let attempts = 0;
-    const startedAt = this.clock.now();
-    let cancelLimit: (() => void) | undefined;
-    const ends: (() => void)[] = [() => cancelLimit?.()];
+    let cleanUp: () => void;
     return new Promise<Completion>((resolve, reject) => {
-      const withdraw = sender.add({
-        body,
-        isWaiting,
-        onSlow: () => {
-          const leftMs = Math.max(0, startedAt + callMsMax - this.clock.now());
-          if (!isWaiting) cancelLimit ??= this.clock.after(leftMs, () => fail(this.#timeout(effect, setback)));
-        },
-        onAnswer: (answer, member, isInDoubt) => {
-          if (answer.type !== 'failure') return resolve({ answer, member });
-          const error = this.#errorOf(answer.error, member);
-          reject(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
-        },
-        onFailure: ({ error, isRetryable }, member) => {
-          setback = errorOfWire(error, member, this.codec) as AppendError;
-          if (isRetryable !== true) return undefined;
-          attempts += 1;
-          // As on a member, a route that fails counts as a lost leader.
-          const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
-          const delayMs = retry({
-            attempts,
-            error: asked,
-            elapsedMs: this.clock.now() - startedAt,
-            random: this.random,
-          });
-          // If the time is nearly up, the call waits for its end. Otherwise, it would go from member to member without a pause.
-          return delayMs ?? (isTransient(error) ? callMsMax : undefined);
-        },
-      });
       const fail = (error: Error): void => {
-        withdraw();
+        call.hasFailed = true;
+        call.withdraw?.();
         reject(error);
       };
-      const end = (errorOf: (effect: AppendEffect) => Error): void => fail(errorOf(effect));
+      const call: Call = { body, resolve, fail, startedAt: this.clock.now(), effect: 'none', attempts: 0 };
+      const end = (errorOf: (effect: AppendEffect) => Error): void => fail(errorOf(call.effect));
       this.#open.add(end);
-      ends.push(() => this.#open.delete(end));
-      ends.push(
-        whenAborted(signal, () => fail(new AbortedError(effect, signal?.reason, setback, 'an answer from a member'))),
+      const unwatch = whenAborted(signal, () =>
+        fail(new AbortedError(call.effect, signal?.reason, call.setback, 'an answer from a member')),
       );
-    }).finally(() => {
-      for (const end of ends) end();
+      cleanUp = () => {
+        call.cancelLimit?.();
+        this.#open.delete(end);
+        unwatch();
+        if (call.place !== undefined) this.#window.leave(call.place);
+      };
+      call.place = this.#window.enter(body, () => this.#send(call));
+      if (call.place === undefined) fail(this.#refusal('this client has 16,384 open reads of one kind', fewerCalls));
+      else if (call.place.state === 'waiting' && watchOf(body) === undefined) this.#limitTime(call);
+    }).finally(() => cleanUp());
+  }
+
+  #send(call: Call): void {
+    const { body } = call;
+    const watch = watchOf(body);
+    // Calls that end together leave the window one by one, and make room for each other.
+    if (call.hasFailed) return;
+    if (body.type === 'append') call.effect = 'unknown';
+    // An append that has waited its turn gets its full time, so that it does not end in doubt just after it was sent.
+    if (call.cancelLimit !== undefined && this.#isMoving(call)) {
+      call.cancelLimit();
+      call.cancelLimit = undefined;
+      call.startedAt = this.clock.now();
+    }
+    call.withdraw = this.#bus.sender.add({
+      body,
+      isWaiting: watch !== undefined,
+      onSlow: () => {
+        if (watch === undefined) return this.#limitTime(call);
+        if (watch.answers > 0) watch.answers += 1;
+        this.#window.unweigh(call.place as Place);
+      },
+      onAnswer: (answer, member, isInDoubt) => {
+        if (answer.type !== 'failure') {
+          (call.place as Place).line.answeredAt = this.clock.now();
+          return call.resolve({ answer, member });
+        }
+        const error = this.#errorOf(answer.error, member);
+        call.fail(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
+      },
+      onFailure: ({ error, isRetryable }, member) => {
+        const setback = errorOfWire(error, member, this.codec) as AppendError;
+        call.setback = setback;
+        if (isRetryable !== true) return undefined;
+        call.attempts += 1;
+        // As on a member, a route that fails counts as a lost leader.
+        const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
+        const elapsedMs = this.clock.now() - call.startedAt;
+        const delayMs = retry({ attempts: call.attempts, error: asked, elapsedMs, random: this.random });
+        // If the time is nearly up, the call waits for its end. Otherwise, it would go from member to member without a pause.
+        return delayMs ?? (isTransient(error) ? callMsMax : undefined);
+      },
     });
+  }
+
+  #limitTime(call: Call): void {
+    const leftMs = Math.max(0, call.startedAt + callMsMax - this.clock.now());
+    call.cancelLimit ??= this.clock.after(leftMs, () => {
+      const isBehindOthers = call.effect === 'none' && call.setback === undefined && this.#isMoving(call);
+      if (isBehindOthers)
+        call.fail(this.#refusal('a call has waited for 30 s behind others of this client', fewerCalls));
+      else call.fail(this.#timeout(call.effect, call.setback));
+    });
+  }
+
+  #isMoving({ place }: Call): boolean {
+    return this.clock.now() < (place as Place).line.answeredAt + progressMs;
+  }
+
+  #refusal(message: string, remedy: string): OverloadedError {
+    this.#monitor.noteRefusal(message, remedy);
+    return Object.assign(new OverloadedError(0), { message: `${message}: ${remedy}` });
   }
 
   #errorOf(wire: WireError, member: NodeId): Error {
@@ -281,8 +357,5 @@ function withEffect(error: Error, effect: AppendEffect): Error {
   });
 }
 
-function overloaded(): OverloadedError {
-  const error = new OverloadedError(0);
-  error.message = 'this client has 16,384 open reads, watches and appends: make fewer calls at once';
-  return error;
-}
+const watchOf = (body: AppendRequest | QueryRequest): WatchStanding | undefined =>
+  body.type === 'query' ? body.watch : undefined;

@@ -31,6 +31,8 @@ const replacementTicks = 4;
 const newsMs = 2_500;
 /** `health` and the check of an idle client wait for this many milliseconds, unless the cluster is slow. */
 const answerMs = 1_000;
+/** `health` reports a refusal for this many milliseconds. */
+const refusalMs = 10_000;
 
 /** The condition of a client and its cluster. It is plain data, so a status page can return it as JSON. */
 export interface ClientHealth {
@@ -67,6 +69,7 @@ export class ClusterMonitor {
   /** Exists while the cluster is in doubt. */
   #endDoubt: (() => void) | undefined;
   #cancelCheck: (() => void) | undefined;
+  #refusal: { readonly problem: ClientProblem; readonly until: number } | undefined;
 
   constructor(options: CheckedConnectOptions, bus: MemberBus, events: ClientEvents) {
     this.#options = options;
@@ -120,6 +123,13 @@ export class ClusterMonitor {
     this.#end('stopped');
   }
 
+  noteRefusal(message: string, remedy: string): void {
+    const now = this.#clock.now();
+    const isNews = this.#refusal === undefined || now >= this.#refusal.until;
+    this.#refusal = { problem: { code: 'overloaded', message, remedy }, until: now + refusalMs };
+    if (isNews) this.#events.emit({ type: 'trouble', trouble: { type: 'warning', reason: `${message}: ${remedy}` } });
+  }
+
   /** Explains why no member completes a request. */
   get problem(): ClientProblem {
     return this.#problemSince(this.#clock.now() - newsMs);
@@ -167,7 +177,8 @@ export class ClusterMonitor {
       if (hasQuorum) this.#regain();
       else this.#doubt();
     }
-    const own = this.#problemsOf(hasQuorum, since);
+    const refusals = this.#refusal !== undefined && since < this.#refusal.until ? [this.#refusal.problem] : [];
+    const own = [...this.#problemsOf(hasQuorum, since), ...refusals];
     const details = [...own, ...ofMember.map(({ code, message, remedy }) => ({ code, message, remedy }))];
     return {
       isHealthy: own.every(({ code }) => code === 'memberDown') && ofMember.every(({ isTolerated }) => isTolerated),

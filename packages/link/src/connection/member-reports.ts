@@ -14,6 +14,8 @@ export interface ClientProblem {
     | 'handlerThrew'
     /** This replica cannot host the member. Its calls work while another process does. */
     | 'unfit'
+    /** This client has refused a call or a watch within the last 10 s, because it had too many. */
+    | 'overloaded'
     | 'failed'
     | 'stopped'
     | DecorationProblemCode;

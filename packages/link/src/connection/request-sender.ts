@@ -5,13 +5,16 @@ import {
   attemptVersion,
   type ClientMessage,
   descriptionVersion,
+  flowVersion,
+  isNewWatch,
   openMax,
   type QueryRequest,
   referralVersion,
   tallyVersion,
   toggled,
 } from '../wire/client-message.ts';
-import type { Answer, MemberMessage } from '../wire/member-message.ts';
+import { type Answer, type MemberMessage, valueBytesOf } from '../wire/member-message.ts';
+import { blockBytesMin, receiptWeight, weightOf } from '../wire/message-weight.ts';
 import { ClientPace } from './client-pace.ts';
 import { isHandlerFault, isTransient } from './is-transient.ts';
 import { LeaderReferral } from './leader-referral.ts';
@@ -39,6 +42,9 @@ const attemptBytesMax = 1_024;
  * member whose handler has not thrown, or its own member may get that state.
  */
 export const faultTicks = 3;
+
+/** A block is repeated with the same bytes, so that its transfer continues, until its stamp is this many milliseconds old. */
+const sameStampMs = 15_000;
 
 type Failure = Extract<Answer, { type: 'failure' }>;
 
@@ -68,6 +74,8 @@ interface Transmission {
   copies: number;
   /** The number of attempts in a row that have failed because a handler has thrown. */
   faults?: number;
+  /** The head with which a block was sent. */
+  head?: { readonly id: number; readonly floor: number; readonly stamp: number };
   resendAt: number;
   resendTicks: number;
   /** Set while the request waits for its next attempt. */
@@ -106,6 +114,9 @@ export class RequestSender {
   /** The answer that is due for the last tally. */
   #expected: { readonly last: number; digest: number } | undefined;
   #welcomedAt = 0;
+  /** The answers that the member has yet to get a receipt for, and their weight. */
+  #received: number[] = [];
+  #receivedWeight = 0;
 
   constructor(
     clock: Clock,
@@ -130,10 +141,6 @@ export class RequestSender {
 
   get size(): number {
     return this.#outbox.open.size;
-  }
-
-  get isFull(): boolean {
-    return this.#outbox.open.size >= openMax;
   }
 
   /** Sends a request. Returns a function that withdraws it. */
@@ -188,11 +195,29 @@ export class RequestSender {
       this.#moves += 1;
       this.#transmitAll();
     }
+    if (message.type === 'answer' && sender === choice.current?.id) this.#noteReceived(message.id, message.answer);
     if (message.type === 'answer') this.#onAnswer(sender, message.id, message.answer);
     else if (sender === choice.current?.id) this.#onCheckAnswer(message);
     if (!wasSearching && choice.isSearching) this.search();
     if (message.type === 'referral') this.#onReferral(sender, message);
     this.#moveToLeader();
+  }
+
+  #noteReceived(id: number, answer: Answer): void {
+    const weight = weightOf(valueBytesOf(answer));
+    // An earlier process with the same id may have made the request.
+    if (weight === 0 || id > this.#outbox.last) return;
+    this.#received.push(id);
+    this.#receivedWeight += weight;
+    if (this.#receivedWeight >= receiptWeight) this.#sendReceipt();
+  }
+
+  #sendReceipt(): void {
+    const [{ current }, { floor, last }, received] = [this.#choice, this.#outbox, this.#received];
+    this.#received = [];
+    this.#receivedWeight = 0;
+    if (current !== undefined && this.#versionRead(current.id) >= flowVersion)
+      this.#send(current, { type: 'receipt', floor, last, received });
   }
 
   #onReferral(sender: NodeId, message: Extract<MemberMessage, { type: 'referral' }>): void {
@@ -249,7 +274,9 @@ export class RequestSender {
   #retries(transmission: Transmission, failure: Failure, sender: NodeId): boolean {
     const delayMs = transmission.request.onFailure(failure, sender);
     if (delayMs === undefined && !isTransient(failure.error)) return false;
-    const { isTest, isWaiting } = transmission.request;
+    const { body, isTest, isWaiting } = transmission.request;
+    // A move would take all established watches along.
+    if (failure.error.code === 'PAXAKOS_OVERLOADED' && isNewWatch(body)) return false;
     transmission.faults = isHandlerFault(failure.error) && !isWaiting && !isTest ? (transmission.faults ?? 0) + 1 : 0;
     if (transmission.faults > faultTicks) return false;
     // The member remembers this answer, so the next attempt needs a new id.
@@ -311,9 +338,17 @@ export class RequestSender {
     const asked =
       body.type === 'append'
         ? { isAttempt, ...body, description: version >= descriptionVersion ? body.description : undefined }
-        : body;
+        : withoutUnknown(body, version);
+    if (body.payload.length >= blockBytesMin) return this.#send(current, { ...this.#headOf(transmission), ...asked });
     // If a literal began with its spread, V8 would create a hidden class for each request.
     this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
+  }
+
+  #headOf(transmission: Transmission): NonNullable<Transmission['head']> {
+    const [{ id, head }, { stamp }] = [transmission, this.#choice];
+    if (head?.id === id && Math.abs(stamp - head.stamp) < sameStampMs) return head;
+    transmission.head = { id, floor: this.#outbox.floor, stamp };
+    return transmission.head;
   }
 
   #resend(id: number): void {
@@ -332,8 +367,9 @@ export class RequestSender {
     if (!isIdle) this.#outbox.pollLater();
     this.#ticks += 1;
     this.#moves = 0;
-    for (const request of this.#fresh) request.onSlow?.();
-    this.#fresh.clear();
+    if (this.#received.length > 0) this.#sendReceipt();
+    // `onSlow` may make room for further requests, which are fresh until the next tick.
+    for (const request of [...this.#fresh]) if (this.#fresh.delete(request)) request.onSlow?.();
     // The leader may be gone by the time that a slow append ends.
     this.#referral.offer = undefined;
     choice.onTick(this.#calls > 0, this.pace.roundTripMs / tickMs, this.pace.callMs / tickMs);
@@ -377,6 +413,10 @@ export class RequestSender {
     this.#send(current, { type: 'probe', floor, last: listedTo, open: open.slice(0, openMax) });
   }
 }
+
+/** To an older member, a watch is a query like any other. */
+const withoutUnknown = (body: QueryRequest, version: number): QueryRequest =>
+  body.watch === undefined || version >= flowVersion ? body : { ...body, watch: undefined };
 
 function endPause(transmission: Transmission): void {
   transmission.cancelPause?.();

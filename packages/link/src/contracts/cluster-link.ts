@@ -21,6 +21,11 @@ export interface QueryOptions {
   readonly isLinearizable?: boolean;
   /** True if the service takes and returns bytes. Only a link that has `formatOf` supports this. */
   readonly isBinary?: boolean;
+  /** If true, the identical `'waiting'` queries of a client share one request. Each gets a copy of the answer, as fresh as its own would be. */
+  readonly isShared?: boolean;
+  /** If true, no limit on watches refuses this `'waiting'` query. It is meant for the few queries on which the locks of a process depend. */
+  readonly isVital?: boolean;
+  /** Pass the same signal to all `'waiting'` queries of one watch. At a limit, it then takes precedence over later watches. */
   readonly signal?: AbortSignal | undefined;
 }
 

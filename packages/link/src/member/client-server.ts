@@ -13,16 +13,20 @@ import { type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
 import {
   channelName,
   decodeClientMessage,
+  isNewWatch,
   type ProbeMessage,
+  type ReceiptMessage,
   type RequestMessage,
   type TallyMessage,
+  toggled,
   wireVersion,
 } from '../wire/client-message.ts';
 import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement } from '../wire/member-message.ts';
+import { AnswerWindows, type SentAnswer } from './answer-windows.ts';
 import { attemptFor } from './client-attempt.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { ClientRoll } from './client-roll.ts';
-import { type ClientTable, clientIdleMs, type KnownClient } from './client-table.ts';
+import { type ClientTable, clientIdleMs, type KnownClient, type RunningRequest, watchesFull } from './client-table.ts';
 import type { QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
@@ -33,6 +37,11 @@ const repeatMs = 2_000;
 /** A leader with this many clients invites no more. The others stay spread over the members, which share the work of their watches. */
 const referredMax = 256;
 
+const refusedWatch: Answer = {
+  type: 'failure',
+  error: { code: 'PAXAKOS_OVERLOADED', effect: 'none', message: `${watchesFull.message}: ${watchesFull.remedy}` },
+};
+
 /** Handles the messages of clients. Every request is safe to repeat on any member, so the server keeps nothing that a client depends on. */
 export class ClientServer {
   readonly #host: DecorationHost;
@@ -41,6 +50,7 @@ export class ClientServer {
   readonly #queries: QueryRunner;
   readonly #policy: ClientPolicy;
   readonly #roll: ClientRoll;
+  readonly #answers: AnswerWindows;
   /** The members that the clients on the roll know of, and the timer that tells them of a change. */
   #announced: readonly Member[] = [];
   readonly #announcement: DueTimer;
@@ -56,6 +66,11 @@ export class ClientServer {
     this.#queries = queries;
     this.#policy = policy;
     this.#roll = new ClientRoll(host.clock);
+    const answerWith = (client: KnownClient, id: number, answer: Answer): SentAnswer => {
+      table.end(client, id, answer);
+      return this.#send(client.id, { type: 'answer', id, answer });
+    };
+    this.#answers = new AnswerWindows(host, answerWith, () => queries.turns.resume());
     const dueAt = (): number => (host.node.members.all === this.#announced ? this.#repeatAt : 0);
     this.#announcement = host.dueTimer(dueAt, () => this.#announce());
     host.onEvent('install', () => this.#announcement.armSoon());
@@ -119,7 +134,7 @@ export class ClientServer {
     const { id, life } = sender;
     if (message.type === 'whoLeads') return this.#refer(sender);
     if (message.type === 'present')
-      return this.#send(id, { type: 'twin', life: message.rival, rival: life, since: message.since });
+      return void this.#send(id, { type: 'twin', life: message.rival, rival: life, since: message.since });
     if (message.type === 'goodbye') {
       this.#table.dismiss(sender);
       this.#roll.remove(sender);
@@ -132,13 +147,19 @@ export class ClientServer {
       const hasRoom = this.#table.hasRoomFor(sender) && !this.#roll.isHeld(id);
       this.#send(id, { type: 'welcome', members: this.#host.node.members.all }, hasRoom);
       this.#tellFault([id]);
-    } else {
-      const client = this.#table.hear(sender, message.floor);
-      if (client === undefined) this.#send(id, { type: 'status', missing: [] }, false);
-      else if ('payload' in message) this.#request(sender, client, message);
-      else this.#send(id, this.#check(client, message), this.#table.hasRoomFor(sender));
-    }
+    } else this.#serve(sender, message);
     if (twinStatement !== undefined) this.#send(id, twinStatement);
+  }
+
+  #serve(sender: Sender, message: RequestMessage | ProbeMessage | TallyMessage | ReceiptMessage): void {
+    const client = this.#table.hear(sender, message.floor);
+    if (client === undefined) return void this.#send(sender.id, { type: 'status', missing: [] }, false);
+    if ('payload' in message) this.#request(sender, client, message);
+    else if (message.type === 'receipt') {
+      client.sendsReceipts = true;
+      for (const id of message.received) this.#answers.confirm(client, id);
+    } else this.#send(sender.id, this.#check(client, message), this.#table.hasRoomFor(sender));
+    if (!('payload' in message && client.sendsReceipts)) this.#answers.advance();
   }
 
   /** The leader invites no client that it has served lately. Such a client is here already, or has left for a reason. */
@@ -156,40 +177,58 @@ export class ClientServer {
     const { last } = message;
     if (message.type === 'tally') {
       for (const id of message.withdrawn) this.#table.withdraw(client, id);
-      return { type: 'digest', last, digest: client.digest };
+      // A wrong digest makes the client send a probe, which also stands for its lost or missing receipts.
+      const digest = this.#answers.awaitsReceipt(client) ? toggled(client.digest, last) : client.digest;
+      return { type: 'digest', last, digest };
     }
     const wanted = new Set(message.open);
+    this.#answers.confirmAll(client, (id) => id <= last && !wanted.has(id));
     for (const id of running.keys()) if (id <= last && !wanted.has(id)) this.#table.withdraw(client, id);
     return { type: 'status', missing: message.open.filter((id) => !running.has(id)) };
   }
 
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
     const { id } = message;
+    const block = this.#answers.blockFor(client, id);
+    if (block !== undefined) return void this.#channel.send(sender.id, block);
     const isAppend = message.type === 'append';
     const state = isAppend ? client.appends.look(id) : undefined;
     if (state?.type === 'answered') this.#send(sender.id, { type: 'answer', id, answer: state.answer });
     if (client.running.has(id) || (state !== undefined && state.type !== 'missing')) return;
     const age = this.#stamp - message.stamp;
-    if (!this.#table.hasRoomFor(sender)) this.#send(sender.id, { type: 'status', missing: [] }, false);
+    if (!client.sendsReceipts) this.#answers.presumeReceipt(client, message.stamp);
+    const hasRoom = this.#table.admits(client, message);
+    if (!hasRoom && isNewWatch(message)) this.#send(sender.id, { type: 'answer', id, answer: refusedWatch });
+    else if (!hasRoom) this.#send(sender.id, { type: 'status', missing: [] }, false);
     else if (isAppend && (age < 0 || age > stampMsMax)) this.#send(sender.id, { type: 'status', missing: [id] });
     // The payload is copied, because a view would keep its whole frame in memory.
-    else void this.#run(sender, client, { ...message, payload: message.payload.slice() });
+    else
+      void this.#run(
+        sender,
+        client,
+        { ...message, payload: message.payload.slice() },
+        this.#table.begin(client, message),
+      );
   }
 
-  async #run(sender: Sender, client: KnownClient, message: RequestMessage): Promise<void> {
+  async #run(sender: Sender, client: KnownClient, message: RequestMessage, request: RunningRequest): Promise<void> {
     const { id } = message;
-    const request = this.#table.begin(client, message);
-    const caller = this.#policy.callerOf(sender, request.cancel.signal);
+    const { signal } = request.cancel;
+    const caller = this.#policy.callerOf(sender, signal);
     const running =
       message.type === 'append'
         ? attemptFor(this.#host, this.#policy, client.order, message, caller)
-        : this.#queries.run(message, caller);
+        : this.#queries.run(message, caller, {
+            lines: client.lines,
+            isBackedUp: this.#answers.isBackedUp.bind(this.#answers, client),
+          });
     const answer = await running.catch(
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
     if (client.running.get(id) !== request) return;
-    this.#table.end(client, id, answer);
-    this.#send(client.id, { type: 'answer', id, answer });
+    const service = message.type === 'query' ? message.service : undefined;
+    const runAgain = (): void => void this.#run(sender, client, message, request);
+    this.#answers.offer(client, { id, service, signal, runAgain }, answer);
   }
 
   #wireErrorOf(error: unknown): WireError {
@@ -201,10 +240,13 @@ export class ClientServer {
     );
   }
 
-  #send(client: NodeId, statement: MemberStatement, hasRoom = true): void {
+  #send(client: NodeId, statement: MemberStatement, hasRoom = true): SentAnswer {
     const { id, round, status, members } = this.#host.node;
     const isMember = members.all.some((member) => member.id === id);
     const isServing = hasRoom && isMember && !this.#isStopping && servingStatuses.includes(status);
-    this.#channel.send(client, encodeMemberMessage({ applied: round, stamp: this.#stamp, isServing, ...statement }));
+    const stamp = this.#stamp;
+    const bytes = encodeMemberMessage({ applied: round, stamp, isServing, ...statement });
+    this.#channel.send(client, bytes);
+    return { bytes, stamp };
   }
 }

@@ -1,13 +1,19 @@
-import type { Clock, DecorationHost, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
+import type { Clock, DecorationHost, DecorationProblem, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
 import { RequestTable } from '@paxakos/requests';
-import { openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
+import { isNewWatch, openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 import { ArrivalOrder } from './arrival-order.ts';
+import type { QueryLine } from './query-turns.ts';
 
-/** The limits of one member: its clients, and the number and the total size of their requests. */
+/** The limits of one member: its clients, and the number and the total size of their calls. Their watches have as much again. */
 const clientsMax = 4_096;
 const requestsMax = 65_536;
 const bytesMax = 64 * 1024 * 1024;
+/** Established watches and the calls of modest clients may use this multiple of the limits (H113). */
+const reserveFactor = 2;
+const smallAppendBytes = 4_096;
+const modestCalls = 16;
+const modestBytes = 512 * 1024;
 /** A client is forgotten if it sends nothing for this many milliseconds. */
 export const clientIdleMs = 30_000;
 /** The maximum number of clients that have said goodbye within that time. Further ones keep their slots. */
@@ -16,11 +22,24 @@ const goneMax = 131_072;
 /** The answer to an append that the client has given up. It is never sent. */
 const abandoned: Answer = { type: 'failure', error: { code: 'PAXAKOS_ABORTED', effect: 'unknown', message: '' } };
 
+export const watchesFull: DecorationProblem = {
+  code: 'watchesFull',
+  message: 'the clients of this member have 65,536 watches, or 64 MiB of arguments in them, so it refuses further ones',
+  remedy: 'end some watches, or spread the clients over more members',
+  isTolerated: true,
+};
+
 /** A request that has no answer yet. */
 export interface RunningRequest {
   readonly cancel: AbortController;
   readonly bytes: number;
   readonly isAppend: boolean;
+  readonly isWatch: boolean;
+}
+
+interface Usage {
+  requests: number;
+  bytes: number;
 }
 
 /** One run of a client's process. */
@@ -33,6 +52,11 @@ export interface KnownClient {
   /** The digest of the requests that have no answer yet. */
   digest: number;
   readonly order: ArrivalOrder;
+  readonly lines: Map<string, QueryLine>;
+  /** The number of running requests that are watches. */
+  watches: number;
+  /** False until the first receipt. Clients of earlier releases send none. */
+  sendsReceipts: boolean;
 }
 
 /** The clients of a member and their requests. The table limits the memory that clients can take (rule P14). */
@@ -43,10 +67,11 @@ export class ClientTable {
   readonly #clients = new Map<string, KnownClient>();
   /** The time of each goodbye, the oldest first. A late copy of an append must not run, because its answer is forgotten. */
   readonly #gone = new Map<string, number>();
-  #requests = 0;
-  #bytes = 0;
+  readonly #calls: Usage = { requests: 0, bytes: 0 };
+  readonly #watches: Usage = { requests: 0, bytes: 0 };
 
-  constructor({ clock, dueTimer, signal }: DecorationHost) {
+  constructor({ clock, dueTimer, problems, signal }: DecorationHost) {
+    problems?.add(() => (isBelow(this.#watches, 1) ? undefined : watchesFull));
     this.#clock = clock;
     const dueAt = (): number =>
       (this.#clients.values().next().value?.heardAt ?? Number.POSITIVE_INFINITY) + clientIdleMs;
@@ -59,7 +84,7 @@ export class ClientTable {
   }
 
   get requests(): number {
-    return this.#requests;
+    return this.#calls.requests + this.#watches.requests;
   }
 
   /** Returns true if this member has served the sender within `clientIdleMs`. */
@@ -84,11 +109,25 @@ export class ClientTable {
     this.#forget(key);
   }
 
-  /** Returns true if the table has room for another request from this sender. */
+  /** Returns true if the table has room for a small call from this sender. */
   hasRoomFor(sender: Sender): boolean {
     const client = this.#clients.get(keyOf(sender));
-    const fits = client === undefined ? this.size < clientsMax : sizeOf(client) < openMax;
-    return fits && this.#requests < requestsMax && this.#bytes < bytesMax;
+    if (client === undefined) return this.size < clientsMax && isBelow(this.#calls, reserveFactor);
+    return this.#hasRoomForCall(client, 0);
+  }
+
+  admits(client: KnownClient, request: RequestMessage): boolean {
+    const bytes = request.payload.length;
+    if (isWatch(request)) return isBelow(this.#watches, isNewWatch(request) ? 1 : reserveFactor);
+    // Renewals are small appends. They have a further reserve, which no read and no large entry can use up.
+    if (request.type === 'append' && bytes <= smallAppendBytes && isBelow(this.#calls, reserveFactor + 1)) return true;
+    return this.#hasRoomForCall(client, bytes);
+  }
+
+  #hasRoomForCall(client: KnownClient, bytes: number): boolean {
+    const calls = sizeOf(client) - client.watches;
+    const isModest = calls < modestCalls && bytes <= modestBytes;
+    return calls < openMax && isBelow(this.#calls, isModest ? reserveFactor : 1);
   }
 
   /** Records a message, and forgets the sender's appends below `floor`. Returns `undefined` if there is no room for a new client. */
@@ -104,6 +143,9 @@ export class ClientTable {
       heardAt: 0,
       digest: 0,
       order: new ArrivalOrder(),
+      lines: new Map(),
+      watches: 0,
+      sendsReceipts: false,
     };
     client.heardAt = this.#clock.now();
     this.#clients.delete(key);
@@ -114,23 +156,31 @@ export class ClientTable {
   }
 
   /** Adds a request that is new to the client's table. */
-  begin(client: KnownClient, { id, payload, type }: RequestMessage): RunningRequest {
-    const request = { cancel: new AbortController(), bytes: payload.length, isAppend: type === 'append' };
+  begin(client: KnownClient, message: RequestMessage): RunningRequest {
+    const { id, payload, type } = message;
+    const request = {
+      cancel: new AbortController(),
+      bytes: payload.length,
+      isAppend: type === 'append',
+      isWatch: isWatch(message),
+    };
+    if (request.isWatch) client.watches += 1;
     if (request.isAppend) client.appends.take(id, this.#clock.now());
     client.running.set(id, request);
     client.digest = toggled(client.digest, id);
-    this.#count(1, request.bytes);
+    count(request.isWatch ? this.#watches : this.#calls, 1, request.bytes);
     return request;
   }
 
   /** Ends a running request. For an append, the size of the answer counts from now on, instead of the size of the entry. */
   end(client: KnownClient, id: number, answer: Answer): void {
-    const { bytes, isAppend } = client.running.get(id) as RunningRequest;
+    const request = client.running.get(id) as RunningRequest;
+    if (request.isWatch) client.watches -= 1;
     client.running.delete(id);
     client.digest = toggled(client.digest, id);
-    this.#count(-1, bytes);
-    if (!isAppend) return;
-    this.#count(1, bytesOf(answer));
+    count(request.isWatch ? this.#watches : this.#calls, -1, request.bytes);
+    if (!request.isAppend) return;
+    count(this.#calls, 1, bytesOf(answer));
     client.appends.answer(id, answer, this.#clock.now());
   }
 
@@ -149,12 +199,7 @@ export class ClientTable {
     });
   }
 
-  readonly #onForget = (answer: Answer): void => this.#count(-1, bytesOf(answer));
-
-  #count(change: 1 | -1, bytes: number): void {
-    this.#requests += change;
-    this.#bytes += change * bytes;
-  }
+  readonly #onForget = (answer: Answer): void => count(this.#calls, -1, bytesOf(answer));
 
   #expire(now: number): void {
     for (const [key, { heardAt }] of this.#clients) {
@@ -171,6 +216,16 @@ export class ClientTable {
     for (const id of client.running.keys()) this.withdraw(client, id);
   }
 }
+
+function count(usage: Usage, change: 1 | -1, bytes: number): void {
+  usage.requests += change;
+  usage.bytes += change * bytes;
+}
+
+const isBelow = ({ requests, bytes }: Usage, factor: number): boolean =>
+  requests < requestsMax * factor && bytes < bytesMax * factor;
+
+const isWatch = (request: RequestMessage): boolean => request.type === 'query' && request.watch !== undefined;
 
 const keyOf = ({ id, life }: Sender): string => `${life}/${id}`;
 

@@ -13,7 +13,7 @@ import { TicketQueue } from '@paxakos/core/plugin-kit';
 import type { AsyncService, ClientService, ClientServices } from '../contracts/client-service.ts';
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
 import type { InstalledRecipe } from '../contracts/installed-recipe.ts';
-import { QueryRunner } from './query-runner.ts';
+import { type Asker, QueryRunner } from './query-runner.ts';
 import { untilReady } from './until-ready.ts';
 
 /** The link of a member to its own services. Its queries skip `authorize`, need no `clients`, and resolve to copies. */
@@ -27,6 +27,7 @@ export class MemberLink implements ClusterLink {
   readonly recipes: InstalledRecipe[] = [];
   readonly #host: DecorationHost;
   readonly #queries: QueryRunner;
+  readonly #asker: Asker = { lines: new Map(), isBackedUp: () => false };
   /** The greatest round of an answer. */
   #round: RoundNum = 0;
 
@@ -68,6 +69,7 @@ export class MemberLink implements ClusterLink {
   ): Promise<{ readonly round: RoundNum; readonly value: Value }> {
     const ask = () =>
       this.#queries.answer({
+        asker: this.#asker,
         service,
         request,
         signal,

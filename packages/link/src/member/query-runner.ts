@@ -12,6 +12,7 @@ import type { AsyncService, ClientService } from '../contracts/client-service.ts
 import type { QueryRequest } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 import type { ScreenedCaller } from './client-policy.ts';
+import { type QueryLine, QueryTurns } from './query-turns.ts';
 import { RunningQuery, type Served } from './running-query.ts';
 
 /**
@@ -24,12 +25,16 @@ const roundService = ({ problems = new Set() }: DecorationHost): ClientService =
   authorize: async (request) => request,
 });
 
-/** A member pauses after this many bytes of answers, because a short query can have a long answer, and many can arrive at once. */
-const answerBytesMax = 4 * 1024 * 1024;
-const answerPauseMs = 10;
+/** A client, or the member itself. */
+export interface Asker {
+  /** The line of each service that it has used. */
+  readonly lines: Map<string, QueryLine>;
+  isBackedUp(service: string): boolean;
+}
 
 /** A query of a client or of the member itself. */
 export interface Query<Result> {
+  readonly asker: Asker;
   readonly service: string;
   readonly request: unknown;
   readonly minRound: RoundNum;
@@ -48,15 +53,13 @@ export class QueryRunner {
   readonly #asyncServices = new Map<string, AsyncService>();
   /** The queries that wait for their `minRound`. */
   readonly #early = new Set<RunningQuery>();
-  /** The queries that wait for the end of a pause. */
-  readonly #paused = new Set<RunningQuery>();
+  readonly turns: QueryTurns;
   #running = 0;
   #unlisten: (() => void) | undefined;
-  /** The size of the answers since the last pause. */
-  #answerBytes = 0;
 
   constructor(host: DecorationHost) {
     this.#host = host;
+    this.turns = new QueryTurns(host.clock);
     this.add('round', roundService(host));
     for (const type of ['install', 'eject', 'outdated'] as const)
       host.onEvent(type, () => {
@@ -78,6 +81,7 @@ export class QueryRunner {
   async run(
     { service: name, payload, minRound, isLinearizable }: QueryRequest,
     caller: ScreenedCaller,
+    asker: Asker,
   ): Promise<Answer> {
     const service: Partial<ClientService> = this.#asyncServices.get(name) ?? this.#servedAs(name).service;
     let request: unknown = service.isBinary ? payload : jsonCodec.decode(payload);
@@ -88,7 +92,8 @@ export class QueryRunner {
       round,
       value: value === undefined ? undefined : this.#encode(service, value),
     });
-    const query = { service: name, request, minRound, isLinearizable, isPatient: false, signal: caller.signal, finish };
+    const { signal } = caller;
+    const query = { asker, service: name, request, minRound, isLinearizable, isPatient: false, signal, finish };
     let answer = await this.answer(query);
     if (!caller.isRestricted || service.screen === undefined) return answer;
     const copy = ({ value } = answer): unknown => (service.isBinary || !value ? value : jsonCodec.decode(value));
@@ -141,22 +146,30 @@ export class QueryRunner {
     const minRound = isPatient ? 0 : asked.minRound;
     let seenRound = asked.minRound;
     let isListening = false;
+    const { clock } = this.#host;
+    const line = lineOf(asked);
     // Most queries never wait, and need no listeners.
     const wait = (among?: Set<RunningQuery>): undefined => {
       among?.add(query);
       if (isListening) return;
       isListening = true;
       query.onEnd(this.#listen());
+      query.onEnd(() => this.turns.leave(line, query));
       for (const each of [signal, this.#host.signal]) query.onEnd(whenAborted(each, () => query.wake()));
     };
     const read = (state: unknown, round: RoundNum): Result | undefined => {
       query.isSeen = true;
-      if (this.#answerBytes >= answerBytesMax) return wait(this.#paused);
+      if (!this.turns.admits(line, query)) return wait();
       // After an ejection, the node may install an earlier snapshot, and pass through former states again.
       if (isPatient && round < seenRound) return wait(this.#early);
       seenRound = round;
-      const value = look(state);
-      return value === undefined ? wait() : asked.finish(value, round);
+      const startedAt = clock.now();
+      try {
+        const value = look(state);
+        return value === undefined ? wait() : asked.finish(value, round);
+      } finally {
+        this.turns.spend(clock.now() - startedAt, 0);
+      }
     };
     for (let isStale = !isLinearizable; !signal?.aborted; ) {
       const options = isStale
@@ -177,16 +190,9 @@ export class QueryRunner {
     throw new AbortedError('none', signal?.reason);
   }
 
-  /** Encodes an answer. Once the answers reach their limit, all other queries wait for a moment. */
   #encode({ isBinary }: Partial<ClientService>, value: unknown): Uint8Array {
     const bytes = isBinary ? (value as Uint8Array) : jsonCodec.encode(value);
-    this.#answerBytes += bytes.length;
-    if (this.#answerBytes < answerBytesMax) return bytes;
-    this.#host.clock.after(answerPauseMs, () => {
-      this.#answerBytes = 0;
-      wakeAll(this.#paused);
-      this.#paused.clear();
-    });
+    this.turns.spend(0, bytes.length);
     return bytes;
   }
 
@@ -216,6 +222,14 @@ export class QueryRunner {
       else this.#host.node.read(wakeChanged, { consistency: 'stale' }).catch(() => wakeAll(queries));
     }
   }
+}
+
+function lineOf({ asker, service }: Query<unknown>): QueryLine {
+  const known = asker.lines.get(service);
+  if (known !== undefined) return known;
+  const line: QueryLine = { waiting: new Set(), isBackedUp: () => asker.isBackedUp(service) };
+  asker.lines.set(service, line);
+  return line;
 }
 
 function wakeAll(queries: Iterable<RunningQuery>): void {

@@ -10,6 +10,8 @@ export interface Served {
 export class RunningQuery implements QueryWait {
   /** True if nothing has woken the query since it last read the state. */
   isSeen = false;
+  /** True if the query was woken because it has waited its turn. */
+  hasTurn = false;
   readonly #served: Served;
   readonly #ends: (() => void)[] = [];
   #keys: readonly string[] = [];

@@ -11,7 +11,7 @@ import {
 import type { EntryDescription } from '../contracts/client-service.ts';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 6;
+export const wireVersion = 7;
 /** The version that introduced tallies. */
 export const tallyVersion = 3;
 /** The version that introduced single attempts. */
@@ -20,6 +20,8 @@ export const attemptVersion = 4;
 export const referralVersion = 5;
 /** The version that introduced descriptions of entries. They follow the payload. */
 export const descriptionVersion = 6;
+/** The version that introduced receipts, and that tells watches from other queries. */
+export const flowVersion = 7;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -40,11 +42,24 @@ export interface AppendRequest {
   readonly description?: EntryDescription | undefined;
 }
 
+/** The number of answers that a watch has had. A wait after its first value counts as one. */
+export interface WatchStanding {
+  answers: number;
+}
+
+/** A watch is established after this many answers. The first one comes at once, and so shows no lasting room. */
+export const establishedAnswers = 2;
+
+export const isNewWatch = (request: AppendRequest | QueryRequest): boolean =>
+  request.type === 'query' && request.watch !== undefined && request.watch.answers < establishedAnswers;
+
 export interface QueryRequest {
   readonly type: 'query';
   readonly service: string;
   readonly minRound: number;
   readonly isLinearizable: boolean;
+  /** Set if the query may wait for a change. */
+  readonly watch?: WatchStanding | undefined;
   /** The request for the service, encoded by `jsonCodec`. */
   readonly payload: Uint8Array;
 }
@@ -75,6 +90,14 @@ export interface TallyMessage {
   readonly withdrawn: readonly number[];
 }
 
+/** Confirms that answers have arrived, so that the member sends further ones. */
+export interface ReceiptMessage {
+  readonly type: 'receipt';
+  readonly floor: number;
+  readonly last: number;
+  readonly received: readonly number[];
+}
+
 /** Adds an id to the digest of a set of requests, or takes it out again. The empty set has 0. */
 export function toggled(digest: number, id: number): number {
   // Without mixing, different sets would often have the same digest.
@@ -99,21 +122,46 @@ export type ClientMessage =
   | PresentMessage
   | ProbeMessage
   | TallyMessage
+  | ReceiptMessage
   | RequestMessage;
 
 /** Each type is encoded as its index, so new types belong at the end. */
-const types = ['hello', 'probe', 'append', 'query', 'goodbye', 'present', 'tally', 'attempt', 'whoLeads'] as const;
+const types = [
+  'hello',
+  'probe',
+  'append',
+  'query',
+  'goodbye',
+  'present',
+  'tally',
+  'attempt',
+  'whoLeads',
+  'receipt',
+  'watch',
+] as const;
 const laterVersions: Partial<Record<(typeof types)[number], number>> = {
   goodbye: 2,
   present: 2,
   tally: tallyVersion,
   attempt: attemptVersion,
   whoLeads: referralVersion,
+  receipt: flowVersion,
+  watch: flowVersion,
 };
+
+function typeOf(message: ClientMessage): (typeof types)[number] {
+  if (message.type === 'query' && message.watch !== undefined) return 'watch';
+  return message.type === 'append' && message.isAttempt === true ? 'attempt' : message.type;
+}
+
+function idsIn(message: ProbeMessage | TallyMessage | ReceiptMessage): readonly number[] {
+  if (message.type === 'receipt') return message.received;
+  return message.type === 'probe' ? message.open : message.withdrawn;
+}
 
 export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
-  const type = message.type === 'append' && message.isAttempt === true ? 'attempt' : message.type;
+  const type = typeOf(message);
   const description = message.type === 'append' ? message.description : undefined;
   writer.u8(description === undefined ? (laterVersions[type] ?? 1) : descriptionVersion);
   writer.u8(types.indexOf(type));
@@ -124,9 +172,9 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
     return writer.view();
   }
   writer.varint(message.floor);
-  if (message.type === 'probe' || message.type === 'tally') {
+  if ('last' in message) {
     writer.varint(message.last);
-    for (const id of message.type === 'probe' ? message.open : message.withdrawn) writer.varint(message.last - id);
+    for (const id of idsIn(message)) writer.varint(message.last - id);
     return writer.view();
   }
   writer.varint(message.id);
@@ -138,6 +186,7 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
     writeCodeUnits(writer, message.service);
     writer.varint(message.minRound);
     writer.u8(message.isLinearizable ? 1 : 0);
+    if (message.watch !== undefined) writer.u8(Math.min(message.watch.answers, establishedAnswers));
   }
   writer.block(message.payload);
   if (description !== undefined) writer.varint(description.version);
@@ -182,9 +231,10 @@ function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
   if (type === 'hello' || type === 'goodbye' || type === 'whoLeads') return { type };
   if (type === 'present') return { type, rival: reader.longId(), since: reader.varint() };
   const floor = reader.varint();
-  if (type === 'probe' || type === 'tally') {
+  if (type === 'probe' || type === 'tally' || type === 'receipt') {
     const last = reader.varint();
     const ids = readAll(reader, () => last - reader.varint());
+    if (type === 'receipt') return { type, floor, last, received: ids };
     return type === 'probe' ? { type, floor, last, open: ids } : { type, floor, last, withdrawn: ids };
   }
   const head = { floor, id: reader.varint(), stamp: reader.varint() };
@@ -201,5 +251,6 @@ function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
       }),
     };
   const [service, minRound, isLinearizable] = [readCodeUnits(reader), reader.varint(), reader.boolean()];
-  return { type, ...head, service, minRound, isLinearizable, payload: reader.block(queryBytesMax) };
+  const watch = type === 'watch' && { watch: { answers: reader.u8() } };
+  return { type: 'query', ...head, service, minRound, isLinearizable, payload: reader.block(queryBytesMax), ...watch };
 }

@@ -26,6 +26,8 @@ export type Answer =
   /** `isRetryable` is true if a single attempt has failed, and the member itself would make another one. */
   | { readonly type: 'failure'; readonly error: WireError; readonly isRetryable?: boolean };
 
+export const valueBytesOf = (answer: Answer): number => (answer.type === 'value' ? (answer.value?.length ?? 0) : 0);
+
 /** A failure with the code `PAXAKOS_INVALID` and this `entryType` is a `ForbiddenError`. So it is final for clients of every release. */
 export const forbiddenMark = 'forbidden';
 

@@ -78,8 +78,9 @@ export class BlockExchange {
     this.#fetcher.await(sender, message, missing);
   }
 
-  /** Sends the parts that a peer requests. Ignores requests for blocks that are no longer in memory. */
+  /** Sends the parts that a peer requests. An empty part says that the block is no longer in memory. Earlier releases ignore it. */
   answer(peer: NodeId, requests: ByteReader): void {
+    let lacking: string | undefined;
     for (let count = 0; requests.remaining > 0; count++) {
       if (count === requestsMax) throw new MalformedError('the frame holds too many requests');
       const key = requests.longId();
@@ -87,10 +88,17 @@ export class BlockExchange {
       const end = offset + requests.varint();
       if (end > offset + partBytesMax) throw new MalformedError('a requested part is too long');
       const block = this.store.get(key);
+      if (block === undefined) lacking = key;
       if (block === undefined || end > block.length) continue;
       this.#sendPart(this.#peerOf(peer).info, key, block.subarray(0, end), offset);
       this.#report(peer);
     }
+    // One answer for each frame, so that invented keys cause no more traffic than they cost.
+    if (lacking === undefined) return;
+    this.#body.reset();
+    this.#body.longId(lacking);
+    this.#body.varint(0);
+    this.#parts.send(this.#peerOf(peer).info, 'part', this.#body.view());
   }
 
   /** Handles an incoming part, copying its bytes. */

@@ -64,6 +64,7 @@ export class BlockFetcher {
       this.#release(block);
       block.source = sender.id;
     }
+    block.isLacking = false;
     if (!block.addMessage({ sender, bytes: message })) {
       // The peer has repeated the message. If it does so twice, and no part of the block arrives in between, the requests may have
       // been lost. This node then repeats them.
@@ -81,6 +82,11 @@ export class BlockFetcher {
    */
   take(peer: NodeId, key: BlockKey, offset: number, bytes: Uint8Array): boolean {
     const block = this.#blocks.get(key);
+    if (block?.source === peer && bytes.length === 0) {
+      block.isLacking = true;
+      this.#release(block);
+      this.#requestFrom(peer);
+    }
     if (block?.source !== peer || !block.add(offset, bytes)) return false;
     const now = this.#parts.clock.now();
     block.heardAt = now;
@@ -178,6 +184,8 @@ export class BlockFetcher {
    * Abandons the block with the fewest bytes received. A peer that only announces blocks therefore cannot displace a nearly complete block.
    */
   #giveUpLeast(blocks: readonly IncomingBlock[]): void {
+    const lacking = blocks.find(({ isLacking }) => isLacking);
+    if (lacking !== undefined) return this.#giveUp(lacking);
     this.#giveUp(blocks.reduce((least, block) => (block.arrived < least.arrived ? block : least)));
   }
 

@@ -37,6 +37,8 @@ export class IncomingBlock {
   readonly messages: WaitingMessage[] = [];
   /** True if a message was repeated, and no part has arrived since. */
   isStalled = false;
+  /** True if the source no longer has the block. Its requests would take the room of other blocks, until a message names it again. */
+  isLacking = false;
   /** The unanswered requests, by part number. */
   readonly requests: Map<number, PartRequest> = new Map();
   /** The parts that must be requested again. */
@@ -61,6 +63,7 @@ export class IncomingBlock {
 
   /** True if there are parts to request. */
   get isWanting(): boolean {
+    if (this.isLacking) return false;
     return this.#lost.length > 0 || this.#next * this.#partBytes < this.length;
   }
 

@@ -1,0 +1,46 @@
+import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import type { KeySelection } from '../../state/key-selection.ts';
+import type { ChangeBatch } from '../watches/waiting-watches.ts';
+
+interface OpenRequest {
+  readonly after: number;
+  watches: number;
+}
+
+/**
+ * Asks for the changes of a client's watches. Watches of the same keys begin at different versions, because other keys change meanwhile. So
+ * a watch repeats an open request with an earlier version, which the link then shares, and skips the changes that it has.
+ */
+export class ChangeRequests {
+  readonly #link: ClusterLink;
+  /** The requests of each selection that have no answer yet. */
+  readonly #open = new Map<string, Set<OpenRequest>>();
+
+  constructor(link: ClusterLink) {
+    this.#link = link;
+  }
+
+  async next(selection: KeySelection, after: number, options: QueryOptions): Promise<ChangeBatch> {
+    const ask = async (from: number): Promise<ChangeBatch> =>
+      (await this.#link.query<ChangeBatch>('maps/changes', { ...selection, after: from }, options)).value;
+    const key = JSON.stringify(selection);
+    const requests = this.#open.get(key) ?? new Set();
+    const request = upTo(requests, after) ?? { after, watches: 0 };
+    this.#open.set(key, requests.add(request));
+    request.watches += 1;
+    const batch = await ask(request.after).finally(() => {
+      request.watches -= 1;
+      const isOver = request.watches === 0 || options.signal?.aborted !== true;
+      if (isOver && requests.delete(request) && requests.size === 0) this.#open.delete(key);
+    });
+    if (request.after === after) return batch;
+    // The member may have forgotten only the earlier version.
+    if (batch.changes === null) return ask(after);
+    return { version: Math.max(after, batch.version), changes: batch.changes.filter(({ version }) => version > after) };
+  }
+}
+
+function upTo(requests: Iterable<OpenRequest>, version: number): OpenRequest | undefined {
+  for (const request of requests) if (request.after <= version) return request;
+  return undefined;
+}

@@ -1,0 +1,156 @@
+import { AbortedError, type Clock, type RoundNum } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import type { QueryRequest, WatchStanding } from '../wire/client-message.ts';
+import { type Answer, valueBytesOf } from '../wire/member-message.ts';
+
+/** The number of different watches of one client. The rest of its open requests is kept for calls. */
+const watchesMax = 16_000;
+/** Running watches may exceed the limit by this number, because identical ones differ while their readers are at different values. */
+const slack = 128;
+/** One turn of the event loop hands out copies of at most this many bytes, so that renewals get through. Each has an overhead. */
+const sliceBytes = 1024 * 1024;
+const overheadBytes = 1_024;
+
+type Success = Exclude<Answer, { type: 'failure' }>;
+
+/** The requests that carry the same signal. */
+interface Watch {
+  /** A later watch has a greater number. */
+  readonly number: number;
+  answers: number;
+}
+
+interface Waiter {
+  readonly watch: Watch;
+  readonly body: QueryRequest;
+  readonly key: unknown;
+  readonly resolve: (answer: Success) => void;
+  readonly reject: (error: unknown) => void;
+  request: SharedRequest | undefined;
+}
+
+interface SharedRequest {
+  readonly key: unknown;
+  /** The value is true for a waiter that came after the request was sent. */
+  readonly waiters: Map<Waiter, boolean>;
+  readonly cancel: AbortController;
+  readonly standing: WatchStanding;
+  /** The number of its oldest watch. */
+  number: number;
+}
+
+export interface OpenWatchesParts {
+  readonly clock: Clock;
+  /** Sends a request, with the latest round as its `minRound`. */
+  call(body: QueryRequest, signal: AbortSignal): Promise<{ readonly answer: Success }>;
+  refusal(message: string, remedy: string): Error;
+}
+
+/** The waiting queries of a client. Identical ones share a request, and at the limit, the youngest watch is refused (H113). */
+export class OpenWatches {
+  readonly #parts: OpenWatchesParts;
+  readonly #watches = new WeakMap<AbortSignal, Watch>();
+  readonly #requests = new Map<unknown, SharedRequest>();
+  /** The answers that further waiters have yet to get, in the order of their turns. */
+  readonly #handouts = new Set<{ readonly answer: Success; readonly waiters: Waiter[] }>();
+  #handedBytes = 0;
+  #last = 0;
+
+  constructor(parts: OpenWatchesParts) {
+    this.#parts = parts;
+  }
+
+  /** Queries with the same `key` are identical. */
+  ask(body: QueryRequest, key: unknown, signal: AbortSignal | undefined): Promise<Success> {
+    if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
+    const watch = (signal && this.#watches.get(signal)) ?? { number: ++this.#last, answers: 0 };
+    if (signal !== undefined) this.#watches.set(signal, watch);
+    let unwatch: () => void;
+    return new Promise<Success>((resolve, reject) => {
+      const waiter: Waiter = { watch, body, key, resolve, reject, request: undefined };
+      unwatch = whenAborted(signal, () => {
+        const { request } = waiter;
+        if (request?.waiters.delete(waiter) && request.waiters.size === 0) this.#end(request, undefined);
+        reject(new AbortedError('none', signal?.reason));
+      });
+      this.#join([waiter]);
+    }).finally(() => unwatch());
+  }
+
+  /** Adds identical waiters to their request, and sends it if it is new. */
+  #join(waiters: readonly Waiter[]): void {
+    const { body, key } = waiters[0] as Waiter;
+    const open = this.#requests.get(key);
+    const request: SharedRequest = open ?? {
+      key,
+      waiters: new Map(),
+      cancel: new AbortController(),
+      standing: { answers: 0 },
+      number: Number.POSITIVE_INFINITY,
+    };
+    for (const waiter of waiters) {
+      waiter.request = request;
+      request.waiters.set(waiter, open !== undefined);
+      request.number = Math.min(request.number, waiter.watch.number);
+      request.standing.answers = Math.max(request.standing.answers, waiter.watch.answers);
+    }
+    if (open !== undefined) return;
+    this.#requests.set(key, request);
+    if (this.#requests.size > watchesMax + (request.standing.answers > 0 ? slack : 0)) this.#refuseYoungest(request);
+    if (request.waiters.size === 0) return;
+    this.#parts.call({ watch: request.standing, ...body }, request.cancel.signal).then(
+      ({ answer }) => this.#onAnswer(request, answer),
+      (error: unknown) => this.#end(request, error),
+    );
+  }
+
+  /** A watch has no request while its reader is busy. If a newcomer has taken its place meanwhile, the newcomer gives way. */
+  #refuseYoungest(latest: SharedRequest): void {
+    let youngest = latest;
+    if (latest.standing.answers > 0)
+      for (const request of this.#requests.values()) if (request.number > youngest.number) youngest = request;
+    const message = 'this client has 16,000 different watches, and refuses further ones';
+    this.#end(youngest, this.#parts.refusal(message, 'end some, or watch a prefix instead of its keys'));
+  }
+
+  #end(request: SharedRequest, error: unknown): void {
+    if (this.#requests.get(request.key) === request) this.#requests.delete(request.key);
+    for (const { reject } of request.waiters.keys()) reject(error);
+    request.waiters.clear();
+    request.cancel.abort();
+  }
+
+  #onAnswer(request: SharedRequest, answer: Success): void {
+    if (request.waiters.size === 0) return;
+    this.#requests.delete(request.key);
+    const [served, unserved]: [Waiter[], Waiter[]] = [[], []];
+    for (const [waiter, isLate] of request.waiters)
+      (isLate && isTooOld(answer.round, waiter.body) ? unserved : served).push(waiter);
+    request.waiters.clear();
+    if (unserved.length > 0) this.#join(unserved);
+    for (const { watch } of served) watch.answers += 1;
+    served.reverse().pop()?.resolve(answer);
+    if (served.length === 0) return;
+    this.#handouts.add({ answer, waiters: served });
+    if (this.#handedBytes < sliceBytes) this.#handOut();
+  }
+
+  #handOut(): void {
+    for (const handout of this.#handouts) {
+      const { answer, waiters } = handout;
+      waiters.pop()?.resolve(answer);
+      this.#handouts.delete(handout);
+      if (waiters.length > 0) this.#handouts.add(handout);
+      this.#handedBytes += valueBytesOf(answer) + overheadBytes;
+      if (this.#handedBytes < sliceBytes) continue;
+      return void this.#parts.clock.after(0, () => {
+        this.#handedBytes = 0;
+        this.#handOut();
+      });
+    }
+  }
+}
+
+/** The member may have read the answer before a late waiter asked. */
+const isTooOld = (round: RoundNum, { isLinearizable, minRound }: QueryRequest): boolean =>
+  isLinearizable || round < minRound;

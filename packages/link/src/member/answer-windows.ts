@@ -1,0 +1,225 @@
+import type { Clock, DecorationHost, DueTimer } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import { type Answer, valueBytesOf } from '../wire/member-message.ts';
+import { blockBytesMin, receiptWeight, weightOf, windowWeight } from '../wire/message-weight.ts';
+import type { KnownClient } from './client-table.ts';
+
+const mebibyte = 1_024 * 1_024;
+/**
+ * The weight on its way to all clients. It fits into the queue of each bus, and into the communicator's store of blocks. Above
+ * `sharedWeight`, each client gets one answer at a time. A client below `modestWeight` never waits for others.
+ */
+const weightMax = 20 * mebibyte;
+const sharedWeight = 8 * mebibyte;
+const modestWeight = 2 * receiptWeight;
+/** Beyond this many waiting bytes, the answer to a query is discarded, and the query runs again in its turn. An outcome is lost instead. */
+const keptBytesMax = { query: 32 * mebibyte, append: 256 * mebibyte };
+/** A client that waits checks on its member each second. After this many milliseconds of silence, its room goes to the others. */
+const silenceMs = 1_500;
+/** An answer loses its room after this many milliseconds, even if its client speaks. */
+const transitMsMax = 30_000;
+const sweepMs = 250;
+
+const lostOutcome = {
+  code: 'PAXAKOS_DECORATION',
+  effect: 'unknown',
+  message:
+    'the entry was applied, but its outcome was dropped, because 256 MiB of outcomes wait for their callers: return less, or append fewer entries at once',
+} as const;
+
+/** A message that was sent, and the stamp in it. */
+export interface SentAnswer {
+  readonly bytes: Uint8Array;
+  readonly stamp: number;
+}
+
+/** A request whose answer is ready. */
+export interface DueRequest {
+  readonly id: number;
+  /** `undefined` for an append. */
+  readonly service: string | undefined;
+  readonly signal: AbortSignal;
+  /** Runs the query again, and offers its new answer. */
+  runAgain(): void;
+}
+
+interface Waiting {
+  readonly request: DueRequest;
+  readonly bytes: number;
+  readonly answer: Answer | undefined;
+  readonly unwatch: () => void;
+}
+
+interface InTransit {
+  readonly weight: number;
+  readonly at: number;
+  /** `undefined` while the query runs again. */
+  readonly sent: SentAnswer | undefined;
+}
+
+interface Window {
+  readonly client: KnownClient;
+  readonly waiting: Set<Waiting>;
+  /** The number of waiting answers of each service. */
+  readonly services: Map<string | undefined, number>;
+  readonly inTransit: Map<number, InTransit>;
+  weight: number;
+}
+
+/** Lets large answers wait until their client has received the earlier ones, so that no bus drops them. The clients take turns (H113). */
+export class AnswerWindows {
+  readonly #clock: Clock;
+  readonly #timer: DueTimer;
+  readonly #send: (client: KnownClient, id: number, answer: Answer) => SentAnswer;
+  readonly #onRoom: () => void;
+  readonly #windows = new Map<KnownClient, Window>();
+  /** The windows with waiting answers, in the order of their turns. */
+  readonly #turns = new Set<Window>();
+  readonly #keptBytes = { query: 0, append: 0 };
+  #weight = 0;
+  #sweptAt = Number.NEGATIVE_INFINITY;
+
+  /** `onRoom` is called when `isBackedUp` becomes false. */
+  constructor(
+    { clock, dueTimer }: DecorationHost,
+    send: (client: KnownClient, id: number, answer: Answer) => SentAnswer,
+    onRoom: () => void,
+  ) {
+    this.#clock = clock;
+    this.#send = send;
+    this.#onRoom = onRoom;
+    const dueAt = (): number => (this.#windows.size > 0 ? this.#sweptAt + sweepMs : Number.POSITIVE_INFINITY);
+    this.#timer = dueTimer(dueAt, () => this.#sweep());
+  }
+
+  /** Returns true if an answer of this service waits for the client. Further queries need not run until it has left. */
+  isBackedUp(client: KnownClient, service: string): boolean {
+    return this.#windows.get(client)?.services.has(service) === true;
+  }
+
+  /** Returns true if answers wait while this client has unconfirmed ones. */
+  awaitsReceipt(client: KnownClient): boolean {
+    return this.#turns.size > 0 && (this.#windows.get(client)?.weight ?? 0) > 0;
+  }
+
+  /** Sends an answer now, or in its turn. */
+  offer(client: KnownClient, request: DueRequest, answer: Answer): void {
+    const bytes = valueBytesOf(answer);
+    const weight = weightOf(bytes);
+    const hasTurn = this.confirm(client, request.id) !== undefined;
+    // A client without receipts confirms only four times a second, which would slow down its smaller reads.
+    const isExempt = !client.sendsReceipts && request.service !== undefined && bytes < blockBytesMin;
+    if (weight === 0 || isExempt) return void this.#send(client, request.id, answer);
+    if (request.signal.aborted) return;
+    const window = this.#windowOf(client);
+    const isFirst = window.waiting.size === 0 && (window.weight + weight <= modestWeight || this.#hasRoom(window));
+    if (hasTurn || isFirst) this.#dispatch(window, request, bytes, answer);
+    else this.#enqueue(window, request, answer);
+  }
+
+  /** Returns the block that is on its way for a request. If the same bytes are sent again, their transfer continues. */
+  blockFor(client: KnownClient, id: number): Uint8Array | undefined {
+    const bytes = this.#windows.get(client)?.inTransit.get(id)?.sent?.bytes;
+    return bytes !== undefined && bytes.length >= blockBytesMin ? bytes : undefined;
+  }
+
+  /** Frees the room of an answer, and returns its weight. `advance` passes the room on. */
+  confirm(client: KnownClient, id: number): number | undefined {
+    const window = this.#windows.get(client);
+    const weight = window?.inTransit.get(id)?.weight;
+    if (window === undefined || weight === undefined) return undefined;
+    window.inTransit.delete(id);
+    window.weight -= weight;
+    this.#weight -= weight;
+    return weight;
+  }
+
+  confirmAll(client: KnownClient, isOver: (id: number) => boolean): void {
+    for (const id of this.#windows.get(client)?.inTransit.keys() ?? []) if (isOver(id)) this.confirm(client, id);
+  }
+
+  /** For a client without receipts, a request that follows an answer stands for one. Most callers and all watches ask again at once. */
+  presumeReceipt(client: KnownClient, stamp: number): void {
+    const oldest = this.#windows.get(client)?.inTransit.entries().next().value;
+    if (oldest?.[1].sent !== undefined && oldest[1].sent.stamp <= stamp) this.confirm(client, oldest[0]);
+  }
+
+  /** Sends the waiting answers that have room. */
+  advance(): void {
+    for (const window of this.#turns) {
+      if (this.#weight >= weightMax) return;
+      if (!this.#hasRoom(window)) continue;
+      const first = window.waiting.values().next().value as Waiting;
+      this.#dequeue(window, first);
+      if (this.#turns.delete(window)) this.#turns.add(window);
+      this.#dispatch(window, first.request, first.bytes, first.answer);
+    }
+  }
+
+  #hasRoom({ client, weight }: Window): boolean {
+    const ownMax = this.#weight < sharedWeight ? windowWeight : modestWeight;
+    return weight < ownMax && this.#weight < weightMax && !this.#isSilent(client);
+  }
+
+  #isSilent({ heardAt }: KnownClient): boolean {
+    return this.#clock.now() >= heardAt + silenceMs;
+  }
+
+  #windowOf(client: KnownClient): Window {
+    const known = this.#windows.get(client);
+    if (known !== undefined) return known;
+    const window: Window = { client, waiting: new Set(), services: new Map(), inTransit: new Map(), weight: 0 };
+    this.#windows.set(client, window);
+    this.#timer.arm();
+    return window;
+  }
+
+  #dispatch(window: Window, request: DueRequest, bytes: number, answer: Answer | undefined): void {
+    const weight = weightOf(bytes);
+    const sent = answer && this.#send(window.client, request.id, answer);
+    window.inTransit.set(request.id, { weight, at: this.#clock.now(), sent });
+    window.weight += weight;
+    this.#weight += weight;
+    if (answer === undefined) request.runAgain();
+  }
+
+  #enqueue(window: Window, request: DueRequest, answer: Answer): void {
+    const { id, service, signal } = request;
+    const [bytes, kind] = [valueBytesOf(answer), kindOf(request)];
+    const isKept = this.#keptBytes[kind] + bytes <= keptBytesMax[kind];
+    // A client that has no waiting outcome is not the cause of the excess.
+    if (!isKept && kind === 'append' && answer.type === 'value' && window.services.has(service))
+      return void this.#send(window.client, id, { type: 'noOutcome', round: answer.round, error: lostOutcome });
+    const unwatch = whenAborted(signal, () => this.#dequeue(window, waiting));
+    const waiting: Waiting = { request, bytes, answer: isKept || kind === 'append' ? answer : undefined, unwatch };
+    if (waiting.answer !== undefined) this.#keptBytes[kind] += bytes;
+    window.waiting.add(waiting);
+    window.services.set(service, (window.services.get(service) ?? 0) + 1);
+    this.#turns.add(window);
+  }
+
+  #dequeue(window: Window, waiting: Waiting): void {
+    const { answer, bytes, request } = waiting;
+    waiting.unwatch();
+    window.waiting.delete(waiting);
+    if (window.waiting.size === 0) this.#turns.delete(window);
+    if (answer !== undefined) this.#keptBytes[kindOf(request)] -= bytes;
+    const left = (window.services.get(request.service) as number) - 1;
+    if (left > 0) return void window.services.set(request.service, left);
+    window.services.delete(request.service);
+    this.#onRoom();
+  }
+
+  #sweep(): void {
+    this.#sweptAt = this.#clock.now();
+    for (const { client, inTransit, waiting } of this.#windows.values()) {
+      const isSilent = this.#isSilent(client);
+      for (const [id, { at }] of inTransit)
+        if (isSilent || this.#sweptAt >= at + transitMsMax) this.confirm(client, id);
+      if (inTransit.size === 0 && waiting.size === 0) this.#windows.delete(client);
+    }
+    this.advance();
+  }
+}
+
+const kindOf = ({ service }: DueRequest): 'append' | 'query' => (service === undefined ? 'append' : 'query');

@@ -1,0 +1,16 @@
+/** A shorter payload has no weight. The limits on the number of requests bound its memory. */
+const weighedBytesMin = 1_024;
+/** From about this size on, a message travels as a block: its receiver fetches it, and other messages overtake it. */
+export const blockBytesMin: number = 127 * 1_024;
+/** A sender waits while this weight is on its way between one client and its member. */
+export const windowWeight: number = 4 * 1_024 * 1_024;
+/** A client confirms its answers once they have this weight, and otherwise at its next tick. */
+export const receiptWeight: number = 64 * 1_024;
+
+/**
+ * Returns the room that a payload takes in a window. A small one counts twice, because a renewal cannot overtake it. So a window also holds
+ * at most 16 blocks, which is half of what a receiver fetches from one peer.
+ */
+export function weightOf(bytes: number): number {
+  return bytes < weighedBytesMin ? 0 : Math.max(bytes, Math.min(2 * bytes, windowWeight / 16));
+}
