@@ -6,6 +6,12 @@ import { pathToFileURL } from 'node:url';
 const [simulator = '.', seeds = '100', variant = 'plain'] = process.argv.slice(2);
 const load = (folder, file = 'index') => import(pathToFileURL(join(simulator, folder, `dist/${file}.js`)).href);
 
+async function ofWorkload(name) {
+  const { decoratedSimulation } = await load('../../tests/integration', 'decorated/decorated-simulation');
+  const workloads = await load('../../tests/integration', `decorated/workloads/${name}`);
+  return { ...(await decoratedSimulation(workloads[name])), nodes: 3 };
+}
+
 const variants = {
   plain: () => ({}),
   sessions: () => ({ sessions: 'lasting' }),
@@ -15,11 +21,8 @@ const variants = {
     const { delegation } = await load('../decorations/delegation');
     return { decorate: (builder) => builder.with(trackLeadership()).with(delegation()) };
   },
-  async ticks() {
-    const { decoratedSimulation } = await load('../../tests/integration', 'decorated/decorated-simulation');
-    const { ticks } = await load('../../tests/integration', 'decorated/workloads/ticks');
-    return { ...(await decoratedSimulation(ticks)), nodes: 3 };
-  },
+  ticks: () => ofWorkload('ticks'),
+  transactions: () => ofWorkload('transactions'),
 };
 
 const { campaign } = await load('.');

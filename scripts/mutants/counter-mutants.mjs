@@ -40,7 +40,7 @@ const ofCounters = [
   [
     'packages/coordination/src/state/transaction-queue.ts',
     'P11 a transaction ignores the turns of others',
-    'this.#firstOf(key) < place',
+    'this.#firstOf(key) < Math.min(place, rank)',
     'false',
   ],
   [

@@ -4,7 +4,20 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, ...changes) =>
   mutantsOf(`packages/coordination/src/${file}.ts`, changes, ['coordination', 'shared-transactions']);
 
+/** The simulator must find these. */
+const simulated = (file, ...changes) => mutantsOf(`packages/coordination/src/${file}.ts`, changes);
+
 export const transactionMutants = [
+  ...simulated('state/call-chain', [
+    'H110 a follower ignores the conflict of the earlier call',
+    "!== 'committed') return false;",
+    "!== 'committed') return earlier?.type === 'conflict';",
+  ]),
+  ...simulated('maps/transactions/shared-view', [
+    'H110 a read-only transaction returns a pending change',
+    '? first : undefined',
+    '? attempt : undefined',
+  ]),
   ...of(
     'state/call-chain',
     [

@@ -167,6 +167,20 @@ test('H110: authorize judges each transaction, also its reads of pending changes
   t.deepEqual([...results, await stored('no read')], [undefined, forbidden, 3, 1]);
 });
 
+test('increment: those with a schema share an entry, and renew the time to live that a neighbour has kept', async (t) => {
+  const { cluster, clock, stored } = await setUp('member');
+  const schema = { '~standard': { version: 1, validate: (value: unknown) => ({ value }) } };
+  const { stock } = (await cluster.connect('w', 'c', { maps: { stock: schema } as never })).maps;
+  await clock.run(stock.set('k', 0, { ttlMs: 1_000 }));
+  const types = entryTypesAt(cluster, 'a');
+  t.deepEqual(await clock.run(Promise.all(upTo(5).map(() => stock.increment('k')))), upTo(5));
+  t.deepEqual(types, ['map/batch']);
+  const calls = [stock.increment('k', 1, { keepTtl: true, ttlMs: 60_000 }), stock.increment('k')];
+  t.deepEqual(await clock.run(Promise.all(calls)), [6, 7]);
+  await clock.pass(5_000);
+  t.is(await stored(), undefined);
+});
+
 test('transaction: each one of a client has its own limits on reads', async (t) => {
   const { together } = await setUp('client');
   const reading =

@@ -133,3 +133,11 @@ test('golden: the formats of version 4', (t) => {
   const actual = { batch: hex(bytes), outcomes: hex(outcomes[3]), state: frozen, pages };
   t.deepEqual(actual, goldenOf(4));
 });
+
+test('golden: the formats of version 5', (t) => {
+  const operations = [{ map: 'm', key: 'k', value }];
+  const after = (follows: number) => ({ conditions: [{ map: 'm', key: 'k', version: 1, follows }], operations });
+  const bytes = encodeBatch([{ conditions: [], operations }, after(1), after(2)]);
+  const { frozen, outcomes } = stateAfter([{ type: 'map/batch', bytes }, ...first]);
+  t.deepEqual({ batch: hex(bytes), outcomes: hex(outcomes[0]), state: frozen }, goldenOf(5));
+});

@@ -78,5 +78,5 @@ function nextCount(calls: readonly TransactionCall[], count: number): number {
   const ended = calls.filter(({ isOver }) => isOver).length;
   if (ended > 1 || ended === calls.length) return Math.min(2 * count, sharersMax);
   const isInVain = ended === 1 || (calls[0] as TransactionCall).failures > usualFailuresMax;
-  return isInVain ? Math.ceil(count / 2) : count;
+  return isInVain ? Math.ceil(calls.length / 2) : count;
 }
