@@ -12,11 +12,14 @@ import { IncomingSnapshot } from './incoming-snapshot.ts';
 import type { KnownPeers } from './known-peers.ts';
 import type { Mailbox } from './mailbox.ts';
 import { sameName } from './same-name.ts';
+import { isWorthLeaving, TransferPace } from './transfer-pace.ts';
 
 /** If this many requests in a row go unanswered, the node asks another peer. */
 const silencesMax = 4;
 /** After this many `pending` answers, the node asks another peer. */
 const pendingMax = 30;
+/** The same for a peer that is only compared. The transfer rests meanwhile, and the snapshot may be ready at the next comparison. */
+const comparedPendingMax = 2;
 /** The answer to a search counts as a round trip for this many milliseconds. */
 const tripMsMax = 5_000;
 
@@ -49,6 +52,13 @@ interface Offer {
   readonly held: SnapshotName | undefined;
 }
 
+/** A snapshot whose chunks a peer is ready to send. */
+interface Source {
+  readonly peer: NodeInfo;
+  readonly name: SnapshotName;
+  readonly chunkBytes: number;
+}
+
 /** A snapshot that the node installs as it arrives. */
 interface Transfer {
   readonly incoming: IncomingSnapshot;
@@ -69,6 +79,7 @@ export class SnapshotFetcher {
   /** The recent searches. `host.pace` is not enough: the only peer with a state may be the slowest one, or no member. */
   #searches: readonly { readonly nonce: number; readonly at: number }[] = [];
   readonly #trip = new Estimate();
+  #pace = new TransferPace();
 
   constructor(parts: SnapshotFetcherParts) {
     this.#parts = parts;
@@ -94,6 +105,7 @@ export class SnapshotFetcher {
   forget(): void {
     this.#abandon();
     this.#blamed.clear();
+    this.#pace = new TransferPace();
     this.#parts.onProgress(undefined);
   }
 
@@ -109,8 +121,9 @@ export class SnapshotFetcher {
       const atLeast = this.#parts.neededRound();
       if (atLeast === undefined) return false;
       this.#parts.mailbox.clear();
-      const transfer = await this.#open(offer.peer, atLeast);
-      if (transfer !== undefined && (await this.#fetch(offer.peer, transfer))) return true;
+      let next: Source | boolean = (await this.#open(offer.peer, atLeast, pendingMax)) ?? false;
+      while (typeof next !== 'boolean') next = await this.#fetch(next);
+      if (next) return true;
     }
     return false;
   }
@@ -162,24 +175,24 @@ export class SnapshotFetcher {
       .sort((a, b) => Number(b.has) - Number(a.has) || b.round - a.round || a.lot - b.lot);
   }
 
-  /** Asks a peer to prepare a snapshot. Returns the transfer if its chunks can be fetched. */
-  async #open(peer: NodeInfo, atLeast: RoundNum): Promise<Transfer | undefined> {
+  /** Asks a peer to prepare a snapshot. Returns `undefined` if its chunks cannot be fetched. */
+  async #open(peer: NodeInfo, atLeast: RoundNum, waitsMax: number): Promise<Source | undefined> {
     const { answerMs, mailbox, neededRound, send } = this.#parts;
     const nonce = this.#nextNonce();
     let silences = 0;
-    for (let pending = 0; pending < pendingMax && silences < silencesMax; ) {
+    for (let pending = 0; pending < waitsMax && silences < silencesMax; ) {
       send([peer], { type: 'open', nonce, atLeast, resume: this.#transfer?.incoming.name });
       const answer = await this.#answer(peer, (message) => 'nonce' in message && message.nonce === nonce, answerMs());
       if (neededRound() === undefined || this.#parts.host.signal.aborted) return undefined;
       if (answer === undefined) silences += 1;
-      else if (answer.type === 'opened') return this.#begin(peer, answer, atLeast);
+      else if (answer.type === 'opened') return this.#sourceOf(peer, answer, atLeast);
       else if (answer.type !== 'pending') return undefined;
       else {
         // The peer is preparing the snapshot, and sends another message when the snapshot is ready.
         silences = 0;
         pending += 1;
         const later = await this.#answer(peer, ({ type }) => type === 'opened' || type === 'none', answerMs());
-        if (later?.type === 'opened') return this.#begin(peer, later, atLeast);
+        if (later?.type === 'opened') return this.#sourceOf(peer, later, atLeast);
         if (later?.type === 'none') return undefined;
       }
       mailbox.clear();
@@ -187,16 +200,21 @@ export class SnapshotFetcher {
     return undefined;
   }
 
-  /** Continues the transfer of this snapshot, or begins a new one. Returns `undefined` if this node cannot use the snapshot. */
-  #begin(
+  /** Returns `undefined` if this node cannot use the snapshot. */
+  #sourceOf(
     peer: NodeInfo,
     { chunkBytes, name }: Extract<CatchUpMessage, { type: 'opened' }>,
     atLeast: RoundNum,
-  ): Transfer | undefined {
-    const { chunksInFlightMax, host, mailbox } = this.#parts;
+  ): Source | undefined {
     if (name.round < atLeast || name.length === 0 || chunkBytes < 1_024 || chunkBytes > 1_024 ** 2 * 16)
       return undefined;
     checkSnapshotSize(name.length, this.#parts.snapshotBytesMax);
+    return { peer, name, chunkBytes };
+  }
+
+  /** Continues the transfer of this snapshot, or begins a new one. */
+  #begin({ chunkBytes, name, peer }: Source): Transfer {
+    const { chunksInFlightMax, host, mailbox } = this.#parts;
     const before = this.#transfer;
     if (
       before?.result === undefined &&
@@ -227,36 +245,55 @@ export class SnapshotFetcher {
   }
 
   /**
-   * Fetches the missing chunks. Returns true once the snapshot is installed, and false if that fails. If the peer has stopped
-   * answering, the transfer can be continued later.
+   * Fetches the missing chunks. Returns true once the snapshot is installed, false if that fails, or a much faster source. If the peer has
+   * stopped answering, the transfer can be continued later.
    */
-  async #fetch(peer: NodeInfo, transfer: Transfer): Promise<boolean> {
+  async #fetch(source: Source): Promise<Source | boolean> {
     const { answerMs, chunksInFlightMax, host, mailbox, onProgress, send } = this.#parts;
+    const { name, peer } = source;
+    const transfer = this.#begin(source);
     const { incoming } = transfer;
-    const { name } = incoming;
     const asked = new Set<number>();
     const report = (): void =>
       onProgress({ peer: peer.id, round: name.round, bytesReceived: incoming.received, bytesTotal: name.length });
     transfer.peer = peer.id;
     report();
     let silences = 0;
+    let askedTwice = 0;
+    let slowRate: number | undefined;
     let until = host.clock.now() + answerMs();
     while (!incoming.isComplete && transfer.result === undefined) {
-      const indexes = asked.size <= chunksInFlightMax / 2 ? incoming.missing(asked) : [];
+      const bytesLeft = name.length - incoming.received;
+      slowRate ??= this.#pace.takeSlowRate(bytesLeft);
+      // A comparison would lose the chunks that are in flight.
+      if (slowRate !== undefined && asked.size === 0) {
+        const faster = await this.#fasterSource(source, slowRate, bytesLeft);
+        if (faster !== undefined) return faster;
+        slowRate = undefined;
+        until = host.clock.now() + answerMs();
+      }
+      const indexes = slowRate === undefined && asked.size <= chunksInFlightMax / 2 ? incoming.missing(asked) : [];
       for (const index of indexes) asked.add(index);
       if (indexes.length > 0) send([peer], { type: 'want', name, indexes });
-      const mail = await mailbox.next(Math.max(1, until - host.clock.now()));
+      const since = host.clock.now();
+      const mail = await mailbox.next(Math.max(1, until - since));
+      if (asked.size > 0) this.#pace.note(host.clock.now() - since, 0);
       if (!this.#isOfUse(name) || host.signal.aborted) return false;
       const answer = mail?.sender.id === peer.id ? mail.message : undefined;
       if (answer?.type === 'gone' && sameName(answer.name, name)) return false;
       if (answer?.type === 'chunk' && sameName(answer.name, name) && incoming.add(answer.index, answer.bytes)) {
         asked.delete(answer.index);
+        this.#pace.note(0, answer.bytes.length);
         report();
         silences = 0;
+      } else if (answer?.type === 'chunk' && askedTwice > 0) {
+        // A slow link that still carries copies is not silent.
+        askedTwice -= 1;
       } else if (asked.size > 0) {
         if (host.clock.now() < until) continue;
         silences += 1;
         if (silences === silencesMax) return false;
+        askedTwice += asked.size;
         asked.clear();
       }
       // If no chunk is in flight, this node is not waiting for the peer: it is still reading the chunks that have arrived.
@@ -264,6 +301,38 @@ export class SnapshotFetcher {
     }
     await transfer.ended;
     return this.#isInstalled(peer, transfer);
+  }
+
+  /** Tries up to two other peers. The transfer keeps what has arrived, so a comparison costs only its own time. */
+  async #fasterSource(present: Source, rate: number, bytesLeft: number): Promise<Source | undefined> {
+    const others = (await this.#offers()).filter(({ peer }) => peer.id !== present.peer.id);
+    for (const { peer } of others.slice(0, 2)) {
+      const atLeast = this.#parts.neededRound();
+      const source = atLeast === undefined ? undefined : await this.#open(peer, atLeast, comparedPendingMax);
+      if (source === undefined) continue;
+      const other = { rate: await this.#rateOf(source), bytesLeft: source.name.length };
+      if (!isWorthLeaving({ rate, bytesLeft }, other)) continue;
+      // A sample is not thawed. If this node is the slow one, the present peer is just as fast with a sample.
+      if (isWorthLeaving({ rate: await this.#rateOf(present), bytesLeft }, other)) return source;
+    }
+    return undefined;
+  }
+
+  /** Fetches and discards ever more chunks, and returns the best rate. A full window at once would clog a slow link of this node. */
+  async #rateOf({ chunkBytes, name, peer }: Source): Promise<number> {
+    const { answerMs, chunksInFlightMax, host, send } = this.#parts;
+    let best = 0;
+    for (let count = 1; count <= Math.min(chunksInFlightMax, Math.ceil(name.length / chunkBytes)); count *= 2) {
+      const since = host.clock.now();
+      const asked = new Set(Array.from({ length: count }, (_, index) => index));
+      const isChunk = (message: CatchUpMessage): boolean =>
+        message.type === 'chunk' && sameName(message.name, name) && asked.delete(message.index);
+      send([peer], { type: 'want', name, indexes: [...asked] });
+      while (asked.size > 0)
+        if ((await this.#answer(peer, isChunk, since + answerMs() - host.clock.now())) === undefined) return best;
+      best = Math.max(best, (count * chunkBytes) / Math.max(1, host.clock.now() - since));
+    }
+    return best;
   }
 
   #isInstalled(peer: NodeInfo, { incoming, result = {} }: Transfer): boolean {
