@@ -15,7 +15,7 @@ import type {
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { type ClientCalls, type LinkedClient, linkOptionNames } from '@paxakos/link';
-import type { ManagedSchedules, Schedules } from '@paxakos/schedules';
+import type { Schedules, SchedulesWithJobs } from '@paxakos/schedules';
 
 /** A process that uses a cluster without being a member. `Values` contains the types of its maps, and `E` is the type of the entries. */
 export interface Client<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object> extends ClientCalls<E> {
@@ -42,7 +42,7 @@ export interface ConnectedClient<Values = object, E extends AnyLogEntry = AnyLog
 /** The result of `connect`. It adds the calls that a test double of `ConnectedClient` need not have. */
 export interface ManagedClient<Values = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>
   extends ConnectedClient<Values, E, Inputs> {
-  readonly schedules: ManagedSchedules;
+  readonly schedules: SchedulesWithJobs;
 }
 
 /** The options of `connect`. */
@@ -107,7 +107,7 @@ const withoutSchedules = (refuse: () => Promise<never>): ClientRecipe => ({
   name: 'schedules',
   stability: 'stable',
   inert: {},
-  onClient: (): ManagedSchedules => ({
+  onClient: (): SchedulesWithJobs => ({
     run: refuse,
     list: refuse,
     trigger: refuse,
@@ -115,5 +115,12 @@ const withoutSchedules = (refuse: () => Promise<never>): ClientRecipe => ({
     pause: refuse,
     resume: refuse,
     history: refuse,
+    plan: refuse,
+    cancel: refuse,
+    handle: refuse,
+    retry: refuse,
+    job: refuse,
+    jobs: refuse,
+    jobKinds: refuse,
   }),
 });

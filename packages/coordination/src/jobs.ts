@@ -1,4 +1,6 @@
 // What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. Applications do not need these exports.
+
+export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
 export { recipeCodec } from './maps/recipe-codec.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';

@@ -177,7 +177,7 @@ test('maps: a member refuses a batch while another member is too old for it', as
   for (const [version, code] of [
     [2, 'PAXAKOS_UPGRADE'],
     [4, 'PAXAKOS_UPGRADE'],
-    [5, 'PAXAKOS_INVALID'],
+    [99, 'PAXAKOS_INVALID'],
   ] as const) {
     const entry = { id: 'x', type: 'map/batch', bytes: Uint8Array.of(version) };
     t.like(await cluster.clock.failure(client.append(entry as never)), { code });

@@ -178,7 +178,7 @@ test('MapTable: a batch has the effect and the outcomes of its transactions, and
       },
     ),
   );
-  t.throws(() => apply(new MapTable(), { type: 'map/batch', bytes: Uint8Array.of(5) }), {
+  t.throws(() => apply(new MapTable(), { type: 'map/batch', bytes: Uint8Array.of(99) }), {
     code: 'PAXAKOS_UNKNOWN_ENTRY',
   });
 });

@@ -71,6 +71,12 @@ export { type Logger, type LoggerOption, type LoggingOptions, logging } from '@p
 export type { MasterLeases, MasterLeasesOptions } from '@paxakos/master-leases';
 export type { ReleaserApi, ReleaserOptions } from '@paxakos/releaser';
 export type {
+  HandleOptions,
+  JobCalls,
+  JobKindStatus,
+  JobRun,
+  JobStatus,
+  ListJobsOptions,
   ManagedSchedules,
   RunResult,
   RunStatus,
@@ -79,6 +85,7 @@ export type {
   ScheduleOptions,
   ScheduleStatus,
   Schedules,
+  SchedulesWithJobs,
 } from '@paxakos/schedules';
 export { type EntrySchemas, type FieldsSchema, schemas } from '@paxakos/schemas';
 export * from '@paxakos/storage-fs';

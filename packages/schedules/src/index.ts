@@ -1,4 +1,13 @@
 export type {
+  HandleOptions,
+  JobCalls,
+  JobKindStatus,
+  JobRun,
+  JobStatus,
+  ListJobsOptions,
+  SchedulesWithJobs,
+} from './jobs-api.ts';
+export type {
   ManagedSchedules,
   OverviewSource,
   RunResult,

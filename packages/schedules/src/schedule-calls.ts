@@ -1,6 +1,7 @@
 import {
   checkedSignal,
   endOfCall,
+  jobsBeside,
   Probe,
   type ProbeReading,
   type RecipeContext,
@@ -8,6 +9,8 @@ import {
 } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
+import { jobCalls } from './jobs/job-calls.ts';
+import type { JobCalls } from './jobs-api.ts';
 import { historyOf } from './record/schedule-history.ts';
 import { type ClaimedRun, dateOf, type ScheduleRecord } from './record/schedule-record.ts';
 import { lockOf, ScheduleStore } from './record/schedule-store.ts';
@@ -67,6 +70,12 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const gates = { updates: new Gate(gateWidth), claims: new Gate(gateWidth), ends: new Gate(gateWidth) };
     const scheduleCount = (): number => Math.max(1, this.#loops.size, clusterClock.scheduleCount);
     this.#parts = { ...context, store, clusterClock, reports, probe, gates, scheduleCount };
+  }
+
+  /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
+  withJobs(): this & JobCalls {
+    const parts = this.#parts;
+    return Object.assign(this, jobCalls({ ...parts, jobs: jobsBeside(parts.data).map, suspects: new Gate(1) }));
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {

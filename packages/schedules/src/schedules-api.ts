@@ -175,7 +175,7 @@ export interface Schedules {
 }
 
 /**
- * The API of this decoration: `node.schedules`. Its calls are not part of `Schedules`, so that a test double of that interface does not need
+ * The further calls of schedules. They are not part of `Schedules`, so that a test double of that interface does not need
  * them. Any process can make them. They reject with `InvalidError` (`PAXAKOS_INVALID`) if the schedule does not exist.
  */
 export interface ManagedSchedules extends Schedules {

@@ -1,18 +1,28 @@
 import {
   type AsyncService,
+  type ClientService,
   type ClientsNeeds,
   type ClusterLink,
   coordinationRefusal,
   defineRecipe,
   type Locks,
   type MemberContext,
+  mapsIn,
   memberClocksOf,
   type Recipe,
+  type RecipeData,
+  type RecipeLocks,
+  type RecipeMapName,
+  type RecipeMetric,
   reservedNames,
 } from '@paxakos/coordination';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
+import { JobIndex } from './jobs/job-index.ts';
+import { jobServices } from './jobs/job-services.ts';
+import type { JobCalls, JobKindStatus, SchedulesWithJobs } from './jobs-api.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
+import { watchOverdueWork } from './reports/overdue-work.ts';
 import { statusOf } from './reports/schedule-status.ts';
 import { ScheduleTotals } from './reports/schedule-totals.ts';
 import type { ClusterTime } from './runs/cluster-clock.ts';
@@ -32,6 +42,26 @@ export interface SchedulesOptions {
 /** Schedules use locks and maps, so both must be added first. */
 export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>; readonly maps: Need<object, false> };
 
+/** The index of each member. */
+const indexes = new WeakMap<RecipeData, JobIndex>();
+
+const jobGauge = (
+  field: Exclude<keyof JobKindStatus, 'kind' | 'nextAt'>,
+  help: string,
+): RecipeMetric<MemberContext> => ({
+  type: 'gauge',
+  help,
+  read: async ({ data }) =>
+    indexes.get(data)?.read((view) => view.kinds().reduce((sum, kind) => sum + Number(kind[field]), 0), 0),
+});
+
+const jobGauges = {
+  jobs_waiting: jobGauge('waiting', 'The planned jobs of the cluster that wait for their date or for a process'),
+  jobs_running: jobGauge('running', 'The planned jobs of the cluster that a process runs'),
+  jobs_failed: jobGauge('failed', 'The planned jobs of the cluster that have failed for good'),
+  job_kinds_overdue: jobGauge('isOverdue', 'The kinds with overdue jobs that no process handles'),
+};
+
 /**
  * Creates a decoration that runs each tick of a job in one process. Add `locks` and `maps` first. `maps({})` is enough.
  *
@@ -43,19 +73,23 @@ export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>
  * await node.schedules.run('report', '0 3 * * *', ({ scheduledAt }) => writeReport(scheduledAt));
  * ```
  */
-export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', ManagedSchedules, SchedulesNeeds> {
+export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', SchedulesWithJobs, SchedulesNeeds> {
   checkNames('schedules', options, ['wallClock']);
   const { wallClock } = options;
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
   const nowOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
-  return defineRecipe({
+  return defineRecipe<'schedules', ManagedSchedules & JobCalls, RecipeLocks, RecipeMapName>({
     name: 'schedules',
     ...reservedNames.schedules,
-    create: (context): ManagedSchedules =>
-      new ScheduleCalls(context, 'host' in context ? ScheduleTotals.of(context as MemberContext) : undefined),
+    create: (context) =>
+      new ScheduleCalls(
+        context,
+        'host' in context ? ScheduleTotals.of(context as MemberContext) : undefined,
+      ).withJobs(),
     services: (context) => servicesOf(context, () => nowOf(context)),
     metrics: {
+      ...jobGauges,
       schedule_runs_total: {
         type: 'counter',
         help: 'The scheduled runs of this member, its replicas and its clients, by outcome',
@@ -96,22 +130,32 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', M
 }
 
 /** Creates the schedules of a client. Applications use `connect` from `@paxakos/client`. */
-export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): ManagedSchedules {
+export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): SchedulesWithJobs {
   return schedules().onClient({ link, locks, maps, stopping: link.signal, beforeStop: () => {} });
 }
 
-function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService> {
+function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService | ClientService> {
   const { host, data } = context;
   // The time is known only once all members can apply the entries of schedules, and nothing is appended before that.
   const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
-  const time = async (): Promise<ClusterTime> => ({ ...(await clocks.read()), scheduleCount: totals.count });
+  const index = new JobIndex(context, wallClock);
+  indexes.set(data, index);
+  watchOverdueWork(context, index, wallClock);
+  const isFull = (): Promise<boolean> =>
+    host.node.read((state) => mapsIn(state).room.isFullOfJobs, { consistency: 'stale' }).catch(() => false);
+  const time = async (): Promise<ClusterTime> => ({
+    ...(await clocks.read()),
+    scheduleCount: totals.count,
+    isFull: await isFull(),
+  });
   const nameIn = (request: unknown): string => {
     checkName('trigger', request);
     return request;
   };
   return {
+    ...jobServices(index),
     // Every client may ask for the time.
     time: { answer: time, authorize: async () => null },
     has: {

@@ -64,11 +64,17 @@ export function authorizeBy(given: readonly Rule[], warn: (message: string) => v
 export function withImplied(rule: Rule): readonly Rule[] {
   if (rule.allows) return [rule];
   const below = (prefix: string): Range[] => rule.names.map((name) => ({ ...name, text: prefix + name.text }));
+  // The lock of a job's run has its kind, a line break, and its key.
+  const jobLocks = below('paxakos/schedule/job/').map(({ text, isPrefix }) => ({
+    text: isPrefix ? text : `${text}\n`,
+    isPrefix: true,
+  }));
   const implied: Partial<Record<Operation, Rule>> = {
     read: { ...rule, operations: ['watch'] },
     readLock: { ...rule, operations: ['listLocks'] },
     readElection: { ...rule, operations: ['listLocks'], names: below('election/') },
     listSchedules: { ...rule, operations: ['listLocks'], names: lanes.flatMap(below), isFilter: true },
+    listJobs: { ...rule, operations: ['listLocks'], names: jobLocks, isFilter: true },
   };
   return [rule, ...rule.operations.flatMap((operation) => implied[operation] ?? [])];
 }

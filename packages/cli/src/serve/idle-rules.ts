@@ -11,6 +11,8 @@ interface Value {
 const translations = [
   { prefix: /^election\//, raw: ['lock', 'readLock'], operations: ['elect', 'readElection'] },
   { prefix: /^paxakos\/presence\//, raw: ['lock', 'readLock'], operations: ['join', 'readPresence'] },
+  { prefix: /^paxakos\/schedule\/job\//, raw: ['lock', 'readLock'], operations: ['handle', 'listJobs'] },
+  { prefix: /^paxakos\/jobs$/, raw: ['read', 'watch', 'set', 'delete'], operations: ['plan', 'handle', 'listJobs'] },
   { prefix: /^paxakos\/schedule\/(\d+\/)?/, raw: ['lock', 'readLock'], operations: ['schedule', 'listSchedules'] },
   {
     prefix: /^paxakos\/(schedules)?$/,

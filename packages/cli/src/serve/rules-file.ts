@@ -32,6 +32,9 @@ const hasKeys: Readonly<Record<Operation, boolean>> = {
   schedule: false,
   trigger: false,
   listSchedules: false,
+  plan: false,
+  handle: false,
+  listJobs: false,
   append: false,
   query: false,
 };

@@ -2,7 +2,7 @@ import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/co
 import { ForbiddenError } from '@paxakos/errors';
 import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
 import { CombinedState } from '../state/combined-state.ts';
-import { meaningsOf, reservedNames } from '../state/reserved-names.ts';
+import { jobNames, meaningsOf, reservedNames } from '../state/reserved-names.ts';
 import { restoreGateOf } from '../state/restore-gate.ts';
 /** Passes those entries of clients to `check` that the coordinated state applies and `isOwn` selects. `finish` returns the entry for the log. */
 export function guardEntries(
@@ -13,7 +13,7 @@ export function guardEntries(
 ): void {
   const { clients } = host.uses;
   if (clients === undefined) return;
-  for (const names of Object.values(reservedNames)) clients.interpret?.(meaningsOf(names));
+  for (const names of [...Object.values(reservedNames), jobNames]) clients.interpret?.(meaningsOf(names));
   const gate = restoreGateOf(host);
   const empty = new CombinedState(undefined);
   const admit = async (entry: AnyLogEntry, caller: ClientCaller): Promise<AnyLogEntry> => {

@@ -1,6 +1,6 @@
 // A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkNames } from '@paxakos/core/plugin-kit';
+import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
 import { recipeCodec } from '../maps/recipe-codec.ts';
 import { jobsMap, type MapOperation } from './map-entry.ts';
 
@@ -84,9 +84,10 @@ export function checkedPlan(options: PlanOptions, by: number | undefined, others
   const { at, data } = options;
   if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax))
     throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999');
-  const bytes = data === undefined ? 0 : recipeCodec.encode(data).length;
-  if (bytes <= dataBytesMax) return { format: 1, at: at?.getTime(), data, by };
-  throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', `has ${bytes} bytes`);
+  // Within an object, so that an error of the codec names the option.
+  if (data === undefined || encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
+    return { format: 1, at: at?.getTime(), data, by };
+  throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
 }
 
 /** The date may come from another realm, or from fake timers. */

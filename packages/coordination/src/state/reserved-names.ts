@@ -1,5 +1,6 @@
 import type { ClaimRequest } from '@paxakos/leaser';
 import type { AccessMeanings, ClientAccess } from '@paxakos/link';
+import { jobsMap, schedulesMap } from './map-entry.ts';
 /** The locks of a recipe. */
 export interface RecipeLocks {
   /** The names of the locks begin with this text, such as `'acme/jobs/'`. */
@@ -47,7 +48,7 @@ export const reservedNames: {
   },
   schedules: {
     locks: { prefix: 'paxakos/schedule/', accessOf: laneAccess },
-    map: { name: 'paxakos/schedules', accessOf: recordAccess },
+    map: { name: schedulesMap, accessOf: recordAccess },
     verbs: {
       schedule: 'run or remove the schedule',
       trigger: 'trigger the schedule',
@@ -55,6 +56,26 @@ export const reservedNames: {
     },
   },
 };
+
+/** The second map of schedules, and the locks of its runs. A job's id is its kind, a line break, and its key. */
+export const jobNames: RecipeNames & { readonly locks: RecipeLocks; readonly map: RecipeMapName } = {
+  locks: {
+    prefix: 'paxakos/schedule/job/',
+    accessOf: (id, isTaking) => ({ operation: isTaking ? 'handle' : 'listJobs', name: kindIn(id) }),
+  },
+  map: { name: jobsMap, accessOf: jobAccess },
+  verbs: { plan: 'plan or cancel jobs of the kind', handle: 'handle jobs of the kind', listJobs: 'list the jobs' },
+};
+
+export const jobLockOf = (id: string): string => jobNames.locks.prefix + id;
+const kindIn = (id: string): string => id.split('\n', 1)[0] as string;
+
+function jobAccess({ operation, key = '', isPrefix }: ClientAccess): ClientAccess {
+  const meaning = operation === 'set' || operation === 'delete' ? 'plan' : 'handle';
+  // Without the line break, a prefix selects several kinds.
+  if (isPrefix === true && !key.includes('\n')) return { operation: meaning, name: '', isPrefix };
+  return { operation: meaning, name: kindIn(key) };
+}
 
 function laneAccess(lane: string, isTaking: boolean): ClientAccess | undefined {
   const name = /^\d+\/(.*)/s.exec(lane)?.[1];
@@ -99,5 +120,3 @@ export function groupOf(lock: string): string | undefined {
 export function blocksGroup({ names, limit }: ClaimRequest): boolean {
   return names.some((name) => name.startsWith(groupPrefix)) && (names.length > 1 || limit !== Number.MAX_SAFE_INTEGER);
 }
-
-export const jobLockOf = (id: string): string => `paxakos/schedule/job/${id}`;

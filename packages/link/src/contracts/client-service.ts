@@ -10,6 +10,8 @@ export interface ClientAccess {
    * - `'join'`, `'readPresence'`: `name` is a group that the client wants to join, or to list or watch.
    * - `'schedule'`, `'trigger'`: `name` is a schedule that the client wants to run, pause or remove, or to trigger.
    * - `'listSchedules'`: `name` is empty, or with `within` a schedule.
+   * - `'plan'`, `'handle'`: `name` is a kind of job that the client wants to plan, cancel or retry, or to run. To run it, it needs both.
+   * - `'listJobs'`: `name` is a kind of job, or empty for the list of kinds.
    * - `'listLocks'`: `name` is the prefix of the locks that the client wants to list.
    * - `'revoke'`: `name` is a lock that the client wants to revoke. The client must also be allowed to take and to read it.
    * - `'append'`: `name` is the type of an entry of the application.
@@ -30,6 +32,9 @@ export interface ClientAccess {
     | 'schedule'
     | 'trigger'
     | 'listSchedules'
+    | 'plan'
+    | 'handle'
+    | 'listJobs'
     | 'listLocks'
     | 'revoke'
     | 'append'
@@ -135,6 +140,8 @@ export type EntryGuard = (entry: AnyLogEntry, caller: ClientCaller) => Promise<A
 
 /** The part of `node.clients` that other decorations use. */
 export interface ClientServices {
+  /** True if `authorize` decides what clients may do. */
+  readonly isRestricted?: boolean;
   /** Lets clients send queries to a service. Call it while your decoration is installed. */
   serve(name: string, service: ClientService | AsyncService): void;
   /** Adds a guard for the entries of clients. Call it while your decoration is installed. */

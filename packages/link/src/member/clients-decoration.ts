@@ -45,7 +45,7 @@ export function clients(options: ClientsOptions | Readonly<Record<string, never>
   return defineDecoration()({
     name: 'clients',
     needs: { locks: later(), maps: later() },
-    inert: { count: 0, requests: 0, serve: () => {}, guard: () => {}, interpret: () => {} },
+    inert: { isRestricted: false, count: 0, requests: 0, serve: () => {}, guard: () => {}, interpret: () => {} },
     install(host): Clients {
       const table = new ClientTable(host);
       const queries = new QueryRunner(host);
@@ -58,6 +58,7 @@ export function clients(options: ClientsOptions | Readonly<Record<string, never>
         get requests() {
           return table.requests;
         },
+        isRestricted: authorize !== undefined,
         serve: (name, service) => queries.add(name, service),
         guard: (guard) => policy.addGuard(guard),
         interpret: (meanings) => policy.addMeanings(meanings),

@@ -7,7 +7,7 @@ import type {
   Presence,
 } from '@paxakos/coordination';
 import type { AnyState } from '@paxakos/core';
-import type { ManagedSchedules } from '@paxakos/schedules';
+import type { SchedulesWithJobs } from '@paxakos/schedules';
 import type { OffByDefault } from './features.ts';
 
 /** The effective `locks` setting. `E` is the setting of an option that also enables `locks`. */
@@ -44,7 +44,7 @@ export type CoordinationApis<L, E, V, I = object> = OffByDefault<
   ([V] extends [never] ? unknown : { readonly maps: ClusterMaps<V, I> });
 
 /** The API that the `schedules` option adds to a node. */
-export type SchedulesApi<C> = OffByDefault<{ readonly schedules: C }, 'schedules', ManagedSchedules>;
+export type SchedulesApi<C> = OffByDefault<{ readonly schedules: C }, 'schedules', SchedulesWithJobs>;
 
 /** The API that the `presence` option adds to a node. */
 export type PresenceApi<P> = OffByDefault<{ readonly presence: P }, 'presence', Presence>;

@@ -1,6 +1,6 @@
 // The changes of a record when a run begins or ends. The functions are pure, and return the same record if nothing changes.
 import { overtakenBy, sentBack } from '../runs/process-line.ts';
-import { backoffMsOf, type Schedule } from '../runs/run-arguments.ts';
+import { backoffMsOf, type RunPolicy, type Schedule } from '../runs/run-arguments.ts';
 import { historyOf, packedHistory } from './schedule-history.ts';
 import type { ClaimedRun, RunEnd, ScheduleRecord, WaitingRun } from './schedule-record.ts';
 
@@ -37,7 +37,11 @@ export function ended(
   };
 }
 
-function nextAttemptOf(run: ClaimedRun, schedule: Schedule, end: RunEnd | 'unstarted'): WaitingRun | undefined {
+export function nextAttemptOf(
+  run: ClaimedRun,
+  schedule: RunPolicy & Partial<Schedule>,
+  end: RunEnd | 'unstarted',
+): WaitingRun | undefined {
   const { scheduledAt, attempt, isTriggered, firstStartedAt } = run;
   const same = { scheduledAt, attempt, isTriggered, firstStartedAt };
   if (end === 'unstarted') return same;

@@ -25,6 +25,9 @@ export interface ClaimedRun extends WaitingRun {
 
 export type RunEnd = Pick<RunResult, 'outcome' | 'durationMs' | 'error'>;
 
+/** The end of a run whose process has lost its lock without a word. */
+export const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };
+
 /** A run in the history. It is a tuple, because each change of a record writes the whole history. */
 export type PastRun = readonly [
   token: number,
@@ -85,12 +88,12 @@ export const hasEnded = (record: ScheduleRecord): boolean =>
 /** The time to live of a record that has ended, in milliseconds. Meanwhile, it keeps a restarted process from repeating the run. */
 export const endedKeptMs: number = 8 * 86_400_000;
 
-const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) <= 8.64e15;
+export const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) <= 8.64e15;
 const isListOf = <Item>(list: readonly Item[], fits: (item: Item) => boolean): boolean =>
   Array.isArray(list) && list.every(fits);
 const isWaiting = (run: WaitingRun | undefined): boolean =>
   Number.isInteger(run?.attempt) && [run?.scheduledAt, run?.notBefore ?? 0, run?.firstStartedAt ?? 0].every(isTime);
-const isClaimed = (run: ClaimedRun): boolean =>
+export const isClaimed = (run: ClaimedRun): boolean =>
   isWaiting(run) &&
   [run.startedAt, run.overdueAt ?? 0].every(isTime) &&
   [run.token, run.lane].every(Number.isSafeInteger) &&

@@ -1,9 +1,9 @@
-import { type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
+import { type CommunicatorTrouble, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { repeats } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, isoOf, type ScheduleRecord } from '../record/schedule-record.ts';
 import { lockOf } from '../record/schedule-store.ts';
 import { frameOf, textOf } from '../runs/error-text.ts';
-import type { Schedule } from '../runs/run-arguments.ts';
+import type { RunPolicy, Schedule, Task } from '../runs/run-arguments.ts';
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
@@ -16,32 +16,32 @@ export class ScheduleReports {
   }
 
   /** Reports a change that this process has made to a record. */
-  changed({ name }: Schedule, before: ScheduleRecord, after: ScheduleRecord): void {
+  changed(policy: RunPolicy, before: ScheduleRecord, after: ScheduleRecord): void {
     if (after.cluster !== before.cluster && after.cursor > before.cursor)
       this.#warn(
-        name,
+        policy,
         `skips its ticks up to ${isoOf(after.cursor)}, because the lost cluster may have run them`,
         true,
       );
     if (after.cursor < before.cursor && dateOf(after) === undefined) {
       const problem = `finds that the members' clocks went back from ${isoOf(before.cursor)} to ${isoOf(after.cursor)}`;
-      this.#warn(name, `${problem}. Ticks that have run do not run again. Check these clocks`);
+      this.#warn(policy, `${problem}. Ticks that have run do not run again. Check these clocks`);
     }
     const missed = after.counts.missed - before.counts.missed;
     if (missed > 0)
-      this.#warn(name, `has missed ${missed} of its ticks, as the options missed and overlap allow`, true);
+      this.#warn(policy, `has missed ${missed} of its ticks, as the options missed and overlap allow`, true);
   }
 
   /** `record` is the one that the first step of `run` has left, and does not have the date. */
-  dateIgnored({ name, timetable }: Schedule, record: ScheduleRecord | undefined): void {
+  dateIgnored(policy: Schedule, record: ScheduleRecord | undefined): void {
     const cause =
       record === undefined ? 'it is more than 7 days ago' : 'that or a later date has run, or it is too old';
     const remedy = 'Pass a later date, or delete the call';
-    this.#warn(name, `ignores the date ${timetable.expression}, because ${cause}. It may have run. ${remedy}`);
+    this.#warn(policy, `ignores the date ${policy.timetable.expression}, because ${cause}. It may have run. ${remedy}`);
   }
 
-  ambiguous({ name }: Schedule, doubt: string): void {
-    this.#warn(name, doubt);
+  ambiguous(policy: RunPolicy, doubt: string): void {
+    this.#warn(policy, doubt);
   }
 
   /** `record` has the end of the run. */
@@ -58,47 +58,63 @@ export class ScheduleReports {
       record.last?.durationMs === null
         ? '. If that process lives, and the job blocks its event loop, raise durationMs'
         : '';
-    this.#warn(schedule.name, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
+    this.#warn(schedule, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
   }
 
-  succeededLate({ name }: Schedule, run: ClaimedRun): void {
+  /** Without the key, so that the log can leave out repetitions. */
+  repeated(policy: RunPolicy, { node }: ClaimedRun): void {
+    this.#warn(policy, `was interrupted on ${JSON.stringify(node)}, and repeats that job`, true);
+  }
+
+  givenUp(policy: RunPolicy, key: string, { attempt }: ClaimedRun, error: string): void {
+    const remedy = 'It stays in schedules.jobs() until you retry or cancel it';
+    this.#warn(policy, `gives up the job ${showText(key)} after attempt ${attempt} (${error}). ${remedy}`);
+  }
+
+  succeededLate(policy: RunPolicy, run: ClaimedRun): void {
     const text = `has succeeded in its run for ${isoOf(run.scheduledAt)} after that run was given up. No further attempt starts`;
-    this.#warn(name, text, true);
+    this.#warn(policy, text, true);
   }
 
-  blocked({ name }: Schedule, run: ClaimedRun, blockedMs: number): void {
+  blocked(policy: RunPolicy, run: ClaimedRun, blockedMs: number): void {
     const problem = `has lost the lock of its run for ${isoOf(run.scheduledAt)}`;
     const cause = `the event loop was blocked, or the process paused, for ${secondsOf(blockedMs)}`;
-    const remedy = `Pass durationMs: ${Math.ceil(blockedMs / 1_000) * 2_000} to run(), or move the work into a worker thread`;
-    this.#warn(name, `${problem}: ${cause}. Another process may have started a run meanwhile. ${remedy}`);
+    const remedy = `Pass durationMs: ${Math.ceil(blockedMs / 1_000) * 2_000} to ${policy.call}(), or move the work into a worker thread`;
+    this.#warn(policy, `${problem}: ${cause}. Another process may have started a run meanwhile. ${remedy}`);
   }
 
-  overdue({ name }: Schedule, run: ClaimedRun, elapsedMs: number, hasLock: boolean): void {
+  overdue(policy: Task, run: ClaimedRun, elapsedMs: number, hasLock: boolean): void {
+    const { name, key } = policy;
+    if (key !== undefined)
+      return this.#warn(
+        policy,
+        `has not ended the job ${showText(key)} after ${secondsOf(elapsedMs)}. Set timeoutMs, so that jobs that hang cannot stop the others`,
+      );
     const problem = `is overdue: its run for ${isoOf(run.scheduledAt)} has not ended after ${secondsOf(elapsedMs)}`;
     const remedy = hasLock ? `revoke the lock ${JSON.stringify(lockOf(name, run.lane))}` : 'restart this process';
-    this.#warn(name, `${problem}, and later ticks may be lost. Set timeoutMs. To give up this run, ${remedy}`);
+    this.#warn(policy, `${problem}, and later ticks may be lost. Set timeoutMs. To give up this run, ${remedy}`);
   }
 
-  timedOut({ name, timeoutMs }: Schedule, error: Error): void {
-    const problem = `aborts a run that has taken longer than timeoutMs (${timeoutMs} ms)`;
-    this.#warn(name, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, error);
+  timedOut(policy: RunPolicy, error: Error): void {
+    const problem = `aborts a run that has taken longer than timeoutMs (${policy.timeoutMs} ms)`;
+    this.#warn(policy, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, error);
   }
 
-  jobFailed({ name, origin }: Schedule, error: unknown): void {
+  jobFailed(policy: RunPolicy, error: unknown): void {
     // A job such as `() => fetch(url)` leaves no frame of its own.
-    const place = frameOf(error) ?? frameOf(origin)?.replace(/^at/, 'scheduled at');
+    const place = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
     const text = [textOf(error), place].filter(Boolean).join(', ');
     // Without the tick, so that the log can leave out repetitions.
-    this.#warn(name, `continues, although its job has failed (${text})`, false, error);
+    this.#warn(policy, `continues, although its job has failed (${text})`, false, error);
   }
 
   /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */
-  delayed({ name }: Schedule, error: unknown): void {
-    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(name, `is delayed (${textOf(error)})`, false, error);
+  delayed(policy: RunPolicy, error: unknown): void {
+    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(policy, `is delayed (${textOf(error)})`, false, error);
   }
 
-  #warn(name: string, text: string, isHarmless = false, error?: unknown): void {
-    const reason = `the schedule ${JSON.stringify(name)} ${text}`;
+  #warn({ call, name }: RunPolicy, text: string, isHarmless = false, error?: unknown): void {
+    const reason = `${call === 'run' ? 'the schedule' : 'the handler of the jobs'} ${JSON.stringify(name)} ${text}`;
     this.#reportTrouble({
       type: 'warning',
       reason,

@@ -3,36 +3,55 @@
 import { type EndedRun, historyOf } from '../record/schedule-history.ts';
 import { type ClaimedRun, isoOf, isPaused, type ScheduleRecord } from '../record/schedule-record.ts';
 import { storedTimetable } from '../record/tick-transitions.ts';
-import type { Schedule } from '../runs/run-arguments.ts';
+import type { RunPolicy, Schedule } from '../runs/run-arguments.ts';
 import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
 
 /** The range of the time after which a run without `timeoutMs` is overdue, unless earlier runs were that slow, in milliseconds. */
 const patienceMsMin = 5_000;
 const patienceMsMax = 3_600_000;
 /** A schedule without a run is overdue if its tick is late by this many milliseconds. */
-const unclaimedMsMax = 60_000;
+export const unclaimedMsMax = 60_000;
 
 const patienceOf = (startedAt: number, nextAt: number): number =>
   Math.max(patienceMsMin, Math.min(nextAt - startedAt, patienceMsMax));
 
+/** Returns the time after which a run with `timeoutMs` is overdue. */
+export const overdueMsOf = ({ timeoutMs, graceMs }: RunPolicy): number | undefined =>
+  Number.isFinite(timeoutMs) ? Math.ceil(timeoutMs + graceMs) + patienceMsMin : undefined;
+
 /** Returns the time at which a run that starts now becomes overdue. */
 export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedAt: number): number {
-  const { timeoutMs, graceMs, timetable } = schedule;
-  if (Number.isFinite(timeoutMs)) return startedAt + Math.ceil(timeoutMs + graceMs) + patienceMsMin;
+  const { timetable } = schedule;
+  const overdueMs = overdueMsOf(schedule);
+  if (overdueMs !== undefined) return startedAt + overdueMs;
   const usual = historyOf(record).map(({ outcome, durationMs }) => (outcome === 'succeeded' && durationMs) || 0);
   return startedAt + Math.max(patienceOf(startedAt, timetable.after(startedAt)), 2 * Math.max(0, ...usual));
+}
+
+/** Returns the time from which a schedule lacks a process, unless its record changes or one of its runs has its lock. It may be infinite. */
+export function untakenFrom(record: ScheduleRecord): number {
+  const { nextAt, running, waiting, last } = record;
+  if (isPaused(record)) return Number.POSITIVE_INFINITY;
+  const open = [
+    ...running.map(({ startedAt }) => startedAt),
+    ...waiting.map((run) => run.notBefore ?? run.scheduledAt),
+  ];
+  // Later ticks wait for the attempts at an earlier one, and for the end of a long run.
+  const dueAt = open.length > 0 ? Math.min(...open) : (nextAt ?? Number.POSITIVE_INFINITY);
+  return Math.max(dueAt, last === null ? 0 : last.startedAt + (last.durationMs ?? 0)) + unclaimedMsMax;
 }
 
 /** Returns the time from which a schedule is overdue, unless its record changes. It may be infinite. */
 export function overdueFrom(record: ScheduleRecord): number {
   const { running } = record;
   const nextAt = record.nextAt ?? Number.POSITIVE_INFINITY;
-  if (running.length === 0) return isPaused(record) ? Number.POSITIVE_INFINITY : nextAt + unclaimedMsMax;
+  if (running.length === 0)
+    return isPaused(record) ? Number.POSITIVE_INFINITY : Math.min(nextAt + unclaimedMsMax, untakenFrom(record));
   // The claim of an older release has no `overdueAt`.
   return Math.min(...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + patienceOf(startedAt, nextAt)));
 }
 
-function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {
+export function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {
   const { scheduledAt, startedAt, node, token, attempt, isTriggered } = run;
   return { scheduledAt: isoOf(scheduledAt), startedAt: isoOf(startedAt), node, token, attempt, isTriggered };
 }

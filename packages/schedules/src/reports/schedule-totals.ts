@@ -1,7 +1,7 @@
 import { type MemberContext, mapOutlineIn, type RecipeData, reservedNames } from '@paxakos/coordination';
 import { DueQueue, pause } from '@paxakos/core/plugin-kit';
 import { isPaused, isRecord } from '../record/schedule-record.ts';
-import { overdueFrom } from './schedule-status.ts';
+import { overdueFrom, untakenFrom } from './schedule-status.ts';
 
 /** What one schedule adds to the totals. */
 interface Share {
@@ -10,6 +10,9 @@ interface Share {
   readonly failed: number;
   readonly paused: number;
   readonly overdueFrom: number;
+  readonly untakenFrom: number;
+  /** The lanes of its runs. */
+  readonly lanes: readonly number[];
 }
 
 /** The first load lets other work run after this many keys. */
@@ -46,7 +49,7 @@ class Totals {
   }
 
   /** Returns the schedules that are overdue at this time. */
-  overdueAt(now: number): ReadonlySet<{ readonly name: string }> {
+  overdueAt(now: number): ReadonlySet<Share> {
     // The wall clock may have stepped back.
     for (const share of now < this.#checkedAt ? this.#overdue : [])
       if (now < share.overdueFrom && this.#overdue.delete(share)) this.#due.add(share.overdueFrom, share);
@@ -65,7 +68,15 @@ class Totals {
 function shareOf(key: string, record: unknown): Share | undefined {
   if (!key.endsWith('\n') || !isRecord(record)) return undefined;
   const { failed, missed } = record.counts;
-  return { name: key.slice(0, -1), failed, missed, paused: Number(isPaused(record)), overdueFrom: overdueFrom(record) };
+  return {
+    name: key.slice(0, -1),
+    failed,
+    missed,
+    paused: Number(isPaused(record)),
+    overdueFrom: overdueFrom(record),
+    untakenFrom: untakenFrom(record),
+    lanes: record.running.map(({ lane }) => lane),
+  };
 }
 
 /** Keeps the totals of a member up to date with a watch. It begins on demand, so that unused schedules cost nothing. */

@@ -1,6 +1,6 @@
-import type { Lock } from '@paxakos/coordination';
+import { type Lock, MapFullError } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
-import { endWithin, pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { endWithin } from '@paxakos/core/plugin-kit';
 import { dated, isOver, withStoredDate } from '../record/date-transitions.ts';
 import { claimed } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, hasEnded, type ScheduleRecord, type Span } from '../record/schedule-record.ts';
@@ -17,28 +17,24 @@ import {
   waitMsOf,
 } from '../record/tick-transitions.ts';
 import { overdueAtOf } from '../reports/schedule-status.ts';
-import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
-import { followFakeTime, type Sleeper } from './fake-advance.ts';
+import type { ClusterTime } from './cluster-clock.ts';
 import { joined, placeOf, rejoined } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
-import { Alarm, abortable } from './waiting.ts';
+import { abortable } from './waiting.ts';
+import { WorkLoop, type WorkParts } from './work-loop.ts';
 
 /** The parts of a member or a client that its schedules use. */
-export interface LoopParts extends RunParts {
+export interface LoopParts extends RunParts, WorkParts {
   readonly id: NodeId;
   readonly random: Random;
-  readonly clusterClock: ClusterClock;
-  /** Aborted when the process begins to stop. */
-  readonly stopping: AbortSignal;
 }
 
 type Write = (name: string, change: (stored: Stored) => Change) => Promise<Changed>;
 
 /** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
 const headStartMs = 250;
-/** The time for which a loop waits after an error, and for the news of its own change, in milliseconds. */
-const errorMs = 1_000;
+/** The time for which a loop waits for the news of its own change, in milliseconds. */
 const newsMs = 100;
 /** A bid leaves its gate after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
 const gateMsMax = 5_000;
@@ -47,16 +43,6 @@ const rivalMsMin = 250;
 const rivalMsMax = 4_000;
 /** With many schedules, that time grows by this many milliseconds for each, to limit the rate of entries. */
 const rivalMsEach = 10;
-
-/** The codes of the errors that end `run`, and of those that end it only before the schedule is registered. */
-const finalCodes: readonly string[] = [
-  'PAXAKOS_DECORATION_DISABLED',
-  'PAXAKOS_FORBIDDEN',
-  'PAXAKOS_OCCUPIED',
-  'PAXAKOS_EXILED',
-  'PAXAKOS_OUTDATED',
-];
-const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 
 function otherKind(name: string, hasDate: boolean): InvalidError {
   const problem = `a schedule of this name ${hasDate ? 'repeats' : 'has a date'}`;
@@ -67,14 +53,12 @@ function otherKind(name: string, hasDate: boolean): InvalidError {
  * Takes part in one schedule. Each turn compares the record with the time, and then sleeps, updates the record or claims a
  * run. The watch only tells when to act: each change reads the record, and decides again.
  */
-export class ClaimLoop implements Sleeper {
+export class ClaimLoop extends WorkLoop {
   /** Resolves once the cluster knows the schedule, or when the loop has ended. */
   readonly registered: Promise<void>;
   readonly hasDate: boolean;
   readonly #parts: LoopParts;
   readonly #schedule: Schedule;
-  readonly #ending = new AbortController();
-  readonly #alarm: Alarm;
   readonly #runs: RunSupervisor;
   #onRegistered: (() => void) | undefined;
   #isWatching = false;
@@ -91,70 +75,46 @@ export class ClaimLoop implements Sleeper {
   #joins = true;
   /** While the record has another expression: the time on the process's clock at which this loop writes its own. */
   #assertsAt = Number.POSITIVE_INFINITY;
-  /** Set while the loop sleeps with nothing to do. */
-  #wakeAt: number | undefined;
   #rivalMs = rivalMsMin;
-  #failure: { readonly error: unknown } | undefined;
 
   constructor(parts: LoopParts, schedule: Schedule) {
+    super(parts, schedule);
     this.#parts = parts;
     this.#schedule = schedule;
     this.hasDate = dateOf(schedule.timetable) !== undefined;
     this.#fraction = parts.random();
-    this.#alarm = new Alarm(parts.clock);
     this.#runs = new RunSupervisor(parts, schedule, async (error) =>
-      error === undefined ? this.wake() : this.#onError(error),
+      error === undefined ? this.wake() : this.onError(error),
     );
     this.registered = new Promise((resolve) => {
       this.#onRegistered = resolve;
     });
   }
 
-  get isEnding(): boolean {
-    return this.#ending.signal.aborted;
-  }
-
   get wakeAt(): number | undefined {
-    return this.#runs.isRecording ? undefined : this.#wakeAt;
+    return this.#runs.isRecording ? undefined : this.idleUntil;
   }
 
   get jobs(): Iterable<object> {
     return this.#runs.calls;
   }
 
-  readonly wake = (): void => {
-    this.#wakeAt = undefined;
-    this.#alarm.ring();
-  };
-
-  get #isNew(): boolean {
+  protected get isNew(): boolean {
     return this.#onRegistered !== undefined;
   }
 
-  async run(): Promise<void> {
-    const { clusterClock, stopping } = this.#parts;
-    const ends = [stopping, this.#schedule.signal].map((signal) =>
-      whenAborted(signal, () => this.#end(signal?.reason)),
-    );
-    ends.push(clusterClock.follow(this.wake), followFakeTime(this));
-    while (!this.isEnding)
-      await this.#turn().then(
-        (ms) => this.#alarm.sleep(this.isEnding ? 0 : ms),
-        (error: unknown) => this.#onError(error),
-      );
-    for (const end of ends) end();
+  protected close(): Promise<void> {
     this.#noteRegistered();
-    await this.#runs.close();
-    if (this.#failure !== undefined) throw this.#failure.error;
+    return this.#runs.close();
   }
 
   /** Ends the loop, and aborts the signals of its runs, because its schedule is removed or over. */
   cancel(): void {
-    this.#end(undefined);
+    this.end(undefined);
   }
 
-  #end(reason: unknown): void {
-    this.#ending.abort(reason);
+  protected override end(reason: unknown): void {
+    super.end(reason);
     this.#onNews();
   }
 
@@ -168,27 +128,12 @@ export class ClaimLoop implements Sleeper {
     this.#onRegistered = undefined;
   }
 
-  async #onError(error: unknown): Promise<void> {
-    if (this.isEnding || isPaxakosError(error, 'PAXAKOS_ABORTED')) return;
-    if (this.#joins && isPaxakosError(error, 'PAXAKOS_MAP_FULL')) {
-      this.#joins = false;
-      return;
-    }
-    if (!isPaxakosError(error) || finalCodes.includes(error.code) || (this.#isNew && setupCodes.includes(error.code))) {
-      this.#failure = { error };
-      return this.#end(error);
-    }
-    this.#parts.reports.delayed(this.#schedule, error);
-    await pause(this.#parts.clock, errorMs, this.#ending.signal);
+  override async onError(error: unknown): Promise<void> {
+    if (this.#joins && isPaxakosError(error, 'PAXAKOS_MAP_FULL')) this.#joins = false;
+    else await super.onError(error);
   }
 
-  readTime(): Promise<ClusterTime> {
-    return abortable(this.#parts.clusterClock.read(), this.#ending.signal);
-  }
-
-  /** Resolves to the time until the next turn, in milliseconds. */
-  async #turn(): Promise<number> {
-    this.#wakeAt = undefined;
+  protected async turn(): Promise<number> {
     if (!this.#isWatching) await this.#watch();
     const seen = this.#seen;
     if (seen === undefined) return Number.POSITIVE_INFINITY;
@@ -209,7 +154,7 @@ export class ClaimLoop implements Sleeper {
 
   /** The watch may lag. So only a read tells whether a date has to be stored, or whether the loop has to end. */
   #needsRead({ record, hasTrigger }: Stored): boolean {
-    return this.#isOtherKind(record) || (this.hasDate && (this.#isNew || isOver(record, hasTrigger)));
+    return this.#isOtherKind(record) || (this.hasDate && (this.isNew || isOver(record, hasTrigger)));
   }
 
   #isOtherKind(record: ScheduleRecord | undefined): boolean {
@@ -217,7 +162,7 @@ export class ClaimLoop implements Sleeper {
   }
 
   async #reread({ hasTrigger }: Stored): Promise<number> {
-    const wasNew = this.#isNew;
+    const wasNew = this.isNew;
     const record = await this.#update();
     if (!this.hasDate) return newsMs;
     if (wasNew && record?.expression !== this.#schedule.timetable.expression)
@@ -228,7 +173,7 @@ export class ClaimLoop implements Sleeper {
 
   /** Resolves to the record afterwards. */
   #update(): Promise<ScheduleRecord | undefined> {
-    const { signal } = this.#ending;
+    const signal = this.ending;
     const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
     const { gates, store } = this.#parts;
     const write: Write = (name, change) => store.update(name, change, signal);
@@ -245,9 +190,9 @@ export class ClaimLoop implements Sleeper {
       this.#noteExpression(stored.record);
       this.#onNews();
     };
-    this.#parts.store.follow(this.#schedule.name, this.#ending.signal, onChange).catch(async (error: unknown) => {
+    this.#parts.store.follow(this.#schedule.name, this.ending, onChange).catch(async (error: unknown) => {
       this.#seen = undefined;
-      await this.#onError(error);
+      await this.onError(error);
       this.#isWatching = false;
       this.#onNews();
     });
@@ -283,7 +228,7 @@ export class ClaimLoop implements Sleeper {
     if (hasEnded(stored)) return stored;
     const { clock, id, scheduleCount } = this.#parts;
     const schedule = this.#scheduleIn(stored);
-    const isNew = this.#isNew;
+    const isNew = this.isNew;
     let record = adapted(stored, schedule, time);
     if (isNew) record = redefined(record, schedule, time, 2 * rivalMsMax + scheduleCount() * rivalMsEach);
     else if (clock.now() >= this.#assertsAt && !hasTimetable(record, schedule.timetable))
@@ -300,7 +245,7 @@ export class ClaimLoop implements Sleeper {
     ];
     // A tick that is due waits for the end of a run.
     const sleepMs = Math.min(...times.filter((ms) => ms > 0));
-    this.#wakeAt = time.reached + sleepMs;
+    this.idleUntil = time.reached + sleepMs;
     return sleepMs;
   }
 
@@ -323,7 +268,7 @@ export class ClaimLoop implements Sleeper {
     const { name, graceMs, durationMs } = this.#schedule;
     this.#bidding = new AbortController();
     const { signal } = this.#bidding;
-    const options = { signal, endSignal: this.#ending.signal, graceMs, ...(durationMs && { durationMs }) };
+    const options = { signal, endSignal: this.ending, graceMs, ...(durationMs && { durationMs }) };
     let starting: Promise<void> | undefined;
     await gates.claims.pass(async () => {
       starting = locks.take(lockOf(name, lane), options).then((lock) => this.#start(lane, lock));
@@ -341,7 +286,7 @@ export class ClaimLoop implements Sleeper {
       throw error;
     } finally {
       if (run === undefined) await lock.release();
-      else this.#runs.start(run, lock, this.#ending.signal);
+      else this.#runs.start(run, lock, this.ending);
     }
   }
 
@@ -370,12 +315,14 @@ export class ClaimLoop implements Sleeper {
     const change = (stored: Stored): Change => {
       if (this.#isOtherKind(stored.record)) {
         // The date was removed, and the name has got another schedule before this process has noticed.
-        if (this.hasDate && !this.#isNew) return { record: stored.record };
+        if (this.hasDate && !this.isNew) return { record: stored.record };
         throw otherKind(this.#schedule.name, this.hasDate);
       }
-      const record = this.hasDate && this.#isNew ? dated(stored.record, this.#schedule, time) : stored.record;
+      const record = this.hasDate && this.isNew ? dated(stored.record, this.#schedule, time) : stored.record;
       // A process that has missed the run of a date and the removal of its record must not repeat that run.
       if (this.hasDate && record === undefined) return { record };
+      // The end of a date always gets room among the jobs, so their limit must apply here.
+      if (this.hasDate && stored.record === undefined && time.isFull) throw new MapFullError(true);
       // Otherwise, a slow transaction would take the progress of other processes for a step of the clocks.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
       return choose(this.#offerOf({ ...stored, record }, { ...time, ceiling })) ?? { record };

@@ -5,6 +5,8 @@ import type { Clock } from '@paxakos/core/contracts';
 export interface ClusterTime extends MembersTime {
   /** The number of schedules in the cluster. It travels with the time, which each claim reads. An older member omits it. */
   readonly scheduleCount?: number;
+  /** True if jobs and finished dates have used up their room. */
+  readonly isFull?: boolean;
 }
 
 /** While the process runs schedules, it reads the time at least this often, in milliseconds, to notice steps. */

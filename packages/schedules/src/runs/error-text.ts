@@ -1,7 +1,7 @@
 const lengthMax = 200;
 const causesMax = 3;
 const foreignFrame =
-  /[( ]node:|node_modules|\bschedules.(dist|src|build.src).(runs.job-call|runs.run-arguments|schedule-calls)\./;
+  /[( ]node:|node_modules|\bschedules.(dist|src|build.src).(runs.job-call|runs.run-arguments|jobs.[\w-]+|schedule-calls)\./;
 
 /** Returns the beginning of the text of anything that was thrown, with its causes. */
 export function textOf(error: unknown): string {

@@ -2,12 +2,14 @@
 // day, and would race past a tick while the claim waits for a real disk or socket. So it stops at each tick, and leaps in between.
 import { type FakeClock, fakeTime, realTime } from '@paxakos/core/plugin-kit';
 
-/** One schedule of one process, as an advance sees it. */
+/** One schedule or kind of job of one process, as an advance sees it. */
 export interface Sleeper {
   /** The time of the next step, in milliseconds since 1970; `undefined` while a step or the record of a run is in progress. */
   readonly wakeAt: number | undefined;
   /** The jobs in progress. */
   readonly jobs: Iterable<object>;
+  /** True if any change can give it work, of which it may not have heard yet. */
+  readonly isPlanned?: boolean;
   readTime(): Promise<unknown>;
   wake(): void;
 }
@@ -57,6 +59,7 @@ function adapt(clock: FakeClock): void {
 
 async function advance(clock: FakeClock, tick: FakeClock['tickAsync'], ms: number): Promise<void> {
   const mayLeap = ms > leapsFromMs;
+  for (const sleeper of sleepers) if (sleeper.isPlanned) sleeper.wake();
   await settle(clock, fakeTime.foreignTimers());
   // A test that has timed out may have removed its fake timers.
   for (let leftMs = ms; leftMs > 0 && fakeTime.clock() === clock; ) {

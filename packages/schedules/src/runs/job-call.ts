@@ -4,7 +4,7 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
 import type { ScheduleReports } from '../reports/schedule-reports.ts';
 import { textOf } from './error-text.ts';
-import type { Schedule } from './run-arguments.ts';
+import type { Task } from './run-arguments.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
@@ -23,7 +23,7 @@ export class JobCall {
   /** Resolves when the job has ended, which may be never. */
   readonly end: Promise<RunEnd>;
   readonly #parts: CallParts;
-  readonly #schedule: Schedule;
+  readonly #task: Task;
   readonly #run: ClaimedRun;
   readonly #lock: Lock;
   readonly #aborting = new AbortController();
@@ -36,9 +36,9 @@ export class JobCall {
   #warnAfterMs: number;
 
   /** `ending` is aborted when the process stops or withdraws. */
-  constructor(parts: CallParts, schedule: Schedule, run: ClaimedRun, lock: Lock, ending: AbortSignal) {
+  constructor(parts: CallParts, task: Task, run: ClaimedRun, lock: Lock, ending: AbortSignal) {
     this.#parts = parts;
-    this.#schedule = schedule;
+    this.#task = task;
     this.#run = run;
     this.#lock = lock;
     this.#startedAt = parts.clock.now();
@@ -51,8 +51,13 @@ export class JobCall {
     const { signal } = lock;
     whenAborted(signal, () => this.#onLockEnd(signal.reason));
     this.#after('beat', beatMs, () => this.#beat());
-    if (Number.isFinite(schedule.timeoutMs)) this.#after('timeout', schedule.timeoutMs, () => this.#timeOut());
+    if (Number.isFinite(task.timeoutMs)) this.#after('timeout', task.timeoutMs, () => this.#timeOut());
     this.end = this.#call();
+  }
+
+  /** Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. */
+  interrupt(reason: Error): void {
+    this.#aborting.abort(reason);
   }
 
   get #elapsedMs(): number {
@@ -61,7 +66,7 @@ export class JobCall {
 
   async #call(): Promise<RunEnd> {
     const { probe, reports } = this.#parts;
-    const { name, job, timeoutMs } = this.#schedule;
+    const { name, job, timeoutMs } = this.#task;
     const { token, attempt, isTriggered } = this.#run;
     const { signal } = this.#aborting;
     const check = (): void => {
@@ -77,9 +82,9 @@ export class JobCall {
     } catch (error) {
       const { isHeld } = this.#lock;
       const isExpected = signal.aborted && (error === signal.reason || isInterruption(error));
-      if (!isExpected) reports.jobFailed(this.#schedule, error);
+      if (!isExpected) reports.jobFailed(this.#task, error);
       if (this.#timeout !== undefined) return this.#conclude('failed', textOf(this.#timeout));
-      return this.#conclude(isHeld ? 'failed' : 'interrupted', textOf(error));
+      return this.#conclude(isHeld && !signal.aborted ? 'failed' : 'interrupted', textOf(error));
     }
   }
 
@@ -92,7 +97,7 @@ export class JobCall {
     for (const cancel of this.#timers.values()) cancel();
     if (this.#timers.has('beat')) this.#measureBlock();
     if (reasonOf(this.#lock.signal.reason) === 'lost' && this.#blockedMs >= 2 * beatMs)
-      reports.blocked(this.#schedule, this.#run, this.#blockedMs);
+      reports.blocked(this.#task, this.#run, this.#blockedMs);
     record('schedule_run_duration_seconds', this.#elapsedMs);
     record('schedule_runs_total', 1, outcome);
     settle(end);
@@ -114,14 +119,14 @@ export class JobCall {
     this.#after('beat', beatMs, () => this.#beat());
     if (this.#elapsedMs < this.#warnAfterMs) return;
     this.#warnAfterMs = this.#elapsedMs * 2;
-    this.#parts.reports.overdue(this.#schedule, this.#run, this.#elapsedMs, this.#lock.isHeld);
+    this.#parts.reports.overdue(this.#task, this.#run, this.#elapsedMs, this.#lock.isHeld);
   }
 
   #timeOut(): void {
     if (this.#timeout !== undefined || this.#settle === undefined) return;
-    const message = `the run has taken longer than timeoutMs (${this.#schedule.timeoutMs} ms)`;
+    const message = `the run has taken longer than timeoutMs (${this.#task.timeoutMs} ms)`;
     this.#timeout = Object.assign(new Error(message), { name: 'TimeoutError' });
-    this.#parts.reports.timedOut(this.#schedule, this.#timeout);
+    this.#parts.reports.timedOut(this.#task, this.#timeout);
     this.#giveUpAfterGrace();
     this.#aborting.abort(this.#timeout);
   }
@@ -137,12 +142,12 @@ export class JobCall {
       this.#timers.get(timer)?.();
       this.#timers.delete(timer);
     }
-    if (Number.isFinite(this.#schedule.timeoutMs)) this.#giveUpAfterGrace();
+    if (Number.isFinite(this.#task.timeoutMs)) this.#giveUpAfterGrace();
   }
 
   #giveUpAfterGrace(): void {
     if (this.#timers.has('grace')) return;
-    this.#after('grace', this.#schedule.graceMs, () =>
+    this.#after('grace', this.#task.graceMs, () =>
       this.#conclude(this.#timeout ? 'failed' : 'interrupted', textOf(this.#timeout ?? this.#lock.signal.reason)),
     );
   }

@@ -5,25 +5,33 @@ import type { ScheduledJob, ScheduleOptions } from '../schedules-api.ts';
 import type { Timetable } from '../ticks.ts';
 import { timetableOf } from '../timetable/timetable.ts';
 
-/** The arguments of `run`, with all defaults filled in. */
-export interface Schedule extends Required<Omit<ScheduleOptions, 'timeZone' | 'signal' | 'durationMs'>> {
+/** The arguments that `run` and `handle` share, with all defaults filled in. */
+export interface RunPolicy
+  extends Required<
+    Pick<ScheduleOptions, 'interrupted' | 'failed' | 'attemptsMax' | 'backoffMs' | 'timeoutMs' | 'graceMs'>
+  > {
+  readonly call: 'run' | 'handle';
   readonly name: string;
-  readonly timetable: Timetable;
-  readonly job: ScheduledJob;
   readonly signal: AbortSignal | undefined;
   readonly durationMs: number | undefined;
-  /** Its stack shows the call of `run`. */
+  /** Its stack shows the call. */
   readonly origin: Error;
+}
+
+/** What a run calls. Only a planned job has a key. */
+export interface Task extends RunPolicy {
+  readonly job: ScheduledJob;
+  readonly key?: string;
+}
+
+/** The arguments of `run`, with all defaults filled in. */
+export interface Schedule extends Task, Required<Pick<ScheduleOptions, 'missed' | 'missedMax' | 'lateMs' | 'overlap'>> {
+  readonly timetable: Timetable;
 }
 
 /** The greatest `missedMax`. */
 export const waitingMax = 1_000;
-const optionNames = [
-  'timeZone',
-  'missed',
-  'missedMax',
-  'lateMs',
-  'overlap',
+export const policyNames: readonly string[] = [
   'interrupted',
   'failed',
   'attemptsMax',
@@ -32,6 +40,7 @@ const optionNames = [
   'graceMs',
   'durationMs',
 ];
+const optionNames = ['timeZone', 'missed', 'missedMax', 'lateMs', 'overlap', ...policyNames];
 const dayMs = 24 * 3_600_000;
 
 /** Throws an `InvalidError` if an argument of `run` is invalid. */
@@ -42,49 +51,76 @@ export function checkedSchedule(
   options: ScheduleOptions,
 ): Schedule {
   checkName('run', name);
-  const signal = checkedSignal('run', options, optionNames);
+  checkedSignal('run', options, optionNames);
   const timetable = timetableOf(expression, options.timeZone);
   if (typeof job !== 'function') throw new InvalidError('run: the job', job, 'pass a function that receives the run');
-  const { missedMax = 100, lateMs = 2_000, attemptsMax = 3, graceMs = 2_000 } = options;
-  const { backoffMs = 1_000, timeoutMs = Number.POSITIVE_INFINITY, durationMs } = options;
-  const choice = <Choice extends string>(option: keyof ScheduleOptions, ...choices: readonly Choice[]): Choice => {
-    const { [option]: value = choices[0] } = options;
-    if (choices.includes(value as Choice)) return value as Choice;
-    throw new InvalidError(`run.${option}`, value, `pass one of '${choices.join("', '")}'`);
-  };
+  const { missedMax = 100, lateMs = 2_000 } = options;
+  const { choice, needs } = checksOf('run', options);
   const missed = choice('missed', 'last', 'skip', 'all');
-  const interrupted = choice('interrupted', 'skip', 'retry');
-  const failed = choice('failed', 'skip', 'retry');
-  const needs = (option: keyof ScheduleOptions, isMet: boolean, condition: string): void => {
-    if (options[option] === undefined || isMet) return;
-    throw new InvalidError(`run.${option}`, options[option], `it has an effect only with ${condition}`);
-  };
   needs('missedMax', missed === 'all', "missed: 'all'");
   needs('lateMs', missed === 'skip', "missed: 'skip'");
-  needs('attemptsMax', interrupted === 'retry' || failed === 'retry', "interrupted: 'retry' or failed: 'retry'");
-  needs('backoffMs', failed === 'retry', "failed: 'retry'");
   return {
-    name,
     timetable,
     job,
-    signal,
-    origin: new Error('run'),
     missed,
     missedMax: checkedInteger('run.missedMax', missedMax, 1, waitingMax),
     lateMs: checkedMs('run.lateMs', lateMs, 1, longMsMax),
     overlap: choice('overlap', 'wait', 'skip', 'allow'),
-    interrupted,
-    failed,
-    backoffMs: checkedMs('run.backoffMs', backoffMs, 0, dayMs),
-    timeoutMs: timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : checkedMs('run.timeoutMs', timeoutMs, 1, longMsMax),
-    durationMs: durationMs === undefined ? undefined : checkedMs('run.durationMs', durationMs),
-    attemptsMax: checkedInteger('run.attemptsMax', attemptsMax, 1, 1_000),
-    graceMs: checkedMs('run.graceMs', graceMs, 0, 60_000),
+    ...checkedPolicy('run', name, options, { interrupted: 'skip', attemptsMax: 3 }),
   };
 }
 
+/** Throws an `InvalidError` if the value of an option in `policyNames` is invalid. */
+export function checkedPolicy(
+  call: RunPolicy['call'],
+  name: string,
+  options: ScheduleOptions,
+  defaults: Pick<RunPolicy, 'interrupted' | 'attemptsMax'>,
+): RunPolicy {
+  const { attemptsMax = defaults.attemptsMax, graceMs = 2_000, signal } = options;
+  const { backoffMs = 1_000, timeoutMs = Number.POSITIVE_INFINITY, durationMs } = options;
+  const { choice, needs } = checksOf(call, options);
+  const interrupted = options.interrupted === undefined ? defaults.interrupted : choice('interrupted', 'skip', 'retry');
+  const failed = choice('failed', 'skip', 'retry');
+  needs('attemptsMax', interrupted === 'retry' || failed === 'retry', "interrupted: 'retry' or failed: 'retry'");
+  needs('backoffMs', failed === 'retry', "failed: 'retry'");
+  return {
+    call,
+    name,
+    signal,
+    origin: new Error(call),
+    interrupted,
+    failed,
+    backoffMs: checkedMs(`${call}.backoffMs`, backoffMs, 0, dayMs),
+    timeoutMs:
+      timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : checkedMs(`${call}.timeoutMs`, timeoutMs, 1, longMsMax),
+    durationMs: durationMs === undefined ? undefined : checkedMs(`${call}.durationMs`, durationMs),
+    attemptsMax: checkedInteger(`${call}.attemptsMax`, attemptsMax, 1, 1_000),
+    graceMs: checkedMs(`${call}.graceMs`, graceMs, 0, 60_000),
+  };
+}
+
+interface OptionChecks {
+  /** The first choice is the default. */
+  choice<Choice extends string>(this: void, option: keyof ScheduleOptions, ...choices: readonly Choice[]): Choice;
+  needs(this: void, option: keyof ScheduleOptions, isMet: boolean, condition: string): void;
+}
+
+const checksOf = (call: string, options: ScheduleOptions): OptionChecks => ({
+  choice(option, ...choices) {
+    const { [option]: value = choices[0] } = options;
+    const chosen = choices.find((each) => each === value);
+    if (chosen !== undefined) return chosen;
+    throw new InvalidError(`${call}.${option}`, value, `pass one of '${choices.join("', '")}'`);
+  },
+  needs(option, isMet, condition) {
+    if (options[option] === undefined || isMet) return;
+    throw new InvalidError(`${call}.${option}`, options[option], `it has an effect only with ${condition}`);
+  },
+});
+
 /** Returns the time between the failure of this attempt and the next attempt. */
-export function backoffMsOf({ backoffMs }: Schedule, attempt: number): number {
+export function backoffMsOf({ backoffMs }: RunPolicy, attempt: number): number {
   return Math.ceil(backoffMs * 2 ** Math.min(attempt - 1, 6));
 }
 

@@ -2,7 +2,7 @@ import type { Lock, Locks } from '@paxakos/coordination';
 import { pause } from '@paxakos/core/plugin-kit';
 import { ended, succeededLate } from '../record/run-transitions.ts';
 import { historyBytesOf } from '../record/schedule-history.ts';
-import type { ClaimedRun, RunEnd, ScheduleRecord } from '../record/schedule-record.ts';
+import { type ClaimedRun, type RunEnd, type ScheduleRecord, unreported } from '../record/schedule-record.ts';
 import { lockOf, type ScheduleStore, type Stored } from '../record/schedule-store.ts';
 import { type CallParts, JobCall } from './job-call.ts';
 import type { Schedule } from './run-arguments.ts';
@@ -29,7 +29,6 @@ interface OwnEnd {
 
 /** After this many milliseconds, a process waits in line for the lock of another one's run. Shorter runs cost the others nothing. */
 const suspectMs = 500;
-const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };
 
 /** Sees the claimed runs of one schedule to their end: calls the job for those of this process, and notices if another process dies. */
 export class RunSupervisor {

@@ -16,6 +16,11 @@ export class Alarm {
     this.#clock = clock;
   }
 
+  /** True if the next sleep would end at once. */
+  get hasRung(): boolean {
+    return this.#hasRung;
+  }
+
   readonly ring = (): void => {
     this.#hasRung = true;
     this.#wake?.();

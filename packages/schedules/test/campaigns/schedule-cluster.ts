@@ -1,5 +1,6 @@
 import { autofill } from '@paxakos/autofill';
 import {
+  type ClusterMaps,
   type CoordinatedState,
   connectCoordinated,
   coordinated,
@@ -15,7 +16,7 @@ import { heartbeats } from '@paxakos/heartbeats';
 import { type ClientsOptions, clients } from '@paxakos/link';
 import { type NodeClock, RunningCluster, TestDisk } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
-import { type ManagedSchedules, type ScheduledRun, type ScheduleOptions, schedules } from '../../src/index.ts';
+import { type ScheduledRun, type ScheduleOptions, type SchedulesWithJobs, schedules } from '../../src/index.ts';
 
 type State = CoordinatedState<undefined>;
 type Given = Partial<NodeOptions<State>> & { readonly without?: 'schedules' };
@@ -49,8 +50,9 @@ export interface Plan extends ScheduleOptions {
 }
 
 interface Worker {
-  readonly schedules: ManagedSchedules;
+  readonly schedules: SchedulesWithJobs;
   readonly locks: ManagedLocks;
+  readonly maps: ClusterMaps<{ holds: unknown }>;
   readonly clock: NodeClock;
   stop(this: void): Promise<unknown>;
   kill(): void;
@@ -62,7 +64,7 @@ export const range = (first: number, last: number, step = 1): number[] =>
 /** Three members with disks, and three workers: these members, or clients. */
 export class ScheduleCluster extends RunningCluster<
   State,
-  { schedules: ManagedSchedules; locks: ManagedLocks },
+  { schedules: SchedulesWithJobs; locks: ManagedLocks },
   Given
 > {
   readonly workers: readonly [string, string, string];
@@ -110,7 +112,7 @@ export class ScheduleCluster extends RunningCluster<
 
   readonly #onTrouble = ({ trouble }: { readonly trouble: CommunicatorTrouble }): void => {
     if ('error' in trouble) this.errors.push(trouble.error);
-    if (/schedule/i.test(trouble.reason ?? '')) this.warnings.push(trouble.reason as string);
+    if (/schedule|jobs/i.test(trouble.reason ?? '')) this.warnings.push(trouble.reason as string);
   };
 
   override async start(id: string, { without, ...options }: Given = {}) {
@@ -129,7 +131,7 @@ export class ScheduleCluster extends RunningCluster<
       .with(delegation())
       .with(clients(this.clientsOptions))
       .with(locks({ durationMs }))
-      .with(maps({}));
+      .with(maps({ holds: true }));
     const all = lower.with(schedules());
     const builder = without === undefined ? all : (lower as unknown as typeof all);
     const node = await this.clock.run(builder.start());
@@ -142,6 +144,7 @@ export class ScheduleCluster extends RunningCluster<
     this.#processes.set(id, {
       schedules: node.schedules,
       locks: node.locks,
+      maps: node.maps,
       clock: view,
       stop: () => node.stop(),
       kill,
@@ -155,7 +158,7 @@ export class ScheduleCluster extends RunningCluster<
     else {
       const [view, transport] = [this.clock.view(), this.network.transport(id)];
       const parts = { transport, clock: this.#clockOf(id, view), random: this.random };
-      const options = { id, members: this.founders, locks: { durationMs }, ...parts };
+      const options = { id, members: this.founders, locks: { durationMs }, maps: { holds: true } as const, ...parts };
       const client = await this.clock.run(connectCoordinated(options, [schedules()]));
       client.on('trouble', this.#onTrouble);
       const kill = (): void => {
@@ -165,6 +168,7 @@ export class ScheduleCluster extends RunningCluster<
       this.#processes.set(id, {
         schedules: client.schedules,
         locks: client.locks,
+        maps: client.maps,
         clock: view,
         stop: () => client.stop(),
         kill,
@@ -209,11 +213,11 @@ export class ScheduleCluster extends RunningCluster<
     return this.clock.pass(Math.round((seconds - this.seconds) * 1_000));
   }
 
-  list(id = this.workers[0]): ReturnType<ManagedSchedules['list']> {
+  list(id = this.workers[0]): ReturnType<SchedulesWithJobs['list']> {
     return this.clock.run(this.worker(id).schedules.list());
   }
 
-  history(id = this.workers[0]): ReturnType<ManagedSchedules['history']> {
+  history(id = this.workers[0]): ReturnType<SchedulesWithJobs['history']> {
     return this.clock.run(this.worker(id).schedules.history('report'));
   }
 

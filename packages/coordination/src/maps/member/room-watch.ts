@@ -1,6 +1,7 @@
 import { type DecorationHost, type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { LimitUse } from '@paxakos/link';
 import { currentState } from '../../state/coordinated.ts';
+import type { MapContent } from '../../state/map-content.ts';
 import { type RoomName, roomOf } from '../../state/map-room.ts';
 import type { MapTable } from '../../state/map-table.ts';
 
@@ -25,6 +26,14 @@ interface Tightest extends LimitUse {
   readonly room: RoomName;
 }
 
+/** By `members`, which is the same object in all layers of a node. */
+const furtherChecks = new WeakMap<object, (maps: MapContent) => void>();
+
+/** Calls `check` twice a second while a member with maps has a state. So schedules need no timer while they are unused. */
+export function checkWithMaps({ node }: DecorationHost, check: (maps: MapContent) => void): void {
+  furtherChecks.set(node.members, check);
+}
+
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
 export function watchRoom(host: DecorationHost): void {
   let warned = 0;
@@ -38,6 +47,7 @@ export function watchRoom(host: DecorationHost): void {
   host.poll(async () => {
     const table = currentState(host)?.maps;
     if (table === undefined) return checkMs;
+    furtherChecks.get(host.node.members)?.(table);
     const use = tightestOf(table);
     const level = levelOf(shareOf(use));
     if (level > warned)

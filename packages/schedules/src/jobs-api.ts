@@ -1,0 +1,116 @@
+import type { Omissible, PlanOptions, SignalOptions, ValueSchema } from '@paxakos/coordination';
+import type { ManagedSchedules, RunResult, RunStatus, ScheduledRun, ScheduleOptions } from './schedules-api.ts';
+
+/** One run of a planned job. Its `signal` is also aborted if the job is cancelled or moved. */
+export interface JobRun<Data = unknown> extends Omit<ScheduledRun, 'name' | 'isTriggered'> {
+  readonly kind: string;
+  readonly key: string;
+  readonly data: Data;
+  /** The date of the job. If it was planned without one, the time of its first attempt. */
+  readonly scheduledAt: Date;
+}
+
+/** The options of `handle`. All processes should pass the same ones, apart from `concurrency`. */
+export interface HandleOptions<Data = unknown>
+  extends Pick<ScheduleOptions, 'backoffMs' | 'timeoutMs' | 'graceMs' | 'durationMs' | 'signal'> {
+  /**
+   * The number of jobs of this kind that this process runs at once, from 1 to 1,000.
+   * @defaultValue 16
+   */
+  readonly concurrency?: number;
+  /** Checks and types `data` before each run. If it refuses the data, the run has failed. */
+  readonly schema?: ValueSchema<Data>;
+  /**
+   * For a job that throws or times out. With `'skip'`, it has failed for good. `'retry'` runs it again after a backoff.
+   * @defaultValue `'skip'`
+   */
+  readonly failed?: 'skip' | 'retry';
+  /**
+   * For a run whose process dies, or that throws during a stop. `'retry'` runs the job again. With `'skip'`, it has failed for good.
+   * @defaultValue `'retry'`
+   */
+  readonly interrupted?: 'skip' | 'retry';
+  /**
+   * The number of attempts after which a job has failed for good, from 1 to 1,000.
+   * @defaultValue 10
+   */
+  readonly attemptsMax?: number;
+}
+
+/** A job that has neither succeeded nor been cancelled. It is plain JSON, and its times are ISO 8601 strings. */
+export interface JobStatus {
+  readonly kind: string;
+  readonly key: string;
+  /** A job also waits between its attempts. `'failed'` lasts until `retry`, `plan` or `cancel`. */
+  readonly state: 'waiting' | 'running' | 'failed';
+  /** The date of the job, or the end of its backoff; `null` if it was planned without a date, and has not started. */
+  readonly at: string | null;
+  readonly data?: unknown;
+  /** The number of attempts that have started. */
+  readonly attempt: number;
+  readonly running: RunStatus | null;
+  /** The attempt that has ended last. */
+  readonly last: RunResult | null;
+  /** The reason why the job has failed for good, or `null`. */
+  readonly error: string | null;
+}
+
+/** The number of jobs of one kind in each state. */
+export interface JobKindStatus extends Readonly<Record<JobStatus['state'], number>> {
+  readonly kind: string;
+  /** The earliest date of a waiting job, as an ISO 8601 string. It lies in the past during a backlog. */
+  readonly nextAt: string | null;
+  /** True if a job is a minute late, and no process has run this kind during that minute. */
+  readonly isOverdue: boolean;
+}
+
+/** The options of `jobs`. */
+export interface ListJobsOptions extends SignalOptions {
+  /** Selects the jobs in this state. */
+  readonly state?: JobStatus['state'];
+  /** Selects the jobs whose keys come after this string. */
+  readonly after?: string;
+  /**
+   * The maximum number of jobs in the result, up to 1,000.
+   * @defaultValue 100
+   */
+  readonly limit?: number;
+}
+
+/**
+ * The calls for planned jobs. They reject with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. Changes also reject with the
+ * errors of `node.append`, and listings with those of `node.read`.
+ */
+export interface JobCalls {
+  /**
+   * Stores a job, which one of the processes that handle its kind runs at least once. It replaces the job with the same kind and key.
+   *
+   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room, and `AppendError` (`PAXAKOS_UPGRADE`) while a member is too old.
+   */
+  plan<Data = unknown>(kind: string, key: string, options?: PlanOptions<Data> & SignalOptions): Promise<void>;
+  /** Removes a job in any state, and aborts the signal of its run. Resolves to false if it does not exist. */
+  cancel(kind: string, key: string, options?: SignalOptions): Promise<boolean>;
+  /**
+   * Runs the due jobs of a kind, whichever process has planned them. An error of `handler` causes a `trouble` event, and an outage only
+   * delays the jobs. Resolves when `signal` is aborted or the process stops, but not before its runs have ended or are given up.
+   *
+   * @throws `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members refuse this client, and the error with which the process has left its
+   * cluster for good.
+   */
+  handle<Data = unknown>(
+    kind: string,
+    handler: (run: JobRun<Data>) => unknown,
+    options?: HandleOptions<Data>,
+  ): Promise<void>;
+  /** Lets a job that has failed for good begin again with its first attempt. Resolves to false for any other job. */
+  retry(kind: string, key: string, options?: SignalOptions): Promise<boolean>;
+  /** Resolves to `undefined` if the job has succeeded, was cancelled, or was never planned. */
+  job(kind: string, key: string, options?: SignalOptions): Promise<JobStatus | undefined>;
+  /** Resolves to jobs of a kind, sorted by key. A list of more than 64 is no snapshot. */
+  jobs(kind: string, options?: ListJobsOptions): Promise<readonly JobStatus[]>;
+  /** Resolves to the first 1,000 kinds that have jobs, sorted by name. */
+  jobKinds(options?: SignalOptions): Promise<readonly JobKindStatus[]>;
+}
+
+/** The API of this decoration: `node.schedules`. A test double may leave out the calls for jobs. */
+export type SchedulesWithJobs = ManagedSchedules & Omissible<JobCalls>;

@@ -1,0 +1,41 @@
+import { checkedSignal, jobPrefixOf, type ValueSchema } from '@paxakos/coordination';
+import { InvalidError } from '@paxakos/core/contracts';
+import { checkedInteger } from '@paxakos/core/plugin-kit';
+import type { HandleOptions, JobRun } from '../jobs-api.ts';
+import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-arguments.ts';
+
+/** The arguments of `handle`, with all defaults filled in. `name` is the kind. */
+export interface Handling extends RunPolicy {
+  readonly concurrency: number;
+  handler(this: void, run: JobRun): unknown;
+}
+
+export const concurrencyMax = 1_000;
+
+/** Throws an `InvalidError` if an argument of `handle` is invalid. */
+export function checkedHandling(kind: string, handler: Handling['handler'], options: HandleOptions): Handling {
+  jobPrefixOf('handle', kind);
+  if (typeof handler !== 'function')
+    throw new InvalidError('handle: the handler', handler, 'pass a function that receives the run');
+  checkedSignal('handle', options, [...policyNames, 'concurrency', 'schema']);
+  const { concurrency = 16, schema } = options;
+  if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function')
+    throw new InvalidError('handle.schema', schema, 'pass a schema that implements Standard Schema');
+  return {
+    ...checkedPolicy('handle', kind, options, { interrupted: 'retry', attemptsMax: 10 }),
+    concurrency: checkedInteger('handle.concurrency', concurrency, 1, concurrencyMax),
+    handler:
+      schema === undefined ? handler : async (run) => handler({ ...run, data: await checkedData(schema, run.data) }),
+  };
+}
+
+async function checkedData(schema: ValueSchema, data: unknown): Promise<unknown> {
+  const result = await schema['~standard'].validate(data);
+  if (result.issues === undefined) return result.value;
+  throw new InvalidError(
+    'data of the job',
+    undefined,
+    result.issues.map(({ message }) => message).join('; '),
+    'is refused',
+  );
+}

@@ -1,0 +1,122 @@
+import {
+  checkedPlan,
+  checkedSignal,
+  enclosingRuns,
+  jobIdOf,
+  jobPrefixOf,
+  type SignalOptions,
+} from '@paxakos/coordination';
+import { InvalidError } from '@paxakos/core/contracts';
+import { checkedInteger } from '@paxakos/core/plugin-kit';
+import type { JobCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
+import { checkedHandling, type Handling } from './handle-arguments.ts';
+import { HandleLoop } from './handle-loop.ts';
+import { type JobParts, unlessChanged } from './job-attempt.ts';
+import { jobStatusOf, recordIn, type StoredJob, unreadable } from './job-record.ts';
+import { answerJobsMax } from './job-view.ts';
+
+/** The limit for the sum of `concurrency` in one process. Each run holds a lock, and each kind has an open query. */
+const placesMax = 8_192;
+
+/** Returns the calls for the jobs of a member or a client. */
+export function jobCalls(parts: JobParts): JobCalls {
+  const { jobs } = parts;
+  const loops = new Map<string, HandleLoop>();
+  const find = (call: string, kind: string, key: string, options: SignalOptions): Promise<StoredJob | null> => {
+    jobIdOf(call, kind, key);
+    return ask(parts, 'job', { kind, key }, checkedSignal(call, options));
+  };
+  return {
+    async plan(kind, key, options = {}) {
+      const id = jobIdOf('plan', kind, key);
+      const plan = checkedPlan(options, enclosingRuns()(id), ['signal']);
+      const signal = checkedSignal('plan', options, ['at', 'data']);
+      await jobs.set(id, plan, signal && { signal });
+    },
+    async cancel(kind, key, options = {}) {
+      const id = jobIdOf('cancel', kind, key);
+      checkedSignal('cancel', options);
+      // The first change only tells whether the job exists: version 0 means absent. With a read, a later `plan` could overtake this call.
+      const isAbsent = unlessChanged(jobs.delete(id, { if: 0, ...options }).then(() => true));
+      return !(await Promise.all([isAbsent, jobs.delete(id, options)]))[0];
+    },
+    handle: async (kind, handler, options = {}) =>
+      handle(parts, loops, checkedHandling(kind, handler as Handling['handler'], options)),
+    async retry(kind, key, options = {}) {
+      const job = await find('retry', kind, key, options);
+      if (job?.state !== 'failed') return false;
+      const record = recordIn(job);
+      // Without an attempt, the plan itself was refused, and has neither its date nor its data.
+      if (record.last === undefined) {
+        const remedy = record === unreadable ? record.error : 'its plan was invalid: plan it again, or cancel it';
+        throw new InvalidError('retry: the key', key, remedy as string);
+      }
+      const plan = { format: 1, at: record.at, data: record.data };
+      return (
+        (await unlessChanged(jobs.set(jobIdOf('retry', kind, key), plan, { if: job.version, ...options }))) !==
+        undefined
+      );
+    },
+    async job(kind, key, options = {}) {
+      const job = await find('job', kind, key, options);
+      return job === null ? undefined : jobStatusOf(kind, job);
+    },
+    jobs: (kind, options = {}) => list(parts, kind, options),
+    jobKinds: async (options = {}) => ask(parts, 'kinds', { kind: '' }, checkedSignal('jobKinds', options)),
+  };
+}
+
+async function ask<Value>(
+  { link }: JobParts,
+  service: string,
+  request: object,
+  signal: AbortSignal | undefined,
+): Promise<Value> {
+  return (await link.query<Value>(`schedules/${service}`, request, { mode: 'linearizable', signal })).value;
+}
+
+async function handle(parts: JobParts, loops: Map<string, HandleLoop>, handling: Handling): Promise<void> {
+  const { name: kind, concurrency, signal } = handling;
+  if (parts.stopping.aborted || signal?.aborted) return;
+  if (loops.get(kind)?.isEnding === false)
+    throw new InvalidError(
+      'handle: the kind',
+      kind,
+      'this process already handles it; raise concurrency, or abort its signal first',
+    );
+  let places = concurrency;
+  for (const other of loops.values()) if (!other.isEnding) places += other.handling.concurrency;
+  if (places > placesMax)
+    throw new InvalidError(
+      'handle.concurrency',
+      concurrency,
+      'all kinds of a process can have 8,192 together; lower some of them',
+    );
+  const loop = new HandleLoop(parts, handling);
+  loops.set(kind, loop);
+  try {
+    await loop.run();
+  } finally {
+    if (loops.get(kind) === loop) loops.delete(kind);
+  }
+}
+
+async function list(parts: JobParts, kind: string, options: ListJobsOptions): Promise<readonly JobStatus[]> {
+  jobPrefixOf('jobs', kind);
+  const signal = checkedSignal('jobs', options, ['state', 'after', 'limit']);
+  const { state, after = '', limit = 100 } = options;
+  if (![undefined, 'waiting', 'running', 'failed'].includes(state))
+    throw new InvalidError('jobs.state', state, "pass one of 'waiting', 'running', 'failed'");
+  if (typeof after !== 'string')
+    throw new InvalidError('jobs.after', after, 'pass the key of the last job that you have');
+  checkedInteger('jobs.limit', limit, 1, 1_000);
+  const found: JobStatus[] = [];
+  while (found.length < limit) {
+    const count = Math.min(limit - found.length, answerJobsMax);
+    const range = { kind, state: state ?? null, after: found.at(-1)?.key ?? after, count };
+    const page = await ask<readonly StoredJob[]>(parts, 'jobs', range, signal);
+    found.push(...page.map((job) => jobStatusOf(kind, job)));
+    if (page.length < count) break;
+  }
+  return found;
+}

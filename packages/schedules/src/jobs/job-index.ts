@@ -1,0 +1,131 @@
+import {
+  jobsMap,
+  type MapContent,
+  type MemberContext,
+  mapsIn,
+  type QueryWait,
+  SortedKeys,
+  type StoredKey,
+} from '@paxakos/coordination';
+import { pause } from '@paxakos/core/plugin-kit';
+import { unclaimedMsMax } from '../reports/schedule-status.ts';
+import { JobLine } from './job-line.ts';
+import { recordIn } from './job-record.ts';
+import { JobView } from './job-view.ts';
+
+/** A load lets other work run after this many bytes. Each job counts with `jobBytes` beside its value. */
+const sliceBytes = 1024 * 1024;
+const jobBytes = 500;
+/** The time that processes get to take a kind that is new to this member, in milliseconds. */
+const noticeMs = 5_000;
+
+/**
+ * Sorts the jobs in the state of a member, so that no process reads those that wait. It decides nothing: a claim is checked in the log.
+ * Unlike a watch, it never lags behind the state that a query reads. It begins on demand, so that unused jobs cost nothing.
+ */
+export class JobIndex {
+  readonly #context: MemberContext;
+  readonly #wallClock: () => number;
+  readonly #lines = new Map<string, JobLine>();
+  #kinds = new SortedKeys();
+  /** The open queries by their kind. */
+  readonly #waits = new Map<string, Set<QueryWait>>();
+  #maps: MapContent | undefined;
+  #version = 0;
+  /** The load that is in progress. */
+  #load: { after: string } | undefined;
+
+  constructor(context: MemberContext, wallClock: () => number) {
+    this.#context = context;
+    this.#wallClock = wallClock;
+  }
+
+  /** Returns `undefined` while the jobs are being loaded. The view must be used at once. */
+  viewOf(state: unknown): JobView | undefined {
+    const maps = mapsIn(state);
+    // An entry of the application can plan jobs, too.
+    if (this.#maps === undefined) this.#context.host.node.on('apply', () => this.#follow(this.#maps as MapContent));
+    this.#follow(maps);
+    if (this.#load !== undefined) return undefined;
+    return new JobView(state, this.#lines, this.#kinds, {
+      wall: this.#wallClock(),
+      monotonic: this.#context.clock.now(),
+    });
+  }
+
+  /** Resolves to `undefined` while the node has no state, or loads its jobs. It needs no majority. */
+  read<Result>(fn: (view: JobView) => Result, withoutJobs: Result): Promise<Result | undefined> {
+    const look = (state: unknown): Result | undefined => {
+      if (this.#maps === undefined && mapsIn(state).sizeOf(jobsMap) === 0) return withoutJobs;
+      const view = this.viewOf(state);
+      return view && fn(view);
+    };
+    return this.#context.host.node.read(look, { consistency: 'stale' }).catch(() => undefined);
+  }
+
+  /** Wakes a query after each change of a kind, and after a load. */
+  wakes(kind: string, wait: QueryWait): void {
+    const waits = this.#waits.get(kind) ?? new Set();
+    this.#waits.set(kind, waits.add(wait));
+    wait.onEnd(() => waits.delete(wait) && waits.size === 0 && this.#waits.delete(kind));
+  }
+
+  #follow(maps: MapContent): void {
+    if (maps === this.#maps && maps.version === this.#version) return;
+    const changes = maps === this.#maps ? maps.changesAfter(this.#version) : undefined;
+    this.#maps = maps;
+    this.#version = maps.version;
+    if (changes === undefined) void this.#reload(maps);
+    else for (const change of changes) if (change.map === jobsMap) this.#wake(this.#note(change));
+  }
+
+  async #reload(maps: MapContent): Promise<void> {
+    const { clock, host } = this.#context;
+    const load = { after: '' };
+    this.#load = load;
+    this.#lines.clear();
+    this.#kinds = new SortedKeys();
+    while (this.#loadSlice(maps, load)) {
+      await pause(clock, 0, host.signal);
+      if (this.#load !== load || host.signal.aborted) return;
+    }
+    this.#load = undefined;
+    for (const kind of this.#waits.keys()) this.#wake(kind);
+  }
+
+  /** Returns true if more jobs may follow. */
+  #loadSlice(maps: MapContent, load: { after: string }): boolean {
+    let bytes = 0;
+    for (const item of maps.range({ map: jobsMap, prefix: '', after: load.after, limit: Number.POSITIVE_INFINITY })) {
+      this.#note(item);
+      load.after = item.key;
+      bytes += jobBytes + (item.value?.length ?? 0);
+      if (bytes >= sliceBytes) return true;
+    }
+    return false;
+  }
+
+  #wake(kind: string): void {
+    for (const wait of this.#waits.get(kind) ?? []) wait.wake();
+  }
+
+  /** Returns the kind of the job. */
+  #note(change: StoredKey): string {
+    const end = change.key.indexOf('\n');
+    if (end < 0) return '';
+    const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
+    const line = this.#lines.get(kind) ?? this.#open(kind);
+    if (line.byKey.get(key)?.token !== undefined) line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
+    line.delete(key);
+    if (change.value !== undefined) line.add(key, change.version, recordIn(change), this.#wallClock());
+    else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);
+    return kind;
+  }
+
+  #open(kind: string): JobLine {
+    const line = new JobLine(this.#context.clock.now() + noticeMs);
+    this.#lines.set(kind, line);
+    this.#kinds.add(kind);
+    return line;
+  }
+}

@@ -1,0 +1,76 @@
+// What the cluster stores for a job, and how runs change it. The functions are pure.
+import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination';
+import type { JobStatus } from '../jobs-api.ts';
+import { nextAttemptOf } from '../record/run-transitions.ts';
+import { type ClaimedRun, isClaimed, isoOf, isTime, type RunEnd } from '../record/schedule-record.ts';
+import { resultOf, runStatusOf } from '../reports/schedule-status.ts';
+import type { RunPolicy } from '../runs/run-arguments.ts';
+
+/** A plan, and its attempts so far. A success deletes it. */
+export interface JobRecord extends JobPlan {
+  /** The version that the plan had before its first claim. It tells this plan from later ones with the same key. */
+  readonly plan?: number;
+  readonly run?: ClaimedRun | undefined;
+  readonly last?: ClaimedRun & RunEnd;
+  /** The end of the backoff after a failure. */
+  readonly notBefore?: number | undefined;
+}
+
+/** A job as a member sends it. */
+export interface StoredJob extends Omit<StoredKey, 'map'> {
+  readonly state: JobStatus['state'];
+}
+
+/** Stands for a value that this release cannot read. It is never run or overwritten. */
+export const unreadable: JobRecord = {
+  format: 1,
+  error: 'it is stored in an unknown format: install the release that wrote it, or cancel it',
+};
+
+export function recordIn({ value }: Pick<StoredKey, 'value'>): JobRecord {
+  const record = (value && recipeCodec.decode(value)) as JobRecord;
+  const isReadable =
+    record?.format === 1 &&
+    [record.at, record.notBefore].every((time = 0) => isTime(time) && Number.isInteger(time) && time >= 0) &&
+    [record.plan, record.by].every((number = 0) => Number.isSafeInteger(number)) &&
+    [record.run, record.last].every((run) => run === undefined || isClaimed(run)) &&
+    (record.error === undefined || typeof record.error === 'string');
+  return isReadable ? record : unreadable;
+}
+
+export const dueAtOf = ({ at, notBefore }: JobRecord): number | undefined => notBefore ?? at;
+
+export function claimedJob(
+  record: JobRecord,
+  plan: number,
+  claim: Pick<ClaimedRun, 'startedAt' | 'node' | 'token' | 'overdueAt'>,
+): JobRecord & { readonly run: ClaimedRun } {
+  const { at = claim.startedAt, last } = record;
+  const run = { scheduledAt: at, attempt: (last?.attempt ?? 0) + 1, isTriggered: false, lane: 0, ...claim };
+  return { ...record, at, plan, run };
+}
+
+/** Returns the record after a run that has not succeeded. */
+export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, end: RunEnd): JobRecord {
+  const next = nextAttemptOf(run, policy, end);
+  const error = next === undefined ? (end.error ?? 'its process has died, or has lost the lock of the run') : undefined;
+  return { ...record, run: undefined, last: { ...run, ...end }, notBefore: next?.notBefore, error };
+}
+
+export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
+  const { key, state } = job;
+  const record = recordIn(job);
+  const { data, run, last, error = null } = record;
+  const at = dueAtOf(record);
+  return {
+    kind,
+    key,
+    state,
+    at: at === undefined ? null : isoOf(at),
+    ...(data !== undefined && { data }),
+    attempt: (run ?? last)?.attempt ?? 0,
+    running: run !== undefined && state === 'running' ? runStatusOf(run) : null,
+    last: last === undefined ? null : resultOf(last),
+    error,
+  };
+}

@@ -1,0 +1,65 @@
+import { type ClientAccess, type ClientService, checkRequest, type QueryWait } from '@paxakos/coordination';
+import type { JobKindStatus } from '../jobs-api.ts';
+import { concurrencyMax } from './handle-arguments.ts';
+import type { JobIndex } from './job-index.ts';
+import { answerJobsMax, type Demand, type JobRange, type JobView, type Outlook } from './job-view.ts';
+
+const isCount = (count: number): boolean => Number.isInteger(count) && count >= 0 && count <= answerJobsMax;
+const isDemand = ({ now, count, own }: Demand): boolean =>
+  Number.isFinite(now) &&
+  isCount(count) &&
+  Array.isArray(own) &&
+  own.length <= concurrencyMax &&
+  own.every(Array.isArray);
+const isRange = ({ state, after, count }: JobRange): boolean =>
+  [null, 'waiting', 'running', 'failed'].includes(state) && typeof after === 'string' && isCount(count);
+
+/** A process that could not record the end of a run must not start it. */
+const handling = ['handle', 'plan'] as const;
+const listing = ['listJobs'] as const;
+
+/** Returns the services with which processes find and list jobs. */
+export function jobServices(index: JobIndex): Record<string, ClientService> {
+  function service<Request extends { readonly kind: string }>(
+    operations: readonly ClientAccess['operation'][],
+    fits: (request: Request) => boolean,
+    answer: (view: JobView, request: Request) => unknown,
+  ): ClientService {
+    const kindIn = (request: Request): string => {
+      checkRequest(request, typeof request?.kind === 'string' && fits(request));
+      return request.kind;
+    };
+    return {
+      isAffectedBy: () => false,
+      authorize: async (request: Request, caller) =>
+        caller.demand(operations.map((operation) => ({ operation, name: kindIn(request) }))).then(() => request),
+      prepare(request: Request, wait: QueryWait) {
+        index.wakes(kindIn(request), wait);
+        return (state) => {
+          const view = index.viewOf(state);
+          return view && answer(view, request);
+        };
+      },
+    };
+  }
+  return {
+    offers: service(handling, isDemand, (view, demand) => view.offer(demand)),
+    // It offers nothing, so a process can withdraw it at any time.
+    news: service<Demand & Outlook>(handling, isDemand, (view, known) => view.hasNews(known) || undefined),
+    job: service<{ kind: string; key: string }>(
+      listing,
+      ({ key }) => typeof key === 'string',
+      (view, { kind, key }) => view.get(kind, key),
+    ),
+    jobs: service(listing, isRange, (view, range) => view.page(range)),
+    kinds: {
+      ...service(
+        listing,
+        ({ kind }) => kind === '',
+        (view) => view.kinds(),
+      ),
+      screen: (kinds: readonly JobKindStatus[], _, { shown }) =>
+        shown({ operation: 'listJobs', name: '' }, kinds, ({ kind }) => [{ operation: 'listJobs', name: kind }]),
+    },
+  };
+}

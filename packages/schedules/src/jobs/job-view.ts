@@ -1,0 +1,163 @@
+import { jobLockOf, jobsMap, leasesIn, mapsIn, type SortedKeys, type StoredKey } from '@paxakos/coordination';
+import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
+import { isoOf } from '../record/schedule-record.ts';
+import { unclaimedMsMax } from '../reports/schedule-status.ts';
+import type { JobLine, LinedJob } from './job-line.ts';
+import type { StoredJob } from './job-record.ts';
+
+/** An answer has at most this many jobs, which is about 1 MiB. */
+export const answerJobsMax = 64;
+/** For this many milliseconds, a member offers a job to no second process. */
+const offerMs = 1_000;
+const kindsMax = 1_000;
+
+/** The request of a process that handles a kind. */
+export interface Demand {
+  readonly kind: string;
+  /** The time that the cluster has reached. */
+  readonly now: number;
+  /** The number of jobs that the process can start. */
+  readonly count: number;
+  /** The keys that the process runs, each with the plan that it has seen last. 0 stands for none. */
+  readonly own: readonly (readonly [key: string, plan: number])[];
+}
+
+/** Tells a process when to ask again. */
+export interface Outlook {
+  readonly nextAt: number | null;
+  /** True if another process has a due job, and may die. */
+  readonly isShared: boolean;
+}
+
+export interface Supply<Job = StoredJob> extends Outlook {
+  readonly offers: readonly Job[];
+  /** Those of the own keys that have another plan by now, and the token of the run that has made it. 0 stands for none. */
+  readonly changed: readonly (readonly [key: string, plan: number, by: number])[];
+}
+
+export interface JobRange {
+  readonly kind: string;
+  readonly state: JobStatus['state'] | null;
+  readonly after: string;
+  readonly count: number;
+}
+
+interface MemberTime {
+  readonly wall: number;
+  readonly monotonic: number;
+}
+
+/** The jobs and their locks at one moment. Its calls take no longer if more jobs wait. */
+export class JobView {
+  readonly #state: unknown;
+  readonly #lines: ReadonlyMap<string, JobLine>;
+  readonly #kinds: SortedKeys;
+  readonly #time: MemberTime;
+
+  constructor(state: unknown, lines: ReadonlyMap<string, JobLine>, kinds: SortedKeys, time: MemberTime) {
+    this.#state = state;
+    this.#lines = lines;
+    this.#kinds = kinds;
+    this.#time = time;
+  }
+
+  offer(demand: Demand): Supply {
+    const supply = this.#supplyFor(demand);
+    for (const job of supply.offers) job.offeredAt = this.#time.monotonic;
+    return { ...supply, offers: supply.offers.map((job) => this.#stored(demand.kind, job)) };
+  }
+
+  /** Returns true if a process with this outlook should ask again now. */
+  hasNews(known: Demand & Outlook): boolean {
+    const { offers, changed, nextAt, isShared } = this.#supplyFor(known);
+    const isSooner = nextAt !== null && (known.nextAt === null || nextAt < known.nextAt);
+    return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);
+  }
+
+  #supplyFor({ kind, now, count, own }: Demand): Supply<LinedJob> {
+    const line = this.#lines.get(kind);
+    const changed = own.flatMap(([key, seen]) => {
+      const { plan = 0, by = 0 } = line?.byKey.get(key) ?? {};
+      return plan === seen ? [] : [[key, plan, by] as const];
+    });
+    const running = new Map(own);
+    const offers: LinedJob[] = [];
+    let isShared = false;
+    for (const job of line?.inOrder(now) ?? []) {
+      if (offers.length >= count) break;
+      if (job.part === 'dated' && job.dueAt > now) return { offers, changed, isShared, nextAt: job.dueAt };
+      if (running.has(job.key)) continue;
+      if (this.#time.monotonic < job.offeredAt + offerMs || this.#holderOf(kind, job) !== undefined) isShared = true;
+      else offers.push(job);
+    }
+    return { offers, changed, isShared, nextAt: null };
+  }
+
+  get(kind: string, key: string): StoredJob | null {
+    const job = this.#lines.get(kind)?.byKey.get(key);
+    return job === undefined ? null : this.#stored(kind, job);
+  }
+
+  page(range: JobRange): readonly StoredJob[] {
+    const { kind, state, count } = range;
+    const page: StoredJob[] = [];
+    for (const job of this.#candidatesFor(range))
+      if ((state === null || this.#stateOf(kind, job) === state) && page.push(this.#stored(kind, job)) >= count) break;
+    return page;
+  }
+
+  *#candidatesFor({ kind, state, after }: JobRange): IterableIterator<LinedJob> {
+    const line = this.#lines.get(kind);
+    if (line === undefined) return;
+    if (state === 'failed') return yield* line.failedAfter(after);
+    if (state === 'running')
+      return yield* [...line.claimed]
+        .filter(({ key }) => key > after)
+        .sort((one, other) => (one.key < other.key ? -1 : 1));
+    if (state === 'waiting') return yield* line.unfailedAfter(after);
+    const prefix = `${kind}\n`;
+    for (const { key } of mapsIn(this.#state).range({
+      map: jobsMap,
+      prefix,
+      after: prefix + after,
+      limit: answerJobsMax,
+    }))
+      yield line.byKey.get(key.slice(prefix.length)) as LinedJob;
+  }
+
+  kinds(): readonly JobKindStatus[] {
+    const statuses: JobKindStatus[] = [];
+    for (const kind of this.#kinds.from('')) if (statuses.push(this.#statusOf(kind)) >= kindsMax) break;
+    return statuses;
+  }
+
+  #statusOf(kind: string): JobKindStatus {
+    const { wall, monotonic } = this.#time;
+    const line = this.#lines.get(kind) as JobLine;
+    const running = [...line.claimed].filter((job) => this.#stateOf(kind, job) === 'running').length;
+    const failed = line.failedCount;
+    const counts = { kind, waiting: line.byKey.size - running - failed, running, failed };
+    for (const job of line.inOrder(wall)) {
+      if (this.#holderOf(kind, job) !== undefined) continue;
+      const isOverdue = running === 0 && monotonic >= line.excusedUntil && wall >= job.dueAt + unclaimedMsMax;
+      return { ...counts, nextAt: isoOf(job.dueAt), isOverdue };
+    }
+    return { ...counts, nextAt: null, isOverdue: false };
+  }
+
+  /** Returns the token of the job's lock. Its holder may still run a former plan. */
+  #holderOf(kind: string, { key }: LinedJob): number | undefined {
+    return leasesIn(this.#state).holderOf(jobLockOf(`${kind}\n${key}`))?.token;
+  }
+
+  #stateOf(kind: string, job: LinedJob): JobStatus['state'] {
+    if (job.part === 'failed') return 'failed';
+    return job.token !== undefined && job.token === this.#holderOf(kind, job) ? 'running' : 'waiting';
+  }
+
+  #stored(kind: string, job: LinedJob): StoredJob {
+    const { version, value } = mapsIn(this.#state).get(jobsMap, `${kind}\n${job.key}`) as Required<StoredKey>;
+    // A copy of a view would contain its whole page.
+    return { key: job.key, version, value: value.slice(), state: this.#stateOf(kind, job) };
+  }
+}

@@ -1,0 +1,74 @@
+import {
+  type ClientServices,
+  checkWithMaps,
+  jobsMap,
+  leasesIn,
+  type MemberContext,
+  reservedNames,
+} from '@paxakos/coordination';
+import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import type { JobIndex } from '../jobs/job-index.ts';
+import { lockOf } from '../record/schedule-store.ts';
+import { ScheduleTotals } from './schedule-totals.ts';
+
+/** A member that has just started gives the processes this many milliseconds to take what has become due meanwhile. */
+const startMs = 5_000;
+const namedMax = 5;
+const remedy =
+  'start a process that calls schedules.handle() or schedules.run() for it, or else cancel the jobs or remove the schedule';
+
+/** Warns of due jobs and ticks that no process takes, and adds that problem to the health of the member and of its clients. */
+export function watchOverdueWork(context: MemberContext, index: JobIndex, wallClock: () => number): void {
+  const { clock, host } = context;
+  const { clients } = host.uses as { readonly clients?: ClientServices };
+  let startedAt: number | undefined;
+  let overdue: readonly string[] = [];
+  const text = (): string =>
+    `no process takes overdue work: ${overdue.slice(0, namedMax).join(', ')}${overdue.length > namedMax ? ', and more' : ''}`;
+  host.problems?.add((): DecorationProblem | undefined => {
+    if (overdue.length === 0) return undefined;
+    // Every client can read this text, also one from which `authorize` hides these names.
+    const message = clients?.isRestricted
+      ? 'no process takes overdue work, which the log of each member names'
+      : text();
+    return { code: 'workOverdue', message, remedy, isTolerated: true };
+  });
+  const check = async (hasSchedules: boolean): Promise<void> => {
+    const former = overdue;
+    const kinds = (await index.read((view) => view.kinds(), [])) ?? [];
+    const schedules = hasSchedules ? await untaken(context, wallClock).catch(() => []) : [];
+    overdue = [
+      ...kinds.filter(({ isOverdue }) => isOverdue).map(({ kind }) => `jobs of the kind ${showText(kind)}`),
+      ...schedules.map((name) => `the schedule ${showText(name)}`),
+    ];
+    if (overdue.slice(0, namedMax).some((each) => !former.includes(each)))
+      host.reportTrouble({ type: 'warning', reason: `${text()}. To mend that, ${remedy}` });
+  };
+  let checking: Promise<void> | undefined;
+  checkWithMaps(host, (maps) => {
+    startedAt ??= clock.now();
+    const hasSchedules = maps.sizeOf(reservedNames.schedules.map.name) > 0 && clock.now() >= startedAt + startMs;
+    if (!hasSchedules && maps.sizeOf(jobsMap) + overdue.length === 0) return;
+    if (checking !== undefined) return;
+    checking = check(hasSchedules).finally(() => {
+      checking = undefined;
+    });
+  });
+}
+
+/** Resolves to the first overdue schedules that no living process runs. Rejects while the node has no state. */
+async function untaken(context: MemberContext, wallClock: () => number): Promise<readonly string[]> {
+  const totals = await ScheduleTotals.of(context).read();
+  return context.host.node.read(
+    (state) => {
+      const now = wallClock();
+      const names: string[] = [];
+      for (const { name, lanes, untakenFrom } of totals?.overdueAt(now) ?? []) {
+        const isRun = lanes.some((lane) => leasesIn(state).holderOf(lockOf(name, lane)) !== undefined);
+        if (!isRun && now >= untakenFrom && names.push(name) > namedMax) break;
+      }
+      return names;
+    },
+    { consistency: 'stale' },
+  );
+}

@@ -1,0 +1,98 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import { pause, whenAborted } from '@paxakos/core/plugin-kit';
+import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
+import { followFakeTime, type Sleeper } from './fake-advance.ts';
+import type { CallParts } from './job-call.ts';
+import type { RunPolicy } from './run-arguments.ts';
+import { Alarm, abortable } from './waiting.ts';
+
+export interface WorkParts extends CallParts {
+  readonly clusterClock: ClusterClock;
+  /** Aborted when the process begins to stop. */
+  readonly stopping: AbortSignal;
+}
+
+/** The time for which a loop waits after an error, in milliseconds. */
+const errorMs = 1_000;
+
+/** The codes of the errors that end a loop. */
+const finalCodes: readonly string[] = [
+  'PAXAKOS_DECORATION_DISABLED',
+  'PAXAKOS_FORBIDDEN',
+  'PAXAKOS_OCCUPIED',
+  'PAXAKOS_EXILED',
+  'PAXAKOS_OUTDATED',
+];
+/** These end it only while it is new. */
+const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
+
+/** The life of one call of `run` or `handle`: it takes turns and sleeps between them, until a stop, a withdrawal or a final error. */
+export abstract class WorkLoop implements Sleeper {
+  readonly ending: AbortSignal;
+  protected readonly alarm: Alarm;
+  /** Set while the loop sleeps with nothing to do. */
+  protected idleUntil: number | undefined;
+  readonly #parts: WorkParts;
+  readonly #policy: RunPolicy;
+  readonly #ending = new AbortController();
+  #failure: { readonly error: unknown } | undefined;
+
+  constructor(parts: WorkParts, policy: RunPolicy) {
+    this.#parts = parts;
+    this.#policy = policy;
+    this.ending = this.#ending.signal;
+    this.alarm = new Alarm(parts.clock);
+  }
+
+  abstract get wakeAt(): number | undefined;
+  abstract get jobs(): Iterable<object>;
+  protected abstract get isNew(): boolean;
+  /** Resolves to the time until the next turn, in milliseconds. */
+  protected abstract turn(): Promise<number>;
+  /** Resolves once the runs of this process have ended, or are given up. */
+  protected abstract close(): Promise<void>;
+
+  get isEnding(): boolean {
+    return this.ending.aborted;
+  }
+
+  readonly wake = (): void => {
+    this.idleUntil = undefined;
+    this.alarm.ring();
+  };
+
+  async run(): Promise<void> {
+    const { clusterClock, stopping } = this.#parts;
+    const ends = [stopping, this.#policy.signal].map((signal) => whenAborted(signal, () => this.end(signal?.reason)));
+    ends.push(clusterClock.follow(this.wake), followFakeTime(this));
+    while (!this.isEnding) {
+      this.idleUntil = undefined;
+      await this.turn().then(
+        (ms) => this.alarm.sleep(this.isEnding ? 0 : ms),
+        (error: unknown) => this.onError(error),
+      );
+    }
+    for (const end of ends) end();
+    await this.close();
+    if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
+  readTime(): Promise<ClusterTime> {
+    return abortable(this.#parts.clusterClock.read(), this.ending);
+  }
+
+  async onError(error: unknown): Promise<void> {
+    if (this.isEnding || isPaxakosError(error, 'PAXAKOS_ABORTED')) return;
+    if (!isPaxakosError(error) || finalCodes.includes(error.code) || (this.isNew && setupCodes.includes(error.code))) {
+      this.#failure = { error };
+      return this.end(error);
+    }
+    this.#parts.reports.delayed(this.#policy, error);
+    await pause(this.#parts.clock, errorMs, this.ending);
+  }
+
+  protected end(reason: unknown): void {
+    this.#ending.abort(reason);
+    this.wake();
+  }
+}
