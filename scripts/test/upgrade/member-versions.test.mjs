@@ -18,13 +18,14 @@ const [entrance, storage, newest] = process.argv.slice(2);
 const partsOf = (version) => {
   const create = (count = 0) => ({ apply: applyWith({ add: ({ note = null }) => [version, ++count, note] }), freeze: () => count });
   const add = { '~standard': { version: 1, validate: (value) => ({ value: version === 1 ? {} : value }) } };
-  return { version, state: { create, thaw: create }, schemas: { add } };
+  return { version, state: { create, thaw: create }, schemas: { add }, queries: { twice: (_, number) => 2 * number } };
 };
 const previous = defineMember(partsOf(1));
 const member = newest === '1' ? previous : defineMember({ ...partsOf(2), previous });
 const options = { storage, member, logger: false, stopOnSignals: true };
 const starting = entrance === 'node' ? startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:' }) : startReplica(options);
 process.on('message', async (fields) => {
+  if (Array.isArray(fields)) return process.send(await Promise.all(fields.map(async (number) => (await starting).query('twice', number))));
   const commit = await (await starting).append({ id: crypto.randomUUID(), type: 'add', ...fields });
   process.send(await commit.applied());
 });
@@ -39,17 +40,26 @@ test.after.always('clean up', () => {
   for (const folder of [former, present]) rmSync(folder, { recursive: true, force: true });
 });
 
-async function start(t, folder, entrance, expected = 'ready') {
-  const args = [entrance, join(present, entrance), folder === former ? '1' : '2'];
+async function start(t, folder, entrance, expected = 'ready', version = folder === former ? '1' : '2') {
+  const args = [entrance, join(present, entrance), version];
   const child = fork(join(folder, 'app.mjs'), args, { execArgv: [] });
   t.teardown(() => child.kill('SIGKILL'));
   const answer = async () => (await once(child, 'message', { signal: AbortSignal.timeout(60_000) }))[0];
   t.is(await answer(), expected);
   return {
     add: (fields = {}) => child.send(fields) && answer(),
+    twice: (numbers) => child.send(numbers) && answer(),
     end: (signal) => child.kill(signal) && once(child, 'exit'),
   };
 }
+
+test.serial('queries that overlap are answered by a host of 9ab94b9a, and for its clients', async (t) => {
+  const [old, young] = [await start(t, former, 'queries'), await start(t, present, 'queries', 'ready', '1')];
+  for (const _ of ['refused as a batch', 'sent alone']) t.deepEqual(await young.twice([1, 2, 3]), [2, 4, 6]);
+  await old.end('SIGKILL');
+  t.deepEqual(await young.twice([4, 5]), [8, 10]);
+  t.deepEqual(await (await start(t, former, 'queries')).twice([6, 7]), [12, 14]);
+});
 
 test.serial(
   'H109: a new field waits for the end of a host of 9ab94b9a, which then refuses the directory',

@@ -1,7 +1,16 @@
 // Goal: the messages of queries and of the exchange of types never change without a new version or name.
 import { readFileSync } from 'node:fs';
 import { jsonCodec } from '@paxakos/core';
+import { ByteWriter } from '@paxakos/core/plugin-kit';
 import test from 'ava';
+import {
+  type BatchAnswer,
+  batchService,
+  decodeAnswers,
+  decodeQueries,
+  encodeQueries,
+  writeAnswer,
+} from '../../src/own/batches/batch-messages.ts';
 import { decodeTypesMessage, encodeTypesMessage, type TypesMessage } from '../../src/own/peer-types.ts';
 import { type QueryAnswer, type QueryMessage, queryService } from '../../src/own/query-messages.ts';
 import { digestOf } from '../../src/state/bytes-digest.ts';
@@ -26,4 +35,16 @@ test('golden: the messages of a member definition', (t) => {
     failure: text({ type: 'failure', reason: 'thrown', problem: 'p', cause: { name: 'E', message: 'm', code: 'c' } }),
   };
   t.deepEqual(samples, JSON.parse(readFileSync('test/golden/own-1.json', 'utf8')));
+});
+
+test('golden: a batch of queries, and its answers', (t) => {
+  const queries = [{ name: 'a', argument: value }, { name: 'b' }];
+  const answers: readonly BatchAnswer[] = [{ type: 'result', value }, { type: 'result' }, 'alone'];
+  const writer = new ByteWriter();
+  for (const answer of answers) writeAnswer(writer, answer);
+  t.deepEqual([decodeQueries(encodeQueries(queries)), decodeAnswers(writer.view())], [queries, answers]);
+  const [request, answer] = [encodeQueries(queries), writer.view()].map((bytes) => Buffer.from(bytes).toString('hex'));
+  t.deepEqual({ batchService, request, answer }, JSON.parse(readFileSync('test/golden/query-batches-1.json', 'utf8')));
+  for (const malformed of [encodeQueries(queries).subarray(0, 4), encodeQueries(Array(65).fill({ name: 'a' })), 'a'])
+    t.deepEqual(decodeQueries(malformed), []);
 });

@@ -21,6 +21,7 @@ import {
 } from '@paxakos/core/contracts';
 import {
   backoff,
+  encodeWithin,
   errorOfWire,
   isAppendError,
   OutcomeSlot,
@@ -194,10 +195,9 @@ export class ClusterConnection implements ClusterLink {
         'pass a short string that no other entry has, such as crypto.randomUUID()',
       );
     const { id, ...rest } = entry;
-    // Keeps a copy, because some codecs reuse their output buffer.
-    const payload = new Uint8Array(this.codec.encode(rest));
-    if (payload.length <= entryBytesMax) return { entryId: id, payload };
-    throw new InvalidError('entry', entry, 'a client can append up to 16 MiB at once', `has ${payload.length} bytes`);
+    const payload = encodeWithin(this.codec, rest, entryBytesMax);
+    if (payload !== undefined) return { entryId: id, payload };
+    throw new InvalidError('entry', entry, 'a client can append up to 16 MiB at once', 'has too many bytes');
   }
 
   async query<Value>(

@@ -6,18 +6,26 @@ import type { Answer } from '../wire/member-message.ts';
 import type { ArrivalOrder } from './arrival-order.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { EntryContent } from './entry-content.ts';
+import type { OutcomeEncoder } from './outcome-encoder.ts';
 
 const retryDefault = backoff();
 
+/** What the attempts of all clients share. */
+export interface AttemptParts {
+  readonly host: DecorationHost;
+  readonly policy: ClientPolicy;
+  readonly outcomes: OutcomeEncoder;
+}
+
 /** Checks the append of a client, and makes one attempt with the client's bytes. Except in an outage, the client tries again. */
 export async function attemptFor(
-  host: DecorationHost,
-  policy: ClientPolicy,
+  { host, policy, outcomes }: AttemptParts,
   order: ArrivalOrder,
   { entryId, payload, ticket, isAttempt, description }: AppendRequest,
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
+  const { excesses } = outcomes;
   // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
   const sent = forwardedEntry(entryId, payload.slice(), codec);
   const content = new EntryContent(sent, payload);
@@ -33,24 +41,18 @@ export async function attemptFor(
     return delayMs;
   };
   const options = { session: ticket, signal: caller.signal, ...(isAttempt && { retry: once }) };
-  const appending = content.isIn(entry)
-    ? host.appendEncoded(entry, payload, options)
-    : host.node.append(entry, options);
-  return appending.then(
-    (commit) => answerOf(commit, host),
-    (error: unknown) => {
-      if (!isRetryable) throw error;
-      return { type: 'failure', error: wireErrorOf(error, codec), isRetryable };
-    },
-  );
-}
-
-async function answerOf(commit: Commit<unknown>, { codec }: DecorationHost): Promise<Answer> {
+  let commit: Commit<unknown>;
+  try {
+    commit = await (content.isIn(entry)
+      ? host.appendEncoded(entry, payload, options)
+      : host.node.append(entry, options));
+  } catch (error) {
+    if (!isRetryable) throw error;
+    return { type: 'failure', error: wireErrorOf(error, codec), isRetryable };
+  }
   const { round } = commit;
   try {
-    const outcome = await commit.applied();
-    // Keeps a copy, because some codecs reuse their output buffer.
-    return { type: 'value', round, value: outcome === undefined ? undefined : new Uint8Array(codec.encode(outcome)) };
+    return { type: 'value', round, value: outcomes.encode(await commit.applied(), excesses) };
   } catch (error) {
     return { type: 'noOutcome', round, error: wireErrorOf(error, codec) };
   }

@@ -23,10 +23,11 @@ import {
 } from '../wire/client-message.ts';
 import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement } from '../wire/member-message.ts';
 import { AnswerWindows, type SentAnswer } from './answer-windows.ts';
-import { attemptFor } from './client-attempt.ts';
+import { type AttemptParts, attemptFor } from './client-attempt.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { ClientRoll } from './client-roll.ts';
 import { type ClientTable, clientIdleMs, type KnownClient, type RunningRequest, watchesFull } from './client-table.ts';
+import { OutcomeEncoder } from './outcome-encoder.ts';
 import type { QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
@@ -49,6 +50,7 @@ export class ClientServer {
   readonly #table: ClientTable;
   readonly #queries: QueryRunner;
   readonly #policy: ClientPolicy;
+  readonly #attempts: AttemptParts;
   readonly #roll: ClientRoll;
   readonly #answers: AnswerWindows;
   /** The members that the clients on the roll know of, and the timer that tells them of a change. */
@@ -65,6 +67,7 @@ export class ClientServer {
     this.#table = table;
     this.#queries = queries;
     this.#policy = policy;
+    this.#attempts = { host, policy, outcomes: new OutcomeEncoder(host.codec) };
     this.#roll = new ClientRoll(host.clock);
     const answerWith = (client: KnownClient, id: number, answer: Answer): SentAnswer => {
       table.end(client, id, answer);
@@ -217,7 +220,7 @@ export class ClientServer {
     const caller = this.#policy.callerOf(sender, signal);
     const running =
       message.type === 'append'
-        ? attemptFor(this.#host, this.#policy, client.order, message, caller)
+        ? attemptFor(this.#attempts, client.order, message, caller)
         : this.#queries.run(message, caller, {
             lines: client.lines,
             isBackedUp: this.#answers.isBackedUp.bind(this.#answers, client),

@@ -4,6 +4,7 @@ import { isNewWatch, openMax, type RequestMessage, toggled } from '../wire/clien
 import type { Answer } from '../wire/member-message.ts';
 import { ArrivalOrder } from './arrival-order.ts';
 import type { QueryLine } from './query-turns.ts';
+import { type Cancellation, SpareSignals } from './spare-signals.ts';
 
 /** The limits of one member: its clients, and the number and the total size of their calls. Their watches have as much again. */
 const clientsMax = 4_096;
@@ -31,7 +32,7 @@ export const watchesFull: DecorationProblem = {
 
 /** A request that has no answer yet. */
 export interface RunningRequest {
-  readonly cancel: AbortController;
+  readonly cancel: Cancellation;
   readonly bytes: number;
   readonly isAppend: boolean;
   readonly isWatch: boolean;
@@ -63,6 +64,7 @@ export interface KnownClient {
 export class ClientTable {
   readonly #clock: Clock;
   readonly #timer: DueTimer;
+  readonly #signals = new SpareSignals();
   /** The client that has been silent for the longest time comes first. */
   readonly #clients = new Map<string, KnownClient>();
   /** The time of each goodbye, the oldest first. A late copy of an append must not run, because its answer is forgotten. */
@@ -159,7 +161,7 @@ export class ClientTable {
   begin(client: KnownClient, message: RequestMessage): RunningRequest {
     const { id, payload, type } = message;
     const request = {
-      cancel: new AbortController(),
+      cancel: type === 'append' ? this.#signals.take() : new AbortController(),
       bytes: payload.length,
       isAppend: type === 'append',
       isWatch: isWatch(message),
@@ -181,6 +183,7 @@ export class ClientTable {
     count(request.isWatch ? this.#watches : this.#calls, -1, request.bytes);
     if (!request.isAppend) return;
     count(this.#calls, 1, bytesOf(answer));
+    this.#signals.giveBack(request.cancel);
     client.appends.answer(id, answer, this.#clock.now());
   }
 
