@@ -1,4 +1,5 @@
 import { adminMutants } from './admin-mutants.mjs';
+import { callMutants } from './call-mutants.mjs';
 import { censusMutants } from './census-mutants.mjs';
 import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
@@ -54,6 +55,7 @@ export const allMutants = [
   ...replicaMutants,
   ...censusMutants,
   ...memberMutants,
+  ...callMutants,
   ...versionMutants,
   ...editMutants,
   ...scheduleMutants,

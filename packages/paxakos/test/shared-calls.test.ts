@@ -167,3 +167,13 @@ test('append: an abort reaches neither an append beside it nor a later one', asy
   t.deepEqual(await clock.run(appendAll(new AbortController().signal)), [6, 7, 8]);
   t.deepEqual([signals.length, new Set(signals).size], [9, 4]);
 });
+
+test('append: what one client says of its fields does not apply to the next append', async (t) => {
+  const validate = (fields: unknown) => ({ value: { to: 'ada', cents: Number(Object(fields).cents) } });
+  const dropping = defineMember({ state, schemas: { pay: { '~standard': { version: 1, validate } } } });
+  const cluster = await new MemberCluster(['a']).startAll(dropping);
+  const [defined, plain] = [await cluster.connect(dropping), await cluster.connect()];
+  await cluster.clock.run(defined.append(pay('ada', 1)));
+  const commit = await cluster.clock.run(plain.append({ ...pay('ada', 1), note: 'dropped' }));
+  t.is(await commit.applied(), 2);
+});

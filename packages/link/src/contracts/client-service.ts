@@ -64,7 +64,7 @@ export interface EntryDescription {
 /** The client that has sent a request. */
 export interface ClientCaller {
   readonly id: NodeId;
-  /** Aborted when the client no longer waits for the request. */
+  /** Aborted when the client no longer waits for the request. Once an append has its answer, a later one may get its signal. */
   readonly signal: AbortSignal;
   /** False if the member allows everything, so that `demand` need not be called. */
   readonly isRestricted: boolean;

@@ -1,9 +1,12 @@
 import { type AnyLogEntry, type Commit, InvalidError } from '@paxakos/core/contracts';
-import { checkNames, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { checkNames, encodeWithin, wireErrorOf } from '@paxakos/core/plugin-kit';
 import type { ClusterLink, EntryDescription } from '@paxakos/link';
 import { andThen, inOrder } from '../in-order.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, tooNewFor } from './dropped-fields.ts';
+
+/** The link refuses a larger entry, so that needs no copy. */
+const entryBytesMax = 16 * 1024 * 1024;
 
 /**
  * Returns the `append` of a client that has a definition. It tells the member which fields the client's own schema drops, so that an older
@@ -54,7 +57,8 @@ export function describedAppends(
 function copyOf({ codec }: ClusterLink, entry: AnyLogEntry): AnyLogEntry {
   try {
     const { id, ...rest } = entry;
-    return { ...(codec.decode(new Uint8Array(codec.encode(rest))) as AnyLogEntry), id };
+    const bytes = encodeWithin(codec, rest, entryBytesMax);
+    return bytes === undefined ? entry : { ...(codec.decode(bytes) as AnyLogEntry), id };
   } catch {
     // The append fails in the same way.
     return entry;

@@ -1,0 +1,44 @@
+// Bugs in calls that share their work, and in the limits of encoded values.
+import { mutantsOf } from './mutants-of.mjs';
+
+const at = (file, tests, ...changes) => mutantsOf(`packages/${file}.ts`, changes, tests);
+const [shared, huge] = [
+  ['paxakos', 'shared-calls'],
+  ['paxakos', 'huge-values'],
+];
+
+export const callMutants = [
+  ...at(
+    'core/src/bytes/encode-within',
+    ['core', 'plugin-kit/encode-within'],
+    ['H114 a huge value is encoded before it is refused', "'writesJson' in", "'nothing' in"],
+  ),
+  ...at(
+    'coordination/src/own/batches/serve-batches',
+    shared,
+    ['H114 a batch runs a query that authorize refuses', 'onVerdict(at, withheld)', 'onVerdict(at, query)'],
+    ['H114 a batch runs a query without a verdict', 'queries.map(() => withheld)', '[...queries]'],
+    ['H114 a batch of slow queries blocks its member', 'const answerMs = 4;', 'const answerMs = 1e9;'],
+    ['H114 the answer to a batch has any size', 'resultBytesMax / 2', 'resultBytesMax * 99'],
+  ),
+  ...at('coordination/src/own/batches/serve-batches', huge, [
+    'H114 a query gets the refusal of another argument',
+    'refused.query.argument,',
+    'query.argument,',
+  ]),
+  ...at(
+    'coordination/src/own/type-gate',
+    ['paxakos', 'new-entry-types'],
+    ['H114 an entry skips the gate while an earlier one waits', ' && ordered.isIdle()', ''],
+  ),
+  ...at('coordination/src/own/version-layers', shared, [
+    'H114 an append inherits the description of another',
+    'void appends?.descriptions.set(signal, description)',
+    'void (description && appends?.descriptions.set(signal, description))',
+  ]),
+  ...at('link/src/member/spare-signals', shared, [
+    'H114 an append inherits an aborted signal',
+    ' || spare.signal.aborted',
+    '',
+  ]),
+];
