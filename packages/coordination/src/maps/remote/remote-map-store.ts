@@ -6,7 +6,7 @@ import { idOf, type KeyAddress, type KeyRange, type KeySelection } from '../../s
 import type { MapItem } from '../../state/map-entry.ts';
 import type { MapUsage } from '../../state/map-room.ts';
 import type { ChangeContent, ItemSource, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from '../map-store.ts';
-import type { ChangeBatch } from '../watches/waiting-watches.ts';
+import { ChangeRequests } from './change-requests.ts';
 import { KeyFetcher } from './key-fetcher.ts';
 import { readKeysMax } from './key-query.ts';
 import type { ItemPage, SelectionRequest } from './map-pages.ts';
@@ -25,6 +25,7 @@ export class RemoteMapStore implements MapStore {
   readonly #link: ClusterLink;
   readonly #append: ReturnType<ClusterLink['createAppender']>;
   readonly #fetchers: Readonly<Record<'stale' | 'linearizable', KeyFetcher>>;
+  readonly #changes: ChangeRequests;
   #format = 1;
   #formatDueAt = Number.NEGATIVE_INFINITY;
 
@@ -33,6 +34,7 @@ export class RemoteMapStore implements MapStore {
     this.signal = link.signal;
     this.closed = link.closed ?? link.signal;
     this.#link = link;
+    this.#changes = new ChangeRequests(link);
     this.#append = link.createAppender();
     this.#fetchers = { stale: new KeyFetcher(link, 'stale'), linearizable: new KeyFetcher(link, 'linearizable') };
   }
@@ -87,11 +89,11 @@ export class RemoteMapStore implements MapStore {
 
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void {
     const ending = new AbortController();
-    const options = { mode: 'waiting', signal: ending.signal } as const;
+    const options = { mode: 'waiting', isShared: true, signal: ending.signal } as const;
     const run = async (): Promise<void> => {
       let after = await this.#begin({ ...selection, isWatch: true }, start, receiver, options);
       while (!ending.signal.aborted) {
-        const { value } = await this.#link.query<ChangeBatch>('maps/changes', { ...selection, after }, options);
+        const value = await this.#changes.next(selection, after, options);
         if (value.changes === null)
           throw new MapCompactedError(selection.map, after, value.isUnreached === true ? 'unreached' : 'forgotten');
         for (const change of value.changes) receiver.add(change);
