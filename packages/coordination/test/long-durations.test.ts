@@ -23,3 +23,22 @@ for (const kind of ['member', 'client'])
     t.is((await clock.run(maps.stock.entries())).length, 3);
     await t.throwsAsync(maps.stock.set('k', 1, { ttlMs: longMsMax + 1 }), { code: 'PAXAKOS_INVALID' });
   });
+
+for (const kind of ['member', 'client'])
+  test(`a ttlMs with two readings gets a message that names both, on a ${kind}`, async (t) => {
+    const cluster = await startedCluster();
+    const reasons: unknown[] = [];
+    const note = ({ trouble }: { trouble: { reason?: string } }) => void reasons.push(trouble.reason);
+    const [node, client] = [cluster.node('c'), await cluster.connect('w', 'c')];
+    node.on('trouble', note);
+    client.on('trouble', note);
+    const { stock } = (kind === 'member' ? node : client).maps;
+    for (const ttlMs of [60 * yearMs, Date.UTC(2027, 0), Date.UTC(2027, 1)])
+      await cluster.clock.run(stock.set('k', 1, { ttlMs }));
+    t.deepEqual(reasons, [
+      'set.ttlMs is 1798761600000 in map stock, which counts as 57 years, and not as the date 2027-01-01T00:00:00.000Z: for that date, subtract Date.now()',
+    ]);
+    await t.throwsAsync(stock.set('k', 1, { ttlMs: '6M' as never }), {
+      message: /6 minutes are 360000, and 6 months about 15552000000$/,
+    });
+  });

@@ -46,6 +46,8 @@ export interface MapStore {
   range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** Resolves to the limits of the maps and their use, after all committed changes. */
   usage(signal: AbortSignal | undefined): Promise<MapUsage>;
+  /** Emits a `trouble` event of this process. */
+  warn(reason: string): void;
   /** Passes the selected changes to `receiver` from now on, without waiting for it. Returns a function that ends this. */
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void;
   /** Resolves to the highest version of the format `maps`, up to `wanted`, that all members can apply. `isFresh` asks anew. */

@@ -140,7 +140,8 @@ export function mapsOver(
   codec: Codec,
   writer: ChangeWriter = new ChangeWriter(store),
 ): object {
-  const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema));
+  const warn = (reason: string): void => store.warn(reason);
+  const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema, warn));
   const pauses = new WorkPauses(store.clock);
   whenAborted(store.closed ?? store.signal, () => pauses.end());
   const transactions = new TransactionRunner(store, writer, pauses, formats);
@@ -152,7 +153,7 @@ export function mapsOver(
       transactions.run(withJobs(fn, hasJobs), options),
   };
   const opener: MapOpener = {
-    further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined), parts),
+    further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined, warn), parts),
     separate(name, own) {
       hasJobs ||= name === jobsMap;
       return mapsOver(

@@ -8,24 +8,37 @@ import type { KeyChange, SetOptions } from './versioned-map.ts';
 
 type Expiry = Pick<Increment, 'ttlMs' | 'keepTtl'>;
 
-/** Returns the options of a call that concern the time to live. Throws an `InvalidError` if one of them is invalid. */
-export function checkedExpiry(call: string, { ttlMs, keepTtl = false }: Pick<SetOptions, 'ttlMs' | 'keepTtl'>): Expiry {
-  if (ttlMs !== undefined) checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax);
-  if (typeof keepTtl !== 'boolean') throw new InvalidError(`${call}.keepTtl`, keepTtl, 'pass true or false');
-  return { ttlMs, keepTtl };
-}
+const yearMs = 365 * 86_400_000;
+
+/** True for a result of `Date.now()` from 2023 to 2049, unless it is a whole number of years. */
+const isLikeDate = (ms: number): boolean => ms > 1.7e12 && ms < 2.5e12 && ms % yearMs !== 0;
 
 /** Checks the keys and values of one map, and converts its values to bytes and back. */
 export class MapFormat<Value> {
   readonly name: string;
   readonly #codec: Codec;
   readonly #schema: ValueSchema<Value> | undefined;
+  #warnOnce: ((reason: string) => void) | undefined;
   #isCountedInState: boolean | undefined;
 
-  constructor(name: string, codec: Codec, schema: ValueSchema<Value> | undefined) {
+  constructor(name: string, codec: Codec, schema: ValueSchema<Value> | undefined, warn?: (reason: string) => void) {
     this.name = name;
     this.#codec = codec;
     this.#schema = schema;
+    this.#warnOnce = warn;
+  }
+
+  /** Returns the lifetime that the options of a call ask for. Throws an `InvalidError` if it is invalid. */
+  checkedExpiry(call: string, { ttlMs, keepTtl = false }: Pick<SetOptions, 'ttlMs' | 'keepTtl'>): Expiry {
+    if (ttlMs !== undefined && isLikeDate(checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax))) {
+      const readings = `counts as ${Math.round(ttlMs / yearMs)} years, and not as the date ${new Date(ttlMs).toISOString()}`;
+      this.#warnOnce?.(
+        `${call}.ttlMs is ${ttlMs} in map ${this.name}, which ${readings}: for that date, subtract Date.now()`,
+      );
+      this.#warnOnce = undefined;
+    }
+    if (typeof keepTtl !== 'boolean') throw new InvalidError(`${call}.keepTtl`, keepTtl, 'pass true or false');
+    return { ttlMs, keepTtl };
   }
 
   /** True if the state can add to a value by itself. It knows neither the schema nor the codec. */

@@ -9,7 +9,7 @@ import { checkedSignal } from '../shared-call.ts';
 import { MapWatch } from '../watches/map-watch.ts';
 import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';
-import { checkedExpiry, type MapFormat } from './map-format.ts';
+import type { MapFormat } from './map-format.ts';
 import type {
   ClusterMap,
   DeleteOptions,
@@ -71,7 +71,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     checkNames('set', options, ['if', 'ttlMs', 'keepTtl', 'signal']);
     const signal = checkedSignal('set', options.signal);
     const transactionOf = this.#conditional('set', key, options);
-    const operation = this.#format.set(key, value, checkedExpiry('set', options));
+    const operation = this.#format.set(key, value, this.#format.checkedExpiry('set', options));
     const transaction = operation instanceof Promise ? operation.then(transactionOf) : transactionOf(operation);
     const { version } = await this.#parts.writer.commit(transaction, signal);
     return { version };
@@ -86,7 +86,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
       map: this.#format.name,
       key,
       by,
-      ...checkedExpiry('increment', options),
+      ...this.#format.checkedExpiry('increment', options),
     } as const;
     return increment(this.#parts, this.#format, step, checkedSignal('increment', options.signal));
   }

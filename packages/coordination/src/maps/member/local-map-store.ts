@@ -70,6 +70,10 @@ export class LocalMapStore implements MapStore {
     return this.lookUp((table) => [...table.range(range)], options);
   }
 
+  warn(reason: string): void {
+    this.#host.reportTrouble({ type: 'warning', reason });
+  }
+
   usage(signal: AbortSignal | undefined): Promise<MapUsage> {
     return this.lookUp((table) => table.room.usage, { consistency: 'linearizable', ...(signal && { signal }) });
   }

@@ -83,6 +83,10 @@ export class RemoteMapStore implements MapStore {
     return readRange(this.#link, range, { mode: modeOf(consistency), signal });
   }
 
+  warn(reason: string): void {
+    this.#link.reportTrouble?.({ type: 'warning', reason });
+  }
+
   async usage(signal: AbortSignal | undefined): Promise<MapUsage> {
     return (await this.#link.query<MapUsage>('maps/usage', null, { mode: 'linearizable', signal })).value;
   }

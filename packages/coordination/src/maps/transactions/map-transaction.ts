@@ -3,7 +3,7 @@ import { checkNames } from '@paxakos/core/plugin-kit';
 import { MapConflictError } from '@paxakos/errors';
 import { idOf } from '../../state/key-selection.ts';
 import type { CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
-import { checkedExpiry, type MapFormat } from '../calls/map-format.ts';
+import type { MapFormat } from '../calls/map-format.ts';
 import type { DeleteOptions, SetOptions } from '../calls/versioned-map.ts';
 import type { DraftView } from './shared-view.ts';
 
@@ -71,7 +71,7 @@ export class MapTransaction {
       },
       set: (key, value, options = {}) => {
         checkNames('transaction: set', options, ['if', 'ttlMs', 'keepTtl']);
-        const operation = format.set(key, value, checkedExpiry('set', options));
+        const operation = format.set(key, value, format.checkedExpiry('set', options));
         if (operation instanceof Promise) {
           operation.catch(() => {});
           throw new InvalidError(`schema of map ${map}`, undefined, 'use a synchronous one', 'is asynchronous');
