@@ -47,7 +47,7 @@ export const transactionMutants = [
     [
       'H110 the if option overlooks a pending change',
       'this.#hasSeenPending = this.#mustWait = true;',
-      'return { version: 1 };',
+      'this.#hasSeenPending = true;',
     ],
   ),
   ...of(
