@@ -77,7 +77,7 @@ test('maps: entries returns the content of one moment, even if the map changes b
   const { clock, network } = cluster;
   const client = await cluster.connect('w');
   const { config } = cluster.node('a').maps;
-  for (const key of ['gone', 'moved', 'kept', 'last'])
+  for (const key of ['gone', 'moved', 'kept', 'tail'])
     await clock.run(config.set(key, 'x'.repeat(key.length * 85_000)));
   network.link('w', 'a').set({ delayMs: 100 });
   const reading = client.maps.config.entries();
@@ -85,7 +85,7 @@ test('maps: entries returns the content of one moment, even if the map changes b
   await clock.run(Promise.all([config.delete('gone'), config.set('moved', 1)]));
   t.deepEqual(
     (await clock.run(reading)).map(({ key }) => key),
-    ['kept', 'last', 'moved'],
+    ['kept', 'tail', 'moved'],
   );
 });
 
