@@ -8,7 +8,7 @@ import type {
   VersionStatus,
 } from '@paxakos/coordination';
 import type { Member, NodeId, Status } from '@paxakos/core/contracts';
-import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
+import type { JobKindStatus, JobStatus, RunResult, ScheduleStatus } from '@paxakos/schedules';
 
 /** A problem. Its code is stable, but its texts may change in any release. */
 export interface Problem {
@@ -169,6 +169,28 @@ export interface HistoryAnswer {
   readonly runs: readonly RunResult[];
 }
 
+export interface JobKindsAnswer {
+  readonly kinds: readonly JobKindStatus[];
+}
+
+export interface JobsAnswer extends Page {
+  readonly jobs: readonly JobStatus[];
+}
+
+export interface JobAnswer {
+  readonly job: JobStatus | null;
+}
+
+export interface JobChangeAnswer {
+  /** False if the job did not exist, or if `retry` has found one that has not failed. */
+  readonly isChanged: boolean;
+}
+
+export interface JobSummaries extends Page {
+  /** Overdue kinds come first, and then those with failed jobs. With the token, the first ten have five running and five failed jobs each. */
+  readonly kinds: readonly (JobKindStatus & { readonly first: readonly Omit<JobStatus, 'data'>[] })[];
+}
+
 export interface MapsAnswer {
   readonly maps: readonly string[];
 }
@@ -224,6 +246,8 @@ export interface Overview {
   readonly elections: ElectionsAnswer | null;
   /** Overdue schedules come first. `histories` has the runs of each schedule, in the same order. */
   readonly schedules: (SchedulesAnswer & Page & { readonly histories?: readonly HistoryAnswer['runs'][] }) | null;
+  /** Absent if schedules are off. */
+  readonly jobs?: JobSummaries | null;
   readonly presence: PresenceAnswer | null;
   /** Absent if the decoration is off. */
   readonly maps?: MapSummaries | null;

@@ -79,6 +79,12 @@ export interface MapLimitsRequest {
   readonly bytesMax?: number;
 }
 
+/** The body of `/api/jobs/cancel` and `/api/jobs/retry`. */
+export interface JobChangeRequest {
+  readonly kind: string;
+  readonly key: string;
+}
+
 export interface TriggerRequest {
   readonly name: string;
 }

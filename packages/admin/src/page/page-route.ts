@@ -22,6 +22,7 @@ const html = `<!doctype html>
 <section id="locks" hidden></section>
 <section id="elections" hidden></section>
 <section id="schedules" hidden></section>
+<section id="jobs" hidden></section>
 <section id="presence" hidden></section>
 <section id="maps" hidden></section>
 <section id="recent" hidden></section>

@@ -163,6 +163,16 @@ const scheduleRow = ({ blockedTicks, counts, expression, isOverdue, isPaused, la
   last === null ? soft('none') : lastRun(last, histories?.[at]),
   [histories?.[at].length > 0 && strip(histories[at]), soft(Object.entries(counts).filter(([, count]) => count > 0).map(([outcome, count]) => number(count) + '\u00a0' + outcome).join(', ') || 'none')],
 ];
+const jobItem = ({ error, key, running }) =>
+  h('div', key, soft(running ? ' on ' + running.node + ' for ' + span(Date.now() - Date.parse(running.startedAt)) : error && ': ' + error));
+const jobsIn = (kind, state, tone) =>
+  kind[state] === 0 ? h('span.none', 'none') : [chip(number(kind[state]), tone), kind.first.filter((job) => job.state === state).map(jobItem)];
+const jobRow = (kind) => [
+  [kind.kind, kind.isOverdue && [' ', chip('overdue', 'bad')]],
+  kind.waiting === 0 ? h('span.none', 'none') : [number(kind.waiting), kind.nextAt && soft(' · due ' + timeOf(kind.nextAt))],
+  jobsIn(kind, 'running', 'lead'),
+  jobsIn(kind, 'failed', 'bad'),
+];
 const groupRow = ({ entries, name }) => [name, entries.length, some(entries, entries.length, ({ node, value }) => [node, valueOf(value)])];
 const mapItem = ({ key, value, valueBytes }) => [key, valueOf(value) || soft(' ' + number(valueBytes) + '\u00a0bytes')];
 const mapRow = ({ first, keyCount, name }, at, part, { takesToken }) => [name, number(keyCount), keyCount > 0 && first.length === 0 ? h('span.none', takesToken ? 'needs the token' : 'not shown') : some(first, keyCount, mapItem)];
@@ -170,12 +180,13 @@ const parts = {
   locks: ['locks', ['Lock', 'Holders', 'Waiters'], lockRow, 'No lock is held.'],
   elections: ['elections', ['Election', 'Elected', 'Candidates'], lockRow, 'No election has a candidate.'],
   schedules: ['schedules', ['Schedule', 'When', 'Next', 'Last run', 'Runs'], scheduleRow, 'No schedule exists.'],
+  jobs: ['kinds', ['Kind', 'Waiting', 'Running', 'Failed'], jobRow, 'No job is planned.'],
   presence: ['groups', ['Group', 'Live', 'Processes'], groupRow, 'No group has a process.'],
   maps: ['maps', ['Map', 'Keys', 'Content'], mapRow, 'No map has a key.'],
 };
 const lastOf = {};
 function showPart(name, overview) {
-  if (!overview.parts.includes(name) && !(name === 'maps' && name in overview)) return fill(name, '');
+  if (!overview.parts.includes(name) && !(['jobs', 'maps'].includes(name) && name in overview)) return fill(name, '');
   const [key, labels, rowOf, empty] = parts[name];
   const part = (lastOf[name] = overview[name] ?? (lastOf[name] && { ...lastOf[name], isStale: true }));
   const items = part?.[key] ?? [];

@@ -4,6 +4,7 @@ import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
+import { jobOverview, jobRoutes } from './job-routes.ts';
 import { mapSummaries } from './map-summaries.ts';
 import { scheduleOverview, scheduleRoutes } from './schedule-routes.ts';
 import { plainCluster, plainGroup, plainLock, plainProblem } from './without-values.ts';
@@ -77,11 +78,14 @@ async function overview(call: Call): Promise<Overview> {
   const parts = (['locks', 'elections', 'schedules', 'presence'] as const).filter((part) => node.host.uses[part]);
   const partOf = <Part>(part: (typeof parts)[number], read: () => Promise<Part>): Promise<Part | null> =>
     parts.includes(part) ? read().catch(() => null) : Promise.resolve(null);
-  const [{ status }, isStale, schedules] = await Promise.all([
+  const [{ status }, isStale, schedules, jobs] = await Promise.all([
     node.survey(),
     isStaleNow(call),
     partOf('schedules', () =>
       node.within(2 * answerMs, signal, (bound) => scheduleOverview(call, overviewRange.limit, bound)),
+    ),
+    partOf('schedules', () =>
+      node.within(2 * answerMs, signal, (bound) => jobOverview(call, overviewRange.limit, bound)),
     ),
   ]);
   const { limit } = overviewRange;
@@ -92,6 +96,7 @@ async function overview(call: Call): Promise<Overview> {
     locks: await partOf('locks', () => ownLocksOf(call, isStale)),
     elections: await partOf('elections', () => electionsOf(call, overviewRange, isStale)),
     schedules,
+    ...('jobKinds' in Object(node.host.uses.schedules) && { jobs }),
     presence: await partOf('presence', () => presenceOf(call, overviewRange, isStale)),
     ...(node.host.uses.maps && { maps: await mapSummaries(call, limit, isStale).catch(() => null) }),
     recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),
@@ -118,4 +123,5 @@ export const listingRoutes: readonly Route[] = [
   listRoute('elections', rangeFields, electionsOf),
   listRoute('presence', ['after', 'limit'], presenceOf),
   ...scheduleRoutes,
+  ...jobRoutes,
 ];

@@ -1,14 +1,14 @@
 import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
-import type { ManagedSchedules, OverviewSource } from '@paxakos/schedules';
+import type { OverviewSource, SchedulesWithJobs } from '@paxakos/schedules';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
 
 /** The packages have separate versions, so the node's schedules may lack the newer calls. */
-function schedulesWith(name: keyof ManagedSchedules, { node }: Call): ManagedSchedules {
+export function schedulesWith(name: keyof SchedulesWithJobs, { node }: Call): SchedulesWithJobs {
   const schedules = node.use('schedules');
-  if (name in schedules) return schedules as ManagedSchedules;
+  if (name in schedules) return schedules as SchedulesWithJobs;
   throw new InvalidError(`schedules.${name}`, undefined, 'upgrade @paxakos/schedules on this node', 'is missing');
 }
 

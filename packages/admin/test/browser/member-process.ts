@@ -28,6 +28,13 @@ node.schedules.run('send-digest', 250, sendDigest).catch(ignore);
 node.schedules.run('sync-stock', 1_000, () => new Promise(ignore)).catch(ignore);
 node.schedules.run('nightly-report', '0 3 * * *', ignore).catch(ignore);
 node.schedules.pause('nightly-report').catch(ignore);
+node.schedules
+  .handle('<b>mail</b>', ({ key }) =>
+    key === 'slow' ? new Promise(ignore) : Promise.reject(new Error('<b>no paper</b>')),
+  )
+  .catch(ignore);
+for (const key of ['slow', `<i>banner ${id}</i>`]) node.schedules.plan('<b>mail</b>', key).catch(ignore);
+node.schedules.plan('expire', id, { at: new Date(0) }).catch(ignore);
 node.presence.join('api', '<i>a value</i>').catch(ignore);
 const settings = {
   '<i>key</i>': '<b>a value</b>',

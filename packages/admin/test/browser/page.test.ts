@@ -51,6 +51,8 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#schedules tr', /nightly-report.*paused/);
   const failure = page.locator('.strip .run.bad').first();
   t.regex((await failure.getAttribute('title', { timeout: livenessMs })) ?? '', /failed on . · attempt 1 · \d+ ms$/);
+  await see(page, '#jobs tr', /^<b>mail<\/b>none13$/);
+  await see(page, '#jobs tr', /^expire.*3 · due/);
   await see(page, '#presence tr', 'api3abc');
   await see(page, 'h1', 'Cluster <b>shop</b>');
   t.regex(await page.title(), /a · <b>shop<\/b>$/);
@@ -65,6 +67,7 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await page.click('button');
   await see(page, '#presence', '"<i>a value</i>"');
   await see(page, '#schedules td', /^succeeded \d+\ss ago\d+ of \d+ failed\d+\ss ago: .*<b>no paper<\/b>/);
+  await see(page, '#jobs tr', /slow on . for .*<i>banner a<\/i>: .*<b>no paper<\/b>/);
   await see(page, '#maps tr', /<i>key<\/i> "<b>a value<\/b>"banner 5,0\d\d\sbytes.*on trueand 1 more$/);
   t.is(await page.locator(':is(header, main) :is(script, img, b, i)').count(), 0);
   await saveScreenshots(page, 'healthy');

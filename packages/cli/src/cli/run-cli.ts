@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { escapeText } from '@paxakos/settings';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import { addBackupCommands } from '../backup/backup-commands.ts';
+import { addJobCommands } from '../cluster/job-commands.ts';
 import { addLockCommands } from '../cluster/lock-commands.ts';
 import { addMapCommands } from '../cluster/map-commands.ts';
 import { addMemberCommands } from '../cluster/member-commands.ts';
@@ -89,6 +90,7 @@ function createProgram(): Command {
     addMapCommands,
     addStateCommands,
     addScheduleCommands,
+    addJobCommands,
     addRecipeCommands,
     addBackupCommands,
   ];

@@ -2,6 +2,11 @@
 const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/can-stop': 'canStop',
   '/api/cluster': 'members',
+  '/api/jobs': 'kinds',
+  '/api/jobs/cancel': 'isChanged',
+  '/api/jobs/get': 'job',
+  '/api/jobs/list': 'jobs',
+  '/api/jobs/retry': 'isChanged',
   '/api/leader/transfer': 'leader',
   '/api/locks': 'locks',
   '/api/locks/revoke': 'revoked',

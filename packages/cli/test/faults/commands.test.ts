@@ -91,6 +91,31 @@ test('locks and schedules: are listed as text, revoked only if confirmed, and tr
   while (!/stuck .*\(overdue since .*\(\+\d+ blocked\)/.test((await cli('schedules', 'list')).out));
 });
 
+test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
+  const { cli, transport } = await startDev(t);
+  const client = await connect({ transport, members: ['a', 'b', 'c'], schedules: true, logger: false });
+  t.teardown(() => client.stop());
+  let sent: string[] | undefined;
+  void client.schedules.handle('mail', ({ key }) => {
+    if (sent === undefined) throw new Error(hostile);
+    sent.push(key);
+  });
+  for (const key of [hostile, 'a', 'b', 'c']) await client.schedules.plan('mail', key, { data: { to: key } });
+  while (!/\nmail +0 +0 +4 +-\n$/.test((await cli('jobs', 'list')).out));
+  const { out, err } = await cli('jobs', 'list', 'mail', '--state', 'failed', '--limit', '2');
+  t.true(out.includes(`\n${shown}  failed `) && !out.includes('\u001b'), out);
+  t.regex(out, /\na +failed .*alert.*\n$/);
+  t.regex(err, /more jobs/);
+  t.regex((await cli('jobs', 'get', 'mail', 'a')).out, /\n\{"to":"a"\}\n$/);
+  sent = [];
+  t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 0 });
+  t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 5 });
+  t.like(await cli('jobs', 'retry', 'mail'), { code: 2 });
+  t.like(await cli('jobs', 'retry', 'mail', 'a'), { code: 0 });
+  t.like(await cli('jobs', 'retry', 'mail', '--all'), { code: 0, out: '2 failed jobs will run again\n' });
+  await until('the jobs have run', () => new Set(sent).size === 3);
+});
+
 test('with a member down, no other one can stop or be removed; without a majority, a backup needs --stale', async (t) => {
   const shell = await GuideShell.start(t);
   const codeOf = async (command: string): Promise<string | undefined> =>

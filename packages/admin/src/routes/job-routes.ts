@@ -1,0 +1,80 @@
+import type { JobStatus } from '@paxakos/schedules';
+import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobSummaries, JobsAnswer } from '../answers.ts';
+import type { Call, Route } from '../http/route.ts';
+import { boundedPage } from './bounded-page.ts';
+import { schedulesWith } from './schedule-routes.ts';
+
+/** The overview has this many running and failed jobs, of each of this many kinds. */
+const samplesMax = 5;
+const sampledKindsMax = 10;
+const pageLengthMax = 500;
+
+/** Keys often name a person, so they need the token, like those of maps. */
+export async function jobOverview(call: Call, limit: number, signal: AbortSignal): Promise<JobSummaries> {
+  const schedules = schedulesWith('jobKinds', call);
+  const all = (await schedules.jobKinds({ signal })).toSorted(
+    (one, other) => Number(other.isOverdue) - Number(one.isOverdue) || Math.sign(other.failed) - Math.sign(one.failed),
+  );
+  const summaries = all.slice(0, limit).map(async (counts, at) => {
+    const states = call.hasToken && at < sampledKindsMax ? (['running', 'failed'] as const) : [];
+    const pages = states
+      .filter((state) => counts[state] > 0)
+      .map((state) => schedules.jobs(counts.kind, { state, limit: samplesMax, signal }));
+    return { ...counts, first: (await Promise.all(pages)).flat().map(({ data: _, ...job }) => job) };
+  });
+  return { kinds: await Promise.all(summaries), hasMore: all.length > limit, isStale: false };
+}
+
+async function schedulesOf(call: Call): Promise<ReturnType<typeof schedulesWith>> {
+  const schedules = schedulesWith('jobKinds', call);
+  await call.node.demandMajority(call.signal);
+  return schedules;
+}
+
+async function listKinds(call: Call): Promise<JobKindsAnswer> {
+  return { kinds: await (await schedulesOf(call)).jobKinds({ signal: call.signal }) };
+}
+
+async function listJobs(call: Call): Promise<JobsAnswer> {
+  const { fields, signal } = call;
+  const [kind, limit] = [fields.text('kind'), fields.integer('limit', 1, pageLengthMax) ?? 100];
+  const found = await (await schedulesOf(call)).jobs(kind, {
+    ...fields.some('state', 'after'),
+    limit: limit + 1,
+    signal,
+  });
+  const { items, hasMore } = boundedPage(found, limit, (job: JobStatus) => job);
+  return { jobs: items, hasMore, isStale: false };
+}
+
+async function getJob(call: Call): Promise<JobAnswer> {
+  const { fields, signal } = call;
+  const [kind, key] = [fields.text('kind'), fields.text('key')];
+  return { job: (await (await schedulesOf(call)).job(kind, key, { signal })) ?? null };
+}
+
+const changeRoute = (change: 'cancel' | 'retry'): Route => ({
+  method: 'POST',
+  path: `/api/jobs/${change}`,
+  access: 'token',
+  fields: ['kind', 'key'],
+  async answer(call): Promise<JobChangeAnswer> {
+    const { fields, signal } = call;
+    const [kind, key] = [fields.text('kind'), fields.text('key')];
+    return { isChanged: await (await schedulesOf(call))[change](kind, key, { signal }) };
+  },
+});
+
+export const jobRoutes: readonly Route[] = [
+  { method: 'GET', path: '/api/jobs', access: 'local', answer: listKinds },
+  {
+    method: 'GET',
+    path: '/api/jobs/list',
+    access: 'token',
+    fields: ['kind', 'state', 'after', 'limit'],
+    answer: listJobs,
+  },
+  { method: 'GET', path: '/api/jobs/get', access: 'token', fields: ['kind', 'key'], answer: getJob },
+  changeRoute('cancel'),
+  changeRoute('retry'),
+];

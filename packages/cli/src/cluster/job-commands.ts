@@ -1,0 +1,113 @@
+import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobsAnswer } from '@paxakos/admin';
+import { showText } from '@paxakos/settings';
+import type { Command } from 'commander';
+import { addName, addSwitch, addText } from '../cli/options.ts';
+import { integerOf } from '../cli/settings.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
+import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { pagesOf } from './pages.ts';
+
+interface JobArguments extends ConnectionArguments {
+  readonly state?: string;
+  readonly after?: string;
+  readonly limit?: string;
+  readonly all?: boolean;
+}
+
+type Job = JobsAnswer['jobs'][number];
+
+/** `retry --all` sends this many requests at once, so that they share entries. */
+const retriesMax = 16;
+const pageLengthMax = 500;
+
+/** Adds `paxakos jobs`. */
+export function addJobCommands(program: Command): void {
+  const jobs = program.command('jobs').description('Lists, retries and cancels planned jobs');
+  const list = addClusterCommand(jobs, 'list [KIND]', 'Counts the jobs of each kind, or lists those of one kind');
+  list.action((kind: string | undefined, given: JobArguments) =>
+    kind === undefined ? printKinds(given) : printJobs(kind, given),
+  );
+  addText(list, '--state <STATE>', 'Only the jobs that are waiting, running or failed');
+  addName(list, '--after <KEY>', 'Begin after this key');
+  addText(list, '--limit <100>', 'List at most this many jobs');
+  addClusterCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
+  const again = addClusterCommand(jobs, 'retry <KIND> [KEY]', 'Runs a failed job again').action(retry);
+  addSwitch(again, '--all', 'Retry all failed jobs of the kind');
+  addClusterCommand(jobs, 'cancel <KIND> <KEY>', 'Removes a job, also while it runs').action(cancel);
+}
+
+function unknown(what: 'job' | 'failed job', kind: string, key: string): CommandError {
+  const message = `no ${what} of the kind ${showText(kind)} has the key ${showText(key)}: see paxakos jobs list`;
+  return new CommandError(message, { exitCode: exitCodes.notFound });
+}
+
+const lastKeyOf = ({ jobs }: JobsAnswer): string | undefined => jobs.at(-1)?.key;
+
+async function printKinds(given: JobArguments): Promise<void> {
+  if ((given.state ?? given.after ?? given.limit) !== undefined)
+    throw new UsageError('--state, --after and --limit need a kind: pass one that paxakos jobs list shows');
+  const answer = await (await connect(given)).get<JobKindsAnswer>('/api/jobs');
+  const rows = answer.kinds.map(({ kind, waiting, running, failed, nextAt, isOverdue }) => [
+    kind,
+    ...[waiting, running, failed].map(String),
+    `${nextAt ?? (waiting > 0 ? 'now' : '-')}${isOverdue ? ' (overdue)' : ''}`,
+  ]);
+  print(given, answer, tableOf([['KIND', 'WAITING', 'RUNNING', 'FAILED', 'NEXT'], ...rows]));
+}
+
+function linesOf(jobs: readonly Job[]): string[] {
+  const rows = jobs.map(({ key, state, at, attempt, running, last, error }) => [
+    key,
+    running === null ? state : `${state} on ${running.node}`,
+    at ?? 'at once',
+    `${attempt}`,
+    error ?? last?.error ?? last?.outcome ?? '-',
+  ]);
+  return tableOf([['KEY', 'STATE', 'DUE', 'ATTEMPT', 'ERROR'], ...rows]);
+}
+
+async function printJobs(kind: string, given: JobArguments): Promise<void> {
+  const limit = integerOf({ name: '--limit', text: given.limit ?? '100' }, 1);
+  const client = await connect(given);
+  const jobs: Job[] = [];
+  let hasMore = true;
+  while (hasMore && jobs.length < limit) {
+    const range = { after: jobs.at(-1)?.key ?? given.after, limit: Math.min(limit - jobs.length, pageLengthMax) };
+    const page = await client.get<JobsAnswer>('/api/jobs/list', { kind, state: given.state?.toLowerCase(), ...range });
+    jobs.push(...page.jobs);
+    hasMore = page.hasMore;
+  }
+  print(given, { jobs, hasMore }, linesOf(jobs));
+  if (hasMore) say('there are more jobs: raise --limit, or pass the last key as --after');
+}
+
+async function printJob(kind: string, key: string, given: JobArguments): Promise<void> {
+  const { job } = await (await connect(given)).get<JobAnswer>('/api/jobs/get', { kind, key });
+  if (job === null) throw unknown('job', kind, key);
+  print(given, job, [...linesOf([job]), ...(job.data === undefined ? [] : ['', jsonOf(job.data)])]);
+}
+
+async function retry(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
+  if ((key === undefined) !== (given.all === true)) throw new UsageError('pass either the key of a job, or --all');
+  const client = await connect(given);
+  let count = 0;
+  const request = async (job: Pick<Job, 'key'>): Promise<void> => {
+    if ((await client.post<JobChangeAnswer>('/api/jobs/retry', { kind, key: job.key })).isChanged) count += 1;
+  };
+  if (key === undefined) {
+    for await (const { jobs } of pagesOf(client, '/api/jobs/list', { kind, state: 'failed' }, lastKeyOf))
+      for (let at = 0; at < jobs.length; at += retriesMax)
+        await Promise.all(jobs.slice(at, at + retriesMax).map(request));
+  } else {
+    await request({ key });
+    if (count === 0) throw unknown('failed job', kind, key);
+  }
+  print(given, { count }, [`${count} failed ${count === 1 ? 'job' : 'jobs'} will run again`]);
+}
+
+async function cancel(kind: string, key: string, given: JobArguments): Promise<void> {
+  const answer = await (await connect(given)).post<JobChangeAnswer>('/api/jobs/cancel', { kind, key });
+  if (!answer.isChanged) throw unknown('job', kind, key);
+  print(given, answer, ['the job is cancelled']);
+}
