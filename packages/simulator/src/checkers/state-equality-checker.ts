@@ -31,6 +31,9 @@ export class StateEqualityChecker implements Checker {
           this.#reportViolation(
             `round ${round}: ${life.node} returns ${JSON.stringify(outcome)}, not ${JSON.stringify(expected.outcome)}`,
           );
+        const [jobs, expectedJobs] = [observation, expected].map((each) => each?.jobs?.join(', ') || 'nothing');
+        if (expected !== undefined && jobs !== expectedJobs)
+          this.#reportViolation(`round ${round}: the handler of ${life.node} calls ${jobs}, not ${expectedJobs}`);
         return;
       }
       case 'settled':
@@ -83,7 +86,11 @@ export class StateEqualityChecker implements Checker {
     );
   }
 
-  #check({ node }: Life, round: RoundNum, digest: string): { readonly outcome: unknown } | undefined {
+  #check(
+    { node }: Life,
+    round: RoundNum,
+    digest: string,
+  ): { readonly outcome: unknown; readonly jobs?: readonly string[] } | undefined {
     const expected = this.#log.model?.round(round);
     if (expected === undefined)
       this.#reportViolation(`${node} has the state of round ${round}, but the log is not committed up to there`);

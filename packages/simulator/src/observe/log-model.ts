@@ -2,6 +2,7 @@ import type { AnyState, StateFactory } from '@paxakos/core';
 import { jsonCodec } from '@paxakos/core';
 import type {
   AnyLogEntry,
+  ApplyContext,
   Codec,
   Entry,
   Founding,
@@ -14,11 +15,14 @@ import { changeOf, payloadOf, ticketBytesOf } from '@paxakos/core/formats';
 import { ByteReader, readTicket } from '@paxakos/core/plugin-kit';
 import type { Backup } from '../cluster/backup.ts';
 import { MembershipModel, type Voters } from './membership-model.ts';
+import { notingJobs } from './noted-jobs.ts';
 import { SessionModel, type SkipReason } from './session-model.ts';
 
 /** The results of a round, as derived from the log. */
 export interface ModelRound {
   readonly outcome: unknown;
+  /** The calls of `plan` and `cancel`. */
+  readonly jobs?: readonly string[];
   /** The digest of the state after the round. */
   readonly digest: string;
   /** The members and the window after the round, according to the log. */
@@ -105,11 +109,12 @@ export class LogModel {
     const membership = this.#membership;
     let { digest } = this.#rounds.at(-1) as ModelRound;
     let outcome: unknown;
+    const jobs: string[] = [];
     let value: AnyLogEntry | undefined;
     if (entry.kind === 'application' && !this.#skips(round, entry)) {
       const id = new TextDecoder().decode(entry.id);
       value = { ...(this.#codec.decode(payloadOf(entry)) as { type: string }), id };
-      outcome = this.#applyToState(round, value);
+      outcome = this.#applyToState(round, value, jobs);
       digest = this.#digest(this.#state);
     }
     const change = changeOf(entry);
@@ -117,7 +122,7 @@ export class LogModel {
     else if (change !== undefined && membership.rejoin(round, change)) this.named.add(change.incarnation);
     membership.extend(round);
     const { members, concurrency } = membership;
-    this.#rounds.push({ outcome, digest, members, concurrency });
+    this.#rounds.push({ outcome, jobs, digest, members, concurrency });
     this.entries.push(value);
   }
 
@@ -130,11 +135,11 @@ export class LogModel {
     return reason !== undefined;
   }
 
-  #applyToState(round: RoundNum, value: AnyLogEntry): unknown {
+  #applyToState(round: RoundNum, value: AnyLogEntry, jobs: string[]): unknown {
     const membership = this.#membership;
     let members: readonly Member[] = membership.members;
     let { concurrency } = membership;
-    const outcome = this.#state.apply(value as never, {
+    const context: ApplyContext<never> = {
       round,
       change: () => {},
       setMembers: (next) => {
@@ -143,7 +148,8 @@ export class LogModel {
       setConcurrency: (next) => {
         concurrency = next;
       },
-    });
+    };
+    const outcome = this.#state.apply(value as never, notingJobs(context, jobs));
     membership.setMembers(round, members);
     membership.setConcurrency(concurrency);
     return outcome;

@@ -86,6 +86,8 @@ export type Observation =
       readonly round: RoundNum;
       readonly entry: AnyLogEntry;
       readonly outcome: unknown;
+      /** The calls of `plan` and `cancel`, if there are any. */
+      readonly jobs?: readonly string[];
       readonly digest: string;
     }
   /** A state was created from a snapshot. */

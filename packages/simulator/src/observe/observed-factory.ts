@@ -2,6 +2,7 @@ import { type AnyState, type StateFactory, UnknownEntryError } from '@paxakos/co
 import type { AnyLogEntry, ApplyContext } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import { withOverrides } from '../engine/with-overrides.ts';
+import { notingJobs } from './noted-jobs.ts';
 import type { Observation } from './observation.ts';
 
 /** Computes the digests that the simulation uses to compare states. */
@@ -22,9 +23,18 @@ function observed(
     const { round } = context;
     if (unknownType !== undefined && (entry as AnyLogEntry).type === unknownType)
       throw new UnknownEntryError(unknownType);
-    const outcome = inner.apply(entry, context);
+    const jobs: string[] = [];
+    const outcome = inner.apply(entry, notingJobs(context, jobs));
     if (life.entryMs > 0) life.compute(life.entryMs);
-    observe({ type: 'applied', life, round, entry: entry as AnyLogEntry, outcome, digest: probe.digest(inner) });
+    observe({
+      type: 'applied',
+      life,
+      round,
+      entry: entry as AnyLogEntry,
+      outcome,
+      digest: probe.digest(inner),
+      ...(jobs.length > 0 && { jobs }),
+    });
     return outcome;
   };
   // An `apply` function created by `applyWith` lists the entry types it handles. The wrapper must expose the same list.

@@ -49,6 +49,17 @@ test('campaign: a correct state passes while operators change the cluster', asyn
   t.true(result.passed);
 });
 
+test('H112: a handler may plan jobs, and fails the run if they differ between the nodes', async (t) => {
+  const planning = (keyOf: (id: string) => string) => {
+    const add = ({ id }: Entry, context: object): number => Reflect.get(context, 'plan')('mail', keyOf(id)) ?? 0;
+    const create = () => ({ apply: applyWith<Entry>({ add }), freeze: () => 0 });
+    return simulate({ seed: 1, nodes: 3, horizonMs: 500, state: () => ({ create, thaw: create }), workload });
+  };
+  let calls = 0;
+  t.is((await planning((id) => id)).violation, undefined);
+  t.regex(JSON.stringify((await planning(() => `${++calls}`)).violation), /the handler of \w+ calls plan/);
+});
+
 test('shrink: reduces a run that fails because of a buggy thaw to at most three faults', async (t) => {
   const options = {
     seed: 5,
