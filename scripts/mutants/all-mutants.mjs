@@ -8,6 +8,7 @@ import { delegationMutants } from './delegation-mutants.mjs';
 import { editMutants } from './edit-mutants.mjs';
 import { environmentMutants } from './environment-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
+import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
 import { livenessMutants } from './liveness-mutants.mjs';
@@ -58,6 +59,7 @@ export const allMutants = [
   ...callMutants,
   ...versionMutants,
   ...editMutants,
+  ...handlerJobMutants,
   ...scheduleMutants,
   ...adminMutants,
   ...environmentMutants,

@@ -4,6 +4,7 @@ import { clientAppends } from './workloads/client-appends.ts';
 import { counters } from './workloads/counters.ts';
 import { gaps } from './workloads/gaps.ts';
 import { graces } from './workloads/graces.ts';
+import { jobs } from './workloads/jobs.ts';
 import { keyExpiry } from './workloads/key-expiry.ts';
 import { leases } from './workloads/leases.ts';
 import { mapChanges } from './workloads/map-changes.ts';
@@ -35,6 +36,7 @@ export const allWorkloads: readonly Workload[] = [
   graces,
   mapLimits,
   queries,
+  jobs,
 ];
 
 /** Returns the workloads of one run. In a crowd, they disturb one another. A few alone leave the quiet in which timers and gaps show. */

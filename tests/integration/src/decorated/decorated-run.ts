@@ -38,8 +38,12 @@ export class DecoratedRun {
   readonly #unfinished = new WeakMap<Participant, Set<string>>();
   readonly #clientIds = new Set<string>();
   #ids = 0;
-  readonly olderMember: OlderMember = new OlderMember();
+  readonly olderMember: OlderMember;
   worldMs: () => number = () => 0;
+
+  constructor(mixedShare: number) {
+    this.olderMember = new OlderMember(mixedShare);
+  }
 
   readonly nextId = (): string => {
     this.#ids += 1;
@@ -47,9 +51,9 @@ export class DecoratedRun {
   };
 
   /** Called before a node starts. The first call chooses the workloads, unless `only` is given. */
-  prepare(random: WorkloadRandom, only?: Workload): void {
+  prepare(random: WorkloadRandom, only?: readonly Workload[]): void {
     if (this.#workloads.length === 0)
-      this.#workloads = (only === undefined ? someWorkloads(random) : [only]).map(({ name, create }) => ({
+      this.#workloads = (only ?? someWorkloads(random)).map(({ name, create }) => ({
         name,
         workload: create(this.olderMember),
       }));

@@ -9,14 +9,19 @@ import { type DecoratedState, decoratedFactory } from './decorated-state.ts';
 import { decoratedTestbed, withDecorations } from './decorated-testbed.ts';
 import type { FullyDecoratedNode } from './decoration-watch.ts';
 import type { Workload } from './workload.ts';
+import { wallClocks } from './workloads/wall-clocks.ts';
 
 /**
  * Resolves to the options of a simulation in which each node has all decorations, in the same order as in the package
  * `paxakos`. The nodes and two clients run the workloads, and additional checkers watch them. Only one run may be in progress at a time.
- * With `only`, the runs are short: they have this workload, and few other appends.
+ * With `chosen`, the runs are short: they have these workloads, and few other appends. `mixedShare` of the runs have an older member.
  */
-export async function decoratedSimulation(only?: Workload): Promise<CampaignOptions> {
-  let run = new DecoratedRun();
+export async function decoratedSimulation(
+  chosen?: Workload | readonly Workload[],
+  mixedShare = 0.3,
+): Promise<CampaignOptions> {
+  const only = chosen && [chosen].flat();
+  let run = new DecoratedRun(mixedShare);
   const load = async (measuresDrift: boolean) => {
     const features = decoratedFeatures({
       worldMs: () => run.worldMs(),
@@ -31,7 +36,8 @@ export async function decoratedSimulation(only?: Workload): Promise<CampaignOpti
   return {
     ...decoratedTestbed,
     state(founders, window) {
-      run = new DecoratedRun();
+      run = new DecoratedRun(mixedShare);
+      wallClocks.msOf = () => run.worldMs();
       return decoratedFactory(founders, window) as never;
     },
     invariant: (state) => run.checkState(state as DecoratedState),
@@ -46,6 +52,6 @@ export async function decoratedSimulation(only?: Workload): Promise<CampaignOpti
     drive: (node, context) => run.begin({ node: node as unknown as FullyDecoratedNode, context }),
     driveClient: (context) => run.beginClient(context),
     unmetCondition: () => run.unmetCondition(),
-    requires: only?.branches ?? decoratedBranches,
+    requires: only?.flatMap(({ branches }) => branches) ?? decoratedBranches,
   };
 }

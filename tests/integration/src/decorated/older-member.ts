@@ -3,9 +3,6 @@ import type { NodeContext } from '@paxakos/simulator';
 import { type DecoratedState, tablesOf } from './decorated-state.ts';
 import type { WatchedNode } from './decoration-watch.ts';
 
-/** The highest version of a format that the older member reads. */
-const olderVersion = 3;
-
 /** In some runs, the first founder reads only older formats, until one of its restarts upgrades it. */
 export class OlderMember {
   /** True if the run has, or has had, an older member. */
@@ -14,14 +11,23 @@ export class OlderMember {
   #isOlder = false;
   /** True while the older member has always been a member, so that no newer format may be in use. */
   #holdsBack = false;
+  /** The highest version of a format that the older member reads: that of release 0.3 or 0.4. */
+  #version = 3;
+  readonly #mixedShare: number;
+
+  constructor(mixedShare: number) {
+    this.#mixedShare = mixedShare;
+  }
 
   /** Returns the `formatVersionMax` of a node that starts. */
   formatVersionMax({ id, random }: NodeContext): number | undefined {
     if (this.#id === undefined) {
       this.#id = id;
-      this.isMixed = this.#isOlder = this.#holdsBack = random.chance(0.3);
+      const drawn = random.next();
+      this.isMixed = this.#isOlder = this.#holdsBack = drawn < this.#mixedShare;
+      this.#version = drawn < this.#mixedShare / 2 ? 3 : 4;
     } else if (id === this.#id && random.chance(0.5)) this.#isOlder = this.#holdsBack = false;
-    return id === this.#id && this.#isOlder ? olderVersion : undefined;
+    return id === this.#id && this.#isOlder ? this.#version : undefined;
   }
 
   /** The testbed lists only the changes of its own entries. Those of an operator, such as `members.replace`, show on the nodes. */
@@ -31,6 +37,9 @@ export class OlderMember {
       isListed(state.own.testbed.freeze().members) &&
       [...nodes].every(({ node }) => isListed(node.members.all.map(({ id }) => id)));
     const { format } = tablesOf(state).maps;
-    assert(!this.#holdsBack || format <= olderVersion, `the maps have format ${format}, which ${this.#id} cannot read`);
+    assert(
+      !this.#holdsBack || format <= this.#version,
+      `the maps have format ${format}, which ${this.#id} cannot read`,
+    );
   }
 }

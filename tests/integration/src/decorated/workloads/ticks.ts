@@ -1,12 +1,13 @@
 // Ticks: no attempt at a tick of a schedule starts twice or early, and only the options for retries repeat a tick, up to `attemptsMax`. Runs
 // overlap only if they may. After the faults, the schedule continues, although some jobs never end, and each tick without a run is counted.
 // The history tells the truth, and a success in it ends the attempts. One member has a wrong clock, and in some runs all clocks step back.
-import { type ManagedSchedules, type ScheduledRun, type ScheduleOptions, schedules } from '@paxakos/schedules';
+import type { ManagedSchedules, ScheduledRun, ScheduleOptions } from '@paxakos/schedules';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { DateWatch } from './date-watch.ts';
 import { HolderWatch } from './holder-watch.ts';
 import { fenceOf, PauseWatch } from './pause-watch.ts';
 import { outcomeOf, pass, repeat } from './steps.ts';
+import { simulatedSchedules, wallClocks } from './wall-clocks.ts';
 
 type Apis = { readonly schedules: ManagedSchedules };
 
@@ -216,20 +217,14 @@ function heldOf({ token, check }: ScheduledRun, { signal }: AbortController): Pa
   };
 }
 
-let current = new Ticks();
-
-const decoration: ReturnType<typeof schedules> = {
-  ...schedules(),
-  install: (host) => schedules({ wallClock: () => current.wallMsOf(host.node.id) }).install(host),
-};
-
 /** Lets members and clients take part in one schedule, whose options differ between the runs. */
 export const ticks: Workload<Apis> = {
   name: 'ticks',
-  decorations: [decoration],
+  decorations: [simulatedSchedules],
   branches: ['a member runs a tick', 'a client runs a tick', 'a date runs'],
   create: () => {
-    current = new Ticks();
-    return current;
+    const run = new Ticks();
+    wallClocks.msOf = (id) => run.wallMsOf(id);
+    return run;
   },
 };

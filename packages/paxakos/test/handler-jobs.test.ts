@@ -1,0 +1,189 @@
+// Goal: the jobs of a handler commit with its entry, run until they have finished once, and never stop a member. Method: nodes on a virtual
+// clock, whose entries say what the handler does.
+import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
+import '@paxakos/schedules';
+import { TestDisk } from '@paxakos/testing';
+import test from 'ava';
+import { applyWith, type ClusterMaps, defineMember, type HandlerContext, type LogEntry } from '../src/index.ts';
+import { collect, MemberCluster } from './member-cluster.ts';
+
+type Act = (context: HandlerContext) => void;
+type Entry = LogEntry<'act', { at: number }, number>;
+const options = { schedules: true, maps: { config: true } };
+
+class Planning extends MemberCluster {
+  readonly acts: Act[] = [];
+  readonly runs: string[] = [];
+  readonly #create = (count = 0) => ({
+    apply: applyWith<Entry>({
+      act: ({ at }, context) => {
+        this.acts[at]?.(context);
+        return ++count;
+      },
+    }),
+    freeze: () => count,
+  });
+  readonly state = { create: this.#create, thaw: this.#create };
+  readonly member = defineMember({ state: this.state });
+
+  static of(ids: readonly string[], more: object = options): Promise<Planning> {
+    const cluster = new Planning(ids);
+    return cluster.startAll(cluster.member, more);
+  }
+
+  async act(act: Act): Promise<unknown> {
+    const at = this.acts.push(act) - 1;
+    const commit = await this.clock.run(this.node('a').append({ id: `act ${at}`, type: 'act', at } as never));
+    return await this.clock.run(commit.applied());
+  }
+
+  schedules(id = 'a'): SchedulesWithJobs {
+    return Reflect.get(this.node(id), 'schedules');
+  }
+
+  async keys(kind = 'mail', id = 'a'): Promise<string[]> {
+    return (await this.clock.run(this.schedules(id).jobs(kind))).map(({ key }) => key);
+  }
+
+  async handle(id = 'a'): Promise<void> {
+    void this.schedules(id).handle('mail', ({ key, data }: JobRun) => void this.runs.push(`${key} ${data}`));
+    await this.clock.pass(5_000);
+  }
+}
+
+const never = new Date('8000-01-01');
+
+test('H112: a handler plans, moves and cancels, and a member that catches up repeats no finished job', async (t) => {
+  const cluster = await Planning.of(['a', 'b', 'c']);
+  await cluster.stop('c');
+  await cluster.act(({ plan }) => {
+    const data = ['ada'];
+    plan('mail', 'now', { data });
+    data.push('too late');
+    for (const key of ['moved', 'cancelled', 'later']) plan('mail', key, { at: never });
+  });
+  await cluster.handle('b');
+  await cluster.act(({ plan, cancel }) => {
+    plan('mail', 'moved', { data: 'bob' });
+    cancel('mail', 'cancelled');
+  });
+  await cluster.act(() => {});
+  await cluster.start('c', cluster.member, options);
+  await cluster.handle('c');
+  await cluster.restart('a', cluster.member, options);
+  await cluster.handle('a');
+  t.deepEqual(cluster.runs, ['now ada', 'moved bob']);
+  t.deepEqual(await cluster.keys('mail', 'c'), ['later']);
+});
+
+test('H112: an invalid argument becomes a failed job and a warning, and the member goes on', async (t) => {
+  const cluster = await Planning.of(['a']);
+  const wrong = [[''], ['mail', 7], ['mail', 'x'.repeat(600)], ['mail', 'good', null], ['mail', 'good', never]];
+  const invalid = [{ at: new Date(Number.NaN) }, { at: 5 }, { data: 1n }, { data: 'x'.repeat(20_000) }, { delay: 1 }];
+  const outcome = await cluster.act(({ plan, cancel }) => {
+    plan('mail', 'good', { data: 1 });
+    for (const given of [...wrong, ...invalid.map((each) => ['mail', 'good', each])]) Reflect.apply(plan, null, given);
+    cancel('mail', '');
+  });
+  await cluster.handle();
+  const failed = await cluster.clock.run(cluster.schedules().jobs('paxakos/invalid', { state: 'failed' }));
+  t.deepEqual([outcome, cluster.runs, failed.length], [1, ['good 1'], 11]);
+  t.regex(JSON.stringify(failed), /plan\(\\"mail\\", 7\) with an invalid argument/);
+  t.regex(cluster.warnings.join(), /job is invalid.*the kind/);
+});
+
+test('H112: a plan after its handler has returned throws', async (t) => {
+  const cluster = await Planning.of(['a']);
+  const contexts: HandlerContext[] = [];
+  await cluster.act((context) => contexts.push(context));
+  t.throws(() => contexts[0]?.plan('mail', 'late'), { code: 'PAXAKOS_INVALID', message: /before the handler returns/ });
+});
+
+test('H112: the backup after a throw has the open jobs, but no finished one, and none of the throwing entry', async (t) => {
+  const cluster = await Planning.of(['a']);
+  await cluster.act(({ plan }) => plan('mail', 'done'));
+  await cluster.handle();
+  await cluster.act(({ plan }) => plan('mail', 'open', { at: never }));
+  await t.throwsAsync(
+    cluster.act(({ plan }) => {
+      plan('mail', 'half');
+      throw new Error('a bug');
+    }),
+  );
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const restored = await Planning.of(['a'], { ...options, starting: { as: 'founder', snapshot } });
+  t.deepEqual(await restored.keys(), ['open']);
+});
+
+test('H112: jobs outlast the switch to a new version, whose handlers plan too', async (t) => {
+  const cluster = await Planning.of(['a']);
+  await cluster.act(({ plan }) => plan('mail', 'old'));
+  const { state, member: previous } = cluster;
+  await cluster.restart('a', defineMember({ state, version: 2, previous, migrate: (count) => count + 10 }), options);
+  t.is(await cluster.act(({ plan }) => plan('mail', 'new')), 12);
+  t.deepEqual(await cluster.keys(), ['new', 'old']);
+});
+
+for (const [lack, more] of Object.entries({ maps: { locks: false }, schedules: {} }))
+  test(`H112: a member without ${lack} names the remedy, and runs the job after the correction`, async (t) => {
+    const cluster = await Planning.of(['a'], more);
+    await cluster.act(({ plan }) => plan('mail', 'kept', { data: 1 })).catch(() => {});
+    t.regex(JSON.stringify((await cluster.clock.run(cluster.node('a').health())).details), /schedules: true/);
+    await cluster.restart('a', cluster.member, options);
+    await cluster.handle();
+    t.deepEqual(cluster.runs, ['kept 1']);
+  });
+
+test('H112: a job of a handler beside an older member is reported, and runs after the upgrade', async (t) => {
+  const cluster = await Planning.of(['a', 'b', 'c']);
+  const codes = async () => (await cluster.clock.run(cluster.node('a').health())).details.map(({ code }) => code);
+  await cluster.restart('c', cluster.member, { ...options, formatVersionMax: 4 });
+  await cluster.act(() => {});
+  t.deepEqual(await codes(), []);
+  await cluster.act(({ plan }) => plan('mail', 'early', { data: 1 }));
+  t.deepEqual(await codes(), ['statesDiffer']);
+  t.regex(cluster.warnings.join(), /which an older release cannot store/);
+  await cluster.restart('c', cluster.member, options);
+  await cluster.handle();
+  t.deepEqual([await codes(), cluster.runs], [[], ['early 1']]);
+});
+
+test('H112: a snapshot follows the first job, so that an older release cannot replay its entry', async (t) => {
+  const storage = new TestDisk().storage();
+  const cluster = await Planning.of(['a'], { ...options, storage });
+  const isStoredAfter = async (act: Act): Promise<boolean> => {
+    await cluster.act(act);
+    await cluster.clock.pass(10);
+    return (await cluster.clock.run(storage.openSnapshot())) !== undefined;
+  };
+  t.deepEqual([await isStoredAfter(() => {}), await isStoredAfter(({ plan }) => plan('mail', 'first'))], [false, true]);
+});
+
+test('H112: many jobs of handlers end no watch of a map', async (t) => {
+  const cluster = await Planning.of(['a']);
+  const { config } = Reflect.get(cluster.node('a'), 'maps') as ClusterMaps<{ config: number }>;
+  const watch = collect(config.watch({ prefix: '' }));
+  await cluster.keys();
+  for (let entry = 0; entry < 12; entry += 1)
+    await cluster.act(({ plan, cancel }) => {
+      for (let at = 0; at < 1_000; at += 1) for (const call of [plan, cancel]) call('mail', `${entry} ${at}`);
+    });
+  await cluster.clock.run(config.set('limit', 1));
+  await cluster.clock.pass(100);
+  t.like(watch.items, [{ key: 'limit' }]);
+});
+
+test('applyWith: a unit test may leave plan and cancel out, or pass its own', (t) => {
+  const apply = applyWith<Entry>({
+    act({ at }, { plan, cancel }) {
+      cancel('expire', 'hold');
+      // @ts-expect-error: a date is no number
+      plan('mail', 'order', { at });
+      return at;
+    },
+  });
+  const plans: unknown[] = [];
+  t.is(apply({ type: 'act', at: 1 }), 1);
+  t.is(apply({ type: 'act', at: 2 }, { plan: (...given) => void plans.push(given) }) satisfies number, 2);
+  t.deepEqual(plans, [['mail', 'order', { at: 2 }]]);
+});

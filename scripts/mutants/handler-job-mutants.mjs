@@ -1,0 +1,40 @@
+// Bugs that part a job from its change, or that hide such a loss. Each group names the tests that must find them.
+import { mutantsOf } from './mutants-of.mjs';
+
+const handlers = ['paxakos', 'handler-jobs'];
+const edits = ['paxakos', 'faults/edited-jobs'];
+const simulation = ['../tests/integration', 'campaigns/transactions'];
+const of = (file, tests, changes) =>
+  mutantsOf(
+    `packages/${file.replace('/', '/src/')}.ts`,
+    changes.map(([title, ...rest]) => [`H112 ${title}`, ...rest]),
+    tests,
+  );
+
+export const handlerJobMutants = [
+  ...of('coordination/state/handler-jobs', simulation, [
+    ['a later entry repeats the jobs of a handler', '= [[], []]', '= [[], this.#operations]'],
+    ['a handler loses its job', 'changeJobs(this.#operations)', 'changeJobs(this.#operations.slice(1))'],
+  ]),
+  ...of('coordination/maps/transactions/with-jobs', simulation, [
+    ['a transaction commits without its job', 'hasSchedules ? write :', 'hasSchedules ? () => void write :'],
+  ]),
+  ...of('schedules/jobs/job-attempt', simulation, [
+    ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
+  ]),
+  ...of('coordination/state/handler-jobs', handlers, [
+    ['an invalid job stops the members', "'PAXAKOS_INVALID'", "'PAXAKOS_UPGRADE'"],
+    ['an invalid job leaves no record', 'this.#operations.push(failedPlan(', 'void (failedPlan('],
+    ['a late plan is lost', '      this.#isApplying = false;', ''],
+  ]),
+  ...of('coordination/own/handler-job-watch', handlers, [
+    ['an older member lacks a job in silence', 'isRetryable === false', 'isRetryable === true'],
+    ['no snapshot follows the first job', 'raisesFormat !== true', 'raisesFormat !== false'],
+  ]),
+  ...of('coordination/maps/watches/change-feed', handlers, [
+    ['the jobs of handlers end a watch', 'this.#table?.version !== this.#version', 'this.#table === undefined'],
+  ]),
+  ...of('paxakos/edits/value-digest', edits, [
+    ['an edit of a job passes', 'mixed(digest, digestOf(call))', 'mixed(digest, digestOf(typeof call))'],
+  ]),
+];

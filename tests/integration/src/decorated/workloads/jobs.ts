@@ -1,0 +1,154 @@
+// Jobs: a job exists exactly from the entry that commits its change, in a transaction or a handler, until a run has succeeded, or a later change
+// moves or cancels it. No run begins after that. After the faults, each job runs.
+import assert from 'node:assert/strict';
+import type { ClusterMaps } from '@paxakos/coordination';
+import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
+import { carryOut, type DecoratedState, jobKind, type Order, tablesOf } from '../decorated-state.ts';
+import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
+import { MapHistory } from './map-history.ts';
+import { impatience, type Outcome, outcomeOf, pass, repeat } from './steps.ts';
+
+type Apis = { readonly schedules: SchedulesWithJobs };
+
+const refusal = new Error('the function changes its mind');
+
+/** Returns the id of the order of each stored job, by its key. */
+function jobsIn(state: DecoratedState): Map<string, number> {
+  const items = tablesOf(state).maps.select({ map: 'paxakos/jobs', key: '', isPrefix: true });
+  return new Map(
+    items.map(({ key, value }) => [key.slice(jobKind.length + 1), JSON.parse(new TextDecoder().decode(value)).data]),
+  );
+}
+
+class Jobs implements WorkloadRun<Apis> {
+  readonly #facts: RunFacts;
+  readonly #history = new MapHistory<Order>('orders');
+  /** The jobs that must exist, as `jobsIn` returns them. */
+  readonly #open = new Map<string, number>();
+  /** The orders for which a run has returned. */
+  readonly #returned = new Set<number>();
+  /** For each order whose job is gone, the last token of a lock at that entry. A paused process may still begin a run that it has claimed. */
+  readonly #fences = new Map<number, number>();
+  #handledRound = 0;
+  #hasJobFormat = false;
+
+  constructor(facts: RunFacts) {
+    this.#facts = facts;
+  }
+
+  run(participant: Participant<Apis>): Promise<void> {
+    const { random, reportViolation } = participant.context;
+    this.#handle(participant).catch((error: unknown) => reportViolation(`jobs: ${String(error)}`));
+    return repeat(participant, 2_500, async () => {
+      const results = await Promise.all(Array.from({ length: 1 + random.below(2) }, () => this.#order(participant)));
+      return results.every(Boolean);
+    });
+  }
+
+  checkState(state: DecoratedState): void {
+    const { leases, maps } = tablesOf(state);
+    const { lastOrder } = state.own;
+    const isHandled = lastOrder !== null && lastOrder.round > this.#handledRound;
+    // The states that lag are compared with the first one that has applied their round.
+    if (!isHandled && maps.version <= this.#history.version) return;
+    if (isHandled) this.#handledRound = lastOrder.round;
+    const close = (key: string): void => {
+      const id = this.#open.get(key);
+      if (id !== undefined) this.#fences.set(id, leases.freeze().last);
+      this.#open.delete(key);
+    };
+    const transacted = this.#history.update(state).map(({ value }) => value as Order);
+    for (const { id, key, cancels } of isHandled ? [lastOrder] : transacted) {
+      close(key);
+      if (!cancels) this.#open.set(key, id);
+    }
+    const stored = jobsIn(state);
+    this.#hasJobFormat ||= stored.size > 0;
+    for (const [key, id] of this.#open) if (!stored.has(key) && this.#returned.has(id)) close(key);
+    const [found, expected] = [stored, this.#open].map((jobs) => [...jobs].sort().join('; '));
+    assert(found === expected, `jobs: the state has [${found}], but the committed changes leave [${expected}]`);
+  }
+
+  unmetCondition(): string | undefined {
+    return this.#open.size > 0 ? `the jobs ${[...this.#open.keys()].join(', ')} have not ended` : undefined;
+  }
+
+  /** Plans a job, and sometimes moves or cancels it. */
+  async #order(participant: Participant<Apis>): Promise<boolean> {
+    const { count, random } = participant.context;
+    const key = `key ${this.#history.nextId()}`;
+    let outcome = await this.#change(participant, key, false);
+    if ('value' in outcome && random.chance(0.4)) {
+      await pass(participant, random.between(0, 600));
+      outcome = await this.#change(participant, key, random.chance(0.5));
+    }
+    const isHeldBack = 'error' in outcome && outcome.error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed;
+    if (isHeldBack) count('an older member holds a job back');
+    return 'value' in outcome || isHeldBack;
+  }
+
+  async #change(participant: Participant<Apis>, key: string, cancels: boolean): Promise<Outcome<unknown>> {
+    const { apis, client, node, context } = participant;
+    const { count, random, worldMs } = context;
+    const id = this.#history.nextId();
+    const order: Order = {
+      id,
+      key,
+      cancels,
+      atMs: random.chance(0.5) ? null : Math.ceil(worldMs()) + random.below(1_500),
+    };
+    const options = impatience(participant, 1_000);
+    // An older member has no module that plans.
+    if ((this.#hasJobFormat || !this.#facts.isMixed) && random.chance(0.4)) {
+      const entry = { id: `order ${id}`, type: 'order', order } as never;
+      const outcome = await outcomeOf<unknown>(
+        client?.append(entry, options) ?? (node?.append(entry, options) as never),
+      );
+      if ('value' in outcome) count('a handler changes a job');
+      return outcome;
+    }
+    const throws = random.chance(0.15);
+    const maps = apis.maps as unknown as ClusterMaps<{ orders: Order; tally: number }>;
+    const changing = maps.transaction(({ orders, tally }, jobs) => {
+      // The tally makes the transactions conflict, and each failed attempt must leave no job.
+      tally.set('all', (tally.get('all') ?? 0) + 1);
+      orders.set(key, order);
+      carryOut(order, jobs);
+      if (throws) throw refusal;
+    }, options);
+    if (throws) return await outcomeOf(changing.catch((error: unknown) => error === refusal || Promise.reject(error)));
+    const outcome = await this.#history.write(id, changing);
+    if ('value' in outcome) count('a transaction changes a job');
+    return outcome;
+  }
+
+  /** During the faults, a process sometimes withdraws. */
+  async #handle(participant: Participant<Apis>): Promise<void> {
+    const { apis, context } = participant;
+    const options = { failed: 'retry', attemptsMax: 1_000, backoffMs: 100, graceMs: 300, concurrency: 3 } as const;
+    while (!context.signal.aborted) {
+      const serve = (run: JobRun): Promise<void> => this.#serve(participant, run);
+      await outcomeOf(apis.schedules.handle(jobKind, serve, { ...options, ...impatience(participant, 6_000) }));
+      await pass(participant, 500);
+    }
+  }
+
+  async #serve(participant: Participant<Apis>, { attempt, data, key, token }: JobRun): Promise<void> {
+    const { count, isHealed, random, reportViolation } = participant.context;
+    const id = data as number;
+    if (this.#open.get(key) !== id && token > (this.#fences.get(id) ?? 0))
+      reportViolation(`jobs: order ${id} runs, although it has ${this.#fences.has(id) ? 'ended' : 'not committed'}`);
+    count(attempt > 1 ? 'a job runs again' : 'a job runs');
+    await pass(participant, random.between(0, 500));
+    if (!isHealed() && random.chance(0.2)) throw new Error('the job fails');
+    this.#returned.add(id);
+  }
+}
+
+/** Lets members and clients plan, move, cancel and run jobs. */
+export const jobs: Workload<Apis> = {
+  name: 'jobs',
+  maps: ['orders', 'tally'],
+  branches: ['a transaction changes a job', 'a handler changes a job', 'a job runs'],
+  create: (facts) => new Jobs(facts),
+};
