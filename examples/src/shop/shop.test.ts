@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startShop } from './shop.ts';
 
-await test('two shops sell each seat once, and the job reports the rest', { timeout: 60_000 }, async (t) => {
+await test('two shops sell each seat once, print its ticket, and report the rest', { timeout: 60_000 }, async (t) => {
   const folder = mkdtempSync(`${tmpdir()}/shop-`);
   const shops = await Promise.all([startShop(folder, '* * * * * *'), startShop(folder, '* * * * * *')]);
   t.after(async () => {
@@ -16,7 +16,7 @@ await test('two shops sell each seat once, and the job reports the rest', { time
   const booked = await Promise.all(shops.map((shop) => shop.book(60)));
   assert.equal(booked.filter(Boolean).length, 1);
 
-  const file = `${folder}/report.txt`;
-  while (!existsSync(file) || readFileSync(file, 'utf8') !== '40 seats are free')
+  const read = (name: string) => existsSync(`${folder}/${name}`) && readFileSync(`${folder}/${name}`, 'utf8');
+  while (read('ticket-1-60.txt') !== 'seats 1-60' || read('report.txt') !== '40 seats are free')
     await sleep(50, null, { signal: t.signal });
 });

@@ -50,6 +50,43 @@ test('seats sample: the first run books 60 seats, and a second one is refused', 
   t.deepEqual(await folder.run('book'), ['booked: false, free: 40']);
 });
 
+test('sell sample: the first process sells 60 seats and sends a mail, and a second one is refused', async (t) => {
+  const folder = await folderWith(t, 'sell');
+  const first = folder.start('sell');
+  await first.prints(/^sends/);
+  const second = folder.start('sell');
+  await second.prints(/^sold out$/);
+  await pressCtrlC(t, second, first);
+  t.deepEqual(first.lines, ['sold', 'sends the mail: your 60 seats are booked']);
+});
+
+test('auction sample: the timer of a killed process closes the auction, and the tools read its data', async (t) => {
+  const folder = await folderWith(t, 'auction/auction', 'auction/bid');
+  const ada = folder.start('bid', 'ada', '5');
+  await ada.prints(/^the best bid$/);
+  await ada.end('SIGKILL');
+  await folder.shell('paxakos check --member auction.js --data auction-data');
+  const bob = folder.start('bid', 'bob', '4');
+  await bob.prints(/^refused$/);
+  await until('the mail', () => [...ada.lines, ...bob.lines].includes('ada has won'));
+  t.regex(await folder.shell('paxakos log --data auction-data --timeout 1m'), /close.*"cents":5/);
+  t.regex(await folder.shell('paxakos jobs list --data auction-data --timeout 1m'), /^KIND/);
+  await pressCtrlC(t, bob);
+});
+
+test('idempotency-keys sample: tells a killed attempt from a live one, and then repeats the receipt', async (t) => {
+  const folder = await folderWith(t, 'idempotency-keys');
+  const slow = folder.start('idempotency-keys', '3600000');
+  await slow.prints(/^charges$/);
+  t.deepEqual(await folder.run('idempotency-keys'), ['in progress']);
+  await slow.end('SIGKILL');
+  // The next host needs a moment to free the lock of the dead process.
+  let lines = await folder.run('idempotency-keys');
+  for (let left = 20; left > 0 && lines[0] === 'in progress'; left -= 1) lines = await folder.run('idempotency-keys');
+  t.deepEqual(lines, ['asks the bank what a dead attempt has charged', 'receipt 1']);
+  t.deepEqual(await folder.run('idempotency-keys'), ['receipt 1']);
+});
+
 test('invoices sample: lists the next tick, and runs the triggered job once', async (t) => {
   const folder = await folderWith(t, 'invoices');
   const terminals = [folder.start('invoices'), folder.start('invoices')];
@@ -129,7 +166,6 @@ for (const [sample, title, lines] of [
     ['/docs/clients: 3, /docs/locks: 3', '/docs/maps: 3', 'deleted 3 keys'],
   ],
   ['rate-limit', 'refuses the fourth request', ['200', '200', '200', '429']],
-  ['idempotency-keys', 'charges once', ['receipt 1', 'receipt 1']],
 ] as const)
   test(`${sample} sample: ${title}`, async (t) => {
     t.deepEqual(await (await folderWith(t, sample)).run(sample), lines);
