@@ -106,6 +106,17 @@ test('rules: a list of locks lacks those of a denied schedule', (t) => {
   t.false(may('listLocks', 'paxakos/schedule/15/billing', { within: '' }));
 });
 
+test('rules: name the kinds of jobs, and a list of locks lacks those of a denied kind', (t) => {
+  const may = rulesWith(t, [
+    { deny: 'listJobs', name: 'mail' },
+    { allow: ['plan', 'handle'], name: 'mail' },
+    { allow: 'listLocks' },
+  ]);
+  t.deepEqual([may('plan', 'mail'), may('handle', 'mail'), may('plan', 'other')], [true, true, false]);
+  t.true(may('listLocks', 'paxakos/schedule/job/mails\nada', { within: '' }));
+  t.false(may('listLocks', 'paxakos/schedule/job/mail\nada', { within: '' }));
+});
+
 test('rules: comments, trailing commas, and the encodings and line ends of Windows change nothing', (t) => {
   const text =
     '\uFEFF// Who may do what\r\n[\r\n{ "deny": "set", "name": "é", }, /* else */\r\n{ "allow": "*" },\r\n]\r\n';

@@ -1,5 +1,5 @@
 // Goal: a process of release a4d013c6 obeys a pause, and keeps the history. Method: a member of that release is the only one that runs the
-// schedule, and a client of the working tree controls it.
+// schedule, and a client of the working tree controls it. Jobs are neither accepted nor dropped by a member without them.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -47,4 +47,29 @@ test('H41: a process of a4d013c6 runs no tick of a pause, and keeps what newer p
   t.is(new Set(ticks).size, ticks.length);
   const nodes = (await client.schedules.history('report')).map((run) => run.node);
   t.deepEqual([nodes[0], nodes.at(-1)], ['a', client.id]);
+});
+
+test('H111: jobs wait for the upgrade of a member of 9ab94b9a, which then refuses the data', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'paxakos-up-'));
+  t.teardown(() => rmSync(folder, { recursive: true, force: true }));
+  installRelease(releasesWith('packages.tar.br').find(({ name }) => name === '9ab94b9a').path, folder);
+  writeFileSync(join(folder, 'entry.mjs'), "export * from 'paxakos';");
+  const former = await load(join(folder, 'entry.mjs'));
+  const present = await load(join(root, 'packages/paxakos/dist/index.js'));
+  const shared = { members: [{ id: 'a' }], transport: `tcp+unix://${folder}`, schedules: true, logger: false };
+  const member = { ...shared, id: 'a', storage: join(folder, 'data') };
+  let node = await former.startNode(member);
+  const client = await present.connect(shared);
+  t.teardown(() => client.stop().finally(() => node.stop()));
+  const run = new Promise((resolve, reject) => void client.schedules.handle('mail', resolve).catch(reject));
+  await t.throwsAsync(client.schedules.plan('mail', 'early'), { code: 'PAXAKOS_UPGRADE' });
+  await node.stop();
+  node = await present.startNode(member);
+  await client.schedules.plan('other', 'kept');
+  await client.schedules.plan('mail', 'late');
+  t.like(await run, { key: 'late' });
+  await node.stop();
+  await t.throwsAsync(former.startNode(member), { message: /maps/ });
+  node = await present.startNode(member);
+  t.like(await node.schedules.jobs('other'), [{ key: 'kept' }]);
 });

@@ -15,6 +15,7 @@ const warned: ReadonlySet<string> = new Set([
   'stateEdited',
   'statesDiffer',
   'mapsNearlyFull',
+  'workOverdue',
   'watchesFull',
   'migrationFailed',
 ]);

@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { coordinated } from '../../src/index.ts';
+import { coordinated, type MapOperation } from '../../src/index.ts';
 import { encodeKeys, encodeResults } from '../../src/maps/remote/key-query.ts';
+import { jobPlanner } from '../../src/state/job-plans.ts';
 import { encodeBatch } from '../../src/state/map-batch.ts';
 
 const goldenOf = (version: number): unknown => JSON.parse(readFileSync(`test/golden/version-${version}.json`, 'utf8'));
@@ -140,4 +141,18 @@ test('golden: the formats of version 5', (t) => {
   const bytes = encodeBatch([{ conditions: [], operations }, after(1), after(2)]);
   const { frozen, outcomes } = stateAfter([{ type: 'map/batch', bytes }, ...first]);
   t.deepEqual({ batch: hex(bytes), outcomes: hex(outcomes[0]), state: frozen }, goldenOf(5));
+});
+
+test('golden: the formats of version 6', (t) => {
+  const operations: MapOperation[] = [];
+  const { plan, cancel } = jobPlanner((operation) => operations.push(operation));
+  plan('mail', 'a', { at: new Date(5), data: [1] });
+  cancel('mail', 'b');
+  const step = { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobRoom: true } as const;
+  const bytes = encodeBatch([
+    { conditions: [], operations },
+    { conditions: [], operations: [], step },
+  ]);
+  const { frozen, outcomes } = stateAfter([{ type: 'map/batch', bytes }, ...first]);
+  t.deepEqual({ batch: hex(bytes), outcomes: hex(outcomes[0]), state: frozen }, goldenOf(6));
 });

@@ -59,7 +59,7 @@ groups:
 
       - alert: PaxakosNodeUnhealthy
         expr: |
-          paxakos_problem{code!~"memberDown|statesDiffer|mapsNearlyFull"} == 1
+          paxakos_problem{code!~"memberDown|statesDiffer|mapsNearlyFull|workOverdue"} == 1
             unless on (job, namespace, cluster_name) max by (job, namespace, cluster_name) (paxakos_has_majority) == 0
         for: 2m
         labels: { severity: warning }
@@ -130,6 +130,14 @@ groups:
         annotations:
           summary: A schedule of {{ $labels.job }} is overdue.
           description: paxakos schedules list shows which one. Its run does not end, or no process runs it. Set timeoutMs, or remove it.
+
+      - alert: PaxakosJobsStuck
+        expr: max by (job, namespace, cluster_name) (paxakos_jobs_failed + paxakos_job_kinds_overdue) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Planned jobs of {{ $labels.job }} have failed for good, or no process handles them.
+          description: paxakos jobs list shows which ones. Retry or cancel them, or start a process that handles their kind.
 
       - alert: PaxakosScheduledRunsFailed
         expr: |

@@ -148,3 +148,15 @@ tests:
           - { labels: '{alertname="PaxakosScheduleOverdue"}', value: 1 }
           - { labels: '{alertname="PaxakosScheduledRunsFailed"}', value: 1 }
       - { expr: *firing, eval_time: 30m }
+
+  - name: a job that has failed for good is an alert until it is gone
+    interval: 1m
+    input_series:
+      - { series: 'paxakos_jobs_failed{job="j",node_id="a"}', values: 1x5 0x9 }
+      - { series: 'paxakos_job_kinds_overdue{job="j",node_id="a"}', values: 0x15 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - { labels: '{alertname="PaxakosJobsStuck"}', value: 1 }
+      - { expr: *firing, eval_time: 10m }

@@ -174,6 +174,18 @@ test('metrics: show a run that never ends, and a pause, on every member', async 
   t.like(await cluster.scrape('b'), { schedules_overdue: 1, schedules_paused: 1 });
 });
 
+test('metrics: show the jobs on every member', async (t) => {
+  const cluster = await new MeasuredCluster().settled();
+  const { schedules } = cluster.node('a');
+  void schedules.handle('hangs', () => new Promise(() => {}));
+  void schedules.handle('fails', () => Promise.reject(new Error('no answer')));
+  for (const kind of ['hangs', 'fails', 'waits'])
+    await cluster.clock.run(schedules.plan(kind, 'a', { at: new Date(0) }));
+  await cluster.clock.pass(6_000);
+  t.like(await cluster.scrape('b'), { jobs_waiting: 1, jobs_running: 1, jobs_failed: 1, job_kinds_overdue: 1 });
+  t.like(await cluster.scrape('a'), { schedule_run_duration_seconds_count: 1 });
+});
+
 test('metrics: a node that is unfounded, disoriented or failed says so', async (t) => {
   const cluster = new MeasuredCluster();
   let isBroken = false;

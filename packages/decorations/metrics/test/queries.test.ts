@@ -67,6 +67,10 @@ test('README: lists each metric, and a scrape contains each of them', (t) => {
     'schedule_failed_runs',
     'schedules_overdue',
     'schedules_paused',
+    'jobs_waiting',
+    'jobs_running',
+    'jobs_failed',
+    'job_kinds_overdue',
   ]) {
     t.regex(read('README.md'), new RegExp(`\`${name}[\`{]`));
     t.true(labelsOf.has(`paxakos_${name}`) || labelsOf.has(`paxakos_${name}_bucket`), name);

@@ -61,11 +61,10 @@ async function untaken(context: MemberContext, wallClock: () => number): Promise
   const totals = await ScheduleTotals.of(context).read();
   return context.host.node.read(
     (state) => {
-      const now = wallClock();
       const names: string[] = [];
-      for (const { name, lanes, untakenFrom } of totals?.overdueAt(now) ?? []) {
+      for (const { name, lanes } of totals?.untakenAt(wallClock()) ?? []) {
         const isRun = lanes.some((lane) => leasesIn(state).holderOf(lockOf(name, lane)) !== undefined);
-        if (!isRun && now >= untakenFrom && names.push(name) > namedMax) break;
+        if (!isRun && names.push(name) > namedMax) break;
       }
       return names;
     },

@@ -45,8 +45,7 @@ export function untakenFrom(record: ScheduleRecord): number {
 export function overdueFrom(record: ScheduleRecord): number {
   const { running } = record;
   const nextAt = record.nextAt ?? Number.POSITIVE_INFINITY;
-  if (running.length === 0)
-    return isPaused(record) ? Number.POSITIVE_INFINITY : Math.min(nextAt + unclaimedMsMax, untakenFrom(record));
+  if (running.length === 0) return isPaused(record) ? Number.POSITIVE_INFINITY : nextAt + unclaimedMsMax;
   // The claim of an older release has no `overdueAt`.
   return Math.min(...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + patienceOf(startedAt, nextAt)));
 }

@@ -18,6 +18,36 @@ interface Share {
 /** The first load lets other work run after this many keys. */
 const sliceKeys = 256;
 
+/** The schedules for which a time has passed. */
+class LateShares {
+  readonly #from: 'overdueFrom' | 'untakenFrom';
+  readonly #late = new Set<Share>();
+  readonly #due: DueQueue<Share>;
+  #checkedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(from: 'overdueFrom' | 'untakenFrom', isCurrent: (share: Share) => boolean) {
+    this.#from = from;
+    this.#due = new DueQueue(isCurrent);
+  }
+
+  add(share: Share): void {
+    if (Number.isFinite(share[this.#from])) this.#due.add(share[this.#from], share);
+  }
+
+  delete(share: Share): void {
+    this.#late.delete(share);
+  }
+
+  at(now: number): ReadonlySet<Share> {
+    // The wall clock may have stepped back.
+    for (const share of now < this.#checkedAt ? this.#late : [])
+      if (now < share[this.#from] && this.#late.delete(share)) this.add(share);
+    this.#checkedAt = now;
+    for (let share = this.#due.take(now); share !== undefined; share = this.#due.take(now)) this.#late.add(share);
+    return this.#late;
+  }
+}
+
 /** The sums over all schedules. A change of one record costs the same with any number of them. */
 class Totals {
   missed = 0;
@@ -26,9 +56,9 @@ class Totals {
   isLoaded = false;
   /** By key. A trigger, and a record that this release cannot read, have no share. */
   readonly #shares = new Map<string, Share | undefined>();
-  readonly #overdue = new Set<Share>();
-  readonly #due = new DueQueue<Share>((share) => this.#shares.get(`${share.name}\n`) === share);
-  #checkedAt = Number.NEGATIVE_INFINITY;
+  readonly #isCurrent = (share: Share): boolean => this.#shares.get(`${share.name}\n`) === share;
+  readonly #overdue = new LateShares('overdueFrom', this.#isCurrent);
+  readonly #untaken = new LateShares('untakenFrom', this.#isCurrent);
 
   get keyCount(): number {
     return this.#shares.size;
@@ -39,23 +69,24 @@ class Totals {
     if (former !== undefined) {
       this.#add(former, -1);
       this.#overdue.delete(former);
+      this.#untaken.delete(former);
     }
     const share = shareOf(key, value);
     if (value === undefined) this.#shares.delete(key);
     else this.#shares.set(key, share);
     if (share === undefined) return;
     this.#add(share, 1);
-    if (Number.isFinite(share.overdueFrom)) this.#due.add(share.overdueFrom, share);
+    this.#overdue.add(share);
+    this.#untaken.add(share);
   }
 
-  /** Returns the schedules that are overdue at this time. */
   overdueAt(now: number): ReadonlySet<Share> {
-    // The wall clock may have stepped back.
-    for (const share of now < this.#checkedAt ? this.#overdue : [])
-      if (now < share.overdueFrom && this.#overdue.delete(share)) this.#due.add(share.overdueFrom, share);
-    this.#checkedAt = now;
-    for (let share = this.#due.take(now); share !== undefined; share = this.#due.take(now)) this.#overdue.add(share);
-    return this.#overdue;
+    return this.#overdue.at(now);
+  }
+
+  /** Returns the schedules that lack a process at this time, unless one holds the lock of a lane. */
+  untakenAt(now: number): ReadonlySet<Share> {
+    return this.#untaken.at(now);
   }
 
   #add({ failed, missed, paused }: Share, sign: 1 | -1): void {
@@ -102,7 +133,7 @@ export class ScheduleTotals {
   }
 
   /** Resolves to `undefined` while the node has no state. It needs no majority. */
-  async read(): Promise<Pick<Totals, 'missed' | 'failed' | 'paused' | 'overdueAt'> | undefined> {
+  async read(): Promise<Pick<Totals, 'missed' | 'failed' | 'paused' | 'overdueAt' | 'untakenAt'> | undefined> {
     const { clock, stopping } = this.#context;
     for (
       const totals = this.#current();

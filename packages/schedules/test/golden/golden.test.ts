@@ -1,6 +1,8 @@
 // Goal: the stored record of a schedule never changes without a new `format`.
 import { readFileSync } from 'node:fs';
 import test from 'ava';
+import { checkedHandling } from '../../src/jobs/handle-arguments.ts';
+import { claimedJob, endedJob, recordIn } from '../../src/jobs/job-record.ts';
 import { dated } from '../../src/record/date-transitions.ts';
 import { claimed, ended } from '../../src/record/run-transitions.ts';
 import { isRecord, type ScheduleRecord } from '../../src/record/schedule-record.ts';
@@ -38,4 +40,14 @@ test('isRecord: accepts the recorded value, but no later format and no damaged v
     [undefined, 'x', [null]].map((value) => ({ ...record, [name]: value })),
   );
   t.deepEqual([null, 5, { ...record, format: 2 }, ...damaged].filter(isRecord), []);
+});
+
+test('a job in its second attempt has the recorded text', (t) => {
+  const { job } = JSON.parse(readFileSync('test/golden/job-1.json', 'utf8'));
+  const claim = { startedAt: 5, node: 'a', token: 2, overdueAt: 9 };
+  const first = claimedJob({ format: 1, data: [1], by: 1 }, 7, claim);
+  const policy = checkedHandling('mail', () => {}, { failed: 'retry' });
+  const failed = endedJob(first, first.run, policy, { outcome: 'failed', durationMs: 3, error: 'Error: x' });
+  t.is(JSON.stringify(claimedJob(failed, 7, claim)), job);
+  t.deepEqual(recordIn({ value: new TextEncoder().encode(job) }), JSON.parse(job));
 });

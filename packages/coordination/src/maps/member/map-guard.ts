@@ -1,4 +1,4 @@
-import { type AnyLogEntry, type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
+import { type AnyLogEntry, type DecorationHost, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import type { ForbiddenError } from '@paxakos/errors';
 import { type ClientAccess, type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../../shared/guard-entries.ts';
@@ -7,6 +7,7 @@ import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../
 import {
   type BatchEntry,
   batchVersion,
+  jobsVersion,
   type MapCall,
   type MapEntry,
   mapsVersion,
@@ -15,10 +16,17 @@ import {
 import { isTransaction } from '../../state/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 import type { LocalMapStore } from './local-map-store.ts';
+import { runsSchedules } from './room-watch.ts';
 
 /** Checks every entry of maps that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
   const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
+    if (entry.type === 'map/batch' && batchVersionOf(entry.bytes) === jobsVersion && !runsSchedules(host))
+      throw new InvalidError(
+        'schedules',
+        false,
+        'for jobs, start all members with schedules: true, and leave the flag schedules on',
+      );
     if (entry.type === 'map/batch') return checkedBatch(store, entry, caller);
     if (entry.type !== 'map/transact') throw onlyMembers(entry);
     checkRequest(entry, isTransaction(entry));

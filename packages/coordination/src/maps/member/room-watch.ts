@@ -2,6 +2,7 @@ import { type DecorationHost, type DecorationProblem, showText } from '@paxakos/
 import type { LimitUse } from '@paxakos/link';
 import { currentState } from '../../state/coordinated.ts';
 import type { MapContent } from '../../state/map-content.ts';
+import { jobsMap } from '../../state/map-entry.ts';
 import { type RoomName, roomOf } from '../../state/map-room.ts';
 import type { MapTable } from '../../state/map-table.ts';
 
@@ -34,6 +35,8 @@ export function checkWithMaps({ node }: DecorationHost, check: (maps: MapContent
   furtherChecks.set(node.members, check);
 }
 
+export const runsSchedules = ({ node }: DecorationHost): boolean => furtherChecks.has(node.members);
+
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
 export function watchRoom(host: DecorationHost): void {
   let warned = 0;
@@ -43,6 +46,18 @@ export function watchRoom(host: DecorationHost): void {
     if (use === undefined || levelOf(shareOf(use)) === 0) return undefined;
     // Every client can read this text, so only the warning names maps.
     return { code: 'mapsNearlyFull', message: textOf(use), remedy: remedyOf(use), isTolerated: true };
+  });
+  host.problems?.add((): DecorationProblem | undefined => {
+    const state = runsSchedules(host) ? undefined : currentState(host);
+    // `watchHandlerJobs` reports those of a handler.
+    if (!state?.maps.sizeOf(jobsMap) || state.handlerJobs.first !== undefined) return undefined;
+    const remedy = 'start all members with schedules: true, and leave the flag schedules on';
+    return {
+      code: 'workOverdue',
+      message: 'jobs are stored, but schedules are off on this member',
+      remedy,
+      isTolerated: true,
+    };
   });
   host.poll(async () => {
     const table = currentState(host)?.maps;

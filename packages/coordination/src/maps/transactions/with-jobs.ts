@@ -21,11 +21,25 @@ export function withJobs<Result>(
   // The runner refuses it.
   if (typeof fn !== 'function') return fn;
   const runOf = enclosingRuns();
-  return (maps, write) => fn(maps, jobPlanner(hasSchedules ? write : refuse, runOf));
+  return (maps, write) => {
+    let hasReturned = false;
+    const checkedWrite = (operation: MapOperation): void => {
+      if (!hasSchedules || hasReturned) throw hasSchedules ? tooLate() : withoutSchedules();
+      write(operation);
+    };
+    const result = fn(maps, jobPlanner(checkedWrite, runOf));
+    hasReturned = true;
+    return result;
+  };
 }
 
-/** Without schedules, nothing would run the job, or tell that it waits. */
-function refuse(): never {
+/** Nothing would run the job. */
+function withoutSchedules(): InvalidError {
   const remedy = 'to plan or cancel a job, start this process with schedules: true, and leave the flag schedules on';
-  throw new InvalidError('schedules', false, remedy);
+  return new InvalidError('schedules', false, remedy);
+}
+
+function tooLate(): InvalidError {
+  const remedy = 'plan and cancel jobs before that, or use schedules.plan() and schedules.cancel()';
+  return new InvalidError('the function of the transaction', undefined, remedy, 'has returned');
 }
