@@ -10,6 +10,7 @@ import { environmentMutants } from './environment-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
+import { jobMutants } from './job-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
 import { livenessMutants } from './liveness-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
@@ -61,6 +62,7 @@ export const allMutants = [
   ...editMutants,
   ...handlerJobMutants,
   ...scheduleMutants,
+  ...jobMutants,
   ...adminMutants,
   ...environmentMutants,
   ...storageMutants,

@@ -220,6 +220,9 @@ export interface MapLimitsAnswer {
   readonly bytesMax: number;
   readonly keyCount: number;
   readonly bytes: number;
+  /** The rooms of schedules, and of jobs and finished dates, once they are in use. */
+  readonly schedules?: MapLimitsAnswer;
+  readonly jobs?: MapLimitsAnswer;
 }
 
 export interface MapSetAnswer {

@@ -2,10 +2,10 @@
 
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
-export { recipeCodec } from './maps/recipe-codec.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
 export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf } from './state/job-plans.ts';
 export { type MapContent, mapsIn, type StoredKey } from './state/map-content.ts';
 export { jobsMap } from './state/map-entry.ts';
+export { recipeCodec } from './state/recipe-codec.ts';
 export { jobLockOf } from './state/reserved-names.ts';
 export { SortedKeys } from './state/sorted-keys.ts';

@@ -32,16 +32,35 @@ async function run(given: LimitsArguments): Promise<void> {
   const answer = await (Object.keys(fields).length === 0
     ? client.get<MapLimitsAnswer>('/api/maps/limits')
     : client.post<MapLimitsAnswer>('/api/maps/set-limits', fields));
-  const { keyCount, keysMax, bytes, bytesMax } = answer;
+  const { schedules, jobs } = answer;
+  const rows = [
+    ...rowsOf('', answer),
+    ...rowsOf(' of schedules', schedules),
+    ...rowsOf(' of jobs and finished dates', jobs),
+  ];
+  print(given, answer, tableOf([['LIMIT', 'USED', 'MAX', 'SHARE'], ...rows]));
+  if (isFull(answer)) say('warning: the maps are full: delete keys, or raise the limit');
+  if (isFull(schedules)) say('warning: the room of schedules is full: remove some, or raise the limit');
+  if (isFull(jobs)) say('warning: the room of jobs is full: handle or cancel some, or raise the limit');
+}
+
+const isFull = (room: MapLimitsAnswer | undefined): boolean =>
+  room !== undefined && (room.keyCount >= room.keysMax || room.bytes >= room.bytesMax);
+
+function rowsOf(suffix: string, room: MapLimitsAnswer | undefined): string[][] {
+  if (room === undefined) return [];
+  const { keyCount, keysMax, bytes, bytesMax } = room;
   const count = (number: number): string => Math.round(number).toLocaleString('en');
   const share = (used: number, max: number): string => `${Math.floor((100 * used) / max)} %`;
-  const rows = [
-    ['LIMIT', 'USED', 'MAX', 'SHARE'],
-    ['keys', count(keyCount), count(keysMax), share(keyCount, keysMax)],
-    ['bytes', `${(bytes / mebibyte).toFixed(1)} MiB`, `${count(bytesMax / mebibyte)} MiB`, share(bytes, bytesMax)],
+  return [
+    [`keys${suffix}`, count(keyCount), count(keysMax), share(keyCount, keysMax)],
+    [
+      `bytes${suffix}`,
+      `${(bytes / mebibyte).toFixed(1)} MiB`,
+      `${count(bytesMax / mebibyte)} MiB`,
+      share(bytes, bytesMax),
+    ],
   ];
-  print(given, answer, tableOf(rows));
-  if (keyCount >= keysMax || bytes >= bytesMax) say('warning: the maps are full: delete keys, or raise the limit');
 }
 
 function bytesOf(text: string): number {

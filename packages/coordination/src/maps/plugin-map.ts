@@ -1,9 +1,9 @@
 import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
 import { currentState } from '../state/coordinated.ts';
 import { jobsMap } from '../state/map-entry.ts';
+import { recipeCodec } from '../state/recipe-codec.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
-import { recipeCodec } from './recipe-codec.ts';
 import type { TransactionMap } from './transactions/map-transaction.ts';
 import type { TransactionOptions } from './transactions/transaction-runner.ts';
 

@@ -1,8 +1,8 @@
 // A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
-import { recipeCodec } from '../maps/recipe-codec.ts';
 import { jobsMap, type MapOperation } from './map-entry.ts';
+import { recipeCodec } from './recipe-codec.ts';
 
 /** The options of `plan`. */
 export interface PlanOptions<Data = unknown> {
