@@ -175,5 +175,5 @@ test('append: what one client says of its fields does not apply to the next appe
   const [defined, plain] = [await cluster.connect(dropping), await cluster.connect()];
   await cluster.clock.run(defined.append(pay('ada', 1)));
   const commit = await cluster.clock.run(plain.append({ ...pay('ada', 1), note: 'dropped' }));
-  t.is(await commit.applied(), 2);
+  t.is(Number(await commit.applied()), 2);
 });
