@@ -11,7 +11,7 @@ type Note = LogEntry<'note', { text: string }, void>;
 test('a long start logs its progress every five seconds, and its end', async (t) => {
   const folder = dataFolder(t);
   const lines: string[] = [];
-  const note = ({ code }: { code: string }, line: string) => void (code.startsWith('longStart') && lines.push(line));
+  const note = ({ code }: { code?: string }, line: string) => void (code?.startsWith('longStart') && lines.push(line));
   const start = (name: string, applyMs: number) => {
     let now = 0;
     const create = () => ({
