@@ -57,9 +57,9 @@ export class MemberCluster {
     await this.clock.pass(2_000);
   }
 
-  async connect(member?: MemberDefinition, id = `client${this.#lives}`) {
+  async connect(member?: MemberDefinition, id = `client${this.#lives}`, more: object = {}) {
     let isSettled = false;
-    const connecting = connect({ ...this.#common(id), member }).finally(() => {
+    const connecting = connect({ ...this.#common(id), member, ...more }).finally(() => {
       isSettled = true;
     });
     while (!isSettled) await Promise.all([this.clock.pass(10), new Promise(setImmediate)]);

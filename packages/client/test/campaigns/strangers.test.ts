@@ -12,7 +12,7 @@ import {
 } from '@paxakos/link/wire';
 import test from 'ava';
 import fc from 'fast-check';
-import { type ClientCluster, startedCluster } from '../client-cluster.ts';
+import { type ClientCluster, collect, startedCluster } from '../client-cluster.ts';
 
 /** Opens a process that sends to member a. It names the cluster only if `isPinned` is true. */
 async function stranger(cluster: ClientCluster, id: string, isPinned = true) {
@@ -148,6 +148,33 @@ test('P14: a member limits the number and the size of the requests, and frees th
   t.is(clients.requests, 66);
   await cluster.clock.pass(30_000);
   t.deepEqual([clients.count, clients.requests], [0, 0]);
+});
+
+test('H113: a member that is full of calls has room for renewals, and for modest clients', async (t) => {
+  const cluster = await startedCluster();
+  const { send } = await stranger(cluster, 'w');
+  for (let id = 2; id < 70; id += 1) await send(waitingQuery(id, 'k'.repeat(1_040_000)));
+  const [refusal] = await send(waitingQuery(70));
+  t.like(refusal, { isServing: false });
+  t.like(await send(appendOf(cluster, refusal?.stamp)), [{ answer: { type: 'value' } }]);
+  const client = await cluster.connect('v');
+  await cluster.clock.run(client.maps.config.set('k', 'x'.repeat(100_000)));
+  t.is(client.member, 'a');
+});
+
+test('H113: a member that is full of watches refuses only new ones, and says so', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const client = await cluster.connect('v');
+  const { items } = collect(client.maps.stock.watch('k'));
+  await clock.pass(500);
+  const { send } = await stranger(cluster, 'w');
+  for (let id = 0; id < 66; id += 1)
+    await send({ ...waitingQuery(id, 'k'.repeat(1_040_000)), watch: { answers: 0 } } as ClientMessage);
+  await t.throwsAsync(clock.run(client.maps.stock.watch('new').next()), { code: 'PAXAKOS_OVERLOADED' });
+  for (const value of [1, 2, 3]) await clock.run(client.maps.stock.set('k', value)).then(() => clock.pass(10));
+  t.deepEqual([items.length, client.member], [3, 'a']);
+  t.like(await clock.run(client.health()), { isHealthy: true, details: [{ code: 'watchesFull' }] });
 });
 
 test('P14: a member knows at most 4,096 clients', async (t) => {

@@ -10,6 +10,8 @@ const groupsMax = 10_000;
 const sliceMs = 4;
 const pauseFactor = 4;
 const pauseMsMin = 10;
+/** The size of the new results that wait for the turns of their watches. Any further query runs again in that turn. */
+const keptBytesMax = 16 * 1024 * 1024;
 
 const watchesFull: DecorationProblem = {
   code: 'watchesFull',
@@ -24,7 +26,14 @@ interface Waiter {
   readonly wait: QueryWait;
   /** The caller may have seen this round. After an ejection, the state passes through earlier rounds again. */
   since: RoundNum;
-  answer: QueryAnswer | undefined;
+  /** True if a sweep has found another result. */
+  hasNews: boolean;
+}
+
+interface Result {
+  readonly answer: QueryAnswer;
+  readonly digest: string | undefined;
+  readonly bytes: number;
 }
 
 /** The watches with the same query and argument, which share each run of that query. */
@@ -44,6 +53,9 @@ export class WatchSweeper {
   readonly #due = new Set<Group>();
   /** The latest groups that have left with a result. They may return beyond the limit, if newcomers have taken their places (H113). */
   readonly #away = new Set<string>();
+  /** Results of the present state only, because a client passes an answer on to watches that have seen later states meanwhile. */
+  readonly #kept = new Map<Group, Result>();
+  #keptBytes = 0;
   readonly #timer: DueTimer;
   #isChanged = false;
   #pausedUntil = Number.NEGATIVE_INFINITY;
@@ -53,6 +65,7 @@ export class WatchSweeper {
   constructor(host: DecorationHost) {
     this.#host = host;
     host.problems?.add(() => (this.#groups.size >= groupsMax ? watchesFull : undefined));
+    for (const type of ['install', 'eject'] as const) host.onEvent(type, () => this.#forgetResults());
     this.#timer = host.dueTimer(
       () => (this.#isChanged || this.#due.size > 0 ? this.#pausedUntil : Number.POSITIVE_INFINITY),
       () => this.#sweep(),
@@ -60,11 +73,16 @@ export class WatchSweeper {
   }
 
   /** Returns the function with which the `QueryRunner` looks for the next result of a watch. `key` identifies the query and its argument. */
-  lookFor(key: string, run: Group['run'], last: string, wait: QueryWait): () => QueryAnswer | undefined {
-    const waiter: Waiter = { last, wait, since: 0, answer: undefined };
+  lookFor(key: string, run: Group['run'], last: string, wait: QueryWait): (state: unknown) => QueryAnswer | undefined {
+    const waiter: Waiter = { last, wait, since: 0, hasNews: false };
     wait.onEnd(() => this.#leave(key, waiter));
-    return () => {
-      if (waiter.answer !== undefined) return waiter.answer;
+    return (state) => {
+      if (waiter.hasNews) {
+        const group = this.#groups.get(key) as Group;
+        const result = this.#kept.get(group) ?? this.#keep(group, resultOf(group, state));
+        waiter.hasNews = isNews(waiter, result, this.#host.node.round);
+        return waiter.hasNews ? result.answer : undefined;
+      }
       if (!this.#groups.has(key) && !this.#admits(key)) {
         const problem = `cannot be watched, because the member has ${groupsMax} different watches: end some, or combine them`;
         return { type: 'failure', reason: 'limit', problem };
@@ -89,18 +107,46 @@ export class WatchSweeper {
     const group = this.#groups.get(key);
     if (!group?.waiters.delete(waiter) || group.waiters.size > 0) return;
     this.#groups.delete(key);
-    if (waiter.answer !== undefined && this.#away.add(shortened(key)).size > 2 * groupsMax)
+    if (waiter.hasNews && this.#away.add(shortened(key)).size > 2 * groupsMax)
       this.#away.delete(this.#away.values().next().value as string);
     this.#due.delete(group);
+    this.#keptBytes -= this.#kept.get(group)?.bytes ?? 0;
+    this.#kept.delete(group);
     if (this.#groups.size > 0) return;
     this.#unlisten?.();
     this.#unlisten = undefined;
   }
 
   #onApply(type: string | undefined): void {
-    if (this.#isChanged || type === undefined || this.#isOfCoordination(type)) return;
+    if (type === undefined || this.#isOfCoordination(type)) return;
+    if (this.#kept.size > 0) this.#forgetResults();
+    if (this.#isChanged) return;
     this.#isChanged = true;
     this.#timer.arm();
+  }
+
+  #keep(group: Group, result: Result): Result {
+    if (this.#kept.has(group) || this.#keptBytes + result.bytes > keptBytesMax) return result;
+    this.#kept.set(group, result);
+    this.#keptBytes += result.bytes;
+    return result;
+  }
+
+  #forgetResults(): void {
+    this.#kept.clear();
+    this.#keptBytes = 0;
+  }
+
+  #offer(group: Group, state: unknown, round: RoundNum): void {
+    let result = this.#kept.get(group);
+    for (const waiter of group.waiters) {
+      if (waiter.hasNews) continue;
+      result ??= resultOf(group, state);
+      if (!isNews(waiter, result, round)) continue;
+      this.#keep(group, result);
+      waiter.hasNews = true;
+      waiter.wait.wake();
+    }
   }
 
   #sweep(): void {
@@ -112,7 +158,7 @@ export class WatchSweeper {
       if (state instanceof CombinedState) this.#isOfCoordination = (type) => state.coordinates(type);
       for (const group of this.#due) {
         this.#due.delete(group);
-        offer(group, state, round);
+        this.#offer(group, state, round);
         if (clock.now() >= startedAt + sliceMs) return;
       }
     };
@@ -124,12 +170,11 @@ export class WatchSweeper {
 
 const shortened = (key: string): string => (key.length <= 128 ? key : digestOf(new TextEncoder().encode(key)));
 
-function offer({ run, waiters }: Group, state: unknown, round: RoundNum): void {
+function resultOf({ run }: Group, state: unknown): Result {
   const answer = run(state);
-  const digest = answer.type === 'result' ? digestOf(answer.value) : undefined;
-  for (const waiter of waiters) {
-    if (waiter.last === digest || round < waiter.since) continue;
-    waiter.answer = answer;
-    waiter.wait.wake();
-  }
+  if (answer.type !== 'result') return { answer, digest: undefined, bytes: 0 };
+  return { answer, digest: digestOf(answer.value), bytes: answer.value?.length ?? 0 };
 }
+
+const isNews = (waiter: Waiter, { digest }: Result, round: RoundNum): boolean =>
+  !(waiter.last === digest || round < waiter.since);

@@ -41,7 +41,7 @@ import {
   queryBytesMax,
   type WatchStanding,
 } from '../wire/client-message.ts';
-import { type Answer, forbiddenMark } from '../wire/member-message.ts';
+import { type Answer, forbiddenMark, valueBytesOf } from '../wire/member-message.ts';
 import type { ClientEvents } from './client-events.ts';
 import type { ClusterMonitor } from './cluster-monitor.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
@@ -168,7 +168,7 @@ export class ClusterConnection implements ClusterLink {
       const { answer, member } = await queue.run(
         (ticket) =>
           queue === tickets
-            ? this.#call({ type: 'append', ticket, description, ...encoded }, signal)
+            ? this.#call({ type: 'append', ticket, description, ...encoded }, signal, entry.type)
             : Promise.reject(this.#loss),
         signal,
       );
@@ -232,7 +232,7 @@ export class ClusterConnection implements ClusterLink {
     return { round: answer.round, value: value as Value };
   }
 
-  #call(body: AppendRequest | QueryRequest, signal: AbortSignal | undefined): Promise<Completion> {
+  #call(body: AppendRequest | QueryRequest, signal: AbortSignal | undefined, entryType?: string): Promise<Completion> {
     if (this.closed.aborted) return Promise.reject(new ShutDownError('none'));
     if (this.#monitor.failure !== undefined) return Promise.reject(this.#monitor.failure);
     if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
@@ -256,7 +256,7 @@ export class ClusterConnection implements ClusterLink {
         unwatch();
         if (call.place !== undefined) this.#window.leave(call.place);
       };
-      call.place = this.#window.enter(body, () => this.#send(call));
+      call.place = this.#window.enter(body, entryType, () => this.#send(call));
       if (call.place === undefined) fail(this.#refusal('this client has 16,384 open reads of one kind', fewerCalls));
       else if (call.place.state === 'waiting' && watchOf(body) === undefined) this.#limitTime(call);
     }).finally(() => cleanUp());
@@ -284,7 +284,7 @@ export class ClusterConnection implements ClusterLink {
       },
       onAnswer: (answer, member, isInDoubt) => {
         if (answer.type !== 'failure') {
-          (call.place as Place).line.answeredAt = this.clock.now();
+          this.#window.onAnswer(call.place as Place, valueBytesOf(answer), this.clock.now());
           return call.resolve({ answer, member });
         }
         const error = this.#errorOf(answer.error, member);

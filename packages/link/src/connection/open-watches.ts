@@ -5,8 +5,10 @@ import { type Answer, valueBytesOf } from '../wire/member-message.ts';
 
 /** The number of different watches of one client. The rest of its open requests is kept for calls. */
 const watchesMax = 16_000;
-/** Running watches may exceed the limit by this number, because identical ones differ while their readers are at different values. */
-const slack = 128;
+/** The total size of their requests. It leaves room on the member for the watches of others. */
+const bytesMax = 60 * 1024 * 1024;
+/** Running watches may exceed the limits by this factor, because identical ones differ while their readers are at different values. */
+const slack = 1.008;
 /** One turn of the event loop hands out copies of at most this many bytes, so that renewals get through. Each has an overhead. */
 const sliceBytes = 1024 * 1024;
 const overheadBytes = 1_024;
@@ -33,6 +35,7 @@ interface SharedRequest {
   readonly key: unknown;
   /** The value is true for a waiter that came after the request was sent. */
   readonly waiters: Map<Waiter, boolean>;
+  readonly bytes: number;
   readonly cancel: AbortController;
   readonly standing: WatchStanding;
   /** The number of its oldest watch. */
@@ -54,6 +57,7 @@ export class OpenWatches {
   /** The answers that further waiters have yet to get, in the order of their turns. */
   readonly #handouts = new Set<{ readonly answer: Success; readonly waiters: Waiter[] }>();
   #handedBytes = 0;
+  #bytes = 0;
   #last = 0;
 
   constructor(parts: OpenWatchesParts) {
@@ -84,6 +88,7 @@ export class OpenWatches {
     const request: SharedRequest = open ?? {
       key,
       waiters: new Map(),
+      bytes: body.payload.length,
       cancel: new AbortController(),
       standing: { answers: 0 },
       number: Number.POSITIVE_INFINITY,
@@ -96,7 +101,9 @@ export class OpenWatches {
     }
     if (open !== undefined) return;
     this.#requests.set(key, request);
-    if (this.#requests.size > watchesMax + (request.standing.answers > 0 ? slack : 0)) this.#refuseYoungest(request);
+    this.#bytes += request.bytes;
+    const use = Math.max(this.#requests.size / watchesMax, this.#bytes / bytesMax);
+    if (use > (request.standing.answers > 0 ? slack : 1)) this.#refuseYoungest(request);
     if (request.waiters.size === 0) return;
     this.#parts.call({ watch: request.standing, ...body }, request.cancel.signal).then(
       ({ answer }) => this.#onAnswer(request, answer),
@@ -109,12 +116,19 @@ export class OpenWatches {
     let youngest = latest;
     if (latest.standing.answers > 0)
       for (const request of this.#requests.values()) if (request.number > youngest.number) youngest = request;
-    const message = 'this client has 16,000 different watches, and refuses further ones';
+    const message =
+      'this client has 16,000 different watches, or 60 MiB of arguments in them, and refuses further ones';
     this.#end(youngest, this.#parts.refusal(message, 'end some, or watch a prefix instead of its keys'));
   }
 
+  #remove(request: SharedRequest): void {
+    if (this.#requests.get(request.key) !== request) return;
+    this.#requests.delete(request.key);
+    this.#bytes -= request.bytes;
+  }
+
   #end(request: SharedRequest, error: unknown): void {
-    if (this.#requests.get(request.key) === request) this.#requests.delete(request.key);
+    this.#remove(request);
     for (const { reject } of request.waiters.keys()) reject(error);
     request.waiters.clear();
     request.cancel.abort();
@@ -122,7 +136,7 @@ export class OpenWatches {
 
   #onAnswer(request: SharedRequest, answer: Success): void {
     if (request.waiters.size === 0) return;
-    this.#requests.delete(request.key);
+    this.#remove(request);
     const [served, unserved]: [Waiter[], Waiter[]] = [[], []];
     for (const [waiter, isLate] of request.waiters)
       (isLate && isTooOld(answer.round, waiter.body) ? unserved : served).push(waiter);

@@ -5,6 +5,9 @@ import { blockBytesMin, weightOf, windowWeight } from '../wire/message-weight.ts
 const sharedOpenMax = openMax - 128;
 /** A line with fewer open requests than this is quiet. Unless its request is a block, it waits for no other line. */
 const quietOpenMax = 4;
+/** The weight that is expected of the first outcomes of a type of entry, and the number of types that are remembered. */
+const unknownOutcomeWeight = windowWeight / 64;
+const typesMax = 1_024;
 
 /** The appends of one session, or the stale reads, the other reads or the watches of one service. They are sent in their order. */
 interface Line {
@@ -19,6 +22,8 @@ interface Line {
 export interface Place {
   readonly line: Line;
   readonly bytes: number;
+  /** `undefined` for a query. */
+  readonly entryType: string | undefined;
   readonly send: () => void;
   /** The weight that counts towards the window. */
   weight: number;
@@ -39,22 +44,31 @@ export class RequestWindow {
   readonly #lines = new Map<string, Line>();
   /** The lines in which requests wait, in the order of their turns. */
   readonly #turns = new Set<Line>();
+  /** The weight of the last outcome of each type. A member cannot put an outcome off, and a renewal is applied only after it. */
+  readonly #outcomeWeights = new Map<string, number>();
   #open = 0;
   #weight = 0;
 
   /** Calls `send` at once, or in the turn of the request. Returns `undefined` if its line is full. */
-  enter(body: AppendRequest | QueryRequest, send: () => void): Place | undefined {
+  enter(body: AppendRequest | QueryRequest, entryType: string | undefined, send: () => void): Place | undefined {
     const key = keyOf(body);
     const line = this.#lines.get(key) ?? { key, waiting: new Set(), open: 0, answeredAt: Number.NEGATIVE_INFINITY };
     if (line.open + line.waiting.size >= openMax) return undefined;
     this.#lines.set(key, line);
-    const place: Place = { line, bytes: body.payload.length, send, weight: 0, state: 'waiting' };
+    const place: Place = { line, bytes: body.payload.length, entryType, send, weight: 0, state: 'waiting' };
     if (line.waiting.size === 0 && this.#fits(place)) this.#admit(place);
     else {
       line.waiting.add(place);
       this.#turns.add(line);
     }
     return place;
+  }
+
+  onAnswer({ entryType, line }: Place, bytes: number, now: number): void {
+    line.answeredAt = now;
+    if (entryType === undefined) return;
+    if (this.#outcomeWeights.size > typesMax) this.#outcomeWeights.clear();
+    this.#outcomeWeights.set(entryType, weightOf(bytes));
   }
 
   /** Frees the weight of a request that has had the time to arrive. The answer to a watch may never come. */
@@ -76,14 +90,19 @@ export class RequestWindow {
     this.unweigh(place);
   }
 
-  #fits({ line, bytes }: Place): boolean {
-    if (line.open < quietOpenMax && bytes < blockBytesMin) return true;
-    return this.#open < sharedOpenMax && (this.#weight < windowWeight || weightOf(bytes) === 0);
+  #weightOf({ bytes, entryType }: Place): number {
+    const expected = entryType === undefined ? 0 : (this.#outcomeWeights.get(entryType) ?? unknownOutcomeWeight);
+    return Math.max(weightOf(bytes), expected);
+  }
+
+  #fits(place: Place): boolean {
+    if (place.line.open < quietOpenMax && place.bytes < blockBytesMin) return true;
+    return this.#open < sharedOpenMax && (this.#weight < windowWeight || this.#weightOf(place) === 0);
   }
 
   #admit(place: Place): void {
     place.state = 'open';
-    place.weight = weightOf(place.bytes);
+    place.weight = this.#weightOf(place);
     place.line.open += 1;
     this.#open += 1;
     this.#weight += place.weight;
