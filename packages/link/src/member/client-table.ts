@@ -71,6 +71,8 @@ export class ClientTable {
   readonly #gone = new Map<string, number>();
   readonly #calls: Usage = { requests: 0, bytes: 0 };
   readonly #watches: Usage = { requests: 0, bytes: 0 };
+  /** The last of `#clients`. */
+  #newest: { readonly sender: Sender; readonly client: KnownClient } | undefined;
 
   constructor({ clock, dueTimer, problems, signal }: DecorationHost) {
     problems?.add(() => (isBelow(this.#watches, 1) ? undefined : watchesFull));
@@ -134,6 +136,15 @@ export class ClientTable {
 
   /** Records a message, and forgets the sender's appends below `floor`. Returns `undefined` if there is no room for a new client. */
   hear(sender: Sender, floor: number): KnownClient | undefined {
+    // The messages of a frame have one sender, which need not be looked up and moved for each of them.
+    const client = this.#newest?.sender === sender ? this.#newest.client : this.#makeNewest(sender);
+    if (client === undefined) return undefined;
+    client.heardAt = this.#clock.now();
+    this.#release(client, floor);
+    return client;
+  }
+
+  #makeNewest(sender: Sender): KnownClient | undefined {
     const key = keyOf(sender);
     const known = this.#clients.get(key);
     if (known === undefined && this.size >= clientsMax) return undefined;
@@ -142,18 +153,17 @@ export class ClientTable {
       running: new Map(),
       // The table drops no answer of its own accord. A full member refuses new requests instead.
       appends: new RequestTable(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, this.#onForget),
-      heardAt: 0,
+      heardAt: this.#clock.now(),
       digest: 0,
       order: new ArrivalOrder(),
       lines: new Map(),
       watches: 0,
       sendsReceipts: false,
     };
-    client.heardAt = this.#clock.now();
     this.#clients.delete(key);
     this.#clients.set(key, client);
     if (known === undefined) this.#timer.arm();
-    this.#release(client, floor);
+    this.#newest = { sender, client };
     return client;
   }
 
@@ -215,6 +225,7 @@ export class ClientTable {
     const client = this.#clients.get(key);
     if (client === undefined) return;
     this.#clients.delete(key);
+    this.#newest = undefined;
     this.#release(client, Number.POSITIVE_INFINITY);
     for (const id of client.running.keys()) this.withdraw(client, id);
   }

@@ -73,8 +73,14 @@ const laterVersions: Partial<Record<(typeof types)[number], number>> = {
   referral: 5,
 };
 
+/** Short messages share this writer. The buffer of a new one lies outside the heap, and costs more than a copy of the message. */
+const shortWriter = new ByteWriter();
+const shortValueBytesMax = 128;
+
 export function encodeMemberMessage(message: MemberMessage): Uint8Array {
-  const writer = new ByteWriter();
+  const isShort = message.type === 'answer' && valueBytesOf(message.answer) <= shortValueBytesMax;
+  const writer = isShort ? shortWriter : new ByteWriter();
+  writer.reset();
   const type = message.type === 'answer' ? typeOf(message.answer) : message.type;
   writer.u8(laterVersions[type] ?? 1);
   writer.varint(message.applied);
@@ -91,7 +97,7 @@ export function encodeMemberMessage(message: MemberMessage): Uint8Array {
     writer.longId(message.rival);
     writer.varint(message.since);
   }
-  return writer.view();
+  return isShort ? writer.copy() : writer.view();
 }
 
 function typeOf(answer: Answer): Answer['type'] | 'setback' {
