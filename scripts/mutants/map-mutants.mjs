@@ -265,7 +265,7 @@ const ofLargeMaps = [
     [
       ['H89 the pages of format 4 depend on when a member has restored a snapshot', 'items.repack();', 'void items;'],
       ['H89 an entry of format 1 keeps a deadline, unlike on older members', 'isBatch && operation', 'operation'],
-      ['H89 a snapshot loses the limits of the maps', 'new MapRoom(frozen.limits)', 'new MapRoom(undefined)'],
+      ['H89 a snapshot loses the limits of the maps', 'new MapRoom(frozen.limits', 'new MapRoom(undefined'],
     ],
     ['coordination', 'campaigns/map-pages'],
   ),
@@ -276,7 +276,7 @@ const ofLargeMaps = [
   ),
   ...mutantsOf(
     `${state}/map-room.ts`,
-    [['P16 the application crowds out schedules', 'if (this.limits === undefined) return {', 'if (true) return {']],
+    [['P16 the application crowds out schedules', 'if (this.limits === undefined) return', 'if (true) return']],
     ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(

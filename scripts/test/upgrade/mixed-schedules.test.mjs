@@ -69,7 +69,7 @@ test('H111: jobs wait for the upgrade of a member of 9ab94b9a, which then refuse
   await client.schedules.plan('mail', 'late');
   t.like(await run, { key: 'late' });
   await node.stop();
-  await t.throwsAsync(former.startNode(member), { message: /maps/ });
+  await t.throwsAsync(former.startNode(member), { code: 'PAXAKOS_SNAPSHOT' });
   node = await present.startNode(member);
   t.like(await node.schedules.jobs('other'), [{ key: 'kept' }]);
 });

@@ -1,6 +1,6 @@
 // Goal: operators see overdue work, and jobs respect rights, room, upgrades and restores. Method: a cluster on a virtual clock.
 import { Readable } from 'node:stream';
-import { pluginMap } from '@paxakos/coordination';
+import { mapsIn, pluginMap } from '@paxakos/coordination';
 import test from 'ava';
 import { JobCluster, jobCluster } from './job-cluster.ts';
 import { dateAt, range } from './schedule-cluster.ts';
@@ -124,6 +124,20 @@ test('H111 finished dates leave the room of schedules once it is full, and the l
     schedules: { keyCount: 1 },
     jobs: { keyCount: 65_537, keysMax: 262_144 },
   });
+});
+
+test('a room full of jobs refuses new jobs and dates, while stored jobs and new cron jobs run', async (t) => {
+  const cluster = await jobCluster('clients');
+  await cluster.plan('a');
+  // Only the count is raised, because so many real jobs would take seconds.
+  const fill = (state: unknown): void => Object(mapsIn(state).room).add('jobs', 300_000, 2 ** 30);
+  for (const node of cluster.nodes) await cluster.clock.run(node.read(fill, { consistency: 'linearizable' }));
+  await t.throwsAsync(cluster.plan('b'), { code: 'PAXAKOS_MAP_FULL', message: /jobs/ });
+  t.like(await cluster.clock.failure(cluster.join('x', { expression: dateAt(2) })), { code: 'PAXAKOS_MAP_FULL' });
+  void cluster.join('y');
+  void cluster.handle('x', { failed: 'retry', job: ({ attempt }) => attempt > 1 || Promise.reject(new Error('once')) });
+  await cluster.passTo(4.5);
+  t.deepEqual([cluster.trace, cluster.lastCall.tick, await cluster.jobs()], ['a#1 a#2', 4, []]);
 });
 
 test('a job in an unknown format is shown as failed, and is neither run nor overwritten', async (t) => {
