@@ -20,6 +20,7 @@ export const handlerJobMutants = [
     ['a transaction commits without its job', 'hasSchedules ? write :', 'hasSchedules ? () => void write :'],
   ]),
   ...of('schedules/jobs/job-attempt', simulation, [
+    ['a run revives a job that has ended', 'record, { if: version })', 'record, (void version, {}))'],
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
   ]),
   ...of('coordination/state/handler-jobs', handlers, [

@@ -108,7 +108,7 @@ export {
   clusterFromEnvironment,
 } from './environment/cluster-from-environment.ts';
 export type { Environment } from './environment/setting-source.ts';
-export { applyWith, type MemberApply, type MemberHandlers } from './member/apply-with.ts';
+export { applyWith } from './member/apply-with.ts';
 export { defineMember } from './member/define-member.ts';
 export { type LoadedMember, loadMember } from './member/load-member.ts';
 export type {

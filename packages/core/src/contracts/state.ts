@@ -85,10 +85,10 @@ export interface StateFactory<S, Frozen = unknown> {
   versionOf?(this: void, state: unknown): number | undefined;
 }
 
-/** One handler for each entry type. A handler returns the outcome of its entry. */
-export type ApplyHandlers<E extends AnyLogEntry, Change = unknown> = {
+/** One handler for each entry type. A handler returns the outcome of its entry. A library that wraps a state may extend `Context`. */
+export type ApplyHandlers<E extends AnyLogEntry, Change = unknown, Context = ApplyContext<Change>> = {
   readonly [Type in E['type']]: (
     entry: Extract<E, { readonly type: Type }>,
-    context: ApplyContext<Change>,
+    context: Context,
   ) => OutcomeOf<Extract<E, { readonly type: Type }>>;
 };

@@ -7,22 +7,6 @@ import {
   type TestableApply,
 } from '@paxakos/core';
 
-/** One handler for each entry type. A handler returns the outcome of its entry, and may plan jobs. */
-export type MemberHandlers<E extends AnyLogEntry, Change = unknown> = {
-  readonly [Type in E['type']]: (
-    entry: Extract<E, { readonly type: Type }>,
-    context: HandlerContext<Change>,
-  ) => OutcomeOf<Extract<E, { readonly type: Type }>>;
-};
-
-/** The result of `applyWith`. A unit test may also pass `plan` and `cancel`, which otherwise do nothing. */
-export interface MemberApply<E extends AnyLogEntry, Change = unknown> extends TestableApply<E, Change> {
-  <Type extends E['type']>(
-    entry: { readonly type: Type } & (E extends unknown ? Omit<E, 'id'> & { readonly id?: string } : never),
-    context: Partial<HandlerContext<Change>> & (Pick<HandlerContext, 'plan'> | Pick<HandlerContext, 'cancel'>),
-  ): OutcomeOf<Extract<E, { readonly type: Type }>>;
-}
-
 const ignore = (): void => {};
 
 /**
@@ -38,8 +22,8 @@ const ignore = (): void => {};
  * ```
  */
 export function applyWith<E extends AnyLogEntry, Change = unknown>(
-  handlers: MemberHandlers<E, Change>,
-): MemberApply<E, Change> {
+  handlers: ApplyHandlers<E, Change, HandlerContext<Change>>,
+): TestableApply<E, Change, HandlerContext<Change>> {
   const inner = applyOfCore(handlers as unknown as ApplyHandlers<E, Change>);
   // Only a unit test passes a part of a context. On a node that cannot store jobs, `plan` must fail.
   const apply = (entry: E, context?: HandlerContext<Change>): OutcomeOf<E> =>

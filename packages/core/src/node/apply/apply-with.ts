@@ -14,10 +14,11 @@ type WithoutId<E> = E extends unknown ? Omit<E, 'id'> & { readonly id?: string }
  * The result of `applyWith`. A unit test may leave out the id of the entry, and all or a part of the context: the round is then 1, and the
  * functions do nothing. The result has the outcome's type for this very type of entry.
  */
-export interface TestableApply<E extends AnyLogEntry, Change = unknown> extends ApplyFunction<E, Change> {
+export interface TestableApply<E extends AnyLogEntry, Change = unknown, Context = ApplyContext<Change>>
+  extends ApplyFunction<E, Change> {
   <Type extends E['type']>(
     entry: { readonly type: Type } & WithoutId<E>,
-    context?: Partial<ApplyContext<Change>>,
+    context?: Partial<Context>,
   ): OutcomeOf<Fitting<E, Type>>;
 }
 
