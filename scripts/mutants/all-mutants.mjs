@@ -7,6 +7,7 @@ import { counterMutants } from './counter-mutants.mjs';
 import { delegationMutants } from './delegation-mutants.mjs';
 import { editMutants } from './edit-mutants.mjs';
 import { environmentMutants } from './environment-mutants.mjs';
+import { flowMutants } from './flow-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
@@ -42,6 +43,7 @@ export const allMutants = [
   ...restartMutants,
   ...snapshotMutants,
   ...sessionMutants,
+  ...flowMutants,
   ...formatMutants,
   ...requestMutants,
   ...delegationMutants,

@@ -214,7 +214,7 @@ const ofOutages = [
         'if (known === undefined && this.size >= clientsMax) return undefined;',
         '',
       ],
-      ['P14 a member keeps requests of any size', ' && this.#bytes < bytesMax', ''],
+      ['P14 a member keeps requests of any size', ' && bytes < bytesMax * factor', ''],
     ],
     strangers,
   ),

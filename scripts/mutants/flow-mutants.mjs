@@ -1,0 +1,49 @@
+// Bugs that let a heavy caller harm others, or that let a shared watch see the past. Each group names the tests that must find them.
+import { mutantsOf } from './mutants-of.mjs';
+
+const of = (file, changes, tests = ['paxakos', 'campaigns/flow']) => mutantsOf(`packages/${file}.ts`, changes, tests);
+
+export const flowMutants = [
+  ...of('link/src/member/answer-windows', [
+    ['H113 answers do not wait their turn', 'weight === 0 || isExempt', 'weight >= 0 || isExempt'],
+    ['H113 silent clients keep their room', 'const silenceMs = 1_500;', 'const silenceMs = 60_000;'],
+    [
+      'H113 queries run although their answers cannot leave',
+      '.services.has(service) === true',
+      '.services.get(service) === -1',
+    ],
+  ]),
+  ...of('link/src/connection/request-window', [
+    ['H113 requests do not wait their turn', 'this.#weight < windowWeight', 'this.#weight >= 0'],
+  ]),
+  ...of('link/src/connection/open-watches', [
+    [
+      'H113 a shared first value is not linearizable',
+      'isLinearizable || round < minRound',
+      '!isLinearizable && round < minRound',
+    ],
+    ['H113 a shared answer is older than a write of its process', '|| round < minRound', '|| round < -minRound'],
+    ['H113 an old watch gives way to a newcomer', 'request.number > youngest.number', 'request.number < 0'],
+  ]),
+  ...of('coordination/src/maps/remote/change-requests', [
+    ['H113 a shared watch repeats a change', '=> version > after', '=> version > 0'],
+  ]),
+  ...of('coordination/src/own/watch-sweeper', [
+    ['H113 newcomers displace the watch of a query', 'isBack ? 2 * groupsMax', 'isBack ? groupsMax'],
+  ]),
+  ...of(
+    'link/src/member/client-table',
+    [
+      ['H113 a full member has no room for a renewal', 'reserveFactor + 1', '1'],
+      ['H113 a full member refuses established watches', '? 1 : reserveFactor', '? 1 : 1'],
+    ],
+    ['client', 'campaigns/strangers'],
+  ),
+  ...of('core/src/communicator/blocks/block-fetcher', [
+    [
+      'H113 a block that its sender lacks holds up the others',
+      'block.isLacking = true;',
+      'if (block.length > 0) return false;',
+    ],
+  ]),
+];
