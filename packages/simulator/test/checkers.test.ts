@@ -515,6 +515,20 @@ for (const ends of [true, false])
     t.deepEqual(cluster.failedCheckers, ends ? [] : ['one life']);
   });
 
+test('one life: a node may halt in favour of its clone only if no vote binds it', (t) => {
+  const vote = { number: n1, incarnation: incarnations['c'] as string };
+  const abstention = { type: 'abstention', ...vote, data: new Uint8Array() } as const;
+  const verdicts = [abstention, { ...abstention, type: 'support', beat: 1, committed: 0 } as const].map((first) => {
+    const cluster = ledByA();
+    const clone = cluster.clone('c');
+    cluster.send('c', first);
+    cluster.event('c', { type: 'failure', error: new IdentityError('cloned', 'proof') });
+    cluster.see({ type: 'sent', life: clone, to: [], message: abstention });
+    return cluster.failedCheckers.includes('one life');
+  });
+  t.deepEqual(verdicts, [false, true]);
+});
+
 test('one life: accepts a clone of a node whose storage has failed, but no further vote of that node', (t) => {
   const cluster = ledByA();
   const vote = {

@@ -10,6 +10,8 @@ export class OneLifeChecker implements Checker {
   readonly #voters = new Map<IncarnationId, Life>();
   /** These have halted for good, and answer no challenge. To the others, a copy of such a disk is a restart. */
   readonly #failed = new Set<Life>();
+  /** These have promised or accepted. A life that has only abstained or rejected may halt in favour of its copy. */
+  readonly #bound = new Set<Life>();
 
   constructor(reportViolation: ReportViolation) {
     this.#reportViolation = reportViolation;
@@ -19,11 +21,12 @@ export class OneLifeChecker implements Checker {
     if (
       observation.type === 'event' &&
       observation.event.type === 'failure' &&
-      observation.event.error instanceof StorageError
+      (observation.event.error instanceof StorageError || !this.#bound.has(observation.life))
     )
       this.#failed.add(observation.life);
     if (observation.type !== 'sent' || !isVote(observation.message)) return;
     const { life, message } = observation;
+    if (message.type !== 'abstention' && message.type !== 'rejection') this.#bound.add(life);
     const before = this.#voters.get(message.incarnation);
     this.#voters.set(message.incarnation, life);
     if (before !== life && before?.node === life.node && before.isAlive && !this.#failed.has(before))
