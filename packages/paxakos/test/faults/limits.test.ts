@@ -40,7 +40,7 @@ const clientsOver =
 
 const broker = (begin: typeof natsServer | typeof redisServer) => async (t: ExecutionContext) => {
   const server = await begin();
-  t.teardown(() => server.stop());
+  t.teardown(() => server[Symbol.asyncDispose]());
   return server.url;
 };
 
