@@ -27,7 +27,8 @@ export type TransactionFunction<Values, Result, Inputs = object> = (
 /** The body of a transaction that can also plan and cancel jobs. They are stored with its other changes, or not at all. */
 export type PlanningFunction<Values, Result, Inputs = object> = (
   maps: Parameters<TransactionFunction<Values, Result, Inputs>>[0],
-  jobs: JobPlanner,
+  // Always one. As a rest parameter, it lets a fake of `transaction` still pass only the maps.
+  ...jobs: JobPlanner[]
 ) => Result;
 
 /** The options of `transaction`. */
