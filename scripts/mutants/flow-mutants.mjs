@@ -39,6 +39,9 @@ export const flowMutants = [
     ],
     ['client', 'campaigns/strangers'],
   ),
+  ...of('decorations/delegation/src/bulk-gate', [
+    ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
+  ]),
   ...of('core/src/communicator/blocks/block-fetcher', [
     [
       'H113 a block that its sender lacks holds up the others',

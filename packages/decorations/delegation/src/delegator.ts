@@ -17,6 +17,7 @@ import {
 } from '@paxakos/core/contracts';
 import type { AppendRouter, Destination } from './append-router.ts';
 import { AttemptWindow } from './attempt-window.ts';
+import { BulkGate } from './bulk-gate.ts';
 import { type AttemptSurroundings, DelegatedAttempt, type ResultListener } from './delegated-attempt.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
@@ -56,6 +57,7 @@ export class Delegator implements Route, AttemptSurroundings {
   inFlightBytes = 0;
   readonly #parts: DelegatorParts;
   readonly #sessions = new Map<NodeId, DelegateeSession>();
+  readonly #gate: BulkGate;
   #isOver = false;
 
   constructor(parts: DelegatorParts) {
@@ -67,8 +69,11 @@ export class Delegator implements Route, AttemptSurroundings {
     this.window = new AttemptWindow(host.clock, () => times.answerMs());
     this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
+    const attempts: Route = { begin: (append, listener) => new DelegatedAttempt(this, append, listener) };
+    this.#gate = new BulkGate(attempts, parts.queuedBytesMax, () => this.inFlight > 0);
     const close = (cause?: unknown): void => {
       this.#isOver = true;
+      this.#gate.close(() => new ShutDownError('none', cause));
       this.window.close(() => new ShutDownError('none', cause));
       for (const session of this.#sessions.values()) session.close((effect) => new ShutDownError(effect, cause));
     };
@@ -82,7 +87,7 @@ export class Delegator implements Route, AttemptSurroundings {
 
   /** Local attempts take this route too, so that they can move if another node turns out to be the leader. */
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
-    return this.#isOver ? this.local.begin(append, listener) : new DelegatedAttempt(this, append, listener);
+    return this.#isOver ? this.local.begin(append, listener) : this.#gate.begin(append, listener);
   }
 
   reaches(peer: NodeId, append: RoutedAppend): boolean {

@@ -5,7 +5,7 @@ import test from 'ava';
 import { flawsOf, type LoadName, loads, tally, times } from '../heavy/loads.ts';
 import { beside, settle } from '../heavy/resident.ts';
 import { type Caller, member, runs, turn } from '../heavy/shelf.ts';
-import { collect, MemberCluster } from '../member-cluster.ts';
+import { collect, MemberCluster, type MemberNode } from '../member-cluster.ts';
 
 async function started(options: object = {}) {
   const cluster = await new MemberCluster(['a']).startAll(member, {
@@ -246,3 +246,29 @@ for (const [what, faults] of [
       [],
     );
   });
+
+async function memberThatIs(status: string) {
+  const cluster = await new MemberCluster(['a', 'b']).startAll(member);
+  await cluster.clock.run(cluster.node('a').append(turn()));
+  await cluster.clock.pass(500);
+  const node = ['a', 'b'].map((id) => cluster.node(id)).find((each) => each.status === status) as MemberNode;
+  return { clock: cluster.clock, network: cluster.network, node };
+}
+
+for (const status of ['leading', 'following']) {
+  test.serial(`H113: a ${status} member keeps its lock behind its own backlog of large entries`, async (t) => {
+    const { clock, network, node } = await memberThatIs(status);
+    const lock = await clock.run(node.locks.take('held'));
+    network.setAll({ delayMs: 1, bytesPerSecond: 1.5e6 });
+    t.deepEqual(await clock.run(tally(120, () => node.append(turn(0, 150_000)))), { ok: 120 });
+    t.false(lock.signal.aborted);
+  });
+
+  test.serial(`H113: the backlog of a ${status} member ends with an outage, and with a stop`, async (t) => {
+    const { clock, network, node } = await memberThatIs(status);
+    const backlog = () => tally(40, () => node.append(turn(0, 140_000)));
+    network.cut('a');
+    t.deepEqual(await clock.run(backlog(), 35_000), { PAXAKOS_NO_QUORUM: 40 });
+    t.deepEqual((await clock.run(Promise.all([backlog(), node.stop()])))[0], { PAXAKOS_SHUT_DOWN: 40 });
+  });
+}

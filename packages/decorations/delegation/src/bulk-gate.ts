@@ -1,0 +1,136 @@
+import {
+  type AppendError,
+  type Attempt,
+  type AttemptListener,
+  OverloadedError,
+  type Route,
+  type RoutedAppend,
+} from '@paxakos/core/contracts';
+import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
+
+/** Entries of at least `bulkyBytesMin` wait while this weight of them is under way. */
+const bulkyBytesMin = 4 * 1024;
+const weightMax = 8 * 1024 * 1024;
+/** From about this size on, an entry travels as a block. A peer fetches 32 of them at once. */
+const blockBytesMin = 127 * 1024;
+/** A ticket expires if 16,384 later ones take effect before it, so only this many appends overtake one that waits. */
+const overtakingMax = 8_192;
+
+interface Bulky {
+  readonly append: RoutedAppend;
+  readonly listener: AttemptListener;
+  attempt: Attempt | undefined;
+  state: 'waiting' | 'begun' | 'over';
+}
+
+/**
+ * Keeps a backlog of large entries out of the log and off the links, where a renewal could not overtake it (H113). In an outage, the
+ * backlog goes on at once, because only an attempt can fail in time.
+ */
+export class BulkGate implements Route {
+  readonly #route: Route;
+  readonly #bytesMax: number;
+  readonly #isDelegating: () => boolean;
+  readonly #waiting = new Set<Bulky>();
+  #weight = 0;
+  /** The size of the bulky entries that wait or are under way. */
+  #bytes = 0;
+
+  constructor(route: Route, bytesMax: number, isDelegating: () => boolean) {
+    this.#route = route;
+    this.#bytesMax = bytesMax;
+    this.#isDelegating = isDelegating;
+  }
+
+  begin(append: RoutedAppend, listener: AttemptListener): Attempt {
+    if (this.#waiting.size > 0) this.#advance(append.order - overtakingMax);
+    const { attempts, entry, leadership, rounds } = append;
+    if (entry.bytes.length < bulkyBytesMin || attempts > 0 || rounds !== undefined || leadership !== 'acquire')
+      return this.#route.begin(append, listener);
+    const { payload } = append;
+    const isFull = this.#bytes + payload.length > this.#bytesMax;
+    if (isFull && this.#waiting.size > 0 && this.#isDelegating()) throw new OverloadedError(this.#bytesMax);
+    // A leader has the limit of core, which may be higher, and which must see the whole backlog.
+    if (isFull) this.#advance(Number.POSITIVE_INFINITY);
+    const bulky: Bulky = { append, listener, attempt: undefined, state: 'waiting' };
+    this.#bytes += payload.length;
+    if (isFull || this.#weight < weightMax) this.#begin(bulky);
+    else this.#waiting.add(bulky);
+    return {
+      cancel: (errorOf) =>
+        bulky.state === 'waiting' ? this.#fail(bulky, errorOf('none')) : bulky.attempt?.cancel(errorOf),
+      drop: () => {
+        this.#end(bulky);
+        bulky.attempt?.drop();
+      },
+    };
+  }
+
+  /** Fails the waiting appends, because the node stops. */
+  close(errorOf: () => AppendError): void {
+    for (const bulky of this.#waiting) this.#fail(bulky, errorOf());
+  }
+
+  /** Throws if the attempt fails at once. */
+  #begin(bulky: Bulky): void {
+    const { append, listener } = bulky;
+    bulky.state = 'begun';
+    this.#waiting.delete(bulky);
+    this.#weight += weightOf(append);
+    try {
+      bulky.attempt = this.#route.begin(append, {
+        onCommit: (commit) => {
+          this.#end(bulky);
+          listener.onCommit(commit);
+        },
+        onStall: (error) => {
+          this.#advanceSoon(Number.POSITIVE_INFINITY);
+          return listener.onStall(error);
+        },
+        onFailure: (error) => {
+          this.#end(bulky);
+          listener.onFailure(error);
+          if (isAppendError(error) && error.code !== 'PAXAKOS_ABORTED') this.#advanceSoon(Number.POSITIVE_INFINITY);
+        },
+      });
+    } catch (error) {
+      this.#end(bulky);
+      throw error;
+    }
+  }
+
+  #fail(bulky: Bulky, error: unknown): void {
+    this.#end(bulky);
+    realTime.queueMicrotask(() => bulky.listener.onFailure(error));
+  }
+
+  #end(bulky: Bulky): void {
+    if (bulky.state === 'over') return;
+    if (bulky.state === 'begun') this.#weight -= weightOf(bulky.append);
+    bulky.state = 'over';
+    this.#waiting.delete(bulky);
+    this.#bytes -= bulky.append.payload.length;
+    this.#advanceSoon(Number.NEGATIVE_INFINITY);
+  }
+
+  #advanceSoon(dueOrder: number): void {
+    if (this.#waiting.size > 0) realTime.queueMicrotask(() => this.#advance(dueOrder));
+  }
+
+  /** Begins the attempts that have room, and those of the appends up to `dueOrder`. */
+  #advance(dueOrder: number): void {
+    for (const bulky of this.#waiting) {
+      if (this.#weight >= weightMax && bulky.append.order > dueOrder) return;
+      try {
+        this.#begin(bulky);
+      } catch (error) {
+        this.#fail(bulky, error);
+      }
+    }
+  }
+}
+
+/** At most 16 blocks are under way, and a huge one leaves room for others. */
+function weightOf({ payload: { length } }: RoutedAppend): number {
+  return length < blockBytesMin ? length : Math.min(Math.max(length, weightMax / 16), weightMax / 4);
+}
