@@ -46,7 +46,7 @@ const entry = (fields: object = {}) => ({ id: crypto.randomUUID(), type: 'list',
 const errorOf = (call: Promise<unknown>): Promise<unknown> => call.catch((error: unknown) => error);
 const tooLarge = { code: 'PAXAKOS_QUERY', reason: 'result' };
 
-test('huge values: queries and watches read a result of 24 MiB only up to the limit', async (t) => {
+test('H114: queries and watches read a result of 24 MiB only up to the limit', async (t) => {
   const { clock, callers, takeRead } = await withList(24);
   for (const caller of callers) {
     const errors = await clock.run(
@@ -59,7 +59,7 @@ test('huge values: queries and watches read a result of 24 MiB only up to the li
   }
 });
 
-test('huge values: with another codec, equal queries share the refusal, and others do not', async (t) => {
+test('H114: with another codec, equal queries share the refusal, and others do not', async (t) => {
   const encode = (value: unknown): Uint8Array =>
     Array.isArray(value) ? Buffer.from(JSON.stringify(value)) : jsonCodec.encode(value);
   const { clock, client, takeRead } = await withList(2, { codec: { ...jsonCodec, encode } });
@@ -70,7 +70,7 @@ test('huge values: with another codec, equal queries share the refusal, and othe
   t.is(takeRead(), 2);
 });
 
-test('huge values: an argument, the value of a key, and an entry are read only up to their limits', async (t) => {
+test('H114: an argument, the value of a key, and an entry are read only up to their limits', async (t) => {
   const { clock, callers, list, takeRead } = await withList(24);
   // The first entry of a type waits, and so is copied.
   await clock.run((callers[0] as (typeof callers)[0]).append(entry()));
@@ -89,7 +89,7 @@ test('huge values: an argument, the value of a key, and an entry are read only u
   }
 });
 
-test('huge values: an outcome that no message holds is not encoded, and its entry is committed', async (t) => {
+test('H114: an outcome that no message holds is not encoded, and its entry is committed', async (t) => {
   const { clock, client, takeRead } = await withList(100);
   const commit = await clock.run(client.append(entry()));
   await t.throwsAsync(commit.applied(), {

@@ -66,7 +66,7 @@ test('query: a stale call does not lend its state to a linearizable one, and no 
   t.not(one, other);
 });
 
-test('query: a refused call, and one whose verdict never comes, hold no other call back', async (t) => {
+test('H114: query: a refused call, and one whose verdict never comes, hold no other call back', async (t) => {
   const authorize = ({ argument }: ClientRequest) => (argument === 'eve' ? new Promise(() => {}) : argument === 'ada');
   const cluster = await new MemberCluster(['a']).startAll(member, { features: { clients: { authorize } } });
   const client = await cluster.connect();
@@ -99,7 +99,7 @@ test('query: large results come a few at a time, and each query runs once', asyn
   }
 });
 
-test('query: the lock of another process gets through between slow queries', async (t) => {
+test('H114: query: the lock of another process gets through between slow queries', async (t) => {
   let runs = 0;
   const cluster = new MemberCluster(['a']);
   const view = cluster.clock.view();
@@ -137,7 +137,7 @@ test('append: the entries of a client keep their bytes, their order, and a round
   t.is(encoded, 0);
 });
 
-test('append: an abort reaches neither an append beside it nor a later one', async (t) => {
+test('H114: append: an abort reaches neither an append beside it nor a later one', async (t) => {
   const signals: AbortSignal[] = [];
   const holding = defineDecoration()({
     name: 'holding',

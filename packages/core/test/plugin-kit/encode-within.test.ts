@@ -18,7 +18,7 @@ test('encodeWithin: takes a value of exactly the limit, and refuses one more byt
   }
 });
 
-test('encodeWithin: refuses each kind of huge value without encoding it', (t) => {
+test('H114: encodeWithin: refuses each kind of huge value without encoding it', (t) => {
   let reads = 0;
   const row = {
     get text() {
