@@ -58,7 +58,12 @@ export const transactionMutants = [
   ),
   ...of('maps/transactions/transaction-call', [
     'H110 an abort denies the effect of a transaction in flight',
-    'if (!this.isWriting) super',
-    'super',
+    '!this.isWriting && ',
+    '',
+  ]),
+  ...of('maps/remote/remote-map-store', [
+    'H110 changes are sent again if their outcome is lost',
+    "if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;",
+    'if (isPaxakosError(error)) throw error;',
   ]),
 ];

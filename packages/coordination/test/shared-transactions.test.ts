@@ -2,11 +2,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
-import type { TransactionMap } from '../src/index.ts';
+import { coordinated, type TransactionMap } from '../src/index.ts';
 import { decodeOutcomes, encodeBatch } from '../src/state/map-batch.ts';
 import type { MapCall } from '../src/state/map-entry.ts';
 import { MapTable } from '../src/state/map-table.ts';
-import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
+import { add, ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 import { ChangeReader } from './coordination-cluster.ts';
 
 type View = { readonly stock: TransactionMap<number>; readonly config: TransactionMap };
@@ -189,6 +189,57 @@ test('transaction: each one of a client has its own limits on reads', async (t) 
       upTo(count).map((at) => stock.get(prefix + at)).length;
   const results = await together(reading('a', 2_100), reading('b', 2_100), reading('c', 4_097), addOne);
   t.deepEqual(results, [2_100, 2_100, 'PAXAKOS_INVALID', 1]);
+});
+
+test('transaction: one that reads nothing runs once, and no later change overtakes it', async (t) => {
+  const { cluster, clock, maps, stored } = await setUp('client');
+  cluster.network.setAll({ delayMs: 5 });
+  let runs = 0;
+  const calls = [maps.transaction(addOne), maps.transaction(({ stock }) => stock.set('last', ++runs))];
+  await clock.pass(1);
+  await clock.run(Promise.all([...calls, maps.stock.set('last', 9)]));
+  t.deepEqual([runs, await stored('last'), await stored()], [1, 9, 1]);
+});
+
+test('transaction: the runs grow linearly if an entry can hold only a few of those that wait', async (t) => {
+  const { together } = await setUp('member', await startedCluster(7, { formatVersionMax: 4 }));
+  let runs = 0;
+  const counting =
+    (key: string): Body =>
+    ({ stock }) =>
+      ++runs && stock.set(key, (stock.get(key) ?? 0) + 1);
+  t.deepEqual(await together(...upTo(200).map((at) => counting(`k${at % 2}`))), Array(200).fill(undefined));
+  t.true(runs < 2_000, `${runs} runs`);
+});
+
+test('transaction: the abort of a lone one says what it has waited for', async (t) => {
+  const { cluster, clock, maps } = await setUp('client');
+  cluster.network.setAll({ delayMs: 60_000 });
+  const abort = new AbortController();
+  clock.view().after(100, () => abort.abort());
+  await t.throwsAsync(clock.run(maps.transaction(addOne, { signal: abort.signal })), {
+    code: 'PAXAKOS_ABORTED',
+    message: /while it waited for an answer from a member/,
+  });
+});
+
+test('H110: changes take effect once if their answer is lost, and the members have not kept their outcome', async (t) => {
+  const create = () => ({ apply: ({ amount }: { amount: number }) => 'x'.repeat(amount), freeze: () => 0 });
+  const state = coordinated({ create, thaw: create } as never) as never;
+  const { cluster, clock, maps, together, stored } = await setUp('client', await startedCluster(7, { state }));
+  await together(addOne, addOne);
+  const unlisten = cluster.node('a').on('apply', () => {
+    unlisten();
+    for (const id of ['a', 'b', 'c']) cluster.network.link(id, 'w').set({ delayMs: 600_000 });
+  });
+  cluster.network.setAll({ delayMs: 1 });
+  const calls = upTo(2).map(() => maps.transaction(addOne).catch(({ effect }) => effect));
+  await clock.pass(50);
+  const session = { ...(await clock.run(cluster.node('a').session())).next(), keepsOutcome: true };
+  await clock.run(cluster.node('a').append(add(16 * 1024 * 1024 - 2), { session }));
+  await clock.pass(50);
+  cluster.network.link('b', 'w').set({ delayMs: 1 });
+  t.deepEqual([...(await clock.run(Promise.all(calls))), await stored()], ['unknown', 'unknown', 4]);
 });
 
 test('transaction: near and distant processes take turns, and all waiting calls share a turn', async (t) => {

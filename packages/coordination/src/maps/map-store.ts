@@ -5,7 +5,10 @@ import type { MapUsage } from '../state/map-room.ts';
 import type { MapTable } from '../state/map-table.ts';
 
 /** The keys of all maps at one moment. */
-export type ItemSource = Pick<MapTable, 'get'>;
+export interface ItemSource extends Pick<MapTable, 'get'> {
+  /** Returns true if `get` was called for a key that a client has yet to fetch. */
+  isPartial?(): boolean;
+}
 
 export interface StoreReadOptions {
   readonly consistency: Consistency;

@@ -1,4 +1,4 @@
-import { type Clock, type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
+import { AppendError, type Clock, type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { randomId } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
@@ -61,14 +61,15 @@ export class RemoteMapStore implements MapStore {
       if (!wanted.has(id)) wanted.set(id, keys.push([map, key]) - 1);
       return known[wanted.get(id) as number] ?? undefined;
     };
+    const isPartial = (): boolean => wanted.size > known.length;
     for (const { map, key } of expected) get(map, key);
     for (let fetches = 0; fetches <= fetchesMax; fetches += 1) {
       if (keys.length > 0) known = (await this.#link.query<typeof known>('maps/keys', keys, { mode, signal })).value;
       try {
-        const result = fn({ get });
-        if (wanted.size === known.length) return result;
+        const result = fn({ get, isPartial });
+        if (!isPartial()) return result;
       } catch (error) {
-        if (wanted.size === known.length) throw error;
+        if (!isPartial()) throw error;
       }
     }
     throw excessiveReads();
@@ -153,7 +154,7 @@ export class RemoteMapStore implements MapStore {
   async append(content: ChangeContent, signal: AbortSignal | undefined): Promise<unknown> {
     try {
       const commit = await this.#append({ id: randomId(this.#link.random), ...content }, signal);
-      return await commit.applied();
+      return await commit.applied().catch(throwCommitted);
     } catch (error) {
       // The cause may be an older member, or another cluster.
       if (this.#format > 1) this.#formatDueAt = Number.NEGATIVE_INFINITY;
@@ -168,6 +169,13 @@ function modeOf(consistency: Consistency): 'stale' | 'linearizable' {
   if (consistency === 'stale' || consistency === 'linearizable') return consistency;
   if (consistency === 'lease' || consistency === 'laxLease') return 'linearizable';
   throw new InvalidError('consistency', consistency, "pass 'stale' or 'linearizable'");
+}
+
+/** An `InvalidError` would say that the entry has had no effect, and the writer would send its calls again (H110). */
+function throwCommitted(error: unknown): never {
+  if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+  const text = 'the entry of this change is committed, but its outcome is lost: read the keys';
+  throw Object.assign(new AppendError('PAXAKOS_DISORIENTED', 'unknown', text), { cause: error });
 }
 
 function excessiveReads(): InvalidError {

@@ -25,6 +25,8 @@ const contentCodes: readonly string[] = [
 const isOfContent = (error: unknown): boolean =>
   isPaxakosError(error) && contentCodes.includes(error.code) && !('effect' in error && error.effect === 'unknown');
 
+const needsDraft = ({ isOver, isWriting }: TransactionCall): boolean => !isOver && !isWriting;
+
 const noTurn: Turn = { kind: 'turn', place: 0, skip: 0, wish: 'none' };
 
 export interface AttemptParts {
@@ -49,6 +51,7 @@ export interface OfferedTurn {
 export class SharedAttempt {
   readonly #parts: AttemptParts;
   readonly #turn: OfferedTurn | undefined;
+  readonly #earlyWrites: Promise<void>[] = [];
 
   /** A first attempt has no turn. */
   constructor(parts: AttemptParts, turn?: OfferedTurn) {
@@ -57,20 +60,27 @@ export class SharedAttempt {
   }
 
   /** Resolves when each call has ended, or has had a setback. Never rejects. */
-  async run(all: readonly TransactionCall[], hasTurn = true): Promise<void> {
-    const calls = all.filter(({ isOver }) => !isOver);
-    if (calls.length === 0) return;
+  async run(all: readonly TransactionCall[]): Promise<void> {
+    await this.#run(all, true);
+    for (const write of this.#earlyWrites) await write;
+  }
+
+  async #run(all: readonly TransactionCall[], hasTurn: boolean): Promise<void> {
+    const calls = all.filter(needsDraft);
+    const [first] = calls;
+    if (first === undefined) return;
     let attempts: readonly (Attempt | undefined)[] | undefined;
     try {
-      attempts = await (calls[0] as TransactionCall).within(() => this.#draft(calls));
+      const draft = (): Promise<typeof attempts> => this.#draft(calls);
+      attempts = await (calls.length === 1 ? first.readAlone(draft) : first.within(draft));
     } catch (error) {
       if (calls.length === 1 || !isOfContent(error)) for (const call of calls) call.reject(error);
     }
-    if (attempts === undefined) return void (await Promise.all(calls.map((call, at) => this.run([call], at === 0))));
+    if (attempts === undefined) return void (await Promise.all(calls.map((call, at) => this.#run([call], at === 0))));
     const writes: Promise<void>[] = [];
     for (const [at, call] of calls.entries()) {
       const attempt = attempts[at];
-      if (call.isOver) continue;
+      if (!needsDraft(call)) continue;
       if (attempt === undefined) this.#parts.onSetback(call);
       else if ('error' in attempt) call.reject(attempt.error);
       else if (attempt.transaction === undefined) call.resolve(attempt.result);
@@ -92,17 +102,27 @@ export class SharedAttempt {
       const until = store.clock.now() + turnMsMax;
       const attempts: (Attempt | undefined)[] = [];
       for (const call of calls) {
-        attempts.push(call.isOver ? undefined : view.attempt(call));
+        attempts.push(needsDraft(call) ? view.attempt(call) : undefined);
         isOverdrawn = isShared && view.isOverdrawn;
         if (isOverdrawn) return undefined;
         if (this.#turn !== undefined && (view.isFull || store.clock.now() > until)) break;
       }
+      if (table.isPartial?.()) this.#writeEarly(calls, attempts);
       return attempts;
     };
     const expected = isShared ? calls.flatMap(({ reads }) => reads) : [];
     return requestFor(calls, (signal) =>
       store.lookUp(pass, { consistency: 'linearizable', ...(signal && { signal }) }, expected),
     );
+  }
+
+  /** Writes the transactions that read nothing. If they waited for the keys of their neighbours, later changes would overtake them. */
+  #writeEarly(calls: readonly TransactionCall[], attempts: readonly (Attempt | undefined)[]): void {
+    for (const [at, call] of calls.entries()) {
+      const attempt = attempts[at];
+      if (attempt?.transaction !== undefined && call.reads.length === 0)
+        this.#earlyWrites.push(call.within(() => this.#write(call, attempt, false)));
+    }
   }
 
   async #write(call: TransactionCall, { transaction, result }: Draft<unknown>, isFirst: boolean): Promise<void> {

@@ -24,6 +24,7 @@ export class TransactionCall extends SharedCall<unknown> {
   onEnd: ((call: TransactionCall) => void) | undefined;
   /** While the writer has its changes, only the writer knows the effect of an abort. */
   isWriting = false;
+  #isReadingAlone = false;
   readonly #scope: AsyncScope | undefined = hooks && new hooks.AsyncResource('paxakos.transaction');
 
   constructor(plan: Plan<unknown>, isInLoop: boolean) {
@@ -45,13 +46,23 @@ export class TransactionCall extends SharedCall<unknown> {
     }
   }
 
+  /** Leaves an abort to a read that this call has to itself. The error of that read also says what it was waiting for. */
+  async readAlone<Result>(read: () => Promise<Result>): Promise<Result> {
+    this.#isReadingAlone = true;
+    try {
+      return await this.within(read);
+    } finally {
+      this.#isReadingAlone = false;
+    }
+  }
+
   /** Makes up for an abort that came during a write without effect. */
   checkSignal(): void {
     if (this.signal?.aborted && !this.isOver) this.reject(new AbortedError('none', this.signal.reason));
   }
 
   override reject(error: unknown): void {
-    if (!this.isWriting) super.reject(error);
+    if (!this.isWriting && !this.#isReadingAlone) super.reject(error);
   }
 
   protected override end(): void {

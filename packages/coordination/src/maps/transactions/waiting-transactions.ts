@@ -76,7 +76,7 @@ export class WaitingTransactions {
 /** Fewer transactions share the next attempt if sharing is in vain, as with an older member. Otherwise, n of them would cost n² runs. */
 function nextCount(calls: readonly TransactionCall[], count: number): number {
   const ended = calls.filter(({ isOver }) => isOver).length;
-  if (ended > 1 || ended === calls.length) return Math.min(2 * count, sharersMax);
-  const isInVain = ended === 1 || (calls[0] as TransactionCall).failures > usualFailuresMax;
+  if (2 * ended > calls.length) return Math.min(2 * count, sharersMax);
+  const isInVain = ended > 0 || (calls[0] as TransactionCall).failures > usualFailuresMax;
   return isInVain ? Math.ceil(calls.length / 2) : count;
 }
