@@ -124,7 +124,9 @@ test('maps: a transaction whose function throws, or is asynchronous, changes not
     stock.set('apple', -1);
     throw failure;
   });
-  t.like(await clock.failure(late), { code: 'PAXAKOS_INVALID' });
+  const refusal = await clock.failure(late);
+  t.like(refusal, { code: 'PAXAKOS_INVALID', option: 'transaction' });
+  t.regex(String(refusal), /transaction got a function that returns a promise: remove async/);
   t.is(await clock.run(maps.stock.get('apple')), undefined);
   await cluster.stopAll();
 });

@@ -93,8 +93,9 @@ test('the map of a recipe names the path of a refused value, and leaves out an u
   const cluster = await startedCluster();
   const { map } = dataOf(cluster.node('a') as User);
   await t.throwsAsync(map.set('k', { jobs: [new Map()] }), {
-    message: /^value\.jobs\[0\] is an object: .*plain objects/,
+    message: /^value\.jobs\[0\] is an object: .*plain objects, and no Map$/,
   });
+  await t.throwsAsync(map.set('k', { at: new Date(0) }), { message: /^value\.at .*no Date$/ });
   await t.throwsAsync(map.set('k', undefined), { code: 'PAXAKOS_INVALID' });
   await cluster.clock.run(map.set('k', { a: 1, b: undefined }));
   t.deepEqual((await cluster.clock.run(map.get('k')))?.value, { a: 1 });

@@ -79,11 +79,13 @@ const operationOf = (key: string, plan: JobPlan): MapOperation => ({
 /** Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
 export function checkedPlan(options: PlanOptions, by: number | undefined, others: readonly string[] = []): JobPlan {
   // A date has no properties, so the job would run at once.
-  if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }');
+  if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }', 'are a Date');
   checkNames('plan', options, ['at', 'data', ...others]);
   const { at, data } = options;
-  if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax))
-    throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999');
+  if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax)) {
+    const problem = isDate(at) ? `is ${at.toJSON() ?? 'an invalid Date'}` : undefined;
+    throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999', problem);
+  }
   // Within an object, so that an error of the codec names the option.
   if (data === undefined || encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
     return { format: 1, at: at?.getTime(), data, by };

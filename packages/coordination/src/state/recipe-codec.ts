@@ -4,6 +4,7 @@ import { hasLostProperty } from '@paxakos/leaser';
 
 /** The maximum nesting of a value. It is far below the depth at which the stack overflows. */
 const depthMax = 500;
+const usePlainData = 'use only null, booleans, finite numbers, strings, arrays and plain objects';
 
 /**
  * The codec of the maps of recipes: JSON without extensions, which every release reads alike. It refuses a value that JSON would change. It
@@ -26,8 +27,9 @@ function textOf(value: unknown, path: Path): string {
   // `JSON.stringify` drops the sign of -0, but `JSON.parse` reads it.
   if (Number.isFinite(value)) return Object.is(value, -0) ? '-0' : String(value);
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return JSON.stringify(value);
-  if (typeof value !== 'object' || !isPlain(value))
-    throw refused(value, path, 'use only null, booleans, finite numbers, strings, arrays and plain objects');
+  if (typeof value !== 'object') throw refused(value, path, usePlainData);
+  if (!isPlain(value))
+    throw refused(value, path, `${usePlainData}, and no ${value.constructor?.name || 'instance of a class'}`);
   if (path.length >= depthMax)
     throw refused(value, path.slice(0, 16), `it must not be circular, or nested deeper than ${depthMax} levels`);
   if (hasLostProperty(value))

@@ -84,7 +84,8 @@ export class TransactionRunner {
     const result = fn(recorded.maps(this.#formats) as never, recorded.write);
     if (result instanceof Promise) {
       result.catch(() => {});
-      throw new InvalidError('transaction', fn, 'pass a function that returns its result, not a promise');
+      const remedy = 'remove async, and await other work before the call. The maps of a transaction are synchronous';
+      throw new InvalidError('transaction', fn, remedy, 'got a function that returns a promise');
     }
     const { conditions, operations } = recorded;
     return { transaction: operations.length === 0 ? undefined : { conditions, operations }, result };
