@@ -16,7 +16,9 @@ const blockBytesMin = 127 * 1024;
 /** A ticket expires if 16,384 later ones take effect before it, so only this many appends overtake one that waits. */
 const overtakingMax = 8_192;
 
+/** A large entry, or a small one behind a large one of its session. */
 interface Bulky {
+  readonly session: string | undefined;
   readonly append: RoutedAppend;
   readonly listener: AttemptListener;
   attempt: Attempt | undefined;
@@ -32,6 +34,8 @@ export class BulkGate implements Route {
   readonly #bytesMax: number;
   readonly #isDelegating: () => boolean;
   readonly #waiting = new Set<Bulky>();
+  /** The number of waiting appends of each session. The appends without a ticket count as one session. */
+  readonly #waitingOf = new Map<string | undefined, number>();
   #weight = 0;
   /** The size of the bulky entries that wait or are under way. */
   #bytes = 0;
@@ -45,17 +49,26 @@ export class BulkGate implements Route {
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
     if (this.#waiting.size > 0) this.#advance(append.order - overtakingMax);
     const { attempts, entry, leadership, rounds } = append;
-    if (entry.bytes.length < bulkyBytesMin || attempts > 0 || rounds !== undefined || leadership !== 'acquire')
+    const isBehind = this.#isBehind(append);
+    if (
+      (entry.bytes.length < bulkyBytesMin && !isBehind) ||
+      attempts > 0 ||
+      rounds !== undefined ||
+      leadership !== 'acquire'
+    )
       return this.#route.begin(append, listener);
     const { payload } = append;
     const isFull = this.#bytes + payload.length > this.#bytesMax;
     if (isFull && this.#waiting.size > 0 && this.#isDelegating()) throw new OverloadedError(this.#bytesMax);
     // A leader has the limit of core, which may be higher, and which must see the whole backlog.
     if (isFull) this.#advance(Number.POSITIVE_INFINITY);
-    const bulky: Bulky = { append, listener, attempt: undefined, state: 'waiting' };
+    const bulky: Bulky = { session: append.ticket?.session, append, listener, attempt: undefined, state: 'waiting' };
     this.#bytes += payload.length;
-    if (isFull || this.#weight < weightMax) this.#begin(bulky);
-    else this.#waiting.add(bulky);
+    if (isFull || (this.#weight < weightMax && !isBehind)) this.#begin(bulky);
+    else {
+      this.#waiting.add(bulky);
+      this.#waitingOf.set(bulky.session, (this.#waitingOf.get(bulky.session) ?? 0) + 1);
+    }
     return {
       cancel: (errorOf) =>
         bulky.state === 'waiting' ? this.#fail(bulky, errorOf('none')) : bulky.attempt?.cancel(errorOf),
@@ -71,11 +84,23 @@ export class BulkGate implements Route {
     for (const bulky of this.#waiting) this.#fail(bulky, errorOf());
   }
 
+  /** The entries of one caller keep their order. Those of a member's locks have no session that tells them from the application's. */
+  #isBehind({ ticket, value }: RoutedAppend): boolean {
+    return this.#waitingOf.has(ticket?.session) && value !== undefined && !String(value.type).startsWith('lease/');
+  }
+
+  #endWait(bulky: Bulky): void {
+    if (!this.#waiting.delete(bulky)) return;
+    const left = (this.#waitingOf.get(bulky.session) as number) - 1;
+    if (left > 0) this.#waitingOf.set(bulky.session, left);
+    else this.#waitingOf.delete(bulky.session);
+  }
+
   /** Throws if the attempt fails at once. */
   #begin(bulky: Bulky): void {
     const { append, listener } = bulky;
     bulky.state = 'begun';
-    this.#waiting.delete(bulky);
+    this.#endWait(bulky);
     this.#weight += weightOf(append);
     try {
       bulky.attempt = this.#route.begin(append, {
@@ -108,7 +133,7 @@ export class BulkGate implements Route {
     if (bulky.state === 'over') return;
     if (bulky.state === 'begun') this.#weight -= weightOf(bulky.append);
     bulky.state = 'over';
-    this.#waiting.delete(bulky);
+    this.#endWait(bulky);
     this.#bytes -= bulky.append.payload.length;
     this.#advanceSoon(Number.NEGATIVE_INFINITY);
   }
