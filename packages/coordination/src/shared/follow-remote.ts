@@ -12,7 +12,7 @@ export function followRemote<Item>(
   const end = new AbortController();
   const follow = async function* (): AsyncGenerator<Item, void, void> {
     if (signals.some((signal) => signal?.aborted)) return;
-    const unwatchers = signals.map((signal) => whenAborted(signal, () => end.abort()));
+    const unwatchers = signals.map((signal) => whenAborted(signal, () => end.abort(null)));
     try {
       while (!end.signal.aborted) for (const item of await fetch(end.signal)) if (!end.signal.aborted) yield item;
     } catch (error) {
@@ -21,5 +21,5 @@ export function followRemote<Item>(
       for (const unwatch of unwatchers) unwatch();
     }
   };
-  return interruptible(follow(), () => end.abort());
+  return interruptible(follow(), () => end.abort(null));
 }

@@ -47,7 +47,7 @@ import type { ClusterMonitor } from './cluster-monitor.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import { isTransient } from './is-transient.ts';
 import type { MemberBus } from './member-bus.ts';
-import { OpenWatches } from './open-watches.ts';
+import { endOfWatch, OpenWatches } from './open-watches.ts';
 import { type Place, RequestWindow } from './request-window.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
@@ -248,7 +248,11 @@ export class ClusterConnection implements ClusterLink {
       const end = (errorOf: (effect: AppendEffect) => Error): void => fail(errorOf(call.effect));
       this.#open.add(end);
       const unwatch = whenAborted(signal, () =>
-        fail(new AbortedError(call.effect, signal?.reason, call.setback, 'an answer from a member')),
+        fail(
+          signal?.reason === endOfWatch
+            ? endOfWatch
+            : new AbortedError(call.effect, signal?.reason, call.setback, 'an answer from a member'),
+        ),
       );
       cleanUp = () => {
         call.cancelLimit?.();

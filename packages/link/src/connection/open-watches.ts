@@ -13,6 +13,9 @@ const slack = 1.008;
 const sliceBytes = 1024 * 1024;
 const overheadBytes = 1_024;
 
+/** The error of all watches that end with the reason `null`. Nobody reads it, and a stack for each of thousands would hold up a renewal. */
+export const endOfWatch: AbortedError = new AbortedError('none', null);
+
 type Success = Exclude<Answer, { type: 'failure' }>;
 
 /** The requests that carry the same signal. */
@@ -75,7 +78,7 @@ export class OpenWatches {
       unwatch = whenAborted(signal, () => {
         const { request } = waiter;
         if (request?.waiters.delete(waiter) && request.waiters.size === 0) this.#end(request, undefined);
-        reject(new AbortedError('none', signal?.reason));
+        reject(signal?.reason === null ? endOfWatch : new AbortedError('none', signal?.reason));
       });
       this.#join([waiter]);
     }).finally(() => unwatch());
@@ -131,7 +134,7 @@ export class OpenWatches {
     this.#remove(request);
     for (const { reject } of request.waiters.keys()) reject(error);
     request.waiters.clear();
-    request.cancel.abort();
+    request.cancel.abort(endOfWatch);
   }
 
   #onAnswer(request: SharedRequest, answer: Success): void {
