@@ -13,6 +13,18 @@ export const flowMutants = [
       '.services.get(service) === -1',
     ],
   ]),
+  ...of('link/src/member/client-server', [
+    [
+      'H113 a discarded answer waits for those behind it',
+      'request, this.#reruns)',
+      'request, this.#reruns && undefined)',
+    ],
+    [
+      'H113 a lost answer waits for those behind it',
+      '(sent !== undefined)',
+      '(sent !== undefined && sent.length > 130_000)',
+    ],
+  ]),
   ...of('link/src/connection/request-window', [
     ['H113 requests do not wait their turn', 'this.#weight < windowWeight', 'this.#weight >= 0'],
   ]),
@@ -40,6 +52,11 @@ export const flowMutants = [
     ['client', 'campaigns/strangers'],
   ),
   ...of('decorations/delegation/src/bulk-gate', [
+    [
+      'H113 a small entry overtakes the backlog of its caller',
+      'this.#waitingOf.has(ticket?.session)',
+      'this.#waitingOf.get(ticket?.session) === 0',
+    ],
     ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
   ]),
   ...of('core/src/communicator/blocks/block-fetcher', [

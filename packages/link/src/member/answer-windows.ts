@@ -18,6 +18,8 @@ const keptBytesMax = { query: 32 * mebibyte, append: 256 * mebibyte };
 const silenceMs = 1_500;
 /** An answer loses its room after this many milliseconds, even if its client speaks. */
 const transitMsMax = 30_000;
+/** A query that runs again keeps its room for this many milliseconds. A watch whose change was undone meanwhile has no answer. */
+const rerunMsMax = 1_000;
 const sweepMs = 250;
 
 const lostOutcome = {
@@ -117,10 +119,12 @@ export class AnswerWindows {
     else this.#enqueue(window, request, answer);
   }
 
-  /** Returns the block that is on its way for a request. If the same bytes are sent again, their transfer continues. */
-  blockFor(client: KnownClient, id: number): Uint8Array | undefined {
-    const bytes = this.#windows.get(client)?.inTransit.get(id)?.sent?.bytes;
-    return bytes !== undefined && bytes.length >= blockBytesMin ? bytes : undefined;
+  /**
+   * Returns the unconfirmed answer to a request. If the same bytes are sent again, the transfer of a block continues. A new run of the query
+   * would wait behind the answers that need its room.
+   */
+  sentFor(client: KnownClient, id: number): Uint8Array | undefined {
+    return this.#windows.get(client)?.inTransit.get(id)?.sent?.bytes;
   }
 
   /** Frees the room of an answer, and returns its weight. `advance` passes the room on. */
@@ -214,8 +218,9 @@ export class AnswerWindows {
     this.#sweptAt = this.#clock.now();
     for (const { client, inTransit, waiting } of this.#windows.values()) {
       const isSilent = this.#isSilent(client);
-      for (const [id, { at }] of inTransit)
-        if (isSilent || this.#sweptAt >= at + transitMsMax) this.confirm(client, id);
+      for (const [id, { at, sent }] of inTransit)
+        if (isSilent || this.#sweptAt >= at + (sent === undefined ? rerunMsMax : transitMsMax))
+          this.confirm(client, id);
       if (inTransit.size === 0 && waiting.size === 0) this.#windows.delete(client);
     }
     this.advance();

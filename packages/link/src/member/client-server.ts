@@ -28,7 +28,7 @@ import type { ClientPolicy } from './client-policy.ts';
 import { ClientRoll } from './client-roll.ts';
 import { type ClientTable, clientIdleMs, type KnownClient, type RunningRequest, watchesFull } from './client-table.ts';
 import { OutcomeEncoder } from './outcome-encoder.ts';
-import type { QueryRunner } from './query-runner.ts';
+import type { Asker, QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
 /** A stamp expires before the member forgets a client. So a delayed copy of an append cannot run again after its failure was reported. */
@@ -53,6 +53,8 @@ export class ClientServer {
   readonly #attempts: AttemptParts;
   readonly #roll: ClientRoll;
   readonly #answers: AnswerWindows;
+  /** Asks the queries whose answers were discarded. They have their room, so they must not wait for the answers behind them. */
+  readonly #reruns: Asker = { lines: new Map(), isBackedUp: () => false };
   /** The members that the clients on the roll know of, and the timer that tells them of a change. */
   #announced: readonly Member[] = [];
   readonly #announcement: DueTimer;
@@ -192,8 +194,8 @@ export class ClientServer {
 
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
     const { id } = message;
-    const block = this.#answers.blockFor(client, id);
-    if (block !== undefined) return void this.#channel.send(sender.id, block);
+    const sent = this.#answers.sentFor(client, id);
+    if (sent !== undefined) return void this.#channel.send(sender.id, sent);
     const isAppend = message.type === 'append';
     const state = isAppend ? client.appends.look(id) : undefined;
     if (state?.type === 'answered') this.#send(sender.id, { type: 'answer', id, answer: state.answer });
@@ -214,23 +216,33 @@ export class ClientServer {
       );
   }
 
-  async #run(sender: Sender, client: KnownClient, message: RequestMessage, request: RunningRequest): Promise<void> {
+  async #run(
+    sender: Sender,
+    client: KnownClient,
+    message: RequestMessage,
+    request: RunningRequest,
+    asker?: Asker,
+  ): Promise<void> {
     const { id } = message;
     const { signal } = request.cancel;
     const caller = this.#policy.callerOf(sender, signal);
     const running =
       message.type === 'append'
         ? attemptFor(this.#attempts, client.order, message, caller)
-        : this.#queries.run(message, caller, {
-            lines: client.lines,
-            isBackedUp: this.#answers.isBackedUp.bind(this.#answers, client),
-          });
+        : this.#queries.run(
+            message,
+            caller,
+            asker ?? {
+              lines: client.lines,
+              isBackedUp: this.#answers.isBackedUp.bind(this.#answers, client),
+            },
+          );
     const answer = await running.catch(
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
     if (client.running.get(id) !== request) return;
     const service = message.type === 'query' ? message.service : undefined;
-    const runAgain = (): void => void this.#run(sender, client, message, request);
+    const runAgain = (): void => void this.#run(sender, client, message, request, this.#reruns);
     this.#answers.offer(client, { id, service, signal, runAgain }, answer);
   }
 

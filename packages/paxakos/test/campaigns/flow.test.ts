@@ -205,6 +205,36 @@ test.serial('H113: clients that fetch nothing hold up nobody, and get their answ
   t.deepEqual(await clock.run(reading, 10_000), { ok: 72 });
 });
 
+test.serial('H113: a window of lost answers is sent again, although others wait behind it', async (t) => {
+  const { clock, heavy, network, node } = await started();
+  await clock.run(node.maps.goods.set('k', 'x'.repeat(60_000)));
+  const list = () => heavy.maps.goods.entries({ prefix: 'k' });
+  await clock.run(list());
+  network.link('a', 'heavy').set({ isCut: true });
+  const reading = tally(100, list);
+  await clock.pass(50);
+  network.link('a', 'heavy').set({ isCut: false });
+  t.deepEqual(await clock.run(reading, 1_000), { ok: 100 });
+});
+
+test.serial('H113: a query whose answer was discarded runs again, although others wait behind it', async (t) => {
+  const { clock, connect, network, node } = await started();
+  await clock.run(node.maps.goods.set('k', 'x'.repeat(1_000_000)));
+  const ids = times(30, (at) => `far${at}`);
+  const clients: Caller[] = [];
+  for (const id of ids) clients.push(await connect(id));
+  for (const id of ids) network.link('a', id).set({ delayMs: 100 });
+  const readings: Promise<unknown>[] = [];
+  for (const { maps } of clients) {
+    readings.push(tally(3, () => maps.goods.entries({ prefix: 'k' })));
+    await clock.pass(12);
+  }
+  t.deepEqual(
+    await clock.run(Promise.all(readings), 15_000),
+    ids.map(() => ({ ok: 3 })),
+  );
+});
+
 test.serial('H113: large outcomes wait their turn, and their entries wait on the client', async (t) => {
   const { clock, heavy, node, warnings } = await started();
   let most = 0;
@@ -254,6 +284,26 @@ async function memberThatIs(status: string) {
   const node = ['a', 'b'].map((id) => cluster.node(id)).find((each) => each.status === status) as MemberNode;
   return { clock: cluster.clock, network: cluster.network, node };
 }
+
+test.serial(
+  'H113: a backlog of a leader is overtaken by other callers, but not by its own entry behind it',
+  async (t) => {
+    const { clock, network, node } = await memberThatIs('leading');
+    const caller = node as unknown as Caller;
+    await clock.run(caller.maps.goods.set('k', 0));
+    network.setAll({ delayMs: 1 });
+    const order: number[] = [];
+    const appends = times(41, (at) => caller.append(turn(0, at < 40 ? 140_000 : 0)));
+    const all = appends.map(async (append, at) => (await append).applied().then(() => order.push(at)));
+    await clock.run(caller.maps.goods.set('k', 1));
+    t.true(order.length < 40, `${order.length} entries came first`);
+    await clock.run(Promise.all(all));
+    t.deepEqual(
+      order,
+      times(41, (at) => at),
+    );
+  },
+);
 
 for (const status of ['leading', 'following']) {
   test.serial(`H113: a ${status} member keeps its lock behind its own backlog of large entries`, async (t) => {
