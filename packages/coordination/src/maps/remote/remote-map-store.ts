@@ -106,7 +106,7 @@ export class RemoteMapStore implements MapStore {
       }
     };
     run().catch((error: unknown) => ending.signal.aborted || receiver.fail(error));
-    return () => ending.abort();
+    return () => ending.abort(null);
   }
 
   /** Resolves to the version after which a watch continues. */
