@@ -308,7 +308,9 @@ export class SnapshotFetcher {
     const others = (await this.#offers()).filter(({ peer }) => peer.id !== present.peer.id);
     for (const { peer } of others.slice(0, 2)) {
       const atLeast = this.#parts.neededRound();
-      const source = atLeast === undefined ? undefined : await this.#open(peer, atLeast, comparedPendingMax);
+      if (atLeast === undefined) break;
+      // A snapshot beyond `snapshotBytesMax` is no reason to interrupt the present one.
+      const source = await this.#open(peer, atLeast, comparedPendingMax).catch(() => undefined);
       if (source === undefined) continue;
       const other = { rate: await this.#rateOf(source), bytesLeft: source.name.length };
       if (!isWorthLeaving({ rate, bytesLeft }, other)) continue;
