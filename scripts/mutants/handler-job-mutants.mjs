@@ -14,7 +14,7 @@ const of = (file, tests, changes) =>
 export const handlerJobMutants = [
   ...of('coordination/state/handler-jobs', simulation, [
     ['a later entry repeats the jobs of a handler', '= [[], []]', '= [[], this.#operations]'],
-    ['a handler loses its job', 'changeJobs(this.#operations)', 'changeJobs(this.#operations.slice(1))'],
+    ['a handler loses its job', 'changeJobs(this.#operations,', 'changeJobs(this.#operations.slice(1),'],
   ]),
   ...of('coordination/maps/transactions/with-jobs', simulation, [
     ['a transaction commits without its job', '      write(operation);', '      void [write, operation];'],
@@ -32,8 +32,13 @@ export const handlerJobMutants = [
     ['an older member lacks a job in silence', 'isRetryable === false', 'isRetryable === true'],
     ['no snapshot follows the first job', 'raisesFormat !== true', 'raisesFormat !== false'],
   ]),
-  ...of('coordination/maps/watches/change-feed', handlers, [
-    ['the jobs of handlers end a watch', 'this.#table?.version !== this.#version', 'this.#table === undefined'],
+  ...of('coordination/state/map-table', handlers, [
+    ['a job shifts the versions of other keys', '++this.#lastJobVersion', '(++this.#version, ++this.#lastJobVersion)'],
+    [
+      'one more job in a replay revives finished ones',
+      'Math.min(round, jobRoundMax)',
+      'Math.min(round, jobRoundMax, 0)',
+    ],
   ]),
   ...of('paxakos/edits/value-digest', edits, [
     ['an edit of a job passes', 'mixed(digest, digestOf(call))', 'mixed(digest, digestOf(typeof call))'],

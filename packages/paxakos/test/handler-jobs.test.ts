@@ -92,6 +92,25 @@ test('H112: an invalid argument becomes a failed job and a warning, and the memb
   t.regex(cluster.warnings.join(), /job is invalid.*the kind/);
 });
 
+test('H112: a replay in which a handler plans other jobs loses no transaction, and revives no finished job', async (t) => {
+  const cluster = await Planning.of(['a']);
+  const maps = () => Reflect.get(cluster.node('a'), 'maps') as ClusterMaps<{ config: number }>;
+  // A snapshot follows the first job.
+  await cluster.act(({ plan }) => plan('mail', 'first'));
+  await cluster.handle();
+  await cluster.act(() => {});
+  for (const cents of [1, 2])
+    await cluster.clock.run(maps().transaction(({ config }) => config.set('sum', (config.get('sum') ?? 0) + cents)));
+  await cluster.clock.run(cluster.schedules().plan('mail', 'finished'));
+  await cluster.clock.pass(100);
+  const sum = await cluster.clock.run(maps().config.get('sum'));
+  cluster.acts[1] = ({ plan }) => {
+    for (const key of ['x', 'y']) plan('mail', key);
+  };
+  await cluster.restart('a', cluster.member, options);
+  t.deepEqual([await cluster.clock.run(maps().config.get('sum')), await cluster.keys()], [sum, ['x', 'y']]);
+});
+
 test('H112: a plan after its handler has returned throws', async (t) => {
   const cluster = await Planning.of(['a']);
   const contexts: HandlerContext[] = [];
@@ -164,10 +183,9 @@ test('H112: many jobs of handlers end no watch of a map', async (t) => {
   const { config } = Reflect.get(cluster.node('a'), 'maps') as ClusterMaps<{ config: number }>;
   const watch = collect(config.watch({ prefix: '' }));
   await cluster.keys();
-  for (let entry = 0; entry < 12; entry += 1)
-    await cluster.act(({ plan, cancel }) => {
-      for (let at = 0; at < 1_000; at += 1) for (const call of [plan, cancel]) call('mail', `${entry} ${at}`);
-    });
+  await cluster.act(({ plan, cancel }) => {
+    for (let at = 0; at < 12_000; at += 1) for (const call of [plan, cancel]) call('mail', `${at}`);
+  });
   await cluster.clock.run(config.set('limit', 1));
   await cluster.clock.pass(100);
   t.like(watch.items, [{ key: 'limit' }]);

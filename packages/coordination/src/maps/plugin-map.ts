@@ -50,7 +50,9 @@ export function coordinationRefusal(host: DecorationHost, what: string): () => U
   return () => {
     if (isProven) return undefined;
     const state = currentState(host);
-    const isUsed = state !== undefined && (state.maps.version > 0 || state.leases.freeze().last > 0);
+    const isUsed =
+      state !== undefined &&
+      (state.maps.version > 0 || state.maps.lastJobVersion > 0 || state.leases.freeze().last > 0);
     const refusal = isUsed ? undefined : format.refusalOf(2, what);
     isProven = refusal === undefined;
     return refusal;

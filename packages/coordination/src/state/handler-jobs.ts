@@ -79,7 +79,7 @@ export class HandlerJobs {
 
   #commit(round: RoundNum): void {
     const raisesFormat = this.#maps.format < jobsVersion;
-    this.#maps.changeJobs(this.#operations);
+    this.#maps.changeJobs(this.#operations, round);
     if (this.first !== undefined) return;
     this.first = { round, raisesFormat };
     this.onFirst?.();

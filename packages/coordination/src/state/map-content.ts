@@ -10,15 +10,13 @@ export interface StoredKey {
 
 /** The maps in the state of a member. The object follows each entry, until a snapshot replaces the state. */
 export interface MapContent {
-  /** The version of the last change. */
-  readonly version: number;
+  /** Called amid an entry, so it must not throw. */
+  onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: { readonly isFullOfJobs: boolean };
   sizeOf(map: string): number;
   get(map: string, key: string): StoredKey | undefined;
   /** Yields keys in their order. The maps must not change meanwhile. */
   range(range: { map: string; prefix: string; after: string; limit: number }): Iterable<StoredKey>;
-  /** Returns `undefined` if some of these changes are forgotten. */
-  changesAfter(version: number): readonly StoredKey[] | undefined;
 }
 
 /** Returns the maps in a coordinated state, for the services of schedules. Applications do not need this function. */

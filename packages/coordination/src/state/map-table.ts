@@ -1,4 +1,4 @@
-import { type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
+import { type ApplyContext, type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
 import { markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { LimitUse } from '@paxakos/link';
@@ -17,6 +17,7 @@ import {
   chainVersion,
   type ExpireEntry,
   type Increment,
+  jobsMap,
   jobsVersion,
   type LimitsChange,
   limitsVersion,
@@ -63,7 +64,12 @@ export interface FrozenMaps {
   readonly queue?: FrozenQueue;
   readonly limits?: MapLimits;
   readonly pages?: readonly (readonly [map: string, pages: readonly Uint8Array[]])[];
+  /** Exists from format 6 on. */
+  readonly lastJobVersion?: number;
 }
+
+/** The rounds after this one would give jobs versions that are no safe integers. */
+const jobRoundMax = 2 ** 40;
 
 const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
 
@@ -72,11 +78,17 @@ const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
  *
  * The table is deterministic and has no clock. Malformed entries have no effect. The table refuses changes for which `MapRoom` has
  * no room. It remembers the last 4,096 changes, up to 4 MiB.
+ *
+ * Jobs have versions of their own, and no history (H112). An edited handler may plan other jobs in a replay. If that shifted the versions of
+ * other keys, the conditions of committed transactions would fail.
  */
 export class MapTable {
   readonly lifetimes: KeyLifetimes;
   readonly room: MapRoom;
+  /** Called amid an entry, so it must not throw. */
+  onJobChange: ((change: MapChange) => void) | undefined;
   #version: number;
+  #lastJobVersion: number;
   readonly #maps = new Map<string, MapItems>();
   readonly #history: ChangeHistory;
   /** Exists from the first entry of format 2 on. Until then, the frozen table must equal that of a release that has only format 1. */
@@ -97,6 +109,7 @@ export class MapTable {
       );
     const { version, history, base = version - history.length, forgotten, gaps = [], elapsedMs = 0 } = frozen;
     this.#version = version;
+    this.#lastJobVersion = frozen.lastJobVersion ?? 0;
     this.#gaps = gaps;
     this.#hasChains = frozen.format === chainVersion;
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
@@ -120,7 +133,7 @@ export class MapTable {
   readonly handlers: ApplyHandlers<MapEntry | BatchEntry | TickEntry> = {
     'map/expire': (entry) => this.#expire(known(entry, 1)),
     'map/transact': (entry) => this.#transact(known(entry, 1), false),
-    'map/batch': (entry) => this.#batch(entry),
+    'map/batch': (entry, context) => this.#batch(entry, context),
     'map/tick': (entry) => {
       const { from, to } = known(entry, 2);
       this.#upgrade();
@@ -131,6 +144,11 @@ export class MapTable {
   /** The version of the last change; 0 before the first one. */
   get version(): number {
     return this.#version;
+  }
+
+  /** No job has had a greater version. */
+  get lastJobVersion(): number {
+    return this.#lastJobVersion;
   }
 
   /** The highest version of the format `maps` that the table has applied. */
@@ -243,7 +261,11 @@ export class MapTable {
     const pages = limits && Array.from(this.#maps, ([name, map]) => [name, map.freeze()] as const);
     const { elapsedMs } = this.lifetimes;
     const forgotten = this.#forgotten.freeze();
-    const later = { ...(this.#queue && { queue: this.#queue.freeze() }), ...(limits && pages && { limits, pages }) };
+    const later = {
+      ...(this.#queue && { queue: this.#queue.freeze() }),
+      ...(limits && pages && { limits, pages }),
+      ...(this.room.hasJobRoom && { lastJobVersion: this.#lastJobVersion }),
+    };
     const { base } = this.#history;
     return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
   }
@@ -253,9 +275,33 @@ export class MapTable {
   }
 
   /** Plans and cancels jobs for an entry of the application. That entry has committed, so a lack of room cannot refuse them. */
-  changeJobs(operations: readonly MapOperation[]): void {
-    if (operations.length > 0) this.#enter(jobsVersion);
-    for (const operation of operations) this.#change(operation);
+  changeJobs(operations: readonly MapOperation[], round: number): void {
+    this.#enter(jobsVersion);
+    this.#beginJobsOf(round);
+    for (const operation of operations) this.#changeJob(operation);
+  }
+
+  /** The versions of jobs follow from the round and the last restore. So one more job in a replay does not revive the later, finished ones. */
+  #beginJobsOf(round = 0): void {
+    const floor = (this.#gaps.at(-1)?.[1] ?? 0) + Math.min(round, jobRoundMax) * entryChangesMax;
+    this.#lastJobVersion = Math.max(this.#lastJobVersion, floor);
+  }
+
+  #isJob(map: string): boolean {
+    return map === jobsMap && this.room.hasJobRoom;
+  }
+
+  #changeJob({ map, key, value }: MapOperation): void {
+    // Also if nothing changes, so that the version of a job does not depend on the existence of another.
+    const version = ++this.#lastJobVersion;
+    if (value === undefined && this.#recordOf({ map, key }) === undefined) return;
+    const items = this.#itemsOf(map);
+    const { size, bytes } = items;
+    if (value === undefined) items.delete(key);
+    else items.set(key, version, undefined, value);
+    this.room.add('jobs', items.size - size, items.bytes - bytes);
+    if (items.size === 0) this.#maps.delete(map);
+    this.onJobChange?.(value === undefined ? { map, key, version } : { map, key, version, value });
   }
 
   #enter(version: number): void {
@@ -270,10 +316,11 @@ export class MapTable {
     if (version === jobsVersion) this.room.hasJobRoom = true;
   }
 
-  #batch({ type, bytes }: BatchEntry): Uint8Array {
+  #batch({ type, bytes }: BatchEntry, context: Pick<ApplyContext, 'round'>): Uint8Array {
     const version = batchVersionOf(bytes) ?? 0;
     if (version > mapsVersion) known({ type, version }, mapsVersion);
     this.#enter(version);
+    if (version >= jobsVersion) this.#beginJobsOf(context.round);
     const calls = decodeBatch(bytes) ?? [];
     const allowed = calls.filter((call) => call !== 'refused');
     const isValid =
@@ -343,7 +390,8 @@ export class MapTable {
     }
     if (!this.#hasRoomFor(operations)) return { type: 'full' };
     for (const operation of operations) this.#change(operation, isBatch && operation.keepTtl === true);
-    return { type: 'committed', version: this.#version };
+    const hasOnlyJobs = operations.length > 0 && operations.every(({ map }) => this.#isJob(map));
+    return { type: 'committed', version: hasOnlyJobs ? this.#lastJobVersion : this.#version };
   }
 
   #expire({ keys }: ExpireEntry): number {
@@ -374,7 +422,9 @@ export class MapTable {
   }
 
   /** Carries out an operation. Deleting a key that does not exist does not count as a change. */
-  #change({ map, key, value, ttlMs }: CallOperation, keepsTtl = false): void {
+  #change(operation: CallOperation, keepsTtl = false): void {
+    const { map, key, value, ttlMs } = operation;
+    if (this.#isJob(map)) return this.#changeJob(operation);
     if (value === undefined && !this.#maps.has(map)) return;
     const items = this.#itemsOf(map);
     const { size } = items;

@@ -9,6 +9,8 @@ import { answerJobsMax, type Demand, type Outlook, type Supply } from './job-vie
 const sharedMs = 500;
 /** A far date needs no timer of its length. */
 const sleepMsMax = 3_600_000;
+/** Each query names the running keys. Beyond this length of them, no job starts, so that they fit into it even as JSON with escapes. */
+const keysLengthMax = 128_000;
 
 /** Handles one kind of job with one timer and one open query. Each turn asks a member for as many due jobs as the process can start. */
 export class HandleLoop extends WorkLoop {
@@ -62,7 +64,8 @@ export class HandleLoop extends WorkLoop {
   #demandAt(now: number): Demand {
     const { name: kind, concurrency } = this.handling;
     const own = Array.from(this.#attempts, ([key, { seen }]) => [key, seen] as const);
-    return { kind, now, count: Math.min(concurrency - own.length, answerJobsMax), own };
+    const isFull = own.reduce((sum, [key]) => sum + key.length, 0) > keysLengthMax;
+    return { kind, now, count: isFull ? 0 : Math.min(concurrency - own.length, answerJobsMax), own };
   }
 
   async #ask(now: number): Promise<Supply> {
@@ -80,7 +83,7 @@ export class HandleLoop extends WorkLoop {
     this.#listening = new AbortController();
     const { signal } = this.#listening;
     void this.#parts.link
-      .query('schedules/news', known, { mode: 'waiting', signal })
+      .query('schedules/news', known, { mode: 'waiting', isVital: true, signal })
       .catch((error: unknown) => this.onError(error))
       .then(() => signal.aborted || this.wake());
   }

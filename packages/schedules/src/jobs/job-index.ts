@@ -31,7 +31,8 @@ export class JobIndex {
   /** The open queries by their kind. */
   readonly #waits = new Map<string, Set<QueryWait>>();
   #maps: MapContent | undefined;
-  #version = 0;
+  /** The changes that the lines do not have yet. */
+  readonly #pending: StoredKey[] = [];
   /** The load that is in progress. */
   #load: { after: string } | undefined;
 
@@ -43,9 +44,8 @@ export class JobIndex {
   /** Returns `undefined` while the jobs are being loaded. The view must be used at once. */
   viewOf(state: unknown): JobView | undefined {
     const maps = mapsIn(state);
-    // An entry of the application can plan jobs, too.
-    if (this.#maps === undefined) this.#context.host.node.on('apply', () => this.#follow(this.#maps as MapContent));
-    this.#follow(maps);
+    if (maps !== this.#maps) this.#follow(maps);
+    this.#catchUp();
     if (this.#load !== undefined) return undefined;
     return new JobView(state, this.#lines, this.#kinds, {
       wall: this.#wallClock(),
@@ -71,12 +71,17 @@ export class JobIndex {
   }
 
   #follow(maps: MapContent): void {
-    if (maps === this.#maps && maps.version === this.#version) return;
-    const changes = maps === this.#maps ? maps.changesAfter(this.#version) : undefined;
+    if (this.#maps !== undefined) this.#maps.onJobChange = undefined;
     this.#maps = maps;
-    this.#version = maps.version;
-    if (changes === undefined) void this.#reload(maps);
-    else for (const change of changes) if (change.map === jobsMap) this.#wake(this.#note(change));
+    this.#pending.length = 0;
+    maps.onJobChange = (change) => {
+      if (this.#pending.push(change) === 1) void Promise.resolve().then(() => this.#catchUp());
+    };
+    void this.#reload(maps);
+  }
+
+  #catchUp(): void {
+    for (const change of this.#pending.splice(0)) this.#wake(this.#note(change));
   }
 
   async #reload(maps: MapContent): Promise<void> {

@@ -11,7 +11,7 @@ import type { JobIndex } from '../jobs/job-index.ts';
 import { lockOf } from '../record/schedule-store.ts';
 import { ScheduleTotals } from './schedule-totals.ts';
 
-/** A member that has just started gives the processes this many milliseconds to take what has become due meanwhile. */
+/** After its start or an outage, a member gives the processes this many milliseconds to take what has become due meanwhile. */
 const startMs = 5_000;
 const namedMax = 5;
 const remedy =
@@ -23,6 +23,9 @@ export function watchOverdueWork(context: MemberContext, index: JobIndex, wallCl
   const { clients } = host.uses as { readonly clients?: ClientServices };
   let startedAt: number | undefined;
   let overdue: readonly string[] = [];
+  /** What the last check has found. One check is not enough: a job whose date is long past may have been planned a moment ago. */
+  let suspected = new Set<string>();
+  let quietUntil = Number.NEGATIVE_INFINITY;
   const text = (): string =>
     `no process takes overdue work: ${overdue.slice(0, namedMax).join(', ')}${overdue.length > namedMax ? ', and more' : ''}`;
   host.problems?.add((): DecorationProblem | undefined => {
@@ -34,21 +37,26 @@ export function watchOverdueWork(context: MemberContext, index: JobIndex, wallCl
     return { code: 'workOverdue', message, remedy, isTolerated: true };
   });
   const check = async (hasSchedules: boolean): Promise<void> => {
-    const former = overdue;
+    const former = new Set(overdue);
     const kinds = (await index.read((view) => view.kinds(), [])) ?? [];
     const schedules = hasSchedules ? await untaken(context, wallClock).catch(() => []) : [];
-    overdue = [
+    const found = [
       ...kinds.filter(({ isOverdue }) => isOverdue).map(({ kind }) => `jobs of the kind ${showText(kind)}`),
       ...schedules.map((name) => `the schedule ${showText(name)}`),
     ];
-    if (overdue.slice(0, namedMax).some((each) => !former.includes(each)))
+    // Without a majority, no process can take work, and the remedy would be wrong.
+    const hasNews = found.some((each) => suspected.has(each) && !former.has(each));
+    if (hasNews && !(await host.node.health().catch(() => undefined))?.hasQuorum) quietUntil = clock.now() + startMs;
+    overdue = found.filter((each) => former.has(each) || (suspected.has(each) && clock.now() >= quietUntil));
+    suspected = new Set(found);
+    if (overdue.slice(0, namedMax).some((each) => !former.has(each)))
       host.reportTrouble({ type: 'warning', reason: `${text()}. To mend that, ${remedy}` });
   };
   let checking: Promise<void> | undefined;
   checkWithMaps(host, (maps) => {
     startedAt ??= clock.now();
     const hasSchedules = maps.sizeOf(reservedNames.schedules.map.name) > 0 && clock.now() >= startedAt + startMs;
-    if (!hasSchedules && maps.sizeOf(jobsMap) + overdue.length === 0) return;
+    if (!hasSchedules && maps.sizeOf(jobsMap) + suspected.size === 0) return;
     if (checking !== undefined) return;
     checking = check(hasSchedules).finally(() => {
       checking = undefined;

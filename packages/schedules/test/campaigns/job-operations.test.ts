@@ -23,7 +23,7 @@ test('H111 health names the jobs, dates and ticks that nobody takes, but no back
   cluster.worker('x').kill();
   await cluster.passTo(8);
   t.is(await problemOf(cluster), undefined);
-  await cluster.passTo(66);
+  await cluster.passTo(67);
   t.is(
     await problemOf(cluster),
     'no process takes overdue work: jobs of the kind "mail", the schedule "orphan", the schedule "reminder"',
@@ -33,6 +33,20 @@ test('H111 health names the jobs, dates and ticks that nobody takes, but no back
   await cluster.clock.run(cluster.api.remove('orphan'));
   await cluster.clock.pass(2_000);
   t.is(await problemOf(cluster), undefined);
+});
+
+test('an outage does not count as work that nobody takes', async (t) => {
+  const cluster = await jobCluster('members');
+  void cluster.handle('a');
+  void cluster.join('a');
+  await cluster.plan('a', 3);
+  await cluster.passTo(2);
+  for (const id of ['b', 'c']) cluster.worker(id).kill();
+  await cluster.passTo(70);
+  for (const id of ['b', 'c']) await cluster.boot(id);
+  await cluster.passTo(80);
+  t.is(cluster.trace, 'a#1');
+  t.notRegex(cluster.warnings.join(), /overdue work/);
 });
 
 test('H111 a client plans, handles and sees only the kinds that authorize allows', async (t) => {

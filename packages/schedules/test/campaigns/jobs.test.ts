@@ -201,3 +201,15 @@ test('H111 a job that ends in an outage does not run again after the replay, and
   t.is(cluster.trace, 'a#1 b#1');
   t.deepEqual(await cluster.jobs(), []);
 });
+
+test('a process that runs many jobs with the longest keys still hears of a cancellation', async (t) => {
+  const cluster = await jobCluster('clients');
+  const { api, clock } = cluster;
+  await clock.run(Promise.all(range(1, 400).map((key) => api.plan('mail', `${key}`.padEnd(512, '\0')))));
+  void cluster.handle('x', { concurrency: 1_000, jobMs: 60_000 });
+  const { key, signal } = await cluster.started(1);
+  await clock.pass(500);
+  await clock.run(api.cancel('mail', key));
+  await clock.pass(200);
+  t.deepEqual([signal.aborted, cluster.warnings], [true, []]);
+});

@@ -20,7 +20,6 @@ export class ChangeFeed {
   readonly #all = new Set<Subscription>();
   readonly #index = new SelectionIndex<Subscription>();
   #version = 0;
-  #table: MapTable | undefined;
   #unlisten: (() => void) | undefined;
 
   constructor({ node, onEvent }: DecorationHost) {
@@ -39,17 +38,13 @@ export class ChangeFeed {
     const subscription = { selection, receiver, after };
     const remove = this.#index.add(selection, subscription);
     this.#all.add(subscription);
-    // A node without watches pays nothing for each entry. An entry of the application changes the maps if its handler plans a job.
-    this.#unlisten ??= this.#node.on(
-      'apply',
-      ({ entry }) => (entry?.type.startsWith('map/') || this.#table?.version !== this.#version) && this.#look(),
-    );
+    // A node without watches pays nothing for each entry.
+    this.#unlisten ??= this.#node.on('apply', ({ entry }) => entry?.type.startsWith('map/') && this.#look());
     return () => {
       remove();
       if (!this.#all.delete(subscription) || this.#all.size > 0) return;
       this.#unlisten?.();
       this.#unlisten = undefined;
-      this.#table = undefined;
     };
   }
 
@@ -66,7 +61,6 @@ export class ChangeFeed {
   #advance(table: MapTable): void {
     const from = this.#version;
     this.#version = table.version;
-    this.#table = table;
     if (this.#all.size === 0 || from === table.version) return;
     const complete = table.changesAfter(from);
     // Only a snapshot can skip changes, or replace a discarded state with an older one.

@@ -30,6 +30,7 @@ class Jobs implements WorkloadRun<Apis> {
   /** For each order whose job is gone, the last token of a lock at that entry. A paused process may still begin a run that it has claimed. */
   readonly #fences = new Map<number, number>();
   #handledRound = 0;
+  #lastJobVersion = 0;
   #hasJobFormat = false;
 
   constructor(facts: RunFacts) {
@@ -50,7 +51,8 @@ class Jobs implements WorkloadRun<Apis> {
     const { lastOrder } = state.own;
     const isHandled = lastOrder !== null && lastOrder.round > this.#handledRound;
     // The states that lag are compared with the first one that has applied their round.
-    if (!isHandled && maps.version <= this.#history.version) return;
+    if (!isHandled && maps.version <= this.#history.version && maps.lastJobVersion <= this.#lastJobVersion) return;
+    this.#lastJobVersion = maps.lastJobVersion;
     if (isHandled) this.#handledRound = lastOrder.round;
     const close = (key: string): void => {
       const id = this.#open.get(key);
