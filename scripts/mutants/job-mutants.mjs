@@ -30,6 +30,11 @@ export const jobMutants = [
     'clients?.isRestricted',
     'false',
   ]),
+  ...of('schedules/src/reports/overdue-work', 'job-operations', [
+    'H111 an outage counts as work that nobody takes',
+    'clock.now() >= quietUntil',
+    'true',
+  ]),
   ...of('coordination/src/state/map-batch', 'job-operations', [
     'H111 a job is stored beside an older member',
     'map === jobsMap',

@@ -8,6 +8,7 @@ import { TypeComparison } from './type-comparison.mjs';
 const unpromised = new Set([
   '@paxakos/core/protocol',
   '@paxakos/core/formats',
+  '@paxakos/coordination/jobs',
   '@paxakos/link/wire',
   '@paxakos/simulator/browser',
 ]);

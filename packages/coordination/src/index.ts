@@ -34,7 +34,6 @@ export {
   elections,
   type Term,
 } from './elections/elections.ts';
-export * from './jobs.ts';
 export type { TakeLockOptions } from './locks/lock-options.ts';
 export { type LocksOptions, locks } from './locks/locks.ts';
 export type {

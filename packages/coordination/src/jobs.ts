@@ -1,8 +1,8 @@
-// What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. Applications do not need these exports.
+// What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. These exports may change in any release.
 
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
-export { enclosingRuns } from './maps/transactions/with-jobs.ts';
+export { enclosingRuns, refuseInTransaction } from './maps/transactions/with-jobs.ts';
 export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf } from './state/job-plans.ts';
 export { type MapContent, mapsIn, type StoredKey } from './state/map-content.ts';
 export { jobsMap } from './state/map-entry.ts';

@@ -93,11 +93,12 @@ test('H112: an invalid argument becomes a failed job and a warning, and the memb
 });
 
 test('H112: a replay in which a handler plans other jobs loses no transaction, and revives no finished job', async (t) => {
-  const cluster = await Planning.of(['a']);
-  const maps = () => Reflect.get(cluster.node('a'), 'maps') as ClusterMaps<{ config: number }>;
+  const cluster = await Planning.of(['a', 'b', 'c']);
+  const maps = (id = 'a') => Reflect.get(cluster.node(id), 'maps') as ClusterMaps<{ config: number }>;
   // A snapshot follows the first job.
   await cluster.act(({ plan }) => plan('mail', 'first'));
   await cluster.handle();
+  await cluster.stop('c');
   await cluster.act(() => {});
   for (const cents of [1, 2])
     await cluster.clock.run(maps().transaction(({ config }) => config.set('sum', (config.get('sum') ?? 0) + cents)));
@@ -107,8 +108,11 @@ test('H112: a replay in which a handler plans other jobs loses no transaction, a
   cluster.acts[1] = ({ plan }) => {
     for (const key of ['x', 'y']) plan('mail', key);
   };
-  await cluster.restart('a', cluster.member, options);
-  t.deepEqual([await cluster.clock.run(maps().config.get('sum')), await cluster.keys()], [sum, ['x', 'y']]);
+  await cluster.start('c', cluster.member, options);
+  t.deepEqual(
+    [await cluster.clock.run(maps('c').config.get('sum')), await cluster.keys('mail', 'c')],
+    [sum, ['x', 'y']],
+  );
 });
 
 test('H112: a plan after its handler has returned throws', async (t) => {

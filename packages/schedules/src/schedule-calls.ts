@@ -1,12 +1,12 @@
 import {
   checkedSignal,
   endOfCall,
-  jobsBeside,
   Probe,
   type ProbeReading,
   type RecipeContext,
   type SignalOptions,
 } from '@paxakos/coordination';
+import { jobsBeside } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { jobCalls } from './jobs/job-calls.ts';

@@ -7,7 +7,6 @@ import {
   defineRecipe,
   type Locks,
   type MemberContext,
-  mapsIn,
   memberClocksOf,
   type Recipe,
   type RecipeData,
@@ -16,6 +15,7 @@ import {
   type RecipeMetric,
   reservedNames,
 } from '@paxakos/coordination';
+import { mapsIn } from '@paxakos/coordination/jobs';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';

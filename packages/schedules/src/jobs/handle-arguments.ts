@@ -1,4 +1,5 @@
-import { checkedSignal, jobPrefixOf, type ValueSchema } from '@paxakos/coordination';
+import { checkedSignal, type ValueSchema } from '@paxakos/coordination';
+import { jobPrefixOf } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { HandleOptions, JobRun } from '../jobs-api.ts';

@@ -1,4 +1,5 @@
-import { type ClusterLink, jobLockOf, type Lock, type VersionedMap } from '@paxakos/coordination';
+import type { ClusterLink, Lock, VersionedMap } from '@paxakos/coordination';
+import { jobLockOf } from '@paxakos/coordination/jobs';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
@@ -157,7 +158,7 @@ export class JobAttempt {
     const { handling } = this.#owner;
     const ended = endedJob(record, run, handling, end);
     if ((await this.#write(ended, version)) === undefined) return;
-    if (ended.error !== undefined) this.#parts.reports.givenUp(handling, this.#offer.key, run, ended.error);
+    if (ended.error !== undefined) this.#parts.reports.givenUp(handling, this.#offer.key, run, end, ended.error);
     else if (end.outcome === 'interrupted') this.#parts.reports.repeated(handling, run);
   }
 

@@ -1,11 +1,5 @@
-import {
-  checkedPlan,
-  checkedSignal,
-  enclosingRuns,
-  jobIdOf,
-  jobPrefixOf,
-  type SignalOptions,
-} from '@paxakos/coordination';
+import { checkedSignal, type SignalOptions } from '@paxakos/coordination';
+import { checkedPlan, enclosingRuns, jobIdOf, jobPrefixOf, refuseInTransaction } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { JobCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
@@ -27,19 +21,19 @@ export function jobCalls(parts: JobParts): JobCalls {
     return ask(parts, 'job', { kind, key }, checkedSignal(call, options));
   };
   return {
-    async plan(kind, key, options = {}) {
+    plan: outsideTransactions('plan', async (kind, key, options = {}) => {
       const id = jobIdOf('plan', kind, key);
       const plan = checkedPlan(options, enclosingRuns()(id), ['signal']);
       const signal = checkedSignal('plan', options, ['at', 'data']);
       await jobs.set(id, plan, signal && { signal });
-    },
-    async cancel(kind, key, options = {}) {
+    }),
+    cancel: outsideTransactions('cancel', async (kind, key, options = {}) => {
       const id = jobIdOf('cancel', kind, key);
       checkedSignal('cancel', options);
       // The first change only tells whether the job exists: version 0 means absent. With a read, a later `plan` could overtake this call.
       const isAbsent = unlessChanged(jobs.delete(id, { if: 0, ...options }).then(() => true));
       return !(await Promise.all([isAbsent, jobs.delete(id, options)]))[0];
-    },
+    }),
     handle: async (kind, handler, options = {}) =>
       handle(parts, loops, checkedHandling(kind, handler as Handling['handler'], options)),
     async retry(kind, key, options = {}) {
@@ -64,6 +58,14 @@ export function jobCalls(parts: JobParts): JobCalls {
     jobs: (kind, options = {}) => list(parts, kind, options),
     jobKinds: async (options = {}) => ask(parts, 'kinds', { kind: '' }, checkedSignal('jobKinds', options)),
   };
+}
+
+/** The refusal is synchronous, so that it rejects the transaction, whose function awaits nothing. */
+function outsideTransactions<Name extends 'plan' | 'cancel'>(name: Name, call: JobCalls[Name]): JobCalls[Name] {
+  return ((kind: string, key: string, options?: SignalOptions) => {
+    refuseInTransaction(name);
+    return call(kind, key, options);
+  }) as JobCalls[Name];
 }
 
 async function ask<Value>(

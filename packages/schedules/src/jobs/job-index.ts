@@ -1,12 +1,5 @@
-import {
-  jobsMap,
-  type MapContent,
-  type MemberContext,
-  mapsIn,
-  type QueryWait,
-  SortedKeys,
-  type StoredKey,
-} from '@paxakos/coordination';
+import type { MemberContext, QueryWait } from '@paxakos/coordination';
+import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import { JobLine } from './job-line.ts';

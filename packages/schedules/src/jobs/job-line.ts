@@ -1,4 +1,4 @@
-import { SortedKeys } from '@paxakos/coordination';
+import { SortedKeys } from '@paxakos/coordination/jobs';
 import { dueAtOf, type JobRecord } from './job-record.ts';
 
 /** What a member remembers about a job. Its data stays in the map. */

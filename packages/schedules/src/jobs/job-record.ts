@@ -1,5 +1,5 @@
 // What the cluster stores for a job, and how runs change it. The functions are pure.
-import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination';
+import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination/jobs';
 import type { JobStatus } from '../jobs-api.ts';
 import { nextAttemptOf } from '../record/run-transitions.ts';
 import { type ClaimedRun, isClaimed, isoOf, isTime, type RunEnd } from '../record/schedule-record.ts';

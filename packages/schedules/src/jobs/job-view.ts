@@ -1,4 +1,5 @@
-import { jobLockOf, jobsMap, leasesIn, mapsIn, type SortedKeys, type StoredKey } from '@paxakos/coordination';
+import { leasesIn } from '@paxakos/coordination';
+import { jobLockOf, jobsMap, mapsIn, type SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
 import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';

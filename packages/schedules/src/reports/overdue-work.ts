@@ -1,11 +1,5 @@
-import {
-  type ClientServices,
-  checkWithMaps,
-  jobsMap,
-  leasesIn,
-  type MemberContext,
-  reservedNames,
-} from '@paxakos/coordination';
+import { type ClientServices, leasesIn, type MemberContext, reservedNames } from '@paxakos/coordination';
+import { checkWithMaps, jobsMap } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { JobIndex } from '../jobs/job-index.ts';
 import { lockOf } from '../record/schedule-store.ts';

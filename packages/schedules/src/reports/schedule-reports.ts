@@ -1,6 +1,6 @@
 import { type CommunicatorTrouble, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { repeats } from '../record/run-transitions.ts';
-import { type ClaimedRun, dateOf, isoOf, type ScheduleRecord } from '../record/schedule-record.ts';
+import { type ClaimedRun, dateOf, isoOf, type RunEnd, type ScheduleRecord } from '../record/schedule-record.ts';
 import { lockOf } from '../record/schedule-store.ts';
 import { frameOf, textOf } from '../runs/error-text.ts';
 import type { RunPolicy, Schedule, Task } from '../runs/run-arguments.ts';
@@ -66,8 +66,10 @@ export class ScheduleReports {
     this.#warn(policy, `was interrupted on ${JSON.stringify(node)}, and repeats that job`, true);
   }
 
-  givenUp(policy: RunPolicy, key: string, { attempt }: ClaimedRun, error: string): void {
-    const remedy = 'It stays in schedules.jobs() until you retry or cancel it';
+  givenUp(policy: RunPolicy, key: string, { attempt }: ClaimedRun, { outcome }: RunEnd, error: string): void {
+    const option = outcome === 'failed' ? 'failed' : 'interrupted';
+    const hint = policy[option] === 'skip' ? `. For further attempts, pass ${option}: 'retry' to handle()` : '';
+    const remedy = `It stays in schedules.jobs() until you retry or cancel it${hint}`;
     this.#warn(policy, `gives up the job ${showText(key)} after attempt ${attempt} (${error}). ${remedy}`);
   }
 

@@ -1,6 +1,7 @@
 // Goal: operators see overdue work, and jobs respect rights, room, upgrades and restores. Method: a cluster on a virtual clock.
 import { Readable } from 'node:stream';
-import { mapsIn, pluginMap } from '@paxakos/coordination';
+import { pluginMap } from '@paxakos/coordination';
+import { mapsIn } from '@paxakos/coordination/jobs';
 import test from 'ava';
 import { JobCluster, jobCluster } from './job-cluster.ts';
 import { dateAt, range } from './schedule-cluster.ts';

@@ -145,6 +145,7 @@ test('a timeout frees the place of a job, and its late success still counts', as
   for (const key of ['a', 'b']) await cluster.plan(key);
   await cluster.passTo(3);
   t.like(await cluster.jobs(), [{ state: 'failed' }, { state: 'failed' }]);
+  t.regex(cluster.warnings.at(-1) as string, /pass failed: 'retry'/);
   await cluster.plan('b', 100);
   await cluster.passTo(7);
   t.like(await cluster.jobs(), [{ key: 'b', state: 'waiting' }]);
@@ -212,4 +213,14 @@ test('a process that runs many jobs with the longest keys still hears of a cance
   await clock.run(api.cancel('mail', key));
   await clock.pass(200);
   t.deepEqual([signal.aborted, cluster.warnings], [true, []]);
+});
+
+test('a transaction that plans or cancels through schedules rejects, and changes no job', async (t) => {
+  const cluster = await jobCluster('clients');
+  const { maps, schedules } = cluster.worker('x');
+  await cluster.plan('a');
+  for (const call of [() => schedules.plan('mail', 'b'), () => schedules.cancel('mail', 'a')])
+    t.regex(String(await cluster.clock.failure(maps.transaction(() => void call()))), /second argument/);
+  await cluster.plan('c');
+  t.like(await cluster.jobs(), [{ key: 'a' }, { key: 'c' }]);
 });

@@ -13,6 +13,16 @@ export function enclosingRuns(): (id: string) => number | undefined {
   return (id) => enclosing.find(({ lock }) => lock.names[0] === jobLockOf(id))?.lock.token;
 }
 
+/** The number of transactions' functions on the stack. */
+let depth = 0;
+
+/** Throws in a transaction's function, where a call of `schedules` would take effect even if the transaction does not commit. */
+export function refuseInTransaction(call: keyof JobPlanner): void {
+  if (depth === 0) return;
+  const remedy = `use the second argument of its function: maps.transaction((maps, { ${call} }) => …)`;
+  throw new InvalidError(`schedules.${call}`, undefined, remedy, 'was called in a transaction');
+}
+
 /** Gives a transaction's function `plan` and `cancel`. */
 export function withJobs<Result>(
   fn: (maps: never, jobs: JobPlanner) => Result,
@@ -27,9 +37,13 @@ export function withJobs<Result>(
       if (!hasSchedules || hasReturned) throw hasSchedules ? tooLate() : withoutSchedules();
       write(operation);
     };
-    const result = fn(maps, jobPlanner(checkedWrite, runOf));
-    hasReturned = true;
-    return result;
+    depth += 1;
+    try {
+      return fn(maps, jobPlanner(checkedWrite, runOf));
+    } finally {
+      depth -= 1;
+      hasReturned = true;
+    }
   };
 }
 
