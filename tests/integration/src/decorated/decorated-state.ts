@@ -81,6 +81,7 @@ export interface Tables {
   readonly leases: LeaseTable;
   readonly maps: {
     readonly version: number;
+    readonly lastJobVersion: number;
     readonly format: number;
     readonly room: { readonly usage: MapUsage };
     select(selection: object): readonly { readonly key: string; readonly value: Uint8Array }[];
