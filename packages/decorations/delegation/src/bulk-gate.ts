@@ -11,8 +11,6 @@ import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
 /** Entries of at least `bulkyBytesMin` wait while this weight of them is under way. */
 const bulkyBytesMin = 4 * 1024;
 const weightMax = 8 * 1024 * 1024;
-/** From about this size on, an entry travels as a block. A peer fetches 32 of them at once. */
-const blockBytesMin = 127 * 1024;
 /** A ticket expires if 16,384 later ones take effect before it, so only this many appends overtake one that waits. */
 const overtakingMax = 8_192;
 
@@ -155,7 +153,10 @@ export class BulkGate implements Route {
   }
 }
 
-/** At most 16 blocks are under way, and a huge one leaves room for others. */
+/**
+ * An entry below the size of a block counts four times, because nothing overtakes it on a link. At most 16 blocks are under way, which is
+ * half of what a peer fetches at once. A huge one leaves room for others.
+ */
 function weightOf({ payload: { length } }: RoutedAppend): number {
-  return length < blockBytesMin ? length : Math.min(Math.max(length, weightMax / 16), weightMax / 4);
+  return Math.min(4 * length, Math.max(length, weightMax / 16), weightMax / 4);
 }
