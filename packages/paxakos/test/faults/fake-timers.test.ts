@@ -1,5 +1,7 @@
 // Goal: nodes and clients work while a test fakes the timers, and advancing the timers moves their clock. Method: install the fake timers
 // that Jest and Vitest use. The installation test of `scripts` runs both test runners themselves.
+
+import { volatileStorage } from '@paxakos/core/memory';
 import { freePort } from '@paxakos/servers';
 import { dataFolder } from '@paxakos/testing';
 import { install } from '@sinonjs/fake-timers';
@@ -51,6 +53,20 @@ test.serial(
     t.true(lock.signal.aborted);
   },
 );
+
+test.serial('fake timers: a write that an advance overtakes is not reported as slow', async (t) => {
+  const clock = fakeTimers(t);
+  const storage = volatileStorage();
+  await using node = await startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:write', storage });
+  await node.maps.config.set('limit', 1);
+  const troubles: string[] = [];
+  node.on('trouble', ({ trouble }) => troubles.push(trouble.type));
+  const append = storage.append.bind(storage);
+  const written = new Promise((resolve) => void setTimeout(resolve, 8_000));
+  storage.append = (records) => written.then(() => append(records));
+  await Promise.all([node.maps.config.set('limit', 2), clock.tickAsync(20_000)]);
+  t.deepEqual(troubles, []);
+});
 
 const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
 
