@@ -1,6 +1,5 @@
 // Finds the times that people read in two ways. A valid one keeps its meaning, because released scripts may rely on it.
 import { showText } from '@paxakos/settings';
-import { UsageError } from './command-error.ts';
 import { durationMsOf } from './duration.ts';
 import { say } from './terminal/output.ts';
 
@@ -44,14 +43,14 @@ function readingsOf(text: string): readonly [Reading, Reading] | undefined {
 /** A command may read an option several times. */
 const warned = new Set<string>();
 
-/** Names both readings of an ambiguous time: in a warning if it is valid, and otherwise in a `UsageError`. */
-export function checkAmbiguity(name: string, text: string, warn: (line: string) => void = say): void {
+/** Names both readings of an ambiguous time: in a warning if it is valid, and otherwise in the result, which ends the caller's error. */
+export function checkAmbiguity(name: string, text: string, warn: (line: string) => void = say): string {
   const readings = readingsOf(text);
-  if (readings === undefined) return;
+  if (readings === undefined) return '';
   const remedy = `write ${readings.map(([meaning, spelling]) => `${spelling} for ${meaning}`).join(', or ')}`;
-  if (Number.isNaN(durationMsOf(text)))
-    throw new UsageError(`${name} is ${showText(text)}: use a time with its unit; ${remedy}`);
+  if (Number.isNaN(durationMsOf(text))) return `; ${remedy}`;
   const line = `warning: ${name} is ${showText(text)}, which counts as ${readings[0][0]}: ${remedy}`;
   if (!warned.has(line)) warn(line);
   warned.add(line);
+  return '';
 }

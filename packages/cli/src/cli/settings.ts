@@ -46,12 +46,12 @@ export function millisecondsOf(
   max: number = dayMs,
 ): number | undefined {
   if (text === undefined) return undefined;
-  checkAmbiguity(name, text);
+  const readings = checkAmbiguity(name, text);
   const ms = Math.round(durationMsOf(text));
   if (ms >= min && ms <= max) return ms;
   const range =
     max === Number.MAX_SAFE_INTEGER
       ? ''
       : `, from ${min}ms to ${max > dayMs ? `${Math.floor(max / dayMs)}d` : `${max / 1_000}s`}`;
-  throw new UsageError(`${name} is ${showText(text)}: use a time with its unit, such as 30s or 10m${range}`);
+  throw new UsageError(`${name} is ${showText(text)}: use a time with its unit, such as 30s or 10m${range}${readings}`);
 }
