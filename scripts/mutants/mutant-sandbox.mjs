@@ -43,9 +43,13 @@ export class MutantSandbox {
   #compile(name) {
     if (this.#compiled.has(name)) return;
     this.#compiled.add(name);
-    const { status, stdout } = spawnSync('node_modules/.bin/tsc', ['-p', 'tsconfig.test.json'], {
-      cwd: this.path(name),
-    });
+    const { status, stdout } = spawnSync(
+      'node_modules/.bin/tsc',
+      ['-p', 'tsconfig.test.json', '--noCheck', '--noResolve'],
+      {
+        cwd: this.path(name),
+      },
+    );
     if (status !== 0) throw new Error(`the tests of ${name} do not compile: ${String(stdout)}`);
   }
 
