@@ -1,5 +1,6 @@
 // Chooses the mutants whose fate may have changed since a release.
 import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 
 /**
  * Returns the paths that differ from a commit, including new and uncommitted files. Returns undefined if the clone lacks that commit.
@@ -22,7 +23,7 @@ export function changedMutants(mutants, changed) {
   const isAffected = ({ file, tests }) => {
     const [folder, ...names] = tests ?? [];
     // Of a pattern such as `lock-{endings,nesting}`, the beginning is enough.
-    const starts = names.map((name) => `packages/${folder}/test/${name}.test.ts`.replace(/[{*].*/, ''));
+    const starts = names.map((name) => join('packages', folder, `test/${name}.test.ts`).replace(/[{*].*/, ''));
     return changed.some((path) => path === file || starts.some((start) => path.startsWith(start)));
   };
   const sources = new Set(mutants.filter(isAffected).map(({ file }) => file));

@@ -48,7 +48,10 @@ const isStrict = ({ folder, files }) =>
 const mutantTasks = (mutants) =>
   [...new Set(mutants.map(({ file }) => file))].map((file) => {
     const detectors = mutants.filter((each) => each.file === file).flatMap(detectorsOf);
-    const folders = new Set([file.replace(/\/src\/.*/, ''), ...detectors.map(({ folder }) => `packages/${folder}`)]);
+    const folders = new Set([
+      file.replace(/\/src\/.*/, ''),
+      ...detectors.map(({ folder }) => join('packages', folder)),
+    ]);
     // The simulator with schedules or transactions takes its workload from there.
     if (folders.has('packages/schedules') || folders.has('packages/simulator')) folders.add('tests/integration');
     const all = [...folders].map((folder) => inputsOfTests(folder));
