@@ -33,7 +33,9 @@ const always: LoadName[] = [
 
 for (const name of new Set(cases(always, Object.keys(loads) as LoadName[])))
   test.serial(`H113: ${name} cost no lock, watch or write`, async (t) => {
-    const { clock, connect, heavy, node, warnings } = await started();
+    const { clock, connect, heavy, network, node, warnings } = await started();
+    // On a faster link, the blocks of one slice of queries would arrive before the next slice begins.
+    network.setAll({ delayMs: 10 });
     const neighbour = await clock.run(settle(await connect('neighbour'), 'neighbour'));
     const own = await clock.run(settle(heavy, 'heavy'));
     const pause = () => new Promise<void>((resolve) => clock.view().after(100, resolve));
