@@ -143,8 +143,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   const index = new JobIndex(context, wallClock);
   indexes.set(data, index);
   watchOverdueWork(context, index, wallClock);
-  const isFull = (): Promise<boolean> =>
-    host.node.read((state) => mapsIn(state).room.isFullOfJobs, { consistency: 'stale' }).catch(() => false);
+  const isFull = (): Promise<boolean> => host.node.read(isFullForDates, { consistency: 'stale' }).catch(() => false);
   const time = async (): Promise<ClusterTime> => ({
     ...(await clocks.read()),
     scheduleCount: totals.count,
@@ -164,4 +163,12 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
         caller.demand([{ operation: 'trigger', name: nameIn(request) }]).then(() => request),
     },
   };
+}
+
+/** Jobs must not crowd out dates, so this many schedules may exist whatever the jobs take. */
+const assuredSchedules = 65_536;
+
+function isFullForDates(state: unknown): boolean {
+  const maps = mapsIn(state);
+  return maps.room.isFullOfJobs && maps.sizeOf(reservedNames.schedules.map.name) >= assuredSchedules;
 }

@@ -5,7 +5,7 @@ import type { Clock } from '@paxakos/core/contracts';
 export interface ClusterTime extends MembersTime {
   /** The number of schedules in the cluster. It travels with the time, which each claim reads. An older member omits it. */
   readonly scheduleCount?: number;
-  /** True if jobs and finished dates have used up their room. */
+  /** True if there is no room for a further date. */
   readonly isFull?: boolean;
 }
 

@@ -124,6 +124,9 @@ test('a restore runs the open jobs of its backup, and thousands that wait cost n
   t.is(new Set((await cluster.jobs()).map(({ key }) => key)).size, 100);
 });
 
+/** Only the count is raised, because so many real jobs would take seconds. */
+const fill = (state: unknown): void => Object(mapsIn(state).room).add('jobs', 300_000, 2 ** 30);
+
 test('H111 finished dates leave the room of schedules once it is full, and the limits show them', async (t) => {
   const cluster = new JobCluster('members', 7, ['a']);
   await cluster.start('a');
@@ -139,20 +142,23 @@ test('H111 finished dates leave the room of schedules once it is full, and the l
     schedules: { keyCount: 1 },
     jobs: { keyCount: 65_537, keysMax: 262_144 },
   });
+  await cluster.clock.run(cluster.node('a').read(fill, { consistency: 'linearizable' }));
+  await cluster.passTo(cluster.seconds + 6);
+  const further = cluster.join('a', { name: 'further', expression: dateAt(cluster.seconds + 1) });
+  t.like(await cluster.clock.failure(further), { code: 'PAXAKOS_MAP_FULL' });
 });
 
-test('a room full of jobs refuses new jobs and dates, while stored jobs and new cron jobs run', async (t) => {
+test('a room full of jobs refuses new jobs, while stored jobs, new dates and new cron jobs run', async (t) => {
   const cluster = await jobCluster('clients');
   await cluster.plan('a');
-  // Only the count is raised, because so many real jobs would take seconds.
-  const fill = (state: unknown): void => Object(mapsIn(state).room).add('jobs', 300_000, 2 ** 30);
   for (const node of cluster.nodes) await cluster.clock.run(node.read(fill, { consistency: 'linearizable' }));
   await t.throwsAsync(cluster.plan('b'), { code: 'PAXAKOS_MAP_FULL', message: /jobs/ });
-  t.like(await cluster.clock.failure(cluster.join('x', { expression: dateAt(2) })), { code: 'PAXAKOS_MAP_FULL' });
+  const date = cluster.join('x', { name: 'date', expression: dateAt(2) });
   void cluster.join('y');
   void cluster.handle('x', { failed: 'retry', job: ({ attempt }) => attempt > 1 || Promise.reject(new Error('once')) });
   await cluster.passTo(4.5);
   t.deepEqual([cluster.trace, cluster.lastCall.tick, await cluster.jobs()], ['a#1 a#2', 4, []]);
+  await t.notThrowsAsync(cluster.clock.run(date));
 });
 
 test('a job in an unknown format is shown as failed, and is neither run nor overwritten', async (t) => {
