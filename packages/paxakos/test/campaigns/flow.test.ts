@@ -232,7 +232,7 @@ test.serial('H113: a query whose answer was discarded runs again, although other
     await clock.pass(12);
   }
   t.deepEqual(
-    await clock.run(Promise.all(readings), 15_000),
+    await clock.run(Promise.all(readings), 4_500),
     ids.map(() => ({ ok: 3 })),
   );
 });
