@@ -29,6 +29,9 @@ interface SessionRecord {
   settled: number;
   /** The appends by number, in log order. */
   readonly appends: Map<number, AppliedAppend>;
+  /** The first of `appends`, and the iterator behind it. A new iterator would pass all deleted entries again. */
+  oldest?: AppliedAppend | undefined;
+  later?: Iterator<AppliedAppend>;
 }
 
 /**
@@ -111,11 +114,15 @@ export class SessionTable {
   /** Forgets the oldest appends of a session while they are acknowledged, or while the session has too many. */
   #settle(record: SessionRecord, settled: number): void {
     record.settled = Math.max(record.settled, settled);
-    for (const oldest of record.appends.values()) {
+    record.later ??= record.appends.values();
+    while (record.appends.size > 0) {
+      record.oldest ??= record.later.next().value as AppliedAppend;
+      const { oldest } = record;
       if (oldest.number > record.settled && record.appends.size <= appendsOfSessionMax) break;
       // A forgotten append must count as settled, because a late copy of it would otherwise take effect again.
       record.settled = Math.max(record.settled, oldest.number);
       record.appends.delete(oldest.number);
+      record.oldest = undefined;
       this.#appends -= 1;
       this.#release(oldest);
     }
