@@ -59,6 +59,11 @@ export const flowMutants = [
     ],
     ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
   ]),
+  ...of(
+    'decorations/delegation/src/bulk-gate',
+    [['H113 a renewal waits behind a crowd of small entries', ' && !isInCrowd', '']],
+    ['paxakos', 'campaigns/crowds'],
+  ),
   ...of('core/src/communicator/blocks/block-fetcher', [
     [
       'H113 a block that its sender lacks holds up the others',

@@ -45,6 +45,8 @@ export class AttemptWindow {
   #cancelCheck: (() => void) | undefined;
   /** The estimated memory of the waiting appends, in bytes. */
   waitingBytes = 0;
+  /** The number of attempts that are under way. */
+  attempts = 0;
 
   constructor(clock: Clock, stallMs: () => number) {
     this.#clock = clock;
@@ -55,6 +57,7 @@ export class AttemptWindow {
   enter(): number | undefined {
     if (this.#free <= 0) return undefined;
     this.#free -= 1;
+    this.attempts += 1;
     return this.#generation;
   }
 
@@ -69,6 +72,7 @@ export class AttemptWindow {
 
   /** Ends an attempt, and lets waiting appends begin theirs. */
   leave(generation: number, end: AttemptEnd): void {
+    this.attempts -= 1;
     const isCurrent = generation === this.#generation;
     if (end === 'interrupted' && isCurrent) {
       this.#generation += 1;

@@ -11,10 +11,19 @@ import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
 /** Entries of at least `bulkyBytesMin` wait while this weight of them is under way. */
 const bulkyBytesMin = 4 * 1024;
 const weightMax = 8 * 1024 * 1024;
+/** Small entries wait too, once this many attempts are under way. As many again fill `weightMax`. */
+const crowdMin = 4_096;
 /** A ticket expires if 16,384 later ones take effect before it, so only this many appends overtake one that waits. */
 const overtakingMax = 8_192;
 
-/** A large entry, or a small one behind a large one of its session. */
+/** What the attempts that have passed the gate are doing. */
+export interface GateLoad {
+  /** The number of those at other nodes. */
+  readonly inFlight: number;
+  readonly window: { readonly attempts: number };
+}
+
+/** A large entry, or a small one in a crowd or behind another one of its session. */
 interface Bulky {
   readonly session: string | undefined;
   readonly append: RoutedAppend;
@@ -24,32 +33,42 @@ interface Bulky {
 }
 
 /**
- * Keeps a backlog of large entries out of the log and off the links, where a renewal could not overtake it (H113). In an outage, the
+ * Keeps a backlog of entries out of the log and off the links, where a renewal could not overtake it (H113). In an outage, the
  * backlog goes on at once, because only an attempt can fail in time.
  */
 export class BulkGate implements Route {
   readonly #route: Route;
   readonly #bytesMax: number;
-  readonly #isDelegating: () => boolean;
+  readonly #load: GateLoad;
   readonly #waiting = new Set<Bulky>();
   /** The number of waiting appends of each session. The appends without a ticket count as one session. */
   readonly #waitingOf = new Map<string | undefined, number>();
+  /** The arguments of the calls of `#advance` that are due. A batch of commits needs only one. */
+  readonly #planned = new Set<number>();
   #weight = 0;
   /** The size of the bulky entries that wait or are under way. */
   #bytes = 0;
+  #waitingBytes = 0;
 
-  constructor(route: Route, bytesMax: number, isDelegating: () => boolean) {
+  constructor(route: Route, bytesMax: number, load: GateLoad) {
     this.#route = route;
     this.#bytesMax = bytesMax;
-    this.#isDelegating = isDelegating;
+    this.#load = load;
+  }
+
+  /** The appends that wait here for another node. */
+  get forOthers(): { readonly count: number; readonly bytes: number } {
+    return this.#load.inFlight > 0 ? { count: this.#waiting.size, bytes: this.#waitingBytes } : { count: 0, bytes: 0 };
   }
 
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
-    if (this.#waiting.size > 0) this.#advance(append.order - overtakingMax);
-    const { attempts, entry, leadership, rounds } = append;
+    const { attempts, entry, leadership, rounds, ticket } = append;
+    // An append without a ticket gets one only after the gate.
+    if (ticket !== undefined && this.#waitingOf.has(ticket.session)) this.#advance(append.order - overtakingMax);
     const isBehind = this.#isBehind(append);
+    const isInCrowd = this.#load.window.attempts >= crowdMin && ticket === undefined && mayWait(append);
     if (
-      (entry.bytes.length < bulkyBytesMin && !isBehind) ||
+      (entry.bytes.length < bulkyBytesMin && !isBehind && !isInCrowd) ||
       attempts > 0 ||
       rounds !== undefined ||
       leadership !== 'acquire'
@@ -57,14 +76,15 @@ export class BulkGate implements Route {
       return this.#route.begin(append, listener);
     const { payload } = append;
     const isFull = this.#bytes + payload.length > this.#bytesMax;
-    if (isFull && this.#waiting.size > 0 && this.#isDelegating()) throw new OverloadedError(this.#bytesMax);
+    if (isFull && this.#waiting.size > 0 && this.#load.inFlight > 0) throw new OverloadedError(this.#bytesMax);
     // A leader has the limit of core, which may be higher, and which must see the whole backlog.
     if (isFull) this.#advance(Number.POSITIVE_INFINITY);
-    const bulky: Bulky = { session: append.ticket?.session, append, listener, attempt: undefined, state: 'waiting' };
+    const bulky: Bulky = { session: ticket?.session, append, listener, attempt: undefined, state: 'waiting' };
     this.#bytes += payload.length;
     if (isFull || (this.#weight < weightMax && !isBehind)) this.#begin(bulky);
     else {
       this.#waiting.add(bulky);
+      this.#waitingBytes += payload.length;
       this.#waitingOf.set(bulky.session, (this.#waitingOf.get(bulky.session) ?? 0) + 1);
     }
     return {
@@ -82,13 +102,15 @@ export class BulkGate implements Route {
     for (const bulky of this.#waiting) this.#fail(bulky, errorOf());
   }
 
-  /** The entries of one caller keep their order. Those of a member's locks have no session that tells them from the application's. */
-  #isBehind({ ticket, value }: RoutedAppend): boolean {
-    return this.#waitingOf.has(ticket?.session) && value !== undefined && !String(value.type).startsWith('lease/');
+  /** The entries of one caller keep their order. */
+  #isBehind(append: RoutedAppend): boolean {
+    const { ticket } = append;
+    return this.#waitingOf.has(ticket?.session) && mayWait(append);
   }
 
   #endWait(bulky: Bulky): void {
     if (!this.#waiting.delete(bulky)) return;
+    this.#waitingBytes -= bulky.append.payload.length;
     const left = (this.#waitingOf.get(bulky.session) as number) - 1;
     if (left > 0) this.#waitingOf.set(bulky.session, left);
     else this.#waitingOf.delete(bulky.session);
@@ -137,7 +159,12 @@ export class BulkGate implements Route {
   }
 
   #advanceSoon(dueOrder: number): void {
-    if (this.#waiting.size > 0) realTime.queueMicrotask(() => this.#advance(dueOrder));
+    if (this.#waiting.size === 0 || this.#planned.has(dueOrder)) return;
+    this.#planned.add(dueOrder);
+    realTime.queueMicrotask(() => {
+      this.#planned.delete(dueOrder);
+      this.#advance(dueOrder);
+    });
   }
 
   /** Begins the attempts that have room, and those of the appends up to `dueOrder`. */
@@ -153,10 +180,13 @@ export class BulkGate implements Route {
   }
 }
 
+/** The entries of a member's locks have no session that tells them from the application's. */
+const mayWait = ({ value }: RoutedAppend): boolean => value !== undefined && !String(value.type).startsWith('lease/');
+
 /**
  * An entry below the size of a block counts four times, because nothing overtakes it on a link. At most 16 blocks are under way, which is
  * half of what a peer fetches at once. A huge one leaves room for others.
  */
 function weightOf({ payload: { length } }: RoutedAppend): number {
-  return Math.min(4 * length, Math.max(length, weightMax / 16), weightMax / 4);
+  return Math.min(Math.max(4 * length, weightMax / crowdMin), Math.max(length, weightMax / 16), weightMax / 4);
 }

@@ -110,10 +110,10 @@ export function delegation<S = unknown>(
           return router.isLocal ? undefined : router.leader;
         },
         get inFlight() {
-          return delegator.inFlight;
+          return delegator.inFlight + delegator.gate.forOthers.count;
         },
         get inFlightBytes() {
-          return delegator.inFlightBytes;
+          return delegator.inFlightBytes + delegator.gate.forOthers.bytes;
         },
         get working() {
           return server.working;

@@ -57,7 +57,7 @@ export class Delegator implements Route, AttemptSurroundings {
   inFlightBytes = 0;
   readonly #parts: DelegatorParts;
   readonly #sessions = new Map<NodeId, DelegateeSession>();
-  readonly #gate: BulkGate;
+  readonly gate: BulkGate;
   #isOver = false;
 
   constructor(parts: DelegatorParts) {
@@ -70,10 +70,10 @@ export class Delegator implements Route, AttemptSurroundings {
     this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
     const attempts: Route = { begin: (append, listener) => new DelegatedAttempt(this, append, listener) };
-    this.#gate = new BulkGate(attempts, parts.queuedBytesMax, () => this.inFlight > 0);
+    this.gate = new BulkGate(attempts, parts.queuedBytesMax, this);
     const close = (cause?: unknown): void => {
       this.#isOver = true;
-      this.#gate.close(() => new ShutDownError('none', cause));
+      this.gate.close(() => new ShutDownError('none', cause));
       this.window.close(() => new ShutDownError('none', cause));
       for (const session of this.#sessions.values()) session.close((effect) => new ShutDownError(effect, cause));
     };
@@ -87,7 +87,7 @@ export class Delegator implements Route, AttemptSurroundings {
 
   /** Local attempts take this route too, so that they can move if another node turns out to be the leader. */
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
-    return this.#isOver ? this.local.begin(append, listener) : this.#gate.begin(append, listener);
+    return this.#isOver ? this.local.begin(append, listener) : this.gate.begin(append, listener);
   }
 
   reaches(peer: NodeId, append: RoutedAppend): boolean {
