@@ -5,6 +5,8 @@ import type { TransactionCall } from './transaction-call.ts';
 
 /** A transaction that loses more often than this loses to changes that take no turns, such as `set`. */
 const usualFailuresMax = 4;
+/** The pause of several transactions at the end of the queue, in milliseconds. Their attempt would only delay the turns of others. */
+const restMs = 2;
 
 /** The transactions of a process that need a turn. They share one place, and one attempt at a time, so that they do not conflict again. */
 export class WaitingTransactions {
@@ -13,6 +15,8 @@ export class WaitingTransactions {
   readonly #place: QueuePlace;
   readonly #calls = new Set<TransactionCall>();
   #isDraining = false;
+  /** True if the last turn has sent this process to the end of the queue. */
+  #isLast = false;
 
   constructor(parts: AttemptParts, pauses: WorkPauses) {
     this.#parts = parts;
@@ -42,6 +46,9 @@ export class WaitingTransactions {
 
   async #drain(): Promise<void> {
     for (let count = sharersMax; this.#calls.size > 0; ) {
+      if (this.#isLast && this.#calls.size > 1) await this.#pauses.pause(restMs);
+      this.#isLast = false;
+      if (this.#calls.size === 0) break;
       const calls: TransactionCall[] = [];
       for (const call of this.#calls) if (calls.push(call) === count) break;
       await this.#takeTurn(calls);
@@ -62,6 +69,7 @@ export class WaitingTransactions {
       },
       note: (outcome) => {
         isCommitted = outcome.type === 'committed';
+        this.#isLast = isCommitted && (outcome.place ?? 0) > 0;
         pauseMs = this.#place.note(outcome);
         return pauseMs !== undefined;
       },
