@@ -40,7 +40,8 @@ export async function attemptFor(
     isRetryable = delayMs === undefined && context.error.isRetryable;
     return delayMs;
   };
-  const options = { session: ticket, signal: caller.signal, ...(isAttempt && { retry: once }) };
+  const { signal } = caller;
+  const options = isAttempt ? { session: ticket, signal, retry: once } : { session: ticket, signal };
   let commit: Commit<unknown>;
   try {
     commit = await (content.isIn(entry)

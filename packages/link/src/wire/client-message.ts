@@ -237,20 +237,37 @@ function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
     if (type === 'receipt') return { type, floor, last, received: ids };
     return type === 'probe' ? { type, floor, last, open: ids } : { type, floor, last, withdrawn: ids };
   }
-  const head = { floor, id: reader.varint(), stamp: reader.varint() };
-  if (type === 'append' || type === 'attempt')
-    return {
+  const id = reader.varint();
+  const stamp = reader.varint();
+  if (type === 'append' || type === 'attempt') {
+    const [ticket, entryId, payload] = [readTicket(reader), readCodeUnits(reader), reader.block(entryBytesMax)];
+    const request = {
       type: 'append',
       isAttempt: type === 'attempt',
-      ...head,
-      ticket: readTicket(reader),
-      entryId: readCodeUnits(reader),
-      payload: reader.block(entryBytesMax),
-      ...(isDescribed && {
-        description: { version: reader.varint(), droppedFields: readAll(reader, () => readCodeUnits(reader)) },
-      }),
+      floor,
+      id,
+      stamp,
+      ticket,
+      entryId,
+      payload,
+    } as const;
+    if (!isDescribed) return request;
+    return {
+      description: { version: reader.varint(), droppedFields: readAll(reader, () => readCodeUnits(reader)) },
+      ...request,
     };
+  }
   const [service, minRound, isLinearizable] = [readCodeUnits(reader), reader.varint(), reader.boolean()];
   const watch = type === 'watch' && { watch: { answers: reader.u8() } };
-  return { type: 'query', ...head, service, minRound, isLinearizable, payload: reader.block(queryBytesMax), ...watch };
+  return {
+    type: 'query',
+    floor,
+    id,
+    stamp,
+    service,
+    minRound,
+    isLinearizable,
+    payload: reader.block(queryBytesMax),
+    ...watch,
+  };
 }
