@@ -22,9 +22,12 @@ const isLacking = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_IN
  * Returns `query` and `watch` for a member or a client. `expected` names the queries of the caller's own member definition. If a member
  * lacks one of these, a reload is probably under way, and the call waits. Applications do not need this function.
  */
-export function queryCalls(link: ClusterLink, expected: readonly string[]): QueryCalls {
+export function queryCalls(link: ClusterLink, expected: readonly string[], isMember = false): QueryCalls {
   const decoded = (value: Uint8Array | undefined): unknown => value && link.codec.decode(value);
-  const fetchers = { linearizable: new QueryFetcher(link, 'linearizable'), stale: new QueryFetcher(link, 'stale') };
+  const fetchers = {
+    linearizable: new QueryFetcher(link, 'linearizable', isMember),
+    stale: new QueryFetcher(link, 'stale', isMember),
+  };
   const query = async (name: string, argument?: unknown, options: RunQueryOptions = {}): Promise<unknown> => {
     const signal = signalIn('query', options, ['consistency']);
     const { consistency: mode = 'linearizable' } = options;

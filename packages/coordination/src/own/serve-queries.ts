@@ -72,7 +72,7 @@ export function versionedQueries<Q>(
       const steps = stepsOf(host, queriesOf, verdict);
       link.serve(queryService, serviceOf(steps, new WatchSweeper(host)), host.uses.clients);
       link.serve(batchService, batchesOf(steps, clock), host.uses.clients);
-      return queryCalls(link, Object.keys(versions.at(-1)?.queries ?? {})) as QueryCalls<Q>;
+      return queryCalls(link, Object.keys(versions.at(-1)?.queries ?? {}), true) as QueryCalls<Q>;
     },
   });
 }

@@ -27,17 +27,30 @@ export class QueryFetcher {
     send: (calls) => void readTogether(calls, this.#batch),
   });
   #aloneUntil: number | undefined;
+  /** True on a member without an open query. It has no message to share, so a batch would only slow a lone query down. */
+  #isDirect: boolean;
 
-  constructor(link: ClusterLink, mode: QueryOptions['mode']) {
+  constructor(link: ClusterLink, mode: QueryOptions['mode'], isMember: boolean) {
     this.#link = link;
     this.#mode = mode;
+    this.#isDirect = isMember;
   }
 
   ask(message: QueryMessage, signal: AbortSignal | undefined): Promise<QueryAnswer> {
+    if (this.#isDirect) return this.#askDirectly(message, signal);
     const call = new QueryCall(message, signal);
     if (this.#aloneUntil !== undefined && this.#link.clock.now() < this.#aloneUntil) this.#askAlone(call);
     else this.#reads.add(call, message.argument?.length ?? 0);
     return call.result;
+  }
+
+  async #askDirectly(message: QueryMessage, signal: AbortSignal | undefined): Promise<QueryAnswer> {
+    this.#isDirect = false;
+    try {
+      return (await this.#link.query<QueryAnswer>(queryService, message, { mode: this.#mode, signal })).value;
+    } finally {
+      this.#isDirect = true;
+    }
   }
 
   readonly #batch: ReadRequest<QueryCall, BatchAnswer> = {
