@@ -255,7 +255,7 @@ test('transaction: near and distant processes take turns, and all waiting calls 
   );
   await clock.run(Promise.all(loops));
   const counts = [0, 1, 2].map((at) => order.filter((each) => each === at).length);
-  t.true(Math.min(...counts) >= 100 && clock.now - since < 2_000, `${counts} in ${clock.now - since} ms`);
+  t.true(Math.min(...counts) >= 100 && clock.now - since < 2_000, `${counts.join()} in ${clock.now - since} ms`);
   t.is(await stored(), order.length);
 });
 

@@ -46,7 +46,7 @@ class Planning extends MemberCluster {
   }
 
   async handle(id = 'a'): Promise<void> {
-    void this.schedules(id).handle('mail', ({ key, data }: JobRun) => void this.runs.push(`${key} ${data}`));
+    void this.schedules(id).handle('mail', ({ key, data }: JobRun) => void this.runs.push(`${key} ${String(data)}`));
     await this.clock.pass(5_000);
   }
 }

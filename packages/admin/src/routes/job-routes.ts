@@ -20,7 +20,7 @@ export async function jobOverview(call: Call, limit: number, signal: AbortSignal
     const pages = states
       .filter((state) => counts[state] > 0)
       .map((state) => schedules.jobs(counts.kind, { state, limit: samplesMax, signal }));
-    return { ...counts, first: (await Promise.all(pages)).flat().map(({ data: _, ...job }) => job) };
+    return { ...counts, first: (await Promise.all(pages)).flat().map(({ data: _data, ...job }) => job) };
   });
   return { kinds: await Promise.all(summaries), hasMore: all.length > limit, isStale: false };
 }

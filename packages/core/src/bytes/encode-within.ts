@@ -15,7 +15,7 @@ export function writingJson(encode: Codec['encode']): Codec['encode'] {
  * the cost of that refusal depends on the limit, and not on the value. Errors of the codec propagate.
  */
 export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Uint8Array | undefined {
-  if ('writesJson' in codec.encode && exceedsAsJson(value, bytesMax)) return undefined;
+  if ('writesJson' in Reflect.get(codec, 'encode') && exceedsAsJson(value, bytesMax)) return undefined;
   const bytes = codec.encode(value);
   // Keeps a copy, because some codecs reuse their output buffer.
   return bytes.length > bytesMax ? undefined : new Uint8Array(bytes);

@@ -7,8 +7,22 @@ const times = <Item>(length: number, item: (at: number) => Item): Item[] => Arra
 
 test('encodeWithin: takes a value of exactly the limit, and refuses one more byte', (t) => {
   const values = [
-    ...[0, -0, '', 'ä\n', true, false, null, [], {}, [[], {}], [1, 2], { a: 1, b: '' }, { $bytes: 1 }],
-    ...[new Uint8Array(600), new StateMap([['a', 1]]).freeze(), new BytesMap([['a', Uint8Array.of(1)]]).freeze()],
+    0,
+    -0,
+    '',
+    'ä\n',
+    true,
+    false,
+    null,
+    [],
+    {},
+    [[], {}],
+    [1, 2],
+    { a: 1, b: '' },
+    { $bytes: 1 },
+    new Uint8Array(600),
+    new StateMap([['a', 1]]).freeze(),
+    new BytesMap([['a', Uint8Array.of(1)]]).freeze(),
     times(20_000, (at) => at / 7),
   ];
   for (const value of values) {

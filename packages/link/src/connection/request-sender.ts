@@ -369,7 +369,7 @@ export class RequestSender {
     this.#moves = 0;
     if (this.#received.length > 0) this.#sendReceipt();
     // `onSlow` may make room for further requests, which are fresh until the next tick.
-    for (const request of [...this.#fresh]) if (this.#fresh.delete(request)) request.onSlow?.();
+    for (const request of Array.from(this.#fresh)) if (this.#fresh.delete(request)) request.onSlow?.();
     // The leader may be gone by the time that a slow append ends.
     this.#referral.offer = undefined;
     choice.onTick(this.#calls > 0, this.pace.roundTripMs / tickMs, this.pace.callMs / tickMs);

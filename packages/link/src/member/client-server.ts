@@ -195,7 +195,7 @@ export class ClientServer {
   #request(sender: Sender, client: KnownClient, message: RequestMessage): void {
     const { id } = message;
     const sent = this.#answers.sentFor(client, id);
-    if (sent !== undefined) return void this.#channel.send(sender.id, sent);
+    if (sent !== undefined) return this.#channel.send(sender.id, sent);
     const isAppend = message.type === 'append';
     const state = isAppend ? client.appends.look(id) : undefined;
     if (state?.type === 'answered') this.#send(sender.id, { type: 'answer', id, answer: state.answer });

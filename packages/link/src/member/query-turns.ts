@@ -73,7 +73,7 @@ export class QueryTurns {
       query.hasTurn = true;
       query.wake();
       // The query reads meanwhile, and may use up the slice.
-      await undefined;
+      await Promise.resolve();
     }
     this.#isServing = false;
   }

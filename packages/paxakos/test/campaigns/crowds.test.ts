@@ -19,7 +19,7 @@ for (const id of ['a', 'b'])
     });
     const commits = Promise.all(times(20_000, () => node.append(turn())));
     await clock.run(node.locks.take('second'));
-    const rounds = (await clock.run(commits)).map(({ round }) => round);
+    const rounds = (await clock.run(commits)).map((commit) => Reflect.get(commit, 'round') as number);
     t.true(ahead <= 8_192, `${ahead}`);
     t.true(rounds.every((round, at) => round > (rounds[at - 1] ?? 0)));
   });

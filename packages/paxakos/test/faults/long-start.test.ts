@@ -15,7 +15,7 @@ test('a long start logs its progress every five seconds, and its end', async (t)
   const start = (name: string, applyMs: number) => {
     let now = 0;
     const create = () => ({
-      apply(_: Note): void {
+      apply(_note: Note): void {
         now += applyMs;
       },
       freeze: () => null,

@@ -23,7 +23,7 @@ export async function tally(count: number, call: (at: number) => Promise<unknown
   const note = (code: string): void => {
     counts[code] = (counts[code] ?? 0) + 1;
   };
-  const failed = (error: { code?: string }): void => note(error.code ?? String(error));
+  const failed = (error: Error & { code?: string }): void => note(error.code ?? String(error));
   await Promise.all(times(count, (at) => call(at).then(() => note('ok'), failed)));
   return counts;
 }

@@ -155,9 +155,12 @@ test('H111 a job that kills each process fails for good, and those beside it do 
   const cluster = await jobCluster('clients');
   for (const key of ['a', 'poison', 'z']) await cluster.plan(key);
   for (const id of range(1, 5).map((life) => `life${life}`)) {
-    const { clock, kill } = await cluster.boot(id);
+    const booted = await cluster.boot(id);
+    const { clock } = booted;
     const job = ({ key }: Run): unknown =>
-      new Promise<void>((resolve) => void (key === 'poison' ? clock.after(100, kill) : clock.after(300, resolve)));
+      new Promise<void>(
+        (resolve) => void (key === 'poison' ? clock.after(100, () => booted.kill()) : clock.after(300, resolve)),
+      );
     void cluster.handle(id, { attemptsMax: 4, job });
     await cluster.clock.pass(6_000);
   }

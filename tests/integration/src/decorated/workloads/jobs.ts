@@ -67,7 +67,7 @@ class Jobs implements WorkloadRun<Apis> {
     const stored = jobsIn(state);
     this.#hasJobFormat ||= stored.size > 0;
     for (const [key, id] of this.#open) if (!stored.has(key) && this.#returned.has(id)) close(key);
-    const [found, expected] = [stored, this.#open].map((jobs) => [...jobs].sort().join('; '));
+    const [found, expected] = [stored, this.#open].map((jobs) => Array.from(jobs, String).sort().join('; '));
     assert(found === expected, `jobs: the state has [${found}], but the committed changes leave [${expected}]`);
   }
 
