@@ -12,6 +12,7 @@ import {
   needsPreset,
   registryManifest,
 } from './contents.mjs';
+import { declarationsOf } from './declarations.mjs';
 import { inlinedFiles, inlinedIn, inlinedPathOf } from './inlined.mjs';
 import { commonJsLinkOf, linkFiles, linkNameOf } from './links.mjs';
 import { commonJsCopies, mergedModules, minified } from './scripts-of.mjs';
@@ -28,29 +29,16 @@ function write(path, content, mode) {
 const pathsIn = (folder, inner) =>
   readdirSync(join(folder, inner), { recursive: true }).map((path) => join(inner, path).split(sep).join('/'));
 
-/** Returns the declaration files that the entry points of a package need. The others would only take up room. */
-function declarationsOf({ folder, manifest }) {
-  const needed = new Set(Object.values(manifest.exports).flatMap(({ types }) => (types ? posix.normalize(types) : [])));
-  for (const file of needed)
-    for (const { value } of specifiersOf(file, readFileSync(join(folder, file), 'utf8')))
-      if (value.startsWith('.')) needed.add(posix.join(posix.dirname(file), value.replace(/\.[jt]s$/, '.d.ts')));
-  return needed;
-}
-
 /** Remembers the result for each package, because several tarballs carry it. */
 function oncePerPackage(compute) {
   const results = new WeakMap();
   return (each) => (results.has(each) ? results : results.set(each, compute(each))).get(each);
 }
 
-/** Returns the files of a package that its tarball needs, as paths within the package. */
+/** Returns the files from which the tarball of a package is made, as paths within the package. */
 export const filesOf = oncePerPackage(({ folder, manifest }) => {
-  const declarations = declarationsOf({ folder, manifest });
   const isFile = (path) => statSync(join(folder, path)).isFile();
-  return manifest.files
-    .flatMap((path) => (isFile(path) ? [path] : pathsIn(folder, path)))
-    .filter(isFile)
-    .filter((path) => !path.endsWith('.d.ts') || declarations.has(path));
+  return manifest.files.flatMap((path) => (isFile(path) ? [path] : pathsIn(folder, path))).filter(isFile);
 });
 
 /** Returns `{ specifier, file }` for each entry point of a package that is a script. */
@@ -92,6 +80,7 @@ const rootModulesOf = (each) => [
   ),
 ];
 
+const declaredBy = oncePerPackage(declarationsOf);
 const mergedOf = oncePerPackage((each) => mergedModules(each.folder, rootModulesOf(each)));
 
 /** Replaces the modules in a copy of a package by those that its tarball has. */
@@ -116,8 +105,8 @@ async function copyPackage(each, home, locate, replaced) {
   const merge = () => (replaced ? mergedModules(each.folder, rootModulesOf(each), replaced) : mergedOf(each));
   const merged = isMovable(each) ? await merge() : undefined;
   const copy = (file, content, mode) => writeLocated(join(home, file), content, locate, mode);
-  for (const [file, text] of merged ?? []) copy(file, text);
-  for (const file of filesOf(each).filter((path) => merged === undefined || !isModule(path)))
+  for (const [file, text] of [...(merged ?? []), ...declaredBy(each)]) copy(file, text);
+  for (const file of filesOf(each).filter((path) => !path.endsWith('.d.ts') && !(merged && isModule(path))))
     copy(file, readFileSync(join(each.folder, file)), statSync(join(each.folder, file)).mode);
 }
 
