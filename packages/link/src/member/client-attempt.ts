@@ -40,8 +40,7 @@ export async function attemptFor(
     isRetryable = delayMs === undefined && context.error.isRetryable;
     return delayMs;
   };
-  const { signal } = caller;
-  const options = isAttempt ? { session: ticket, signal, retry: once } : { session: ticket, signal };
+  const options = { session: ticket, signal: caller.signal, ...(isAttempt && { retry: once }) };
   let commit: Commit<unknown>;
   try {
     commit = await (content.isIn(entry)
