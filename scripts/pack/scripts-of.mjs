@@ -3,7 +3,10 @@ import { join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 import { minifySync } from 'rolldown/utils';
 
-const minify = { compress: false, mangle: { keepNames: true } };
+const minify = {
+  compress: { target: 'es2023', keepNames: { function: true, class: true } },
+  mangle: { keepNames: true },
+};
 
 /** Returns an ES module without its white space and local names. Functions and classes keep their names, for stack traces. */
 export const minified = (path, text) => minifySync(path, text, { ...minify, module: true }).code;
