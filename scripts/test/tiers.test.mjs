@@ -36,7 +36,7 @@ test('verify runs the tests alone that accept no timeout', (t) => {
 
 test('each test file that a mutant names runs in CI', (t) => {
   const named = allMutants.flatMap(({ tests: [folder, ...names] = [] }) =>
-    names.map((name) => `packages/${folder}/test/${name}.test.ts`),
+    names.map((name) => join('packages', folder, `test/${name}.test.ts`)),
   );
   t.deepEqual(
     named.filter((path) => !path.includes('{') && !ofCi.has(path)),

@@ -95,7 +95,8 @@ test('query: large results come a few at a time, and each query runs once', asyn
       results.map(Number),
       times(12, (at) => at),
     );
-    t.deepEqual(runs.lengths.splice(0), [3, 3, 3, 3]);
+    // The first query of a member joins no batch.
+    t.deepEqual(runs.lengths.splice(0), caller === cluster.node('a') ? [1, 3, 3, 3, 2] : [3, 3, 3, 3]);
   }
 });
 
