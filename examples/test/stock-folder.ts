@@ -189,7 +189,8 @@ export class StockFolder {
 
   /** Deletes the directory of a node. */
   async loseDisk(id: string): Promise<void> {
-    await rm(join(this.#path, 'stock-data', id), { recursive: true });
+    // A running node may create a file meanwhile.
+    await rm(join(this.#path, 'stock-data', id), { recursive: true, maxRetries: 10 });
   }
 
   /** Runs a line in a shell in this folder. Resolves to its output. */
