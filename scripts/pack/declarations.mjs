@@ -22,7 +22,7 @@ function statementsOf(file, text) {
   return body.map((statement, at) => ({
     names: namesOf(statement),
     code: text.slice(statement.start, statement.end),
-    text: text.slice(body[at - 1]?.end ?? 0, statement.end),
+    text: text.slice(body[at - 1]?.end ?? 0, at === body.length - 1 ? text.length : statement.end),
     asked: statement.specifiers?.map(({ type, imported, local }) =>
       type === 'ExportSpecifier' ? local.name : (imported?.name ?? everything),
     ),
@@ -52,9 +52,9 @@ export function declarationsOf({ folder, manifest }) {
   }
   for (const { types } of Object.values(manifest.exports)) if (types) need(posix.normalize(types), [everything]);
   const textOf = (statements) =>
-    `${statements
+    statements
       .map(({ isKept, text }) => (isKept ? text : ''))
       .join('')
-      .trimStart()}\n`;
+      .trimStart();
   return new Map(Array.from(files, ([file, statements]) => [file, textOf(statements)]));
 }
