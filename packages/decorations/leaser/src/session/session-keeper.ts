@@ -77,11 +77,14 @@ export class SessionKeeper implements HandleSession {
   #cancelExpiry = (): void => {};
   /** The error of the last attempt to append, unless a renewal has succeeded since. */
   #lastError: unknown;
+  /** The time of the last search for unused claims. */
+  #sweptAt: number;
 
   constructor(parts: SessionKeeperParts, durationMs: number, session: string = parts.nextId()) {
     this.#parts = parts;
     this.durationMs = durationMs;
     this.session = session;
+    this.#sweptAt = parts.clock.now();
     const retry = indefinitely({ maxMs: durationMs / 10 });
     this.#retry = (attempt) => {
       const { code } = attempt.error;
@@ -307,6 +310,8 @@ export class SessionKeeper implements HandleSession {
         this.#refuse(handle, new LeaseTimeoutError(names, 0));
     }
     if (unused.length > 0) void this.#release(unused);
+    // Each new claim postpones `renew`, so a busy session would keep a claim whose release has failed for ever.
+    if (this.#handles.size > 0 && this.clock.now() >= this.#sweptAt + this.durationMs / 3) this.#releaseUnused();
     this.#flush();
   }
 
@@ -436,6 +441,7 @@ export class SessionKeeper implements HandleSession {
 
   /** Releases unused claims that were left behind by a failed release. */
   #releaseUnused(): void {
+    this.#sweptAt = this.clock.now();
     const claims = this.#parts.table()?.claimsOf(this.session) ?? new Set();
     if (claims.size <= this.#handles.size - this.#queue.size) return;
     void this.#release([...claims].filter((claim) => !this.#handles.has(claim)));
