@@ -24,6 +24,7 @@ export class ProgramCluster {
   readonly #lockMs: number;
   readonly #output: string;
   readonly #children = new Map<string, ChildProcess>();
+  readonly #warnings: string[] = [];
   /** Everything that the processes have written to stderr, except the warnings that the faults are bound to cause. */
   errors = '';
 
@@ -52,7 +53,8 @@ export class ProgramCluster {
     const child = spawn(process.execPath, args, { stdio: ['pipe', output, 'pipe'] });
     closeSync(output);
     createInterface(child.stderr as Readable).on('line', (line) => {
-      if (!line.startsWith('paxakos warn ')) this.errors += `${line}\n`;
+      if (line.startsWith('paxakos warn ')) this.#warnings.push(line);
+      else this.errors += `${line}\n`;
     });
     this.#children.set(id, child);
   }
@@ -98,6 +100,14 @@ export class ProgramCluster {
       if (size === seenBytes) return false;
       seenBytes = size;
       return isSo(this.lines.slice(from));
+    }).catch((cause: Error) => {
+      const ends = Array.from(
+        this.#children,
+        ([id, child]) => `${id}: ${child.signalCode ?? child.exitCode ?? 'runs'}`,
+      );
+      throw new Error([cause.message, ...ends, ...this.lines.slice(-20), ...this.#warnings.slice(-20)].join('\n'), {
+        cause,
+      });
     });
   }
 }
