@@ -38,6 +38,8 @@ export function inputsOfTests(folder, files) {
   const needed = withDependencies(folder);
   const runsTestsOfCore = files?.some((file) => file.includes('/core-suite.')) === true;
   return (path) => {
+    // Only the first tier of the scripts reads the mutants, and it depends on everything.
+    if (path.startsWith('scripts/mutants/')) return false;
     const owner = packages.find((each) => path.startsWith(`${each.folder}/`))?.folder;
     if (!path.startsWith(`${owner}/test/`)) return readers.includes(folder) || needed.has(owner) || isTooling(path);
     if (owner !== folder) return runsTestsOfCore && owner === 'packages/core';
@@ -48,12 +50,13 @@ export function inputsOfTests(folder, files) {
 
 /**
  * Reads all files of a repository, committed or not. Returns a function that hashes the inputs of a task, as they were then.
- * @type {(repository: string) => (task: { name: string, inputs: Inputs }) => string}
+ * @type {(repository: string) => (task: { name: string, inputs: Inputs, definition?: unknown }) => string}
  */
 export function readContent(repository) {
   const hashOf = (data) => createHash('sha256').update(data).digest('hex');
   const paths = repositoryPaths(repository).sort((one, other) => (one < other ? -1 : 1));
   const files = paths.map((path) => [path, hashOf(readFileSync(join(repository, path)))]);
   const runtime = [process.version, process.platform, process.arch];
-  return ({ name, inputs }) => hashOf(JSON.stringify([name, runtime, files.filter(([path]) => inputs(path))]));
+  return ({ name, inputs, definition }) =>
+    hashOf(JSON.stringify([name, definition, runtime, files.filter(([path]) => inputs(path))]));
 }
