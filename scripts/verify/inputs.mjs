@@ -24,8 +24,12 @@ function withDependencies(folder, found = new Set()) {
   return found;
 }
 
-/** The settings in the root, and the scripts that build and run the tests. */
-const isTooling = (path) => /^([^/]+|scripts\/((pack|verify)\/)?[^/]+\.mjs)$/.test(path) && !path.endsWith('.md');
+/**
+ * The settings in the root, and the scripts that build and run the tests. The root's manifest changes with each version of `paxakos`, and
+ * the lockfile names its tools.
+ */
+const isTooling = (path) =>
+  /^([^/]+|scripts\/((pack|verify)\/)?[^/]+\.mjs)$/.test(path) && !path.endsWith('.md') && path !== 'package.json';
 
 /** @type {Inputs} */
 export const everything = () => true;
