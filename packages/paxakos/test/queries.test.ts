@@ -145,6 +145,17 @@ test('query: a large state is frozen once for a trial, and never copied', async 
   t.deepEqual(calls, { freeze: 1, thaw: 0 });
 });
 
+test('query: large results of a small state end its trials, as a large state would', async (t) => {
+  let runs = 0;
+  const page = (): string => {
+    runs += 1;
+    return 'x'.repeat(200_000);
+  };
+  const cluster = await new MemberCluster(['a']).startAll(defineMember({ state, queries: { page } }));
+  for (let times = 0; times < 30; times += 1) await cluster.clock.run(cluster.node('a').query('page'));
+  t.is(runs - 30, 6, 'so many results fill 1 MiB');
+});
+
 test('query: authorize sees the name and the argument, also for each result of a watch', async (t) => {
   let allowed = 'ada';
   const authorize = ({ operation, name, argument }: ClientRequest): boolean =>

@@ -1,8 +1,9 @@
 import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
 import { isSmallValue } from '@paxakos/core/plugin-kit';
 import type { OwnState } from '../state/combined-state.ts';
+import { isSameBytes } from '../state/same-bytes.ts';
 
-/** The bytes of states that the trials of one query may copy: at once, and then in each millisecond. Other calls run without a trial. */
+/** The bytes of states or results that the trials of one query may copy: at once, and then in each millisecond. Other calls run without a trial. */
 const budgetBytesMax = 1024 * 1024;
 const budgetBytesPerMs = 8;
 /** What a trial costs at least, in the same bytes. */
@@ -31,8 +32,11 @@ export class MutationTrial {
     this.#filledAt = clock.now();
   }
 
-  /** Returns true if `run` changes a copy of `state`, or if an earlier call has done so. `replace` gets the successor of a changed `state`. */
-  mutates(state: OwnState, run: (copy: OwnState) => unknown, replace: (restored: OwnState) => void): boolean {
+  /**
+   * Returns true if `run` changes a copy of `state`, or if an earlier call has done so. `replace` gets the successor of a changed `state`.
+   * `run` returns the size of its result.
+   */
+  mutates(state: OwnState, run: (copy: OwnState) => number, replace: (restored: OwnState) => void): boolean {
     if (this.#hasMutated || !this.#canCopy) return this.#hasMutated;
     const now = this.#clock.now();
     this.#budgetBytes = Math.min(this.#budgetBytes + (now - this.#filledAt) * budgetBytesPerMs, budgetBytesMax);
@@ -42,10 +46,8 @@ export class MutationTrial {
     this.#canCopy = made !== undefined;
     if (made === undefined) return false;
     const { copy, before } = made;
-    this.#budgetBytes -= Math.max(before.length, trialBytesMin);
-    run(copy);
-    const after = this.#encoded(copy);
-    this.#hasMutated = after?.length !== before.length || after.some((byte, at) => byte !== before[at]);
+    this.#budgetBytes -= Math.max(before.length, run(copy), trialBytesMin);
+    this.#hasMutated = !isSameBytes(this.#encoded(copy), before);
     if (this.#hasMutated && !this.#mayCopy) replace(this.#thawed(before));
     return this.#hasMutated;
   }

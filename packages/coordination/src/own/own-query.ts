@@ -2,6 +2,7 @@ import type { Codec } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
 import type { OwnState } from '../state/combined-state.ts';
+import { isSameBytes } from '../state/same-bytes.ts';
 import type { MutationTrial } from './mutation-trial.ts';
 import { type QueryAnswer, resultBytesMax } from './query-messages.ts';
 
@@ -29,8 +30,10 @@ export class OwnQuery {
 
   answer(state: OwnState, argument: Uint8Array | undefined, replace: (restored: OwnState) => void): QueryAnswer {
     let tried: { readonly copy: OwnState; readonly answer: QueryAnswer } | undefined;
-    const run = (copy: OwnState): void => {
-      tried = { copy, answer: this.#run(copy, argument) };
+    const run = (copy: OwnState): number => {
+      const answer = this.#run(copy, argument);
+      tried = { copy, answer };
+      return answer.type === 'result' ? (answer.value?.length ?? 0) : 0;
     };
     if (this.#trial.mutates(state, run, replace))
       return failure('mutation', 'changes the state, so this member refuses it: only read, and sort or edit a copy');
@@ -78,10 +81,6 @@ export class OwnQuery {
 function isSame(one: QueryAnswer, other: QueryAnswer): boolean {
   if (one.type !== 'result' || other.type !== 'result') return one.type === other.type;
   return isSameBytes(one.value, other.value);
-}
-
-export function isSameBytes(one: Uint8Array | undefined, other: Uint8Array | undefined): boolean {
-  return one?.length === other?.length && !one?.some((byte, at) => byte !== other?.[at]);
 }
 
 function failure(reason: QueryFailure, problem: string): Extract<QueryAnswer, { type: 'failure' }> {

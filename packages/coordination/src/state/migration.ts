@@ -1,6 +1,7 @@
 import type { Codec, StateFactory } from '@paxakos/core/contracts';
 import { digestOf } from './bytes-digest.ts';
 import type { OwnState } from './own-state.ts';
+import { isSameBytes } from './same-bytes.ts';
 
 /** One version of the application's own state. */
 export interface StateVersion {
@@ -34,7 +35,7 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
   const initial = new Map(
     versions.length > 1 ? versions.map((each) => [each, encoded(each.state.create().freeze())]) : [],
   );
-  const isInitial = (bytes: Uint8Array, of: StateVersion): boolean => isSame(bytes, initial.get(of) as Uint8Array);
+  const isInitial = (bytes: Uint8Array, of: StateVersion): boolean => isSameBytes(bytes, initial.get(of) as Uint8Array);
   return (state, from, to, isTrial) => {
     const { migrate } = to;
     const former = encoded(state.freeze());
@@ -47,7 +48,7 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
     if (!isTrial) return next;
     const kept = encoded(next.freeze());
     // A `thaw` with default values accepts any form, and a switch cannot be undone.
-    if (isInitial(kept, to) && !isSame(kept, given) && !isInitial(former, from))
+    if (isInitial(kept, to) && !isSameBytes(kept, given) && !isInitial(former, from))
       throw new Error(
         'thaw has ignored its argument, and made an initial state: let migrate return the new frozen form',
       );
@@ -56,9 +57,6 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
     return next;
   };
 }
-
-const isSame = (one: Uint8Array, other: Uint8Array): boolean =>
-  one.length === other.length && one.every((byte, at) => byte === other[at]);
 
 function checkedResult(result: unknown): unknown {
   if (result === undefined) throw new Error('migrate has returned nothing: return the new frozen form');

@@ -1,7 +1,7 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { ByteWriter } from '@paxakos/core/plugin-kit';
 import { type ClientCaller, type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
-import { isSameBytes } from '../own-query.ts';
+import { isSameBytes } from '../../state/same-bytes.ts';
 import { type QueryAnswer, type QueryMessage, resultBytesMax } from '../query-messages.ts';
 import { type BatchAnswer, decodeQueries, encodeQueries, writeAnswer } from './batch-messages.ts';
 
