@@ -1,7 +1,7 @@
 // Puts one bug (a *mutant*) after another into a copy of the packages, and runs tests and other programs until one of them detects it.
 // Fails if a bug is not detected.
 //
-//   npm run mutants -- [--jobs=2] [--seconds=900] [words of a title ...]
+//   npm run mutants -- [--jobs=2] [--seconds=900] [--title=TITLE ...] [words of a title ...]
 import { allMutants } from './all-mutants.mjs';
 import { detectorsOf } from './detectors.mjs';
 import { MutantSandbox } from './mutant-sandbox.mjs';
@@ -13,10 +13,15 @@ const isCount = (value) => Number.isSafeInteger(value) && value > 0;
 const jobs = numberOf('--jobs', 2);
 const seconds = numberOf('--seconds', 900);
 const words = args.filter((arg) => !arg.startsWith('--'));
-const chosen = allMutants.filter(({ title, file }) => words.every((word) => `${title} ${file}`.includes(word)));
+const titles = args.flatMap((arg) => /^--title=(.*)/.exec(arg)?.[1] ?? []);
+const chosen = allMutants
+  .filter(({ title }) => titles.length === 0 || titles.includes(title))
+  .filter(({ title, file }) => words.every((word) => `${title} ${file}`.includes(word)));
 
 if (!isCount(jobs) || !isCount(seconds) || chosen.length === 0) {
-  console.error('usage: npm run mutants -- [--jobs=2] [--seconds=900] [words of a title or file ...]');
+  console.error(
+    'usage: npm run mutants -- [--jobs=2] [--seconds=900] [--title=TITLE ...] [words of a title or file ...]',
+  );
   process.exit(2);
 }
 

@@ -8,7 +8,7 @@ import { root } from '../bootstrap.mjs';
 import { mutated } from './mutants-of.mjs';
 
 const timeoutMs = 7_200_000;
-const scratch = new Set(['coverage', '.turbo']);
+const scratch = new Set(['build', 'coverage', '.turbo']);
 
 /** Compiles one TypeScript file without checking its types, because that is faster. */
 function compiled(source) {

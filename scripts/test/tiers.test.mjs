@@ -67,6 +67,17 @@ test('a task depends on its tests, their helpers, the packages below it and the 
   t.true(inputsOf('mutants of packages/core/src/protocol')('packages/simulator/src/index.ts'));
 });
 
+test('the tasks of the mutants hold each mutant once, and depend on its source, its tests and the runner', (t) => {
+  const planted = tasks.flatMap(({ definition = [] }) => definition);
+  t.is(planted.length, allMutants.length);
+  t.is(new Set(planted).size, allMutants.length);
+  for (const { name, definition = [], inputs } of tasks)
+    for (const { file, tests: [folder, ...names] = [] } of definition) {
+      const named = names.map((each) => join('packages', folder, `test/${each}.test.ts`));
+      t.true([file, 'scripts/mutants/detectors.mjs', ...named].every(inputs), name);
+    }
+});
+
 test('the manual is an input of each package whose tests read it', (t) => {
   const reading = paths.filter(
     (path) =>

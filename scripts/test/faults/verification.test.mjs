@@ -14,11 +14,12 @@ function project(t) {
   const write = (name, text) => writeFileSync(join(repository, name), text);
   git('init', '--quiet');
   for (const [name, text] of Object.entries({ '.gitignore': '.tools', a: '', b: '' })) write(name, text);
-  async function verify(during = () => {}) {
+  async function verify(during = () => {}, definitions = {}) {
     const [ran, lines, interruption] = [[], [], new AbortController()];
     const taskOf = (name) => ({
       name,
       lane: name,
+      definition: definitions[name],
       inputs: (path) => path.startsWith(name),
       async run() {
         ran.push(name);
@@ -60,6 +61,12 @@ test('verify: repeats a task if an input is edited, added or deleted, but not on
   t.like(await verify(), { passes: true, ran: 'b' });
   rmSync(join(repository, 'a'));
   t.like(await verify(), { passes: false, ran: 'a' });
+});
+
+test('verify: repeats a task whose definition has changed', async (t) => {
+  const { verify } = project(t);
+  await verify(undefined, { a: 1, b: 1 });
+  t.like(await verify(undefined, { a: 1, b: 2 }), { ran: 'b' });
 });
 
 test('verify: resumes with the task that was interrupted', async (t) => {
