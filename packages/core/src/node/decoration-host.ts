@@ -112,6 +112,10 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.snapshots.stateOrigin;
   }
 
+  get queuedBytesMax(): number {
+    return this.#core.options.tuning.queuedBytesMax;
+  }
+
   get problems(): Set<() => DecorationProblem | undefined> {
     return this.#core.health.finders;
   }
