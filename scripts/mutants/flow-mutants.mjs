@@ -55,14 +55,35 @@ export const flowMutants = [
     [
       'H113 a small entry overtakes the backlog of its caller',
       'this.#waitingOf.has(ticket?.session)',
-      'this.#waitingOf.get(ticket?.session) === 0',
+      'this.#waitingOf.get(ticket?.session) === null',
     ],
     ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
   ]),
   ...of(
     'decorations/delegation/src/bulk-gate',
-    [['H113 a renewal waits behind a crowd of small entries', ' && !isInCrowd', '']],
+    [
+      ['H113 a renewal waits behind a crowd of small entries', ' && !isInCrowd', ''],
+      [
+        'H113 a large entry of locks waits behind a crowd',
+        'isOfLock(append) ||',
+        '(isOfLock(append) && entry.bytes.length < bulkyBytesMin) ||',
+      ],
+      ['H113 the backlog of a leader counts only its payload', ' + this.#waiting.size * overheadBytes', ''],
+    ],
     ['paxakos', 'campaigns/crowds'],
+  ),
+  ...of(
+    'decorations/delegation/src/bulk-gate',
+    [
+      ['H113 one session lets the backlog of all go on', 'overtakingMax, earlier)', 'overtakingMax)'],
+      ['H52 a ticket expires at the gate', 'earlier !== undefined', 'earlier === null'],
+    ],
+    ['decorations/delegation', 'bulk-gate'],
+  ),
+  ...of(
+    'decorations/delegation/src/attempt-window',
+    [['H113 a crowd passes the gate in a slow start', 'this.#underWay + this.#waiting.size', 'this.#underWay']],
+    ['decorations/delegation', 'bulk-gate'],
   ),
   ...of('core/src/communicator/blocks/block-fetcher', [
     [

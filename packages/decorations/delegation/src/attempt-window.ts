@@ -5,7 +5,7 @@ import { DueQueue } from '@paxakos/core/plugin-kit';
 const attemptsMin = 128;
 
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
-const overheadBytes = 1_024;
+export const overheadBytes = 1_024;
 
 /** An append that is waiting for its turn. */
 export interface WaitingAppend {
@@ -45,19 +45,23 @@ export class AttemptWindow {
   #cancelCheck: (() => void) | undefined;
   /** The estimated memory of the waiting appends, in bytes. */
   waitingBytes = 0;
-  /** The number of attempts that are under way. */
-  attempts = 0;
+  #underWay = 0;
 
   constructor(clock: Clock, stallMs: () => number) {
     this.#clock = clock;
     this.#stallMs = stallMs;
   }
 
+  /** The number of attempts that are under way, or wait for their turn. */
+  get attempts(): number {
+    return this.#underWay + this.#waiting.size;
+  }
+
   /** Begins an attempt, and returns its generation. Returns `undefined` if the append must wait. */
   enter(): number | undefined {
     if (this.#free <= 0) return undefined;
     this.#free -= 1;
-    this.attempts += 1;
+    this.#underWay += 1;
     return this.#generation;
   }
 
@@ -72,7 +76,7 @@ export class AttemptWindow {
 
   /** Ends an attempt, and lets waiting appends begin theirs. */
   leave(generation: number, end: AttemptEnd): void {
-    this.attempts -= 1;
+    this.#underWay -= 1;
     const isCurrent = generation === this.#generation;
     if (end === 'interrupted' && isCurrent) {
       this.#generation += 1;

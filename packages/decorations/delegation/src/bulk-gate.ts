@@ -7,6 +7,7 @@ import {
   type RoutedAppend,
 } from '@paxakos/core/contracts';
 import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
+import { overheadBytes } from './attempt-window.ts';
 
 /** Entries of at least `bulkyBytesMin` wait while this weight of them is under way. */
 const bulkyBytesMin = 4 * 1024;
@@ -21,6 +22,12 @@ export interface GateLoad {
   /** The number of those at other nodes. */
   readonly inFlight: number;
   readonly window: { readonly attempts: number };
+}
+
+/** The `queuedBytesMax` of this decoration, and that of core. */
+interface GateLimits {
+  readonly delegated: number;
+  readonly local: number;
 }
 
 /** A large entry, or a small one in a crowd or behind another one of its session. */
@@ -38,11 +45,11 @@ interface Bulky {
  */
 export class BulkGate implements Route {
   readonly #route: Route;
-  readonly #bytesMax: number;
+  readonly #bytesMax: GateLimits;
   readonly #load: GateLoad;
   readonly #waiting = new Set<Bulky>();
-  /** The number of waiting appends of each session. The appends without a ticket count as one session. */
-  readonly #waitingOf = new Map<string | undefined, number>();
+  /** The waiting appends of each session. The appends without a ticket count as one session. */
+  readonly #waitingOf = new Map<string | undefined, Set<Bulky>>();
   /** The arguments of the calls of `#advance` that are due. A batch of commits needs only one. */
   readonly #planned = new Set<number>();
   #weight = 0;
@@ -50,7 +57,7 @@ export class BulkGate implements Route {
   #bytes = 0;
   #waitingBytes = 0;
 
-  constructor(route: Route, bytesMax: number, load: GateLoad) {
+  constructor(route: Route, bytesMax: GateLimits, load: GateLoad) {
     this.#route = route;
     this.#bytesMax = bytesMax;
     this.#load = load;
@@ -62,30 +69,30 @@ export class BulkGate implements Route {
   }
 
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
-    const { attempts, entry, leadership, rounds, ticket } = append;
+    const { attempts, entry, leadership, rounds, ticket, value } = append;
     // An append without a ticket gets one only after the gate.
-    if (ticket !== undefined && this.#waitingOf.has(ticket.session)) this.#advance(append.order - overtakingMax);
-    const isBehind = this.#isBehind(append);
-    const isInCrowd = this.#load.window.attempts >= crowdMin && ticket === undefined && mayWait(append);
+    const earlier = ticket && this.#waitingOf.get(ticket.session);
+    if (earlier !== undefined) this.#advance(append.order - overtakingMax, earlier);
+    // The entries of one caller keep their order. No-ops and changes of members have no value.
+    const isBehind = this.#waitingOf.has(ticket?.session) && value !== undefined;
+    const isInCrowd = this.#load.window.attempts >= crowdMin && ticket === undefined && value !== undefined;
     if (
       (entry.bytes.length < bulkyBytesMin && !isBehind && !isInCrowd) ||
+      isOfLock(append) ||
       attempts > 0 ||
       rounds !== undefined ||
       leadership !== 'acquire'
     )
       return this.#route.begin(append, listener);
     const { payload } = append;
-    const isFull = this.#bytes + payload.length > this.#bytesMax;
-    if (isFull && this.#waiting.size > 0 && this.#load.inFlight > 0) throw new OverloadedError(this.#bytesMax);
-    // A leader has the limit of core, which may be higher, and which must see the whole backlog.
-    if (isFull) this.#advance(Number.POSITIVE_INFINITY);
+    this.#checkRoom(payload.length);
     const bulky: Bulky = { session: ticket?.session, append, listener, attempt: undefined, state: 'waiting' };
     this.#bytes += payload.length;
-    if (isFull || (this.#weight < weightMax && !isBehind)) this.#begin(bulky);
+    if (this.#weight < weightMax && !isBehind) this.#begin(bulky);
     else {
       this.#waiting.add(bulky);
       this.#waitingBytes += payload.length;
-      this.#waitingOf.set(bulky.session, (this.#waitingOf.get(bulky.session) ?? 0) + 1);
+      this.#waitingOf.set(bulky.session, (this.#waitingOf.get(bulky.session) ?? new Set<Bulky>()).add(bulky));
     }
     return {
       cancel: (errorOf) =>
@@ -102,18 +109,21 @@ export class BulkGate implements Route {
     for (const bulky of this.#waiting) this.#fail(bulky, errorOf());
   }
 
-  /** The entries of one caller keep their order. */
-  #isBehind(append: RoutedAppend): boolean {
-    const { ticket } = append;
-    return this.#waitingOf.has(ticket?.session) && mayWait(append);
+  /** Applies the limit of the queue in which the backlog would otherwise wait, and counts as that queue does. */
+  #checkRoom(bytes: number): void {
+    if (this.#waiting.size === 0) return;
+    const isDelegated = this.#load.inFlight > 0;
+    const used = isDelegated ? this.#bytes : this.#waitingBytes + this.#waiting.size * overheadBytes;
+    const max = isDelegated ? this.#bytesMax.delegated : this.#bytesMax.local;
+    if (used + bytes > max) throw new OverloadedError(max);
   }
 
   #endWait(bulky: Bulky): void {
     if (!this.#waiting.delete(bulky)) return;
     this.#waitingBytes -= bulky.append.payload.length;
-    const left = (this.#waitingOf.get(bulky.session) as number) - 1;
-    if (left > 0) this.#waitingOf.set(bulky.session, left);
-    else this.#waitingOf.delete(bulky.session);
+    const ofSession = this.#waitingOf.get(bulky.session) as Set<Bulky>;
+    ofSession.delete(bulky);
+    if (ofSession.size === 0) this.#waitingOf.delete(bulky.session);
   }
 
   /** Throws if the attempt fails at once. */
@@ -168,8 +178,8 @@ export class BulkGate implements Route {
   }
 
   /** Begins the attempts that have room, and those of the appends up to `dueOrder`. */
-  #advance(dueOrder: number): void {
-    for (const bulky of this.#waiting) {
+  #advance(dueOrder: number, among: ReadonlySet<Bulky> = this.#waiting): void {
+    for (const bulky of among) {
       if (this.#weight >= weightMax && bulky.append.order > dueOrder) return;
       try {
         this.#begin(bulky);
@@ -181,7 +191,7 @@ export class BulkGate implements Route {
 }
 
 /** The entries of a member's locks have no session that tells them from the application's. */
-const mayWait = ({ value }: RoutedAppend): boolean => value !== undefined && !String(value.type).startsWith('lease/');
+const isOfLock = ({ value }: RoutedAppend): boolean => String(value?.type).startsWith('lease/');
 
 /**
  * An entry below the size of a block counts four times, because nothing overtakes it on a link. At most 16 blocks are under way, which is

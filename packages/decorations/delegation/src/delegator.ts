@@ -70,7 +70,8 @@ export class Delegator implements Route, AttemptSurroundings {
     this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
     const attempts: Route = { begin: (append, listener) => new DelegatedAttempt(this, append, listener) };
-    this.gate = new BulkGate(attempts, parts.queuedBytesMax, this);
+    const bytesMax = { delegated: this.queuedBytesMax, local: parts.host.queuedBytesMax ?? this.queuedBytesMax };
+    this.gate = new BulkGate(attempts, bytesMax, this);
     const close = (cause?: unknown): void => {
       this.#isOver = true;
       this.gate.close(() => new ShutDownError('none', cause));

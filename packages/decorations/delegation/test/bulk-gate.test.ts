@@ -1,0 +1,43 @@
+// Goal: the gate holds a backlog back also in a slow start, and lets no ticket expire. Method: count the attempts that pass it.
+import type { Route, RoutedAppend } from '@paxakos/core/contracts';
+import { TestClock } from '@paxakos/testing';
+import test from 'ava';
+import { AttemptWindow } from '../src/attempt-window.ts';
+import { BulkGate } from '../src/bulk-gate.ts';
+
+function gated() {
+  const window = new AttemptWindow(new TestClock().view(), () => 1_000);
+  const passed: number[] = [];
+  const route: Route = {
+    begin({ order }) {
+      passed.push(order);
+      if (window.enter() === undefined) window.wait({ order, bytes: 0, onTurn() {}, onStall() {}, fail() {} });
+      return { cancel() {}, drop() {} };
+    },
+  };
+  const gate = new BulkGate(route, { delegated: 2 ** 26, local: 2 ** 26 }, { inFlight: 0, window });
+  const append = (order: number, length: number, session?: string): void => {
+    const [payload, ticket] = [new Uint8Array(length), session && { session }];
+    const fields = { order, attempts: 0, leadership: 'acquire', entry: { bytes: payload }, payload, ticket };
+    gate.begin({ ...fields, value: { type: 'add' } } as unknown as RoutedAppend, {} as never);
+  };
+  return { append, passed, window };
+}
+
+test('H113: a crowd waits at the gate also after a change of leader', (t) => {
+  const { append, passed, window } = gated();
+  window.leave(window.enter() as number, 'interrupted');
+  for (let order = 0; order < 10_000; order += 1) append(order, 30);
+  t.is(passed.length, 8_192);
+});
+
+test('H52: a waiting append goes on before later tickets of its session could expire its own', (t) => {
+  const { append, passed } = gated();
+  for (let order = 0; order < 5; order += 1) append(order, 2 ** 21);
+  append(5, 5_000, 'one');
+  append(6, 5_000, 'other');
+  append(4 + 8_192, 30, 'one');
+  t.deepEqual(passed, [0, 1, 2, 3]);
+  append(6 + 8_192, 30, 'one');
+  t.deepEqual(passed, [0, 1, 2, 3, 5]);
+});
