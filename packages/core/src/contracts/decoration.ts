@@ -229,8 +229,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * can read the texts, so they must contain no data of the application.
    */
   readonly problems?: Set<() => DecorationProblem | undefined>;
-  /** The node's `tuning.queuedBytesMax`, for a decoration that holds appends back before core can count them. */
-  readonly queuedBytesMax?: number;
+  /** The node's limits of waiting and of proposed entries, for a decoration that holds appends back before core can count them. */
+  readonly tuning?: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   /** True if the log, as far as this node can tell, neither lists the node nor needs its vote: it was removed, or never added. */
   readonly isExiled?: boolean;
   /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the early release. */

@@ -112,8 +112,9 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.snapshots.stateOrigin;
   }
 
-  get queuedBytesMax(): number {
-    return this.#core.options.tuning.queuedBytesMax;
+  get tuning(): NonNullable<DecorationHost['tuning']> {
+    const { queuedBytesMax, openBytesMax } = this.#core.options.tuning;
+    return { queuedBytesMax, openBytesMax };
   }
 
   get problems(): Set<() => DecorationProblem | undefined> {

@@ -24,10 +24,11 @@ export interface GateLoad {
   readonly window: { readonly attempts: number };
 }
 
-/** The `queuedBytesMax` of this decoration, and that of core. */
+/** Two limits of core's `tuning`, and the `queuedBytesMax` of this decoration. */
 interface GateLimits {
-  readonly delegated: number;
-  readonly local: number;
+  readonly queuedBytesMax: number;
+  readonly openBytesMax: number;
+  readonly delegatedBytesMax: number;
 }
 
 /** A large entry, or a small one in a crowd or behind another one of its session. */
@@ -45,7 +46,7 @@ interface Bulky {
  */
 export class BulkGate implements Route {
   readonly #route: Route;
-  readonly #bytesMax: GateLimits;
+  readonly #limits: GateLimits;
   readonly #load: GateLoad;
   readonly #waiting = new Set<Bulky>();
   /** The waiting appends of each session. The appends without a ticket count as one session. */
@@ -57,9 +58,9 @@ export class BulkGate implements Route {
   #bytes = 0;
   #waitingBytes = 0;
 
-  constructor(route: Route, bytesMax: GateLimits, load: GateLoad) {
+  constructor(route: Route, limits: GateLimits, load: GateLoad) {
     this.#route = route;
-    this.#bytesMax = bytesMax;
+    this.#limits = limits;
     this.#load = load;
   }
 
@@ -72,7 +73,7 @@ export class BulkGate implements Route {
     const { attempts, entry, leadership, rounds, ticket, value } = append;
     // An append without a ticket gets one only after the gate.
     const earlier = ticket && this.#waitingOf.get(ticket.session);
-    if (earlier !== undefined) this.#advance(append.order - overtakingMax, earlier);
+    if (earlier !== undefined) this.#hurry(earlier, append.order - overtakingMax);
     // The entries of one caller keep their order. No-ops and changes of members have no value.
     const isBehind = this.#waitingOf.has(ticket?.session) && value !== undefined;
     const isInCrowd = this.#load.window.attempts >= crowdMin && ticket === undefined && value !== undefined;
@@ -112,10 +113,15 @@ export class BulkGate implements Route {
   /** Applies the limit of the queue in which the backlog would otherwise wait, and counts as that queue does. */
   #checkRoom(bytes: number): void {
     if (this.#waiting.size === 0) return;
-    const isDelegated = this.#load.inFlight > 0;
-    const used = isDelegated ? this.#bytes : this.#waitingBytes + this.#waiting.size * overheadBytes;
-    const max = isDelegated ? this.#bytesMax.delegated : this.#bytesMax.local;
-    if (used + bytes > max) throw new OverloadedError(max);
+    const { delegatedBytesMax, openBytesMax, queuedBytesMax } = this.#limits;
+    const total = this.#bytes + bytes;
+    if (this.#load.inFlight > 0) {
+      if (total > delegatedBytesMax) throw new OverloadedError(delegatedBytesMax);
+      return;
+    }
+    // Core would have proposed up to `openBytesMax` of the payload, which then takes no room in its queue.
+    const queued = Math.max(total - openBytesMax, 0) + (this.#waiting.size + 1) * overheadBytes;
+    if (queued > queuedBytesMax) throw new OverloadedError(queuedBytesMax);
   }
 
   #endWait(bulky: Bulky): void {
@@ -178,14 +184,28 @@ export class BulkGate implements Route {
   }
 
   /** Begins the attempts that have room, and those of the appends up to `dueOrder`. */
-  #advance(dueOrder: number, among: ReadonlySet<Bulky> = this.#waiting): void {
-    for (const bulky of among) {
+  #advance(dueOrder: number): void {
+    for (const bulky of this.#waiting) {
       if (this.#weight >= weightMax && bulky.append.order > dueOrder) return;
-      try {
-        this.#begin(bulky);
-      } catch (error) {
-        this.#fail(bulky, error);
-      }
+      this.#letPass(bulky);
+    }
+  }
+
+  /** Begins the attempts of one session up to `dueOrder`. Each takes the oldest append along, or busy sessions would starve the others. */
+  #hurry(ofSession: ReadonlySet<Bulky>, dueOrder: number): void {
+    for (const bulky of ofSession) {
+      if (bulky.append.order > dueOrder) return;
+      const [oldest = bulky] = this.#waiting;
+      this.#letPass(oldest);
+      if (bulky.state === 'waiting') this.#letPass(bulky);
+    }
+  }
+
+  #letPass(bulky: Bulky): void {
+    try {
+      this.#begin(bulky);
+    } catch (error) {
+      this.#fail(bulky, error);
     }
   }
 }

@@ -70,8 +70,9 @@ export class Delegator implements Route, AttemptSurroundings {
     this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
     const attempts: Route = { begin: (append, listener) => new DelegatedAttempt(this, append, listener) };
-    const bytesMax = { delegated: this.queuedBytesMax, local: parts.host.queuedBytesMax ?? this.queuedBytesMax };
-    this.gate = new BulkGate(attempts, bytesMax, this);
+    // Core up to 0.6.0 does not tell its limits. Their defaults have these proportions.
+    const { tuning = { queuedBytesMax: this.queuedBytesMax, openBytesMax: this.queuedBytesMax / 2 } } = parts.host;
+    this.gate = new BulkGate(attempts, { ...tuning, delegatedBytesMax: this.queuedBytesMax }, this);
     const close = (cause?: unknown): void => {
       this.#isOver = true;
       this.gate.close(() => new ShutDownError('none', cause));

@@ -15,7 +15,8 @@ function gated() {
       return { cancel() {}, drop() {} };
     },
   };
-  const gate = new BulkGate(route, { delegated: 2 ** 26, local: 2 ** 26 }, { inFlight: 0, window });
+  const limits = { delegatedBytesMax: 1, queuedBytesMax: 2 ** 26, openBytesMax: 2 ** 25 };
+  const gate = new BulkGate(route, limits, { inFlight: 0, window });
   const append = (order: number, length: number, session?: string): void => {
     const [payload, ticket] = [new Uint8Array(length), session && { session }];
     const fields = { order, attempts: 0, leadership: 'acquire', entry: { bytes: payload }, payload, ticket };
@@ -31,13 +32,19 @@ test('H113: a crowd waits at the gate also after a change of leader', (t) => {
   t.is(passed.length, 8_192);
 });
 
-test('H52: a waiting append goes on before later tickets of its session could expire its own', (t) => {
+test('H52: a waiting append goes on before its ticket could expire, and takes only the oldest other one along', (t) => {
   const { append, passed } = gated();
-  for (let order = 0; order < 5; order += 1) append(order, 2 ** 21);
-  append(5, 5_000, 'one');
-  append(6, 5_000, 'other');
-  append(4 + 8_192, 30, 'one');
+  for (let order = 0; order < 6; order += 1) append(order, 2 ** 21);
+  append(6, 5_000, 'one');
+  append(7, 5_000, 'other');
+  append(5 + 8_192, 30, 'one');
   t.deepEqual(passed, [0, 1, 2, 3]);
-  append(6 + 8_192, 30, 'one');
-  t.deepEqual(passed, [0, 1, 2, 3, 5]);
+  append(7 + 8_192, 30, 'one');
+  t.deepEqual(passed, [0, 1, 2, 3, 4, 6]);
+});
+
+test('gate: a leader accepts as much as core would propose and queue', (t) => {
+  const { append } = gated();
+  for (let order = 0; order < 95; order += 1) append(order, 2 ** 20);
+  t.throws(() => append(95, 2 ** 20), { code: 'PAXAKOS_OVERLOADED' });
 });

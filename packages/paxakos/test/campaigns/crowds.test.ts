@@ -36,7 +36,7 @@ for (const role of ['leader', 'follower'] as const)
 
 test.serial('H113: a large entry of many locks overtakes the small entries too', async (t) => {
   const { clock, count, node } = await started('leader');
-  times(12_000, () => node.append(turn()));
+  void times(12_000, () => node.append(turn()));
   await clock.run(Promise.all(times(100, (at) => node.locks.take(`${at}`.padEnd(60, 'x')))));
   t.true(count.ahead <= 8_192, `${count.ahead}`);
 });
@@ -44,7 +44,7 @@ test.serial('H113: a large entry of many locks overtakes the small entries too',
 test.serial('H113: the waiting entries of another session do not put the backlog in front of a lock', async (t) => {
   const { clock, count, node, own } = await started('leader');
   const session = await clock.run(own.session());
-  times(20_000, () => node.append(turn()));
+  void times(20_000, () => node.append(turn()));
   for (const bytes of [5_000, 0]) void own.append(turn(0, bytes) as never, { session: session.next() });
   await clock.run(node.locks.take('second'));
   t.true(count.ahead <= 8_192, `${count.ahead}`);
