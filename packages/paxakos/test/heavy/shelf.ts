@@ -38,5 +38,5 @@ type Calls = 'query' | 'watch' | 'maps' | 'locks' | 'elections' | 'presence' | '
 
 /** A client, a replica or a member. */
 export type Caller = Pick<MemberClient<typeof member>, Calls> & {
-  append(entry: Turn): Promise<{ applied(): Promise<string> }>;
+  append(entry: Turn): Promise<{ readonly round: number; applied(): Promise<string> }>;
 };
