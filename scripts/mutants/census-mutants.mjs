@@ -22,7 +22,7 @@ export const censusMutants = [
   ),
   ...mutantsOf(
     `${operate}/member-formats.ts`,
-    [['H106 a restart forgets the formats of the peers', 'await this.#memory.load();', '']],
+    [['H106 a restart forgets the formats of the peers', 'await this.#memory.load();', '', 'first keepTtl']],
     real,
   ),
   ...mutantsOf(

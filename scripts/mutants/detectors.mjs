@@ -36,7 +36,10 @@ function seeded(name, program, folder, seeds, ...args) {
 }
 
 /** Runs some test files of a package. All of them must belong to the same tier: normal tests, `faults` or `campaigns`. */
-function tests(folder, ...files) {
+const tests = (folder, ...files) => matchingTests([folder, ...files]);
+
+/** With `hint`, only the tests with these words in their titles run. */
+function matchingTests([folder, ...files], hint) {
   const [tier] = /^(faults|campaigns)(?=\/)/.exec(files[0]) ?? [];
   const config = tier === undefined ? [] : ['--config', `ava.${tier}.config.js`];
   return {
@@ -46,7 +49,7 @@ function tests(folder, ...files) {
       const patterns = files.map((file) => `test/${file}.test.ts`);
       // Concurrent tests would all run to their end, or for ever, although one has already failed.
       const ava = ['node_modules/ava/entrypoints/cli.mjs', '--tap', '--fail-fast', '--serial', ...config, ...patterns];
-      const { code, output } = await sandbox.run(folder, ava);
+      const { code, output } = await sandbox.run(folder, hint === undefined ? ava : [...ava, `--match=*${hint}*`]);
       if (code === 0) return undefined;
       const title = /^not ok \d+ - (.*)$/m.exec(output)?.[1];
       return { after: '', rule: title ?? (code === undefined ? 'never ends' : lastLine(output)) };
@@ -125,15 +128,16 @@ const ofStorage = [
 const byTests = new Map();
 
 /** Returns the same detector for the same tests, so that it is checked only once without a mutant. */
-function namedTests(folderAndFiles) {
-  const key = folderAndFiles.join();
-  if (!byTests.has(key)) byTests.set(key, tests(...folderAndFiles));
+function namedTests(folderAndFiles, hint) {
+  const key = [...folderAndFiles, hint].join();
+  if (!byTests.has(key)) byTests.set(key, matchingTests(folderAndFiles, hint));
   return byTests.get(key);
 }
 
 /** Returns the detectors for a mutant, the cheapest first. They run in this order until one of them finds the bug. */
 export function detectorsOf(mutant) {
-  if (mutant.tests !== undefined) return [namedTests(mutant.tests)];
+  if (mutant.tests !== undefined)
+    return [...new Set([namedTests(mutant.tests, mutant.hint), namedTests(mutant.tests)])];
   if (mutant.file.startsWith('packages/decorations/delegation/')) return ofDelegation;
   if (mutant.file.startsWith('packages/schedules/')) return ofSchedules;
   if (/\/(call-chain|shared-view)\.ts$/.test(mutant.file)) return ofTransactions;

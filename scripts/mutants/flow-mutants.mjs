@@ -6,11 +6,12 @@ const of = (file, changes, tests = ['paxakos', 'campaigns/flow']) => mutantsOf(`
 export const flowMutants = [
   ...of('link/src/member/answer-windows', [
     ['H113 answers do not wait their turn', 'weight === 0 || isExempt', 'weight >= 0 || isExempt'],
-    ['H113 silent clients keep their room', 'const silenceMs = 1_500;', 'const silenceMs = 60_000;'],
+    ['H113 silent clients keep their room', 'const silenceMs = 1_500;', 'const silenceMs = 60_000;', 'hold up nobody'],
     [
       'H113 queries run although their answers cannot leave',
       '.services.has(service) === true',
       '.services.get(service) === -1',
+      'fetches nothing do not run',
     ],
   ]),
   ...of('link/src/member/client-server', [
@@ -18,11 +19,13 @@ export const flowMutants = [
       'H113 a discarded answer waits for those behind it',
       'request, this.#reruns)',
       'request, this.#reruns && undefined)',
+      'was discarded',
     ],
     [
       'H113 a lost answer waits for those behind it',
       '(sent !== undefined)',
       '(sent !== undefined && sent.length > 130_000)',
+      'window of lost answers',
     ],
   ]),
   ...of('link/src/connection/request-window', [
@@ -33,15 +36,31 @@ export const flowMutants = [
       'H113 a shared first value is not linearizable',
       'isLinearizable || round < minRound',
       '!isLinearizable && round < minRound',
+      'first value of a watch',
     ],
-    ['H113 a shared answer is older than a write of its process', '|| round < minRound', '|| round < -minRound'],
-    ['H113 an old watch gives way to a newcomer', 'request.number > youngest.number', 'request.number < 0'],
+    [
+      'H113 a shared answer is older than a write of its process',
+      '|| round < minRound',
+      '|| round < -minRound',
+      'after the writes',
+    ],
+    [
+      'H113 an old watch gives way to a newcomer',
+      'request.number > youngest.number',
+      'request.number < 0',
+      'youngest watches',
+    ],
   ]),
   ...of('coordination/src/maps/remote/change-requests', [
-    ['H113 a shared watch repeats a change', '=> version > after', '=> version > 0'],
+    ['H113 a shared watch repeats a change', '=> version > after', '=> version > 0', 'repeats none'],
   ]),
   ...of('coordination/src/own/watch-sweeper', [
-    ['H113 newcomers displace the watch of a query', 'isBack ? 2 * groupsMax', 'isBack ? groupsMax'],
+    [
+      'H113 newcomers displace the watch of a query',
+      'isBack ? 2 * groupsMax',
+      'isBack ? groupsMax',
+      'newcomers have filled',
+    ],
   ]),
   ...of(
     'link/src/member/client-table',
@@ -56,8 +75,14 @@ export const flowMutants = [
       'H113 a small entry overtakes the backlog of its caller',
       'this.#waitingOf.has(ticket?.session)',
       'this.#waitingOf.get(ticket?.session) === null',
+      'backlog',
     ],
-    ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
+    [
+      'H113 a renewal waits behind the backlog of its member',
+      'this.#weight < weightMax',
+      'this.#weight >= 0',
+      'backlog',
+    ],
   ]),
   ...of(
     'decorations/delegation/src/bulk-gate',
@@ -91,6 +116,7 @@ export const flowMutants = [
       'H113 a block that its sender lacks holds up the others',
       'block.isLacking = true;',
       'if (block.length > 0) return false;',
+      'link beside a lock',
     ],
   ]),
 ];

@@ -18,7 +18,7 @@ export const memberMutants = [
     ['P13 a client runs a query that authorize refuses', 'await caller.demand([{', 'void caller, ([{'],
   ]),
   ...of('mutation-trial', 'faults/entrances', [
-    ['H102 a query changes the state of its member', 'run(copy),', 'run(state),'],
+    ['H102 a query changes the state of its member', 'run(copy),', 'run(state),', 'chang'],
   ]),
   ...of('type-gate', 'new-entry-types', [
     ['H85 a new type does not wait for older members', 'older.length > 0', 'older.length > 99'],
@@ -42,12 +42,23 @@ export const memberMutants = [
       'H100 an outdated host keeps the directory',
       "if (node.status !== 'outdated') return",
       "if (node.id !== '') return",
+      'its module lacks',
     ],
   ]),
   ...ofReplica('machine-bus', [
-    ['P13 a process on the bus passes for a replica', 'this.#isTrusted ? screened', '!this.#isTrusted ? screened'],
+    [
+      'P13 a process on the bus passes for a replica',
+      'this.#isTrusted ? screened',
+      '!this.#isTrusted ? screened',
+      'as proven',
+    ],
   ]),
   ...ofReplica('local-proof', [
-    ['P13 every client counts as a proven replica', 'isReplica({ id: request.client })', 'isReplica !== undefined'],
+    [
+      'P13 every client counts as a proven replica',
+      'isReplica({ id: request.client })',
+      'isReplica !== undefined',
+      'as proven',
+    ],
   ]),
 ];

@@ -19,6 +19,7 @@ export const replicaMutants = [
     'H105 a backup after a throw begins with a changed object',
     'this.#hasThrown = true',
     'this.#hasThrown = false',
+    'share an object',
   ]),
   ...ofFault('coordination/src/elections/elections', [
     'H105 an election ends after a throw',
@@ -29,6 +30,7 @@ export const replicaMutants = [
     'H105 a rebuilt state lacks its snapshot',
     'base === undefined ? options',
     'base === undefined || round > 0 ? options',
+    'each earlier entry once',
   ]),
   ...mutantsOf(
     'packages/paxakos/src/replica/hosting/failure-policy.ts',
@@ -42,16 +44,19 @@ export const replicaMutants = [
     'H100 other users reach the socket of a copied directory',
     'files.chmod(folder, 0o700)',
     'files.lstat(folder)',
+    'only its own user',
   ]),
   ...of('hosting/host-member', [
     'H100 a process without a bus hosts the member of a machine',
     'id !== node.id',
     "id === ''",
+    'without a bus',
   ]),
   ...of('hosting/candidacy', [
     'H99 a stopping replica asks for the start of the other machines',
     "details.code === 'noMajority'",
     'false',
+    'ask for their start',
   ]),
   ...ofRules(
     'hosting/failure-policy',
@@ -135,7 +140,14 @@ export const replicaMutants = [
   ),
   ...mutantsOf(
     'packages/paxakos/src/replica/thread/member-thread.ts',
-    [['H100 a reserve founds a cluster in an emptied directory', 'if (connected.aborted) onConnected();', '']],
+    [
+      [
+        'H100 a reserve founds a cluster in an emptied directory',
+        'if (connected.aborted) onConnected();',
+        '',
+        'emptied directory',
+      ],
+    ],
     ['paxakos', 'faults/replica-heirs'],
   ),
   ...mutantsOf(

@@ -10,7 +10,12 @@ export const surroundingsMutants = [
     [
       ['H107 the thread loads the module with later arguments and variables', 'enter(atLoad);', 'enter(now);'],
       ['H107 the thread runs a module that lacks a global', 'if (missed.some(isLacking))', 'if (false)'],
-      ['H107 a reserve runs code that its process has never loaded', 'if (changed)', 'if (false)'],
+      [
+        'H107 a reserve runs code that its process has never loaded',
+        'if (changed)',
+        'if (false)',
+        'code that it has loaded',
+      ],
     ],
     inheritance,
   ),
