@@ -18,7 +18,7 @@ export const memberMutants = [
     ['P13 a client runs a query that authorize refuses', 'await caller.demand([{', 'void caller, ([{'],
   ]),
   ...of('mutation-trial', 'faults/entrances', [
-    ['H102 a query changes the state of its member', 'run(copy),', 'run(state),', 'chang'],
+    ['H102 a query changes the state of its member', 'run(copy),', 'run(state),', 'a faulty query'],
   ]),
   ...of('type-gate', 'new-entry-types', [
     ['H85 a new type does not wait for older members', 'older.length > 0', 'older.length > 99'],
