@@ -1,5 +1,5 @@
 // An in-memory bus that records each frame, and delivers it if the test lets it pass. Tests can also inject frames.
-import type { NodeId, NodeInfo, Transport, TransportTrouble } from '@paxakos/core/contracts';
+import type { Clock, NodeId, NodeInfo, Transport, TransportTrouble } from '@paxakos/core/contracts';
 import { type MemoryNetwork, memoryNetwork } from '@paxakos/core/memory';
 import ava, { type ExecutionContext } from 'ava';
 import { readOptions } from '../src/authenticated-options.ts';
@@ -36,8 +36,17 @@ export interface WireNodeOptions extends Partial<SealedTransportParts> {
 export const key: string = '01'.padStart(64, '0');
 export const otherKey: string = '02'.padStart(64, '0');
 
+/** On the real clock, a pause of the process makes the network hold its frames for a timer, for which `settled` does not wait. */
+const standing: Clock = {
+  now: () => 0,
+  after(_ms, work) {
+    const immediate = setImmediate(work);
+    return () => clearImmediate(immediate);
+  },
+};
+
 export class Wire {
-  readonly network: MemoryNetwork = memoryNetwork();
+  readonly network: MemoryNetwork = memoryNetwork({ clock: standing });
   readonly sent: Sent[] = [];
   /** Returns true if a frame may pass. */
   passes: (sent: Sent) => boolean = () => true;
