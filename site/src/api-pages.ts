@@ -1,5 +1,5 @@
-import { Application, Converter } from 'typedoc';
-import type { PluginOptions } from 'typedoc-plugin-markdown';
+import { Application, Converter, type Reflection, ReflectionKind } from 'typedoc';
+import { ModuleRouter, type PluginOptions } from 'typedoc-plugin-markdown';
 import { arrangeApiPages } from './api-layout.ts';
 import type { Repository } from './repository.ts';
 
@@ -19,6 +19,14 @@ const layout: Partial<PluginOptions> = {
   tableColumnSettings: { hideInherited: true, hideOverrides: true, hideSources: true, hideModifiers: true },
 };
 
+/** Typedoc also reserves a file for each export, so the type `Environment` would take the name of the page of `paxakos/environment`. */
+class EntryPointRouter extends ModuleRouter {
+  override getIdealBaseName(reflection: Reflection): string {
+    const name = super.getIdealBaseName(reflection);
+    return reflection.kindOf([ReflectionKind.Module, ReflectionKind.Namespace]) ? name : `${name}.export`;
+  }
+}
+
 /** Writes one page for each entry point. Typedoc reads the built declarations, which is quicker than to check the sources. */
 export async function writeApiPages({ packages, root }: Repository, out: string): Promise<void> {
   // Typedoc describes a name where it meets the name first, and `paxakos` exports names of the other packages.
@@ -29,7 +37,7 @@ export async function writeApiPages({ packages, root }: Repository, out: string)
     plugin: ['typedoc-plugin-markdown'],
     name: 'API',
     out,
-    router: 'module',
+    router: 'entry-point',
     entryPoints: entryPoints.map(([, path]) => path),
     tsconfig: `${root}/site/tsconfig.api.json`,
     readme: 'none',
@@ -38,6 +46,7 @@ export async function writeApiPages({ packages, root }: Repository, out: string)
     skipErrorChecking: true,
     logLevel: 'Error',
   });
+  typedoc.renderer.defineRouter('entry-point', EntryPointRouter);
   // Typedoc would name a module after its file.
   typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
     if (reflection.parent !== context.project) return;
