@@ -48,9 +48,11 @@ export async function startLogs(
   return () => Promise.all(rows.map((watch) => watch()));
 }
 
-/** Zeros at the end of a file do not count, because a replica fills its log with them in advance. */
+/** Zeros at the end of a file do not count, because a replica fills its log with them in advance. Neither do snapshots. */
 export function usedBytesIn(directory: string): number {
-  const paths = readdirSync(directory, { recursive: true, encoding: 'utf8' }).map((name) => join(directory, name));
+  const paths = readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((name) => !name.startsWith('snapshot-'))
+    .map((name) => join(directory, name));
   const hasBytes = (path: string): boolean => {
     const stats = statSync(path, { throwIfNoEntry: false });
     // A replica renames an empty file after its syncs, so that file may be gone before it is read.

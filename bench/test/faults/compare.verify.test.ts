@@ -80,10 +80,11 @@ test('bench: --one-machine has a figure for each feature of each tool', async (t
   t.deepEqual(forms, [...calls, ...calls, 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
 });
 
-test('bench: the size of a log includes its folders, and not the zeros at the end of a file', async (t) => {
+test('bench: the size of a log includes its folders, but no snapshot, and no zeros at the end of a file', async (t) => {
   await using scope = new Scope();
   await writeFile(join(scope.directory, 'segment'), Uint8Array.of(1, 0, 1, 0, 0));
   await writeFile(join(scope.newDirectory(), 'log'), 'text');
+  await writeFile(join(scope.directory, 'snapshot-0000000000000003.snap'), 'state');
   t.is(usedBytesIn(scope.directory), 7);
 });
 
