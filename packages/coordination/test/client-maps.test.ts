@@ -4,6 +4,18 @@ import test from 'ava';
 import { MapCompactedError, MapConflictError } from '../src/index.ts';
 import { collect, startedCluster, type TestClient } from './client-cluster.ts';
 
+// This test comes first, because `collect` would never rest on a watch that repeats a change.
+test('maps: the watch of a client yields a change once', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const { config } = (await cluster.connect('v', 'b')).maps;
+  const watch = config.watch({ prefix: 'a/' });
+  for (const version of [1, 2, 3]) {
+    await clock.run(config.set(`a/${version}`, 0));
+    t.like((await clock.run(watch.next())).value, { key: `a/${version}`, version });
+  }
+});
+
 test('maps: a client sets, reads and deletes keys, and a watch sees each change without a delay', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;
