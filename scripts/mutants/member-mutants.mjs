@@ -11,9 +11,13 @@ export const memberMutants = [
     ['P12 a watch begins with a stale result', 'isLinearizable: message.last === undefined', 'isLinearizable: false'],
   ]),
   ...of('watch-sweeper', 'queries', [
-    ['P12 a watch goes back after an ejection', ' || round < waiter.since', ' || round < 0'],
     ['H82 watches take all the time of a member', 'const pauseFactor = 4;', 'const pauseFactor = 0;'],
   ]),
+  ...mutantsOf(
+    'packages/link/src/member/query-runner.ts',
+    [['P12 a watch goes back after an ejection', 'round < seenRound', 'round < 0', 'never goes back']],
+    ['paxakos', 'queries'],
+  ),
   ...of('serve-queries', 'queries', [
     ['P13 a client runs a query that authorize refuses', 'await caller.demand([{', 'void caller, ([{'],
   ]),
