@@ -19,8 +19,12 @@ export const handlerJobMutants = [
   ...of('coordination/maps/transactions/with-jobs', simulation, [
     ['a transaction commits without its job', '      write(operation);', '      void [write, operation];'],
   ]),
+  ...of(
+    'schedules/jobs/job-attempt',
+    ['schedules', 'campaigns/jobs'],
+    [['a run revives a job that has ended', 'record, { if: version })', 'record, (void version, {}))', 'stays away']],
+  ),
   ...of('schedules/jobs/job-attempt', simulation, [
-    ['a run revives a job that has ended', 'record, { if: version })', 'record, (void version, {}))'],
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
   ]),
   ...of('coordination/state/handler-jobs', handlers, [
