@@ -177,9 +177,12 @@ skipUnless(
   test.serial,
 )('H107 a ulimit -v that leaves no room for a thread does not abort the process', async (t) => {
   const before = `const used = /VmSize:\\s*(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] * 1024;
+      process.on('worker', () => lines.push('a thread has started'));
       const limits = ['--core=0', '--as=' + (used + 150 * 2 ** 20)];
       (await import('node:child_process')).execFileSync('prlimit', ['--pid=' + process.pid, ...limits])`;
-  const { isMainThread, log } = await run(t, { before, seen: '0' });
+  // Otherwise, glibc gives 64 MiB of the room to each of Node's own threads at its first `malloc`, and the heap gets only the remainder.
+  const { isMainThread, log } = await run(t, { before, seen: '0', env: { MALLOC_ARENA_MAX: '1' } });
   t.true(isMainThread);
   t.regex(log, /ulimit -v/);
+  t.notRegex(log, /a thread has started/);
 });
