@@ -15,11 +15,11 @@ export const scheduleMutants = [
     ['H26 two runs of a schedule overlap', "schedule.overlap === 'allow' ? lanesMax : 1", 'lanesMax'],
     ['P12 a dropped tick is not counted', 'record.counts.missed + dropped + excess', 'record.counts.missed'],
   ),
-  ...of('record/run-transitions', 'schedules', [
-    'H51 a claimed tick stays in line',
-    'token: claim.token, waiting, running',
-    'token: claim.token, running',
-  ]),
+  ...mutantsOf(
+    'packages/schedules/src/record/run-transitions.ts',
+    [['H51 a claimed tick stays in line', 'token: claim.token, waiting, running', 'token: claim.token, running']],
+    ['schedules', 'run-transitions'],
+  ),
   ...of('timetable/cron-timetable', 'zone-changes', [
     'H51 a fixed time runs again in the repeated hour',
     'recent ? recent.at - 1 + recent.before',
@@ -85,8 +85,13 @@ export const scheduleMutants = [
   ...of(
     'runs/claim-loop',
     'schedule-controls',
-    ['P12 an expression outlives its last process', 'clock.now() >= this.#assertsAt && ', 'false && '],
-    ['P12 remove forgets a schedule that a process runs', '{ ...record, rollCall: undefined }', 'record'],
+    ['P12 an expression outlives its last process', 'clock.now() >= this.#assertsAt && ', 'false && ', 'of a canary'],
+    [
+      'P12 remove forgets a schedule that a process runs',
+      '{ ...record, rollCall: undefined }',
+      'record',
+      'remove refuses',
+    ],
   ),
   ...of(
     'record/tick-transitions',
