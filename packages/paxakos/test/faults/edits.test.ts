@@ -2,11 +2,14 @@
 // The tests of the command line repeat the main cases with SIGKILL, at each entrance.
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import test from 'ava';
+import ava from 'ava';
 import { digestOf, idDigestOf } from '../../src/edits/value-digest.ts';
 import type { PaxakosNode, StateEditedError } from '../../src/index.ts';
 import { book, booking, type Edit, EditedShop, limited, problemOf, withList } from './edited-shop.ts';
 import { eventually } from './eventually.ts';
+
+// Side by side, these tests block the event loop for seconds, in which a `stop` would give up on its storage.
+const test = ava.serial;
 
 const refused = { code: 'PAXAKOS_STATE_EDITED' };
 const converting: Edit = { ...withList, thaw: "(old) => seats(typeof old === 'number' ? { free: old } : old)" };
@@ -51,7 +54,7 @@ test('H108 an edit is refused after a snapshot, beside locks, and after a furthe
   t.is(await (await shop.start({ top: '// a comment' })).query('all'), 35);
 });
 
-test.serial('H108 a consent counts only for the round that it names', async (t) => {
+test('H108 a consent counts only for the round that it names', async (t) => {
   t.teardown(() => void Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
   const shop = await new EditedShop(t).run({}, 60, 'crash');
   process.env['PAXAKOS_ACCEPT_EDIT'] = '999';
