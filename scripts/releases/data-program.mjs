@@ -1,9 +1,10 @@
-// Writes the data directories of three nodes and of two replicas, or checks them. The record of a release contains a copy of this file,
+// Writes the data directories of three nodes and of three replicas, or checks them. The record of a release contains a copy of this file,
 // which stays unchanged.
 //
-//   node data-program.mjs stop|kill   writes the directories a, b, c, machine and shop, a backup, and facts.json; then stops, or is killed
+//   node data-program.mjs stop|kill   writes the directories a, b, c, machine, shop and hall, a backup, and facts.json; then stops, or is killed
 //   node data-program.mjs open        starts the nodes on these directories, and checks all data
-//   node data-program.mjs restore     founds a new cluster from the backup, and checks all data
+//   node data-program.mjs restore     founds a new cluster from the backup, and checks all data. `paxakos restore --data` must have
+//                                     placed the backup in restored-a
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,6 +13,7 @@ import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, StateMap, startNode, startReplica } from 'paxakos';
 
 const [, , mode] = process.argv;
+const isWriting = ['stop', 'kill'].includes(mode);
 const ids = ['a', 'b', 'c'];
 const linearizable = { consistency: 'linearizable' };
 const textOf = (number) => `note ${number}: äö€`;
@@ -49,6 +51,23 @@ const seats = `import { applyWith, defineMember } from 'paxakos';
 const seats = (free = 100) => ({ apply: applyWith({ book: ({ count }) => (free -= count) }), freeze: () => free });
 export const member = defineMember({ state: { create: seats, thaw: seats }, queries: { free: (state) => state.freeze() } });
 `;
+/** The member module of the replica in `hall`. Version 2 has another form and another rule, and its handler plans a job. */
+const doubledSeats = `import { applyWith, defineMember } from 'paxakos';
+import { member as previous } from './seats.mjs';
+const hall = ({ free } = { free: 100 }) => ({
+  apply: applyWith({
+    book({ id, count }, { plan }) {
+      plan('ticket', id, { at: new Date('2200-01-01'), data: { count } });
+      return (free -= 2 * count);
+    },
+  }),
+  freeze: () => ({ free }),
+});
+const parts = { state: { create: hall, thaw: hall }, queries: { free: (state) => state.freeze().free } };
+export const member = defineMember({ version: 2, previous, migrate: (free) => ({ free }), ...parts });
+`;
+const startShop = (storage, file) =>
+  startReplica({ storage, member: pathToFileURL(file), maps: { visits: true }, schedules: true });
 const book = async (shop, count) => (await shop.append({ id: `book ${count}`, type: 'book', count })).applied();
 
 async function start(id) {
@@ -59,12 +78,12 @@ async function start(id) {
     state: { create: () => new Notes(), thaw: (frozen) => new Notes(frozen) },
     transport: 'memory:',
     storage: fsStorage({ directory: isRestoring ? `restored-${id}` : id, segmentBytes: 16_384 }),
-    // Nodes a and b store snapshots while they run. Node c has only its log, unless it stops cleanly.
+    // Nodes a and b store snapshots while they run. Node c has at most an early one, unless it stops cleanly.
     ...(id !== 'c' && { snapshotEveryBytes: 2_048 }),
     // The locks of a and b expire soon after a restart, and those of c stay.
     locks: { durationMs: id === 'c' ? 3_600_000 : 1_000 },
     ...features,
-    ...(isRestoring && { starting: { as: 'founder', snapshot: await readFile('backup') } }),
+    ...(isRestoring && id !== 'a' && { starting: { as: 'founder', snapshot: await readFile('backup') } }),
   });
   // A node that discards its data would get a correct copy from the others, and hide the fault.
   node.on('eject', ({ reason }) => {
@@ -99,6 +118,43 @@ async function planDate({ schedules }, name) {
   await waiting;
 }
 
+/** Counts in transactions that overlap on one key, and so rest on each other. */
+const countTogether = ({ maps }) =>
+  Promise.all(
+    [1, 2, 3].map(() => maps.transaction(({ visits }) => visits.set('together', (visits.get('together') ?? 0) + 1))),
+  );
+
+/** Handles the jobs of a kind until `isOver` resolves to true. */
+async function handleUntil({ schedules }, kind, handler, isOver, options) {
+  const leaving = new AbortController();
+  const handling = schedules.handle(kind, handler, { ...options, signal: leaving.signal });
+  while (!(await isOver())) await sleep(10);
+  leaving.abort();
+  await handling;
+}
+
+/** Leaves jobs that are due, that wait for a date or a retry, and that have failed for good. One job is cancelled. */
+async function planJobs(node, part) {
+  const { maps, schedules } = node;
+  const at = new Date('2200-01-01');
+  await schedules.plan('mail', `due ${part}`, { data: [part, null, 'é'] });
+  await schedules.plan('mail', `cancelled ${part}`);
+  await maps.transaction(({ config }, { plan, cancel }) => {
+    config.set(`sold ${part}`, true);
+    plan('mail', `later ${part}`, { at, data: { part } });
+    cancel('mail', `cancelled ${part}`);
+  });
+  const fail = () => Promise.reject(new Error('no answer: é'));
+  for (const [kind, state, options] of [
+    ['charge', 'failed', {}],
+    ['call', 'waiting', { failed: 'retry', backoffMs: 3_600_000 }],
+  ]) {
+    await schedules.plan(kind, `${part}`, { data: part });
+    const hasFailed = () => schedules.job(kind, `${part}`).then((job) => job.state === state && job.attempt > 0);
+    await handleUntil(node, kind, fail, hasFailed, options);
+  }
+}
+
 /** Adds ten notes, the last one with a ticket, and uses all features. Resolves to what a reader must find. */
 async function writePart(node, part) {
   const last = part * 10 + 10;
@@ -119,10 +175,11 @@ async function contentsOf({ drafts, maps, schedules }) {
     drafts: await drafts.all(),
     schedules: statuses.map((status) => ({ ...status, isOverdue: null })),
     histories: await Promise.all(statuses.map(({ name }) => schedules.history(name))),
+    jobs: await Promise.all(['mail', 'charge', 'call'].map((kind) => schedules.jobs(kind))),
   };
 }
 
-/** Uses maps, a recipe, schedules and a lock, on a node or a replica. Resolves to what a reader must find. */
+/** Uses maps, a recipe, schedules, jobs and a lock, on a node or a replica. Resolves to what a reader must find. */
 async function useFeatures(node, part) {
   const { config } = node.maps;
   await config.set(`deleted ${part}`, 0);
@@ -144,13 +201,18 @@ async function useFeatures(node, part) {
   await node.schedules.resume(`resumed ${part}`);
   await node.schedules.remove(`removed ${part}`);
   await planDate(node, `date ${part}`);
+  await countTogether(node);
+  await planJobs(node, part);
   await node.drafts.write(`draft ${part}`, 'é');
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
   return { token, runToken, contents: await contentsOf(node) };
 }
 
-async function write([a, b, c], [replica, shop]) {
+async function write([a, b, c], [replica, shop, hall]) {
   await book(shop, 60);
+  // The shop has no job, so its maps keep the format before that of jobs.
+  await countTogether(shop);
+  assert.equal(await book(hall, 5), 30);
   await a.setConcurrency(77);
   const early = await writePart(a, 0);
   const { token } = await c.locks.take('held', { value: 'by c', outlivesProcess: true });
@@ -161,7 +223,8 @@ async function write([a, b, c], [replica, shop]) {
   const late = await writePart(b, 1);
   const held = [{ node: 'c', token, value: 'by c' }];
   const machine = await useFeatures(replica, 0);
-  const facts = { mode, clusterId: a.clusterId, held, present, parts: [early, late], machine };
+  const tickets = await hall.schedules.jobs('ticket');
+  const facts = { mode, clusterId: a.clusterId, held, present, parts: [early, late], machine, tickets };
   await writeFile('facts.json', JSON.stringify(facts));
   if (mode === 'kill') process.kill(process.pid, 'SIGKILL');
 }
@@ -175,13 +238,35 @@ function likeRecorded(found, recorded) {
 
 const assertLike = (found, recorded) => assert.deepEqual(likeRecorded(found, recorded), recorded);
 
+/** The due job runs with its data, and so does the failed one after a retry. */
+async function checkJobs(node) {
+  assert.equal(await node.schedules.retry('charge', '0'), true);
+  for (const [kind, key, data] of [
+    ['mail', 'due 0', [0, null, 'é']],
+    ['charge', '0', 0],
+  ]) {
+    const runs = new Map();
+    const isGone = async () => (await node.schedules.job(kind, key)) === undefined;
+    await handleUntil(node, kind, (run) => runs.set(run.key, run.data), isGone);
+    assert.deepEqual(runs.get(key), data);
+  }
+}
+
+async function checkShops(shop, hall, { tickets }) {
+  assert.deepEqual([await shop.query('free'), await book(shop, 1)], [40, 39]);
+  assert.equal(await shop.maps.visits.increment('together'), 4);
+  assertLike(await hall.schedules.jobs('ticket'), tickets);
+  assert.deepEqual([await hall.query('free'), await book(hall, 1)], [30, 28], 'version 2 stays in force');
+}
+
 async function checkReplica(replica, { contents, runToken, token }) {
   assertLike(await contentsOf(replica), contents);
   assert.ok((await replica.locks.take('lock 0')).token > token, 'the tokens of a replica keep rising');
   assert.ok((await runOnce(replica, 'paused 0')) > runToken, 'the tokens of its runs keep rising');
+  await checkJobs(replica);
 }
 
-async function check(nodes, [replica, shop]) {
+async function check(nodes, [replica, shop, hall]) {
   const facts = JSON.parse(await readFile('facts.json', 'utf8'));
   const parts = facts.parts.slice(0, mode === 'restore' ? 1 : 2);
   const { last, contents } = parts.at(-1);
@@ -211,21 +296,29 @@ async function check(nodes, [replica, shop]) {
   }
   assert.equal(await nodes[1].maps.visits.increment('all'), last + 1, 'a counter goes on');
   assert.ok((await runOnce(nodes[2], 'schedule 0')) > parts[0].runToken, 'the tokens of runs keep rising');
+  await checkJobs(nodes[1]);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
-  if (shop !== undefined) assert.deepEqual([await shop.query('free'), await book(shop, 1)], [40, 39]);
+  if (shop !== undefined) await checkShops(shop, hall, facts);
   console.log('all data is there');
 }
 
 async function startReplicas() {
   await writeFile('seats.mjs', seats);
+  await writeFile('hall.mjs', doubledSeats);
+  if (isWriting) {
+    const first = await startShop('hall', 'seats.mjs');
+    await book(first, 60);
+    await first.stop();
+  }
   return [
     await startReplica({ ...features, storage: 'machine', locks: { durationMs: 1_000 } }),
-    await startReplica({ storage: 'shop', member: pathToFileURL('seats.mjs') }),
+    await startShop('shop', 'seats.mjs'),
+    await startShop('hall', 'hall.mjs'),
   ];
 }
 
 const nodes = await Promise.all(ids.map(start));
 // The backup belongs to the three nodes.
 const replicas = mode === 'restore' ? [] : await startReplicas();
-await (['stop', 'kill'].includes(mode) ? write : check)(nodes, replicas);
+await (isWriting ? write : check)(nodes, replicas);
 await Promise.all([...nodes, ...replicas].map(async (each) => await each.stop()));

@@ -11,7 +11,7 @@ import { goldenSamplesOf } from './format-breaks.mjs';
 import { installRelease, latestRelease, releasesFolder, unpackArchive } from './releases.mjs';
 
 /** Lets the release in `consumer` write its data, and proves that the release itself can read the archived copy. */
-function recordData(consumer, record) {
+function recordData(workspace, consumer, record) {
   const program = join(consumer, 'data-program.mjs');
   for (const copy of [program, join(record, 'data-program.mjs')])
     copyFileSync(join(root, 'scripts/releases/data-program.mjs'), copy);
@@ -22,8 +22,10 @@ function recordData(consumer, record) {
     const { status, signal } = spawnSync(process.execPath, [program, ending], { cwd, stdio: 'inherit' });
     if (ending === 'kill' ? signal !== 'SIGKILL' : status !== 0)
       throw new Error(`the release cannot write its data (${ending})`);
+    const cli = join(workspace, 'packages/cli/bin/paxakos.js');
+    mustRun(process.execPath, [cli, 'restore', 'backup', '--data', 'restored-a', '--yes'], cwd);
     // The claim on a directory names this machine. The upgrade of a running cluster tests the claims of a release.
-    for (const path of readdirSync(cwd, { recursive: true }).filter((each) => /^\w+\/claim-/.test(each)))
+    for (const path of readdirSync(cwd, { recursive: true }).filter((each) => /^[\w-]+\/claim-/.test(each)))
       rmSync(join(cwd, path), { recursive: true, force: true });
   }
   writeArchive(join(record, 'data.tar.br'), data, { brotli: true });
@@ -57,7 +59,7 @@ try {
   writeFileSync(join(record, 'controls.json'), `${JSON.stringify(await controlsOf(workspace), null, 2)}\n`);
   recordPrograms(workspace, record);
   installRelease(join(record, 'packages.tar.br'), consumer);
-  recordData(consumer, record);
+  recordData(workspace, consumer, record);
   cpSync(record, target, { recursive: true });
   const isOlder = spawnSync('git', ['merge-base', '--is-ancestor', commit, latestRelease], { cwd: root }).status === 0;
   if (!isOlder) writeFileSync(join(releasesFolder, 'latest'), `${commit}\n`);
