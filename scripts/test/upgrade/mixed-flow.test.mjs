@@ -1,5 +1,5 @@
-// Goal: flow control works as far as its newer end can provide it, and harms no older one (H113). Method: a replica of the latest release
-// and one of the working tree host the member for each other, while the other one holds a lock and makes many large calls.
+// Goal: flow control works as far as its newer end can provide it, and harms no older one (H113). Method: a replica of 9ab94b9a, which
+// lacks it, and one of the working tree host the member for each other, while the other one holds a lock and makes many large calls.
 import { execFile, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
@@ -7,9 +7,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test from 'ava';
-import { installRelease, latestRelease } from '../../releases/releases.mjs';
+import { installRelease, releasesWith } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
-import { runningReleases } from './running-releases.mjs';
 
 const program = `import { startReplica } from 'paxakos';
 const [storage, reads, watches] = process.argv.slice(2);
@@ -31,7 +30,7 @@ else {
 
 test('H113: a new host paces its answers to an old replica, and a new replica shares its watches at an old host', async (t) => {
   const [former, present] = [dataFolder(t), dataFolder(t)];
-  installRelease(runningReleases().find(({ name }) => name === latestRelease).path, former);
+  installRelease(releasesWith('packages.tar.br').find(({ name }) => name === '9ab94b9a').path, former);
   await installWorkingTree(present);
   for (const folder of [former, present]) writeFileSync(join(folder, 'replica.mjs'), program);
   for (const [hosting, calling, reads, watches] of [
