@@ -1,6 +1,6 @@
 // Goal: "What runs when" in CONTRIBUTING.md is true, and no test file lacks an occasion. Method: compare the tasks with the repository.
 import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import test from 'ava';
 import { root } from '../bootstrap.mjs';
 import { allMutants } from '../mutants/all-mutants.mjs';
@@ -87,4 +87,24 @@ test('the manual is an input of each package whose tests read it', (t) => {
   t.not(reading.length, 0);
   for (const path of reading)
     t.true(inputsOfTests(path.replace(/\/test\/.*/, ''))('docs/a.md'), `add the package of ${path} to the readers`);
+});
+
+test('the Markdown of a package is an input of its own tests and of the readers, but not of its dependents', (t) => {
+  const folders = ['packages/core', 'packages/cli', 'packages/admin'];
+  const reopenedBy = (path) => folders.filter((folder) => inputsOfTests(folder)(path));
+  t.deepEqual(reopenedBy('packages/core/src/index.ts'), folders);
+  t.deepEqual(reopenedBy('packages/core/README.md'), ['packages/core', 'packages/cli']);
+});
+
+test('each page of a package that a test names by its path is an input of this test', (t) => {
+  const named = paths.flatMap((path) => {
+    const [, folder] = /^(.*?)\/test\/.*\.(ts|mjs)$/.exec(path) ?? [];
+    if (folder === undefined) return [];
+    const literals = [...readFileSync(join(root, path), 'utf8').matchAll(/['"`]([\w./-]+\.md)['"`]/g)];
+    const pages = literals.flatMap(([, page]) => [folder, dirname(path), '.'].map((base) => join(base, page)));
+    return pages.filter((page) => page.startsWith('packages/') && paths.includes(page)).map((page) => [folder, page]);
+  });
+  t.not(named.length, 0);
+  for (const [folder, page] of named)
+    t.true(inputsOfTests(folder)(page), `${folder} reads ${page}: add it to the readers`);
 });

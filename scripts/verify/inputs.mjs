@@ -45,7 +45,9 @@ export function inputsOfTests(folder, files) {
     // Only the first tier of the scripts reads the mutants, and it depends on everything.
     if (path.startsWith('scripts/mutants/')) return false;
     const owner = packages.find((each) => path.startsWith(`${each.folder}/`))?.folder;
-    if (!path.startsWith(`${owner}/test/`)) return readers.includes(folder) || needed.has(owner) || isTooling(path);
+    // Tests may read the pages of their own package, but not those of a dependency.
+    const isNeeded = path.endsWith('.md') ? owner === folder : needed.has(owner);
+    if (!path.startsWith(`${owner}/test/`)) return readers.includes(folder) || isNeeded || isTooling(path);
     if (owner !== folder) return runsTestsOfCore && owner === 'packages/core';
     const isTestFile = /\.test\.(ts|mjs)$/.test(path) && !path.includes('/runners/');
     return !isTestFile || (files?.includes(relative(folder, path)) ?? true);
