@@ -2,12 +2,13 @@ import { hostname } from 'node:os';
 import { InvalidError, type Member } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { splitAddress } from '@paxakos/settings';
-import { clusterNameOf, clusterSettingsOf, formatLimitOf, foundersOf } from './cluster-settings.ts';
+import { clusterNameOf, clusterSettingsOf, contactsOf, formatLimitOf } from './cluster-settings.ts';
+import { ownNames } from './own-names.ts';
 import { type Environment, type Setting, SettingSource } from './setting-source.ts';
 
 /** The options with which a client finds its cluster. */
 export interface ClusterOfClient {
-  /** From `PAXAKOS_MEMBERS`. For a member, `PAXAKOS_SERVICE` and `PAXAKOS_REPLICAS` can stand for it. */
+  /** From `PAXAKOS_MEMBERS`, or else from `PAXAKOS_SERVICE` and `PAXAKOS_REPLICAS`. */
   readonly members: readonly Member[];
   /** From `PAXAKOS_BUS` or `PAXAKOS_BUS_FILE`; by default TCP, if the members have addresses. */
   readonly transport: string;
@@ -30,6 +31,9 @@ export interface ClusterOfMember extends ClusterOfClient {
 /** Each of these settings shows that a cluster is meant. A process that ran alone instead would grant every lock a second time. */
 const signs = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
 
+/** Matches `tcp://host:port`, where a member listens, without the parameters. */
+const listening = /^tcp:\/\/[^@?]*(?=\?|$)/i;
+
 const busForms = 'a bus such as nats://host:4222, redis://host:6379 or tcp://a@host:7000,b@host:7000';
 
 /**
@@ -46,7 +50,10 @@ const busForms = 'a bus such as nats://host:4222, redis://host:6379 or tcp://a@h
 export function clusterFromEnvironment(environment: Environment): Partial<ClusterOfMember>;
 /** Reads the options of a replica or a node that must not run without its variables. */
 export function clusterFromEnvironment(environment: Environment, options: { readonly as: 'member' }): ClusterOfMember;
-/** Reads the options of `connect`. Ignores the variables of a single member, so a client can run in the environment of any member. */
+/**
+ * Reads the options of `connect` from the variables of any member, without taking its id or its port. With `PAXAKOS_SERVICE`, the name of the
+ * StatefulSet comes from `PAXAKOS_ID`, from the host name in one of its own pods, or else from the Service.
+ */
 export function clusterFromEnvironment(environment: Environment, options: { readonly as: 'client' }): ClusterOfClient;
 export function clusterFromEnvironment(
   environment: Environment,
@@ -72,14 +79,18 @@ function ofMember(source: SettingSource): ClusterOfMember {
 }
 
 function ofClient(source: SettingSource): ClusterOfClient {
-  const members = foundersOf(source);
+  const members = contactsOf(source, ownNames);
   const bus = source.secret('--bus');
-  const listed = members.flatMap(({ id, address = '' }) =>
+  // A sole member needs no address in the list, so only its other variables may tell where it is.
+  const ownAddress = source.get('--address')?.text ?? listening.exec(bus?.text ?? '')?.[0];
+  const isOwn = members.length === 1 && members[0]?.id === source.get('--id')?.text;
+  const unlisted = (isOwn && ownAddress) || '';
+  const listed = members.flatMap(({ id, address = unlisted }) =>
     /^tcp:\/\//i.test(address) ? `${encodeURIComponent(id)}@${address.slice('tcp://'.length).replace(/\/$/, '')}` : [],
   );
   const list = listed.length === 0 ? undefined : `tcp://${listed.join()}`;
-  // `tcp://host:port` is where a member listens. A client must not take that port, but needs the keys in the parameters.
-  const transport = checkedBus(source, bus, list).replace(/^tcp:\/\/[^@?]*(?=\?|$)/i, (own) => list ?? own);
+  // A client must not take the port of the member, but needs the keys in the parameters.
+  const transport = checkedBus(source, bus, list).replace(listening, (own) => list ?? own);
   return { members, transport, ...clusterNameOf(source) };
 }
 

@@ -17,6 +17,12 @@ export interface ClusterSettings {
 
 type Place = Pick<ClusterSettings, 'id' | 'members' | 'address' | 'busDefault'>;
 
+/** The headless Service of a StatefulSet, and the port of the bus. */
+interface Service {
+  readonly host: string;
+  readonly port: number;
+}
+
 const busPortDefault = 7_000;
 const listRemedy = 'write a=tcp://host:7000,b=tcp://host:7000, or a,b,c';
 
@@ -86,24 +92,52 @@ function listedPlace(source: SettingSource): Place {
 function podPlace(source: SettingSource, service: Setting, host: string): Place {
   const list = source.get('--members');
   if (list !== undefined) throw bothSet(list, service);
-  const read = readHost(service.text);
-  if (read === undefined) throw wrongSetting(service, 'name the headless Service, as in paxakos:7000');
-  const port = read.port ?? busPortDefault;
+  const read = serviceOf(service);
   const id = source.get('--id')?.text ?? host.split('.')[0] ?? '';
   const [, name] = /^(.+)-\d+$/.exec(id) ?? [];
   if (name === undefined) {
     const problem = `is set, but ${showText(id)} is no name of a pod of a StatefulSet, such as paxakos-0`;
     throw new InvalidError(service.name, undefined, `set ${source.nameOf('--members')} instead`, problem);
   }
-  const addressOf = (pod: string): string => `tcp://${hostText(`${pod}.${read.host}`, port)}`;
+  return {
+    id,
+    members: podsOf(source, name, read),
+    address: source.get('--address')?.text ?? podAddressOf(id, read),
+    // The name of a pod may not resolve yet, or may still have its former address.
+    busDefault: `tcp://0.0.0.0:${read.port}`,
+  };
+}
+
+function serviceOf(setting: Setting): Service {
+  const read = readHost(setting.text);
+  if (read === undefined) throw wrongSetting(setting, 'name the headless Service, as in paxakos:7000');
+  return { host: read.host, port: read.port ?? busPortDefault };
+}
+
+const podAddressOf = (pod: string, { host, port }: Service): string => `tcp://${hostText(`${pod}.${host}`, port)}`;
+
+/** Returns the founding pods of the StatefulSet `name`. */
+function podsOf(source: SettingSource, name: string, service: Service): readonly Member[] {
   const replicas = source.get('--replicas');
   const length = replicas === undefined ? 3 : integerOf(replicas, 1, 99);
   const pods = Array.from({ length }, (_, at) => `${name}-${at}`);
-  return {
-    id,
-    members: pods.map((pod) => ({ id: pod, address: addressOf(pod) })),
-    address: source.get('--address')?.text ?? addressOf(id),
-    // The name of a pod may not resolve yet, or may still have its former address.
-    busDefault: `tcp://0.0.0.0:${port}`,
-  };
+  return pods.map((id) => ({ id, address: podAddressOf(id, service) }));
+}
+
+/** Returns the members that a client contacts. `ownNames` returns the DNS names of its machine. */
+export function contactsOf(source: SettingSource, ownNames: () => readonly string[]): readonly Member[] {
+  const setting = source.get('--service');
+  if (setting === undefined || source.get('--members') !== undefined) return foundersOf(source);
+  const service = serviceOf(setting);
+  // A host name such as worker-0 may belong to any StatefulSet. Only a name below the Service proves that this pod is a member.
+  const domain = `${service.host.toLowerCase().replace(/\.$/, '')}.`;
+  const isBelow = (name: string): boolean => `${name}.`.startsWith(domain, name.indexOf('.') + 1);
+  const pod =
+    source.get('--id')?.text ??
+    ownNames()
+      .find((name) => name.includes('.') && isBelow(name))
+      ?.split('.')[0];
+  // The name of a pod of a Deployment ends in five characters, which may all be digits.
+  const [, name = domain.slice(0, domain.indexOf('.'))] = /^(.+)-\d{1,4}$/.exec(pod ?? '') ?? [];
+  return podsOf(source, name, service);
 }
