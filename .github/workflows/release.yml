@@ -1,5 +1,5 @@
 # While there are unreleased changesets, this workflow keeps a pull request open that raises the versions.
-# Once that pull request is merged, the workflow publishes the packages. The repository needs:
+# Once that pull request is merged, the workflow runs `verify`, and publishes the packages. The repository needs:
 # - the setting "Allow GitHub Actions to create and approve pull requests";
 # - the field `repository` in the manifest of each public package, because npm refuses provenance without it. To write it, run
 #   `npm run address -- https://github.com/OWNER/NAME` once;
@@ -17,8 +17,37 @@ concurrency:
   group: release
 
 jobs:
-  verify:
+  version:
     if: ${{ !github.event.repository.fork }}
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+      pull-requests: write
+    outputs:
+      unpublished: ${{ steps.unpublished.outputs.count || '0' }}
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run build
+      - id: changesets
+        uses: changesets/action@v1
+        with:
+          version: npm run changeset -- version
+          commit: "chore: release"
+          title: "chore: release"
+        env:
+          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+      - id: unpublished
+        if: ${{ steps.changesets.outputs.hasChangesets == 'false' }}
+        run: |
+          count=$(node scripts/pack/count-unpublished.mjs)
+          echo "count=$count" >> "$GITHUB_OUTPUT"
+
+  verify:
+    needs: version
+    if: ${{ needs.version.outputs.unpublished != '0' }}
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
@@ -46,7 +75,6 @@ jobs:
     runs-on: ubuntu-latest
     permissions:
       contents: write
-      pull-requests: write
       id-token: write
     steps:
       - uses: actions/checkout@v6
@@ -56,10 +84,7 @@ jobs:
       - run: npm run build
       - uses: changesets/action@v1
         with:
-          version: npm run changeset -- version
           publish: npm run changeset -- publish
-          commit: "chore: release"
-          title: "chore: release"
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

@@ -14,9 +14,12 @@ function isPublished({ name, version }, flags) {
   throw new Error(`the registry does not tell whether it has ${name} ${version}:\n${stderr}`);
 }
 
+export const unpublishedPackages = (flags) =>
+  publicPackagesOf(root).filter(({ manifest }) => !isPublished(manifest, flags));
+
 /** Publishes each version that the registry lacks, so a second call completes an interrupted one. npm gets the `flags`. */
 export async function publishPackages(flags) {
-  const lacking = publicPackagesOf(root).filter(({ manifest }) => !isPublished(manifest, flags));
+  const lacking = unpublishedPackages(flags);
   if (lacking.length === 0) return;
   const scratch = mkdtempSync(join(tmpdir(), 'paxakos-publish-'));
   try {
