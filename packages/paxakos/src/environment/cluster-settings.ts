@@ -62,7 +62,7 @@ export function membersOf({ name, text }: Setting): Member[] {
 }
 
 /** Returns the founders. A process that is not among them waits for them, so a misread name would keep it waiting for ever. */
-export function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
+function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
   const list = source.get('--members');
   if (list === undefined)
     throw source.missing('--members', 'all founders, such as a=tcp://10.0.0.1:7000,b=tcp://10.0.0.2:7000');
