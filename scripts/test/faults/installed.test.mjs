@@ -4,13 +4,13 @@
 import { spawn } from 'node:child_process';
 import { copyFileSync, cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join, relative } from 'node:path';
+import { basename, delimiter, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import { cases, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
-import { root } from '../../bootstrap.mjs';
+import { ensureNode, root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
 import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
@@ -27,7 +27,7 @@ const projectOf = (manager, source) => new UserProject(join(scratch, `${manager}
 const cleanRun = { codes: [0, 0, 0], errors: '' };
 const [, banner] = /--banner:js="(.*)"/.exec(readFileSync(join(root, 'packages/paxakos/README.md'), 'utf8'));
 
-const [init, setType, installFromGit] = readmeCommands('npm install git+URL');
+const [init, setType, allowGit, installFromGit] = readmeCommands('npm install git+URL');
 const packagesPage = 'docs/packages.md';
 const [clone, pack, installTarball] = readmeCommands('run pack', packagesPage);
 const installs = cases(
@@ -95,7 +95,7 @@ for (const [manager, source, install] of installs) {
 
   test.serial(`${manager}, ${source}: the first program of the README hands its job over on Ctrl-C`, async (t) => {
     cpSync(vendor, join(project.folder, 'vendor'), { recursive: true });
-    await project.run(t, init, setType, install);
+    await project.run(t, init, setType, ...(source === 'git' ? [allowGit] : []), install);
     if (!existsSync(application)) cpSync(project.folder, application, { recursive: true, verbatimSymlinks: true });
     assertIsLean(t, project);
     t.true(project.installed().diskBytes < 6_500_000, 'the size if each file takes whole blocks');
@@ -116,6 +116,20 @@ if (isVerifying)
     const project = projectOf('npm', 'git');
     project.write('machines.js', await machinesProgram());
     t.deepEqual(await runJob(project.folder, [process.execPath, 'machines.js'], { hasIds: true }), cleanRun);
+  });
+
+if (isVerifying)
+  test.serial('npm 12: the commands of the README install the code from git, although it blocks scripts', async (t) => {
+    const tool = projectOf('npm', 'tool');
+    await tool.run(t, init, 'npm install --ignore-scripts npm@12.2.3');
+    const bins = [await ensureNode('24.23.0'), join(tool.folder, 'node_modules/.bin'), user.env.PATH];
+    const env = { ...user.env, PATH: bins.join(delimiter) };
+    const project = new UserProject(join(scratch, 'npm-12'), { ...user, env, manager: 'npm' });
+    t.regex(await project.run(t, 'npm --version'), /^12\./m);
+    t.regex(await project.run(t, init, setType, `! ${installFromGit}`), /EALLOWGIT/);
+    await project.run(t, allowGit, installFromGit);
+    t.is(await project.run(t, `node -p "typeof require('paxakos').startNode"`), 'function\n');
+    t.deepEqual(proxy.asked, []);
   });
 
 test.serial('one install: admin, metrics and a recipe work, and load only when they are used', async (t) => {
@@ -243,7 +257,7 @@ for (const project of cases([projectOf('pnpm', 'tarball')], [projectOf('npm', 'g
 }
 
 test.serial('tutorial and the guide to createNode: their transcripts hold on three processes', async (t) => {
-  t.deepEqual(readmeCommands('git+URL', tutorialPage), [init, setType, installFromGit]);
+  t.deepEqual(readmeCommands('git+URL', tutorialPage), [init, setType, allowGit, installFromGit]);
   rmSync(join(complete, 'stock-data'), { recursive: true, force: true });
   t.is(await followTutorial(t, projectOf('pnpm', 'tarball')), 7);
 });
