@@ -23,7 +23,7 @@ export interface Format {
 export interface Standby {
   /** Names it in messages, such as `process 4711`. */
   readonly name: string;
-  /** Returns the highest version that it reads of one of the state's `formats`. The name `'version'` asks for its option `version`. */
+  /** Returns the highest version that it reads of one of the state's `formats`, or of `paxakos/storage`. `'version'` asks for its option `version`. */
   reads(format: string): number;
   /** Returns false if it is known to lack this type of the application's entries. */
   handles(type: string): boolean;

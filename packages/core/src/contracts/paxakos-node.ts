@@ -160,7 +160,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    *
    * @example
    * ```ts
-   * await writeFile('backup.snap', await node.takeSnapshot()); // from node:fs/promises
+   * await writeFile('cluster.backup', await node.takeSnapshot()); // from node:fs/promises
    * ```
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the node has no state or has not joined a cluster yet, or if the state is
    * behind the log or cannot be frozen.

@@ -46,9 +46,10 @@ export interface StorageHolders {
  * - `'full'`: the disk had no room for work that the storage can repeat later. `'failing'`: such work failed for another reason.
  * - `'recovered'`: all work that had failed has now succeeded.
  * - `'misspelled'`: the storage uses a location whose name is probably a mistake, such as a directory whose name ends with `\r`.
+ * - `'copied'`: the storage is a copy, and lacks whatever its original has stored since.
  */
 export interface StorageTrouble {
-  readonly type: 'full' | 'failing' | 'recovered' | 'misspelled';
+  readonly type: 'full' | 'failing' | 'recovered' | 'misspelled' | 'copied';
   /** One line that names the location, the cause and the remedy. */
   readonly reason: string;
 }
@@ -90,7 +91,7 @@ export interface Storage {
   readonly poolWaitMs?: number;
   /**
    * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of
-   * `append` or `saveSnapshot`, and if it is closed before that, it leaves everything as it found it. The content is not known to be durable
+   * `append`, `saveSnapshot` or `useFormat`, and if it is closed before that, it leaves everything as it found it. The content is not known to be durable
    * until that call resolves, so the caller must await at least `append([])` before it acts on the content.
    */
   deferChanges?(): void;
@@ -143,6 +144,11 @@ export interface Storage {
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */
   readNote?(name: string): Promise<Uint8Array | undefined>;
+  /**
+   * Tells the storage the highest version of the format `paxakos/storage` that it may use, because the processes that may open it next read no other.
+   * The storage converts its data, upwards or back, after the snapshots that were passed before. A failure poisons it, and reaches `onFailure`.
+   */
+  useFormat?(versionMax: number): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */
   close(): Promise<void>;
 }

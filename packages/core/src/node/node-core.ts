@@ -185,6 +185,8 @@ export class NodeCore {
       applier: this.applier,
       driver: this.driver,
       isStopping: () => this.#stopped !== undefined,
+      // No message announces that an old member was removed, or that the note of a silent one counts.
+      beforeSave: () => this.formats.guideStorage(),
       emit: (event) => this.emit(event),
       onFailure: (error) => this.#fail(error),
     });

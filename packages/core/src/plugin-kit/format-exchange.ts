@@ -9,6 +9,12 @@ export const formatsChannel = 'formats';
 export const formatsMax = 64;
 export const formatNameBytesMax = 64;
 
+/**
+ * The format that says how a storage may arrange its data. It has the versions 1 and 8: `formatVersionMax` limits all formats with one
+ * number, and 7 must keep the way back to release 0.5 open.
+ */
+export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
+
 /** The delay before a question is repeated, in milliseconds. It doubles, because an old peer never answers. */
 const askMsMin = 150;
 const askMsMax = 10_000;

@@ -16,7 +16,13 @@ export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checke
 export { cleanNames, type TypedNames } from './clean-names.ts';
 export { DueQueue } from './due-queue.ts';
 export { Estimate } from './estimate.ts';
-export { FormatExchange, formatsChannel, markedVersionOf, unknownVersionText } from './format-exchange.ts';
+export {
+  FormatExchange,
+  formatsChannel,
+  markedVersionOf,
+  storageFormat,
+  unknownVersionText,
+} from './format-exchange.ts';
 export { forwardedEntry } from './forwarded-entry.ts';
 export { isSmallValue } from './is-small-value.ts';
 export { OutcomeSlot } from './outcome-slot.ts';

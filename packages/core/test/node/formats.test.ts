@@ -1,9 +1,11 @@
 // Goal: nodes learn which formats the others read, and report versions that they cannot read. Method: decorations that declare formats,
 // on a virtual network. A node that drops the messages of the exchange stands for a release without it.
 import test from 'ava';
-import { type Communicator, defineDecoration, type Format, overTransport } from '../../src/index.ts';
+import { type Communicator, defineDecoration, type Format, type Message, overTransport } from '../../src/index.ts';
 import { SessionTable } from '../../src/node/apply/session-table.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
+
+const isOfExchange = (message: Message): boolean => message.type === 'channel' && message.channel === 'formats';
 
 class FormatCluster extends TestCluster {
   readonly formats = new Map<string, Format>();
@@ -24,10 +26,12 @@ class FormatCluster extends TestCluster {
     const communicator: Communicator = {
       open: (self, life, deliver) =>
         inner.open(self, life, (sender, message) => {
-          if (message.type !== 'channel' || message.channel !== 'formats') deliver(sender, message);
+          if (!isOfExchange(message)) deliver(sender, message);
         }),
       setCluster: (cluster) => inner.setCluster(cluster),
-      send: (to, message) => inner.send(to, message),
+      send: (to, message) => {
+        if (!isOfExchange(message)) inner.send(to, message);
+      },
       onTrouble: (listener) => inner.onTrouble(listener),
       onTransfer: (listener) => inner.onTransfer(listener),
       close: () => inner.close(),

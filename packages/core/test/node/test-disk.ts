@@ -22,6 +22,8 @@ export type DiskMode = 'works' | 'fails' | 'failsSnapshots' | 'throws' | 'hangs'
 /** An in-memory disk that keeps all synced records if its node crashes, and that can fail or hang. */
 export class TestDisk {
   readonly notes: Map<string, Uint8Array> = new Map();
+  /** The arguments of `useFormat`. */
+  readonly formats: number[] = [];
   mode: DiskMode = 'works';
   /** The number of appends that have been synced. */
   syncs = 0;
@@ -112,6 +114,10 @@ class DiskStorage implements Storage {
 
   async writeNote(name: string, bytes: Uint8Array): Promise<void> {
     if (!this.#isDead) this.#disk.notes.set(name, bytes);
+  }
+
+  async useFormat(versionMax: number): Promise<void> {
+    this.#disk.formats.push(versionMax);
   }
 
   async readNote(name: string): Promise<Uint8Array | undefined> {

@@ -362,7 +362,7 @@ export class SimulatedDisk {
  * storage cannot distinguish damage there from a write that was cut off.
  */
 function endOf(path: string, file: SimulatedFile): number {
-  return path.endsWith('.snap') ? file.durableLength : file.lastWriteAt;
+  return /\.(snap|state)$/.test(path) ? file.durableLength : file.lastWriteAt;
 }
 
 function codeError(code: string): Error {

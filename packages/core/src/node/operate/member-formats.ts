@@ -3,7 +3,13 @@ import { TroubleCounter } from '../../communicator/trouble-counter.ts';
 import type { Format, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { InvalidError, UpgradeError } from '../../contracts/index.ts';
 import { formatNameBytesMax, formatsMax } from '../../plugin-kit/format-exchange.ts';
-import { checkedInteger, FormatExchange, formatsChannel, unknownVersionText } from '../../plugin-kit/index.ts';
+import {
+  checkedInteger,
+  FormatExchange,
+  formatsChannel,
+  storageFormat,
+  unknownVersionText,
+} from '../../plugin-kit/index.ts';
 import { FormatMemory } from './format-memory.ts';
 import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
@@ -22,6 +28,8 @@ export class MemberFormats {
   readonly #troubles: TroubleCounter;
   /** The versions that the code of this node reads. The `formatVersionMax` option lowers only those that it tells its peers. */
   readonly #readable = new Map<string, number>();
+  /** The version that the storage was last told; 0 if none. It is `undefined` until the standbys count. */
+  #ofStorage: number | undefined;
 
   constructor(parts: NodeParts, versions: MemberVersions) {
     const { communicator, options, view } = parts;
@@ -32,7 +40,8 @@ export class MemberFormats {
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
     );
     this.#memory = new FormatMemory(parts);
-    const stored = { ...options.state.formats, ...(options.version > 1 && { version: options.version }) };
+    const own = { ...options.state.formats, ...(options.version > 1 && { version: options.version }) };
+    const stored = { ...own, [storageFormat.name]: storageFormat.version };
     this.#stored = Object.keys(stored);
     for (const [name, version] of Object.entries(stored)) this.declare(name, version);
   }
@@ -45,7 +54,30 @@ export class MemberFormats {
     const revise = (): void => this.#exchange.revise(new Map(this.#stored.map((name) => [name, readByAll(name)])));
     await this.#memory.load();
     revise();
-    return standbys.onChange(revise);
+    this.#ofStorage = 0;
+    await this.#tellStorage();
+    return standbys.onChange(() => {
+      revise();
+      this.guideStorage();
+    });
+  }
+
+  /** Lets the storage follow the oldest member or standby, so that each can be rolled back for as long as another one is old (H115). */
+  guideStorage(): void {
+    // The storage reports its failure.
+    this.#tellStorage()?.catch(() => {});
+  }
+
+  /** A silent member moves the storage in neither direction, or each restart would convert it twice. */
+  #tellStorage(): Promise<void> | undefined {
+    if (this.#ofStorage === undefined) return undefined;
+    const { options, view } = this.#parts;
+    const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat.name));
+    const lowest = Math.min(...versions.filter((version) => version !== undefined));
+    if (lowest === this.#ofStorage || (lowest === storageFormat.version && versions.includes(undefined)))
+      return undefined;
+    this.#ofStorage = lowest;
+    return options.storage.useFormat?.(lowest);
   }
 
   /** Returns the lowest option `version` of a member and its standbys; `undefined` if the member has not declared it. */
@@ -91,7 +123,9 @@ export class MemberFormats {
     if (isOwn && (sender.cluster ?? clusterId) === clusterId) this.#exchange.receive(sender, message.bytes, isPeer);
     else if (isPeer) this.#exchange.note(sender);
     const told = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
-    if (told) this.#memory.keep(sender.id, new Map([...told].filter(([name]) => this.#stored.includes(name))));
+    if (told === undefined) return isOwn;
+    this.#memory.keep(sender.id, new Map([...told].filter(([name]) => this.#stored.includes(name))));
+    this.guideStorage();
     return isOwn;
   }
 

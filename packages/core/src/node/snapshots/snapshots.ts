@@ -19,6 +19,7 @@ export interface SnapshotsParts {
   readonly applier: Applier;
   readonly driver: Driver;
   readonly isStopping: () => boolean;
+  readonly beforeSave: () => void;
   readonly emit: (event: PaxakosEvent) => void;
   readonly onFailure: (error: unknown) => void;
 }
@@ -129,7 +130,8 @@ export class Snapshots {
 
   /** Stores a snapshot, unless `isReplaced` returns true before it is complete. */
   async #save(snapshot: Snapshot, isReplaced: () => boolean): Promise<void> {
-    const { onFailure, options, replica } = this.#parts;
+    const { beforeSave, onFailure, options, replica } = this.#parts;
+    beforeSave();
     const { members, epochs } = replica.view.window;
     const hasPeers = [members, ...epochs.map((epoch) => epoch.members)].some((all) =>
       all.some(({ id }) => id !== options.id),
