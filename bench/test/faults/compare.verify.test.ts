@@ -84,7 +84,7 @@ test('bench: the size of a log includes its folders, but no snapshot, and no zer
   await using scope = new Scope();
   await writeFile(join(scope.directory, 'segment'), Uint8Array.of(1, 0, 1, 0, 0));
   await writeFile(join(scope.newDirectory(), 'log'), 'text');
-  await writeFile(join(scope.directory, 'snapshot-0000000000000003.snap'), 'state');
+  await writeFile(join(scope.directory, 'snapshot-0000000000000003.state'), 'state');
   t.is(usedBytesIn(scope.directory), 7);
 });
 

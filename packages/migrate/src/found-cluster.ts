@@ -12,6 +12,7 @@ import {
 } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { fsStorage } from '@paxakos/storage-fs';
+import { deleteClaims } from '@paxakos/storage-fs/shared';
 import { encodeBackup } from './encode-backup.ts';
 import type { RecoveredState } from './recover-state.ts';
 
@@ -53,6 +54,7 @@ export async function foundCluster(recovered: RecoveredState, directoryOf: (id: 
         'a new node has stored no snapshot: check the disk, and migrate again',
       );
   }
+  for (const { id } of voters) await deleteClaims(directoryOf(id));
 }
 
 function startFounder(

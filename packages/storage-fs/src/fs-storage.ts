@@ -1,5 +1,6 @@
 import type { Storage } from '@paxakos/core/contracts';
 import { useNativeBytes } from '@paxakos/core/plugin-kit';
+import { hideFromGit } from './directory/git-ignore.ts';
 import { fileThreads } from './files/file-threads.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { checkWait, type DirectoryWait } from './lock/directory-wait.ts';
@@ -42,5 +43,12 @@ export function fsStorage(
     fileThreads.isSparing = false;
     return find();
   };
-  return new StableStorage(nodeFileSystem, { ...checked, directory: expected, locate, wait, pool: fileThreads.pool });
+  return new StableStorage(nodeFileSystem, {
+    ...checked,
+    directory: expected,
+    locate,
+    prepare: hideFromGit,
+    wait,
+    pool: fileThreads.pool,
+  });
 }

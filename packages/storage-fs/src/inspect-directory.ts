@@ -31,14 +31,14 @@ export async function inspectDirectory(directory: string): Promise<InspectedDire
   if ((await probeSocket(directory)) === 'answers')
     throw new StorageError('PAXAKOS_STORAGE_LOCKED', `${directory} is in use by a running node: stop the node first`);
   await refuseEarlyFormat(nodeFileSystem, directory);
-  const { hasBackup, isClean, segments, snapshot, tornEnd } = await recoverLog(nodeFileSystem, directory, 0);
+  const { hasBackup, isClean, segments, snapshot, tornEnd, version } = await recoverLog(nodeFileSystem, directory, 0);
   const captured = segments.map((segment) => ({ segment, blocks: segment.blocks() }));
   const nothing = async (): Promise<void> => {};
   return {
     isClean,
     tornBytes: Math.max(0, tornEnd - (segments.at(-1)?.endOffset ?? 0)),
-    snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot).open()?.read(),
-    ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(nodeFileSystem, directory) }),
+    snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot, version).open()?.read(),
+    ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(nodeFileSystem, directory, version) }),
     records: readRecords(nodeFileSystem, captured, { position: snapshot?.position ?? 1 }, () => {}, nothing),
   };
 }

@@ -9,14 +9,16 @@ import { nodeFileSystem } from './files/node-file-system.ts';
 import { segmentNumber } from './log/segment.ts';
 import type { Located } from './stable-storage.ts';
 
+export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { hasAddressRoom } from './files/address-room.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
+export { deleteClaims } from './lock/claim-file.ts';
 export { holderOf } from './lock/directory-lock.ts';
 export { isLifeSocket, type LifeSocket, lifeStateOf, openLifeSocket } from './lock/life-socket.ts';
 export { exists as processExists } from './lock/liveness-of.ts';
 export { listenIn, type SocketServer, stateOf, watchSocket } from './lock/socket-file.ts';
 export { withShortPath } from './lock/with-short-path.ts';
-export { placedBackup } from './snapshots/placed-backup.ts';
+export { type PlacedFile, placedBackup, placedFence } from './snapshots/placed-backup.ts';
 
 /** The folder in which the replicas of a directory meet, and the files there that the command line uses. Releases meet under these names. */
 export const replicaNames = { folder: 'replicas', operatorSocket: 'admin.sock', starter: 'starting.pid' } as const;

@@ -1,4 +1,4 @@
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type {
   LogRecord,
   RoundNum,
@@ -11,11 +11,16 @@ import type {
   StoredSnapshot,
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
+import { type DirectoryVersion, latestVersion } from './directory/directory-version.ts';
 import { notePath, readNote, writeNote } from './directory/note-file.ts';
 import type { DirectoryLock, FileSystem } from './files/file-system.ts';
 import { makeDirectories } from './files/make-directories.ts';
+import { removeIfThere } from './files/remove-if-there.ts';
+import { Turns } from './files/turns.ts';
+import { copiedDirectory } from './lock/copied-claim.ts';
 import { type DirectoryWait, waitForLock } from './lock/directory-wait.ts';
 import { guardedFiles, withChecks } from './lock/guarded-files.ts';
+import type { Fence } from './log/fence.ts';
 import { LogWriter } from './log/log-writer.ts';
 import { type RecordSelection, readRecords, type SegmentBlocks } from './log/read-records.ts';
 import { type RecoveredLog, recoverLog } from './log/recover-log.ts';
@@ -23,10 +28,10 @@ import { countDropped, type RetentionLimits } from './log/retention.ts';
 import type { Block, Segment } from './log/segment.ts';
 import { scanSkipped } from './log/skip-covered.ts';
 import { Setbacks } from './setbacks.ts';
-import { placedBackup, readPlacedBackup } from './snapshots/placed-backup.ts';
+import { readPlacedBackup } from './snapshots/placed-backup.ts';
 import { writeSnapshot } from './snapshots/snapshot-file.ts';
 import { SnapshotStore } from './snapshots/snapshot-store.ts';
-import { codeOf, storageErrors } from './storage-errors.ts';
+import { storageErrors } from './storage-errors.ts';
 
 /** The options of a `StableStorage`. `checkedOptions` has checked them, and filled in the defaults. */
 export interface StableStorageOptions {
@@ -37,6 +42,8 @@ export interface StableStorageOptions {
   readonly retainsOnlyForPeers?: boolean;
   /** Runs before the directory is locked. May choose another directory than `directory`, or refuse it. */
   readonly locate?: () => Promise<Located>;
+  /** Runs before the first change to the log. */
+  readonly prepare?: (directory: string) => Promise<void>;
   readonly wait?: DirectoryWait | undefined;
   readonly pool?: { readonly waitMs: number };
 }
@@ -55,6 +62,7 @@ interface OpenLog {
   readonly logId: Uint8Array;
   readonly writer: LogWriter;
   readonly snapshots: SnapshotStore;
+  readonly fence: Fence;
 }
 
 const recordBytesMax = 2 ** 31 - 1;
@@ -73,13 +81,13 @@ export class StableStorage implements Storage {
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
   #onProgress: ((progress: StorageProgress) => void) | undefined;
   /** The trouble that `open` has found. */
-  #found: StorageTrouble | undefined;
+  #found: StorageTrouble[] = [];
   #defersChanges = false;
   #hasBackup = false;
-  /** Resolves when the last snapshot is stored. Snapshots are stored one after another. */
-  #saving: Promise<void> = Promise.resolve();
-  /** The same for notes, which need not wait for a snapshot. */
-  #noting: Promise<void> = Promise.resolve();
+  /** The snapshots that are stored, and the changes of their names. */
+  readonly #saving = new Turns();
+  /** Notes need not wait for a snapshot. */
+  readonly #noting = new Turns();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
   readonly #dropped = new Set<Segment>();
 
@@ -114,7 +122,7 @@ export class StableStorage implements Storage {
 
   onTrouble(listener: (trouble: StorageTrouble) => void): void {
     this.#onTrouble = listener;
-    if (this.#found !== undefined) this.#report(this.#found);
+    for (const trouble of this.#found) this.#report(trouble);
   }
 
   onProgress(listener: ((progress: StorageProgress) => void) | undefined): void {
@@ -157,9 +165,26 @@ export class StableStorage implements Storage {
     const position = log.writer.nextSequence;
     const { retain, retainsOnlyForPeers } = this.#options;
     const limits = retainsOnlyForPeers === true && cluster?.hasPeers === false ? { entries: 0, bytes: 0 } : retain;
-    const saved = this.#saving.then(() => this.#save(log, snapshot, position, limits));
-    this.#saving = saved.catch(() => {});
-    await saved;
+    await this.#saving.run(() => this.#save(log, snapshot, position, limits));
+  }
+
+  async useFormat(versionMax: number): Promise<void> {
+    const log = this.#opened();
+    await this.#saving.run(() => this.#convert(log, versionMax < latestVersion ? 1 : latestVersion));
+  }
+
+  /** The fence stands for as long as an earlier release would miss a snapshot. */
+  async #convert({ fence, snapshots, writer }: OpenLog, version: DirectoryVersion): Promise<void> {
+    if (version === snapshots.version) return;
+    try {
+      await writer.append([]);
+      if (version === latestVersion) await fence.set(version);
+      await snapshots.rename(version);
+      await fence.set(version);
+    } catch (error) {
+      this.#fail(error);
+      throw writer.failure;
+    }
   }
 
   async openSnapshot(): Promise<StoredSnapshot | undefined> {
@@ -194,13 +219,11 @@ export class StableStorage implements Storage {
 
   async writeNote(name: string, bytes: Uint8Array): Promise<void> {
     const [{ files }, path] = [this.#opened(), notePath(this.#directory, name)];
-    const written = this.#noting.then(() => writeNote(files, path, bytes));
-    this.#noting = written.catch(() => {});
-    await written;
+    await this.#noting.run(() => writeNote(files, path, bytes));
   }
 
   async readNote(name: string): Promise<Uint8Array | undefined> {
-    await this.#noting;
+    await this.#noting.ended;
     return await readNote(this.#opened().files, notePath(this.#directory, name));
   }
 
@@ -226,10 +249,15 @@ export class StableStorage implements Storage {
         this.#onProgress?.({ step: 'checkLog', bytes: scanned * segmentBytes, bytesTotal: total * segmentBytes }),
       );
       const setbacks = new Setbacks(this.#directory, (trouble) => this.#report(trouble));
-      const writer = new LogWriter(files, lock, this.#directory, recovered, segmentBytes, setbacks);
+      const repair: RecoveredLog['repair'] = async () => {
+        await this.#options.prepare?.(this.#directory);
+        return await recovered.repair();
+      };
+      const writer = new LogWriter(files, lock, this.#directory, { ...recovered, repair }, segmentBytes, setbacks);
       if (!this.#defersChanges) await writer.begin();
-      const snapshots = new SnapshotStore(files, this.#directory, recovered.snapshot);
-      this.#log = { lock, files, logId: recovered.logId, writer, snapshots };
+      const snapshots = new SnapshotStore(files, this.#directory, recovered.snapshot, recovered.version);
+      this.#log = { lock, files, logId: recovered.logId, writer, snapshots, fence: recovered.fence };
+      if (lock.isOfCopy === true) this.#find(copiedDirectory(this.#directory));
       return { ...this.#stored(recovered), ...(lock.holders && { holders: lock.holders }) };
     } catch (error) {
       await lock?.release().catch(() => {});
@@ -239,7 +267,7 @@ export class StableStorage implements Storage {
 
   #lock(): Promise<DirectoryLock> {
     const { wait } = this.#options;
-    const lock = (): Promise<DirectoryLock> => this.#files.lock(this.#directory, (error) => this.#lost(error));
+    const lock = (): Promise<DirectoryLock> => this.#files.lock(this.#directory, (error) => this.#fail(error));
     return wait === undefined ? lock() : waitForLock(this.#directory, lock, wait, this.#closed.signal);
   }
 
@@ -247,8 +275,13 @@ export class StableStorage implements Storage {
     const located = await this.#options.locate?.();
     if (located === undefined) return;
     this.#directory = located.directory;
-    this.#found = located.trouble;
-    if (this.#found !== undefined) this.#report(this.#found);
+    this.#found = [];
+    if (located.trouble !== undefined) this.#find(located.trouble);
+  }
+
+  #find(trouble: StorageTrouble): void {
+    this.#found.push(trouble);
+    this.#report(trouble);
   }
 
   #report(trouble: StorageTrouble): void {
@@ -260,19 +293,19 @@ export class StableStorage implements Storage {
   }
 
   /** If the directory is lost while the storage opens, `open` or the first append fails at its own check. */
-  #lost(error: StorageError): void {
+  #fail(error: unknown): void {
     const failure = this.#log?.writer.poison(error);
     if (failure !== undefined) this.#onFailure?.(failure);
   }
 
-  #stored({ hasBackup, retainedFrom, snapshot, segments }: RecoveredLog): StoredLog {
+  #stored({ hasBackup, retainedFrom, snapshot, segments, version }: RecoveredLog): StoredLog {
     const position = snapshot?.position ?? 1;
     this.#retainedFrom = retainedFrom;
     const captured = segments
       .filter((segment) => segment.endSequence > position)
       .map((segment) => ({ segment, blocks: segment.blocks() }));
     this.#hasBackup = hasBackup;
-    const backup = hasBackup && snapshot === undefined && { backup: this.#readBackup() };
+    const backup = hasBackup && snapshot === undefined && { backup: this.#readBackup(version) };
     const bytesTotal = captured.flatMap(({ blocks }) => blocks).reduce((sum, { offset, end }) => sum + end - offset, 0);
     let bytes = 0;
     const onBlock = ({ offset, end }: Block): void => {
@@ -282,9 +315,9 @@ export class StableStorage implements Storage {
     return { records: this.#read(captured, { position }, onBlock), ...backup };
   }
 
-  async *#readBackup(): AsyncGenerator<Uint8Array> {
+  async *#readBackup(version: DirectoryVersion): AsyncGenerator<Uint8Array> {
     try {
-      yield* this.#counted('readSnapshot', readPlacedBackup(this.#files, this.#directory));
+      yield* this.#counted('readSnapshot', readPlacedBackup(this.#files, this.#directory, version));
     } catch (error) {
       throw storageErrors.failed(this.#directory, error);
     }
@@ -339,7 +372,7 @@ export class StableStorage implements Storage {
       let dropped: readonly Segment[] = [];
       const { round } = snapshot;
       const identity = { logId, number: snapshots.lastNumber + 1 };
-      const header = await writeSnapshot(files, this.#directory, identity, data(), () => {
+      const header = await writeSnapshot(files, snapshots.pathOf(identity.number), identity, data(), () => {
         dropped = writer.segments.slice(0, countDropped(writer.segments, round, position, limits));
         const { number, firstFrame, firstSequence } = writer.segments[dropped.length] as Segment;
         const retainedFrom = Math.max(this.#retainedFrom, ...dropped.map(({ highestRound }) => highestRound + 1));
@@ -349,7 +382,7 @@ export class StableStorage implements Storage {
       writer.segments.splice(0, dropped.length);
       for (const segment of dropped) this.#dropped.add(segment);
       await snapshots.replace(header);
-      if (this.#hasBackup) await this.#removeIfThere(join(this.#directory, placedBackup.name));
+      if (this.#hasBackup) await snapshots.removeBackup();
       this.#hasBackup = false;
       await Promise.all(dropped.map((segment) => this.#deleteIfUnread(segment)));
     } catch (error) {
@@ -361,15 +394,8 @@ export class StableStorage implements Storage {
   /** Deletes the file of a dropped segment when no reader needs it. If that fails, the next `open` deletes it. */
   async #deleteIfUnread(segment: Segment): Promise<void> {
     if (segment.readers > 0 || !this.#dropped.delete(segment)) return;
-    await this.#removeIfThere(segment.path);
-  }
-
-  async #removeIfThere(path: string): Promise<void> {
-    try {
-      await this.#log?.files.remove(path);
-    } catch (error) {
-      if (codeOf(error) !== 'ENOENT') throw error;
-    }
+    const { fence, files } = this.#log as OpenLog;
+    await (segment.number === 1 ? fence.dropRecords() : removeIfThere(files, segment.path));
   }
 
   async #close(): Promise<void> {
@@ -377,8 +403,8 @@ export class StableStorage implements Storage {
     await this.#opening?.catch(() => {});
     const log = this.#log;
     if (log === undefined) return;
-    await this.#saving;
-    await this.#noting;
+    await this.#saving.ended;
+    await this.#noting.ended;
     await log.writer.close();
     await log.lock.release();
   }

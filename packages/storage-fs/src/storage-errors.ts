@@ -7,8 +7,8 @@ function corrupt(path: string, offset: number, what: string): StorageError {
 }
 
 /** Returns the error for a file of an unknown version. */
-function unknownVersion(path: string, version: number, known: number): StorageError {
-  const message = `${path} has format version ${version}, but this release reads version ${known}: start the release that wrote it`;
+function unknownVersion(path: string, version: number, known: readonly number[]): StorageError {
+  const message = `${path} has format version ${version}, but this release reads version ${known.join(' or ')}: start the release that wrote it`;
   return new StorageError('PAXAKOS_STORAGE_VERSION', message);
 }
 

@@ -1,7 +1,7 @@
 // Goal: `directory` is read as people type it, and data under a name that an earlier release took literally keeps opening. Method: open
 // storages in an empty working directory with its own home directory. The tests are serial, because they change both.
-import { mkdir, readdir, realpath } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { mkdir, readdir, realpath, symlink, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Storage, StorageTrouble } from '@paxakos/core/contracts';
 import test, { type ExecutionContext } from 'ava';
@@ -15,6 +15,7 @@ const segmentBytes = 4_096;
 async function enterFolder(t: ExecutionContext): Promise<string> {
   const folder = await realpath(await temporaryDirectory(t));
   process.chdir(folder);
+  process.argv[1] = join(folder, 'program.js');
   Object.assign(process.env, { HOME: join(folder, 'home') });
   return folder;
 }
@@ -129,3 +130,47 @@ test.serial(
     });
   },
 );
+
+/** The program, the folder in which it is started, its `directory`, and the package that a warning must name. */
+const starts: readonly (readonly [string, string, string, string?])[] = [
+  ['shop/sell.js', '.', 'data', 'shop'],
+  ['shop/sell', '.', './data/a', 'shop'],
+  ['shop', '.', 'shop-data', 'shop'],
+  ['shop/src/sell.js', 'shop', '../data', 'shop'],
+  ['shop/node_modules/.bin/tool', 'other', 'data', 'shop'],
+  ['other/bundle.js', '.', 'data', 'other'],
+  ['current/sell.js', '.', 'data', 'shop'],
+  ['current/sell.js', 'current', 'data'],
+  ['shop/sell.js', '.', 'shop/data'],
+  ['shop/src/sell.js', 'shop', 'data'],
+  ['shop/dist/sell.js', 'shop', 'data'],
+  ['shop/.next/server.js', 'shop', 'data'],
+  ['shop/node_modules/tool/cli.js', 'shop', 'data'],
+  ['other/node_modules/tool/cli.js', '.', 'data'],
+  ['shop/sell.js', '.', '@/data'],
+  ['shop/sell.js', '.', '~/data'],
+];
+
+for (const [program, cwd, directory, home] of starts)
+  test.serial(
+    `H116 directory: ${program} in ${cwd} ${home ? 'warns' : 'says nothing'} of a new ${directory}`,
+    async (t) => {
+      const folder = await enterFolder(t);
+      const manifests = ['shop', 'shop/dist', 'shop/.next', 'shop/node_modules/tool'].map(
+        (each) => `${each}/package.json`,
+      );
+      for (const file of [...manifests, 'other/bundle.js', 'shop/src/sell.js', 'shop/node_modules/.bin/tool']) {
+        await mkdir(dirname(file), { recursive: true });
+        await writeFile(file, '{}');
+      }
+      await mkdir('other/node_modules/tool', { recursive: true });
+      await symlink('shop', 'current');
+      process.argv[1] = join(folder, program);
+      process.chdir(cwd);
+      const { name, warnings } = await open(directory.replace('@', folder));
+      if (home === undefined) t.is(warnings, '');
+      else
+        t.true(warnings.includes(`that is "${name}", outside the program's folder "${join(folder, home)}"`), warnings);
+      t.like(await open(directory.replace('@', folder)), { warnings: '' }, 'the directory has data now');
+    },
+  );

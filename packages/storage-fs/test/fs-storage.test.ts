@@ -78,7 +78,11 @@ test('open: can be called again after a failure', async (t) => {
 
 test('H39 open removes the files that a crash left incomplete, and no others', async (t) => {
   const directory = await temporaryDirectory(t);
-  const drafts = ['log-0000000000000002.seg.tmp', 'snapshot-0000000000000001.snap.tmp'];
+  const drafts = [
+    'log-0000000000000002.seg.tmp',
+    'snapshot-0000000000000001.snap.tmp',
+    'snapshot-0000000000000002.state.tmp',
+  ];
   for (const name of [...drafts, 'notes.txt']) await writeFile(join(directory, name), 'half');
   const storage = fsStorage({ directory });
   const { snapshot } = await openedLog(storage);
@@ -102,7 +106,7 @@ test('retain: the old segments of a long log are deleted', async (t) => {
   await storage.close();
   const names = await readdir(directory);
   t.true(names.filter((name) => name.endsWith('.seg')).length <= 4, names.join());
-  t.is(names.filter((name) => name.endsWith('.snap')).length, 1);
+  t.is(names.filter((name) => name.endsWith('.state')).length, 1);
   t.true(storage.retainedFrom > 4_000 && storage.retainedFrom <= 4_901, `${storage.retainedFrom}`);
 });
 

@@ -15,7 +15,7 @@ import { SimulatedDisk } from './simulated-disk.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 const segment = 'log-0000000000000001.seg';
-const snapshot = 'snapshot-0000000000000001.snap';
+const snapshot = 'snapshot-0000000000000001.state';
 const create = () => ({ apply: () => {}, freeze: () => 'state' });
 const refuse = (): never => {
   throw new TransportError('refused');

@@ -114,7 +114,9 @@ test('H103 a snapshot drops skipped segments, and the log opens at the first one
 
 test('H103 the only member of a cluster retains no old segment, unless the option retain says so', async (t) => {
   const segmentsOf = async (disk: SimulatedDisk) =>
-    (await disk.list(directory)).filter((name) => name.endsWith('.seg'));
+    (await disk.list(directory)).filter(
+      (name) => name.endsWith('.seg') && disk.bytes(`${directory}/${name}`).length > 512,
+    );
   const alone = await makeLog(false);
   t.true((await segmentsOf(alone)).length <= 2);
   await (await started(alone)).close();

@@ -1,6 +1,6 @@
 // A result is written under another name first, so that it appears complete or not at all.
 import { randomBytes } from 'node:crypto';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dieOf } from '../terminal/die-of-signal.ts';
@@ -36,4 +36,17 @@ export async function withDrafts<Result>(
     remove();
     for (const signal of signals) process.off(signal, onSignal);
   }
+}
+
+export type Move = readonly [from: string, to: string];
+
+/** Makes all moves or none. It is synchronous, so that no handler of a signal runs in between. */
+export function moveAll(moves: readonly Move[]): void {
+  for (const [at, move] of moves.entries())
+    try {
+      renameSync(...move);
+    } catch (error) {
+      for (const [from, to] of moves.slice(0, at)) renameSync(to, from);
+      throw error;
+    }
 }

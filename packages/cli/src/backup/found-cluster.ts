@@ -4,6 +4,7 @@ import { type Codec, createNode, jsonCodec, type Member, type PaxakosNode } from
 import { memoryNetwork } from '@paxakos/core/memory';
 import type { SnapshotImage } from '@paxakos/core/protocol';
 import { fsStorage } from '@paxakos/storage-fs';
+import { deleteClaims } from '@paxakos/storage-fs/shared';
 import { CommandError } from '../command-error.ts';
 import type { BackupFile } from './backup-file.ts';
 
@@ -65,6 +66,7 @@ export async function foundCluster(
     if (stopped.value === undefined)
       throw new CommandError('a member has stored no snapshot: check the disk, and restore again');
   }
+  for (const { directory } of founders) await deleteClaims(directory);
 }
 
 async function founded(nodes: readonly PaxakosNode[]): Promise<void> {

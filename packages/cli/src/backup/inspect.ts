@@ -37,7 +37,7 @@ function withAdvice(cause: unknown): never {
 /** Resolves to true if a directory contains files of a storage. */
 export async function hasLog(directory: string): Promise<boolean> {
   const names = await readdir(directory);
-  return names.some((name) => /^(log-\d{16}\.seg|snapshot-\d{16}\.snap|synced-\d+)$/.test(name));
+  return names.some((name) => /^(log-\d{16}\.seg|snapshot-\d{16}\.(snap|state)|synced-\d+)$/.test(name));
 }
 
 async function inspectNode(path: string, given: OutputArguments): Promise<void> {

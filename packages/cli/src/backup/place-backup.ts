@@ -1,12 +1,20 @@
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { giveToOwner, makeDirectory, placedBackup, shareFile } from '@paxakos/storage-fs/shared';
+import {
+  giveToOwner,
+  hideFromGit,
+  makeDirectory,
+  type PlacedFile,
+  placedBackup,
+  placedFence,
+  shareFile,
+} from '@paxakos/storage-fs/shared';
 import { writeError } from '../command-error.ts';
 import { sizeOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import type { BackupFile } from './backup-file.ts';
-import { withDrafts } from './drafts.ts';
+import { moveAll, withDrafts } from './drafts.ts';
 import { checkTargets } from './restore-targets.ts';
 import { formerDirectory, tellOwner } from './restored-owner.ts';
 
@@ -25,28 +33,41 @@ export async function placeBackup(file: BackupFile, directory: string): Promise<
     await makeDirectory(resolve(directory));
     await giveToOwner(resolve(directory), former);
   }
-  await withDrafts([directory], async (drafts) => {
-    const draft = drafts[0] as string;
+  await withDrafts([directory, directory], async (drafts) => {
+    const [fence, backup] = drafts as [string, string];
     const describe = (): string => `writing ${directory}: ${sizeOf(file.bytesRead)} processed`;
-    await withProgress(describe, copy(file, draft)).catch((cause: unknown) => {
+    const writeBoth = async (): Promise<void> => {
+      await write(fence, placedFence, [], former);
+      await write(backup, placedBackup, file.chunks(), former);
+    };
+    await withProgress(describe, writeBoth()).catch((cause: unknown) => {
       throw writeError(directory, cause);
     });
-    await shareFile(draft);
-    await giveToOwner(draft, former);
     // A node may have started there meanwhile.
     await checkPlace(directory, drafts);
-    renameSync(draft, join(directory, placedBackup.name));
+    moveAll([
+      [fence, join(directory, placedFence.name)],
+      [backup, join(directory, placedBackup.name)],
+    ]);
+    await hideFromGit(directory);
   });
   tellOwner(directory, join(directory, placedBackup.name));
 }
 
-async function copy(file: BackupFile, path: string): Promise<void> {
+async function write(
+  path: string,
+  { header }: PlacedFile,
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  former: string | undefined,
+): Promise<void> {
   const handle = await open(path, 'wx', 0o600);
   try {
-    await handle.writeFile(placedBackup.header);
-    for await (const chunk of file.chunks()) await handle.writeFile(chunk);
+    await handle.writeFile(header);
+    for await (const chunk of chunks) await handle.writeFile(chunk);
     await handle.sync();
   } finally {
     await handle.close();
   }
+  await shareFile(path);
+  await giveToOwner(path, former);
 }

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { gitIgnoreName } from '@paxakos/storage-fs/shared';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { hasLog } from './inspect.ts';
 
-/** File systems put these into an empty volume. */
-const volumeEntries: readonly string[] = ['lost+found', '.snapshot', '.zfs', '.DS_Store'];
+/** File systems put these into an empty volume, and `mv data/* data/.old` leaves the last one. */
+const volumeEntries: readonly string[] = ['lost+found', '.snapshot', '.zfs', '.DS_Store', gitIgnoreName];
 /** In a mounted volume, which cannot be renamed, the old files go into such a folder. */
 const isSetAside = (name: string): boolean => name.startsWith('.old');
 

@@ -1,15 +1,15 @@
-import { existsSync, readdirSync, renameSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Member } from '@paxakos/core';
 import type { SnapshotImage } from '@paxakos/core/protocol';
-import { makeDirectory, shareFile } from '@paxakos/storage-fs/shared';
+import { gitIgnoreName, makeDirectory, shareFile } from '@paxakos/storage-fs/shared';
 import { membersOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { type OutputArguments, print, say, sizeOf, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { BackupFile } from './backup-file.ts';
-import { withDrafts } from './drafts.ts';
+import { type Move, moveAll, withDrafts } from './drafts.ts';
 import { type Founder, foundCluster } from './found-cluster.ts';
 import { checkPlace, placeBackup } from './place-backup.ts';
 import { checkTargets } from './restore-targets.ts';
@@ -139,21 +139,11 @@ async function write(
   tellOwner(folder, founders[0]?.directory ?? folder);
 }
 
-type Move = readonly [from: string, to: string];
-
 /** The log comes last. After a crash in between, a node then refuses the directory as damaged. */
 function movesInto(draft: string, directory: string): readonly Move[] {
-  const names = readdirSync(draft).sort().reverse();
-  return names.map((name) => [join(draft, name), join(directory, name)]);
-}
-
-/** Makes all moves or none. It is synchronous, so that no handler of a signal runs in between. */
-function moveAll(moves: readonly Move[]): void {
-  for (const [at, move] of moves.entries())
-    try {
-      renameSync(...move);
-    } catch (error) {
-      for (const [from, to] of moves.slice(0, at)) renameSync(to, from);
-      throw error;
-    }
+  const names = readdirSync(draft).filter((name) => name !== gitIgnoreName || !existsSync(join(directory, name)));
+  return names
+    .sort()
+    .reverse()
+    .map((name) => [join(draft, name), join(directory, name)]);
 }

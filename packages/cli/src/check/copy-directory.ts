@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/inspect';
 
 /** Each kind of file describes no more than the later kinds contain. So a copy in this order looks like the directory after a crash. */
-const kinds = [/^outcomes$/, /^synced-\d+$/, /^snapshot-\d+\.snap$/, /^log-\d+\.seg$/];
+const kinds = [/^outcomes$/, /^synced-\d+$/, /^snapshot-\d+\.(snap|state)$/, /^log-\d+\.seg$/];
 /** A running member may delete a file meanwhile, or overtake the reader of its log. */
 const attemptsMax = 10;
 const pauseMs = 50;

@@ -112,6 +112,6 @@ test('inspect: reports a running node, a torn write and damage, and changes noth
   t.like(report, { node: 'a', cluster: 'shop\u001b[2J!', clusterId: node.clusterId, committed: node.round });
   t.true(report.tornBytes > 0);
   t.deepEqual(filesIn(directory), before);
-  change('.snap', 1_000_000);
+  change('.state', 1_000_000);
   t.like(await ran(t, ['inspect', directory]), { code: 8 });
 });

@@ -90,7 +90,7 @@ for (const entrance of cases(['replica', 'state'], ['member', 'serve'])) {
     const { data, write, limit, run } = shopOf(t, entrance);
     await run('book SIGKILL');
     // On a busy machine, the thread of a replica may store the state before its process gets to the signal.
-    const isStored = readdirSync(data).some((name) => name.endsWith('.snap'));
+    const isStored = readdirSync(data).some((name) => name.endsWith('.state'));
     limit('10');
     t.regex(await run('show SIGTERM'), isStored ? /shown \[40,/ : /"book" of round \d+ now returns another outcome/);
     limit('free');

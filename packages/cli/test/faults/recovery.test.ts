@@ -43,7 +43,7 @@ async function backedUp(t: ExecutionContext, ids: readonly string[]) {
 }
 
 function damage(directory: string): void {
-  const path = join(directory, readdirSync(directory).find((name) => name.endsWith('.snap')) ?? '');
+  const path = join(directory, readdirSync(directory).find((name) => name.endsWith('.state')) ?? '');
   writeFileSync(path, readFileSync(path).fill(7, 20, 30));
 }
 
@@ -76,7 +76,7 @@ test('a sole member: the remedy for damage is a restore, after which the unchang
     await replica.maps.config.set('kept', 8);
     await replica.stop();
   }
-  t.is(readdirSync(storage).filter((name) => name.endsWith('.snap')).length, 1);
+  t.is(readdirSync(storage).filter((name) => name.endsWith('.state')).length, 1);
 });
 
 test('restore --data: three machines restore one by one, and wait for one that was forgotten', async (t) => {

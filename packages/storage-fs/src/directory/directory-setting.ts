@@ -8,6 +8,7 @@ import { isAbsence } from '../lock/claim-file.ts';
 import type { Located } from '../stable-storage.ts';
 import { codeOf } from '../storage-errors.ts';
 import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
+import { isWithin, programPackage } from './program-package.ts';
 import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
 
 /**
@@ -82,11 +83,22 @@ export class DirectorySetting {
       );
     }
     const above = await nodeAbove(directory);
-    if (above === undefined) return { directory };
+    if (above === undefined) return await this.#locateNew(directory);
     const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
     const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
     // A program may keep further nodes inside the directory of its first one, and start them in any order.
     if (await holdsBackup(above)) throw this.#refusal(problem, remedy);
+    return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
+  }
+
+  /** Warns if a relative path has left the package of the program, whose data then probably lies elsewhere. */
+  async #locateNew(directory: string): Promise<Located> {
+    const isRelative = 'path' in this.#reading && !isAbsolute(this.#reading.path);
+    const home = isRelative ? await programPackage() : undefined;
+    if (home === undefined || isWithin(home, directory)) return { directory };
+    const problem = `from the current directory, that is ${showText(directory)}, outside the program's folder ${showText(home)}. It holds no data, so a node there begins empty`;
+    const remedy =
+      'if the data lies elsewhere, stop this process, and pass an absolute path or start it in that folder';
     return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
   }
 

@@ -11,12 +11,13 @@ import {
   snapshotHeaderBytes,
   startsWith,
   tableEntryBytes,
+  versionOffset,
   viewOf,
 } from '../log/format.ts';
 import { isWhole } from '../log/scan-segment.ts';
 import { segmentPath } from '../log/segment.ts';
-import { snapshotNumber, snapshotPath } from '../snapshots/snapshot-file.ts';
 import { storageErrors } from '../storage-errors.ts';
+import { backupNumber, snapshotPath, snapshotsAmong } from './directory-version.ts';
 
 /** An early snapshot has no blocks, so these bytes of core follow its header directly. */
 const earlySnapshotStart = Uint8Array.of(0x50, 0x58, 0x53, 0x97, 1);
@@ -32,15 +33,13 @@ export async function refuseEarlyFormat(files: FileSystem, directory: string): P
 }
 
 async function isEarly(files: FileSystem, directory: string): Promise<boolean> {
-  const newest = (await files.list(directory)).reduce(
-    (highest, name) => Math.max(highest, snapshotNumber(name) ?? 0),
-    0,
-  );
-  const file = await files.open(newest > 0 ? snapshotPath(directory, newest) : segmentPath(directory, 1), 'read');
+  const newest = snapshotsAmong(await files.list(directory)).findLast(({ number }) => number !== backupNumber);
+  const path = newest ? snapshotPath(directory, newest.number, newest.version) : segmentPath(directory, 1);
+  const file = await files.open(path, 'read');
   const head = await readFully(file, 0, headBytes).catch(() => new Uint8Array(snapshotHeaderBytes));
   await file.close();
-  if (viewOf(head).getUint32(8, true) !== formatVersion) return false;
-  if (newest === 0) return beginsWithEarlyIdentity(head);
+  if (viewOf(head).getUint32(versionOffset, true) !== formatVersion) return false;
+  if (newest === undefined) return beginsWithEarlyIdentity(head);
   return decodeSnapshotHeader(head) === undefined && startsWith(head.subarray(snapshotHeaderBytes), earlySnapshotStart);
 }
 

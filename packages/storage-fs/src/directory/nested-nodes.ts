@@ -2,15 +2,14 @@
 import { basename, dirname, join } from 'node:path';
 import { readdir } from '../files/file-calls.ts';
 import { segmentNumber } from '../log/segment.ts';
-import { placedBackup } from '../snapshots/placed-backup.ts';
-import { snapshotNumber } from '../snapshots/snapshot-file.ts';
+import { backupNumber, snapshotsAmong } from './directory-version.ts';
 
 /** The search below a directory ends after this many levels, or after this many names on one level. */
 const depthMax = 3;
 const namesMax = 500;
 
 export function isData(name: string): boolean {
-  return name === placedBackup.name || (segmentNumber(name) ?? snapshotNumber(name)) !== undefined;
+  return segmentNumber(name) !== undefined || snapshotsAmong([name]).length > 0;
 }
 
 const namesIn = (path: string): Promise<readonly string[]> => readdir(path).catch(() => []);
@@ -40,5 +39,5 @@ export async function nodeAbove(directory: string): Promise<string | undefined> 
 
 /** Resolves to true if a backup in `directory` waits for its node. */
 export async function holdsBackup(directory: string): Promise<boolean> {
-  return (await namesIn(directory)).includes(placedBackup.name);
+  return snapshotsAmong(await namesIn(directory)).some(({ number }) => number === backupNumber);
 }

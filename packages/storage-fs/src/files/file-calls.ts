@@ -38,6 +38,7 @@ export const mkdtemp = (prefix: string): Promise<string> => withPath('mkdtemp', 
 export const readdir = (path: string): Promise<string[]> => withPath('readdir', path);
 export const readText = (path: string): Promise<string> => withPath('readFile', path, 'utf8');
 export const readlink = (path: string): Promise<string> => withPath('readlink', path);
+export const realpath = (path: string): Promise<string> => withPath('realpath', path);
 export const removeTree = (path: string): Promise<void> => withPath('rm', path, { recursive: true, force: true });
 export const rename = (from: string, to: string): Promise<void> => withPath('rename', from, to);
 export const stat = (path: string): Promise<FileStats> => withPath('stat', path, exact);

@@ -19,6 +19,8 @@ export interface OpenFile {
 /** The exclusive lock on a directory. */
 export interface DirectoryLock {
   readonly holders?: StorageHolders;
+  /** True if the last holder had other files, from which these were copied. */
+  readonly isOfCopy?: boolean;
   /** See `DirectoryWait.onLock`. */
   readonly olderWaiters?: number;
   /** Called before the first change to the directory. Until then, `release` must leave the directory as the lock found it. */

@@ -16,7 +16,7 @@ import {
 import { shareFile } from '../files/share-file.ts';
 import { codeOf, isUnsupported } from '../storage-errors.ts';
 import { type Claimant, decodeClaimant, encodeClaimant } from './claimant.ts';
-import { encodeRelease } from './ended-holder.ts';
+import { encodeRelease, fileIdOf } from './ended-holder.ts';
 
 /** A claim in a directory. */
 export interface Claim {
@@ -52,14 +52,14 @@ export class ClaimFile {
   static async make(directory: string, number: bigint, self: Claimant): Promise<ClaimFile | undefined> {
     const path = claimPath(directory, number);
     const draft = join(directory, `claim-${self.id}.tmp`);
-    const text = encodeClaimant(self);
     try {
-      await writeFile(draft, text);
+      await writeFile(draft, '');
+      await writeFile(draft, encodeClaimant({ ...self, file: fileIdOf(await lstat(draft)) }));
       await shareFile(draft);
       // Earlier releases rely on a claim that appears with its complete text. They cannot run on a volume without hard links.
       await link(draft, path).catch(async (error: unknown) => {
         if (!isUnsupported(error)) throw error;
-        await writeFile(path, text, { flag: 'wx' });
+        await writeFile(path, encodeClaimant(self), { flag: 'wx' });
         await shareFile(path);
       });
       return new ClaimFile(directory, number, self, await open(path, 'r+'));
@@ -135,6 +135,11 @@ export async function claimsIn(directory: string): Promise<readonly Claim[]> {
       if (codeOf(error) !== 'ENOENT') throw error;
     }
   }
+}
+
+/** Deletes the claims of a new directory that no node uses. They would make it look like a copy once it is moved to its machine. */
+export async function deleteClaims(directory: string): Promise<void> {
+  for (const { path } of await claimsIn(directory)) await unlink(path);
 }
 
 async function readClaim(directory: string, number: bigint): Promise<Claim> {

@@ -8,6 +8,8 @@ export interface Claimant {
   readonly hasSocket: boolean;
   /** The `fileIdOf` the socket. Empty if it is unknown. */
   readonly socketFile?: string;
+  /** The `fileIdOf` its claim. Absent up to release 0.5, and on a volume without hard links. */
+  readonly file?: string;
   readonly pid: number;
   /** The namespace of Linux in which `pid` is valid. Empty if it is unknown. */
   readonly pidSpace?: string;

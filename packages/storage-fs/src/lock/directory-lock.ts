@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { StorageError } from '@paxakos/core/contracts';
 import { type Claim, ClaimFile, claimsIn } from './claim-file.ts';
 import { type Claimant, thisClaimant } from './claimant.ts';
+import { hasCopiedClaim } from './copied-claim.ts';
 import { deadHolder, releasedHolder } from './ended-holder.ts';
 import { HeldLock } from './held-lock.ts';
 import { HolderSocket, holderName, probeSocket } from './holder-socket.ts';
@@ -38,7 +39,8 @@ export async function lockDirectory(directory: string, onLost: (error: StorageEr
       const [highest, ...lower] = await claimsIn(directory);
       if (highest?.holder?.id === self.id && (await rivalAmong(directory, lower, self)) === undefined) {
         const holders = { current: self.id, ended: await endedHolder(directory, lower, self) };
-        return new HeldLock(directory, claim, socket, holders, onLost);
+        const isOfCopy = await hasCopiedClaim(directory, lower, self);
+        return new HeldLock(directory, claim, socket, { holders, isOfCopy }, onLost);
       }
       const lost = claim;
       claim = undefined;

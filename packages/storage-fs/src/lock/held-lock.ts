@@ -14,6 +14,7 @@ const idleCheckMs = 1_000;
 /** The lock that this process holds. Its checks read only metadata: they write and sync nothing. */
 export class HeldLock implements DirectoryLock {
   readonly holders: StorageHolders;
+  readonly isOfCopy: boolean;
   readonly #directory: string;
   readonly #claim: ClaimFile;
   readonly #socket: HolderSocket;
@@ -28,10 +29,11 @@ export class HeldLock implements DirectoryLock {
     directory: string,
     claim: ClaimFile,
     socket: HolderSocket,
-    holders: StorageHolders,
+    { holders, isOfCopy }: Pick<HeldLock, 'holders' | 'isOfCopy'>,
     onLost: (error: StorageError) => void,
   ) {
     this.holders = holders;
+    this.isOfCopy = isOfCopy;
     this.#directory = directory;
     this.#claim = claim;
     this.#socket = socket;

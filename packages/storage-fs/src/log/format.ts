@@ -2,8 +2,10 @@ import { crc32 } from 'node:zlib';
 
 // Every field is described in this package's docs/format.md.
 
-/** The format version of every file that this release writes. This release reads no other version. */
+/** The format version of the files. Only the first segment can have another one: that of the directory. */
 export const formatVersion = 1;
+/** The offset of the version in the header of a segment or a snapshot. */
+export const versionOffset = 8;
 
 /**
  * The offset of the first frame in a segment, in bytes. The header has its own sector, so that writing a frame never changes it.
@@ -98,11 +100,11 @@ export function seedOf({ logId, number }: SegmentHeader): number {
   return crc32(bytes);
 }
 
-export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
+export function encodeSegmentHeader(header: SegmentHeader, version: number = formatVersion): Uint8Array {
   const bytes = new Uint8Array(segmentHeaderBytes);
   const view = viewOf(bytes);
   bytes.set(segmentMagic);
-  view.setUint32(8, formatVersion, true);
+  view.setUint32(versionOffset, version, true);
   putInteger(view, 16, header.number);
   putInteger(view, 24, header.capacityBytes);
   bytes.set(header.logId, 32);
@@ -168,7 +170,7 @@ export function encodeSnapshotHeader(header: SnapshotHeader): Uint8Array {
   const target = new Uint8Array(snapshotHeaderBytes);
   const view = viewOf(target);
   target.set(snapshotMagic);
-  view.setUint32(8, formatVersion, true);
+  view.setUint32(versionOffset, formatVersion, true);
   target.set(header.logId, 16);
   const { number, round, position, firstSegment, firstFrame, firstSequence, retainedFrom, bytesLength } = header;
   const integers = [number, round, position, firstSegment, firstFrame, firstSequence, retainedFrom, bytesLength];

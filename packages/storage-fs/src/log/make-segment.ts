@@ -1,6 +1,6 @@
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { writeAll } from '../files/write-all.ts';
-import { encodeSegmentHeader, type SegmentHeader } from './format.ts';
+import { encodeSegmentHeader, type SegmentHeader, segmentHeaderBytes } from './format.ts';
 import { segmentPath } from './segment.ts';
 
 const chunkBytes = 262_144;
@@ -15,13 +15,14 @@ export async function makeSegment(
   directory: string,
   header: SegmentHeader,
   shallStop: () => boolean,
+  version?: number,
 ): Promise<OpenFile | undefined> {
   const path = segmentPath(directory, header.number);
   const temporary = `${path}.tmp`;
   const file = await files.open(temporary, 'create');
   try {
-    await writeAll(file, [encodeSegmentHeader(header)], 0);
-    await writeZeros(file, encodeSegmentHeader(header).length, header.capacityBytes, shallStop);
+    await writeAll(file, [encodeSegmentHeader(header, version)], 0);
+    await writeZeros(file, segmentHeaderBytes, header.capacityBytes, shallStop);
     if (!shallStop()) {
       await file.sync();
       await files.rename(temporary, path);

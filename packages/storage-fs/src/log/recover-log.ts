@@ -1,10 +1,18 @@
 import { join } from 'node:path';
+import {
+  backupNumber,
+  type DirectoryVersion,
+  latestVersion,
+  snapshotPath,
+  snapshotsAmong,
+} from '../directory/directory-version.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { syncPath } from '../files/make-directories.ts';
 import { readFully } from '../files/read-fully.ts';
 import { writeAll } from '../files/write-all.ts';
-import { placedBackup } from '../snapshots/placed-backup.ts';
-import { readSnapshotHeader, snapshotNumber, snapshotPath } from '../snapshots/snapshot-file.ts';
+import { readSnapshotHeader } from '../snapshots/snapshot-file.ts';
+import { storageErrors } from '../storage-errors.ts';
+import { Fence, type FirstSegment, readFirstSegment } from './fence.ts';
 import { frameKinds, type SnapshotHeader } from './format.ts';
 import { makeSegment, writeZeros } from './make-segment.ts';
 import { beginning, type ScannedLog, scanLog } from './scan-log.ts';
@@ -19,6 +27,9 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   readonly snapshot: SnapshotHeader | undefined;
   /** True if the directory has a placed backup. A snapshot replaces it. */
   readonly hasBackup: boolean;
+  /** The version of the newest snapshot's name, or else that of the first segment. `repair` gives it to the fence. */
+  readonly version: DirectoryVersion;
+  readonly fence: Fence;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
   readonly isClean: boolean;
   /** The number of records that the sync mark states. */
@@ -39,45 +50,72 @@ export async function recoverLog(
   onSegment?: (scanned: number, total: number) => void,
 ): Promise<RecoveredLog> {
   const names = await files.list(directory);
-  const newest = names.reduce((highest, name) => Math.max(highest, snapshotNumber(name) ?? 0), 0);
-  const snapshot = newest === 0 ? undefined : await readSnapshotHeader(files, directory, newest);
+  const stored = snapshotsAmong(names);
+  const newest = stored.at(-1);
+  const snapshot =
+    newest === undefined || newest.number === backupNumber
+      ? undefined
+      : await readSnapshotHeader(files, snapshotPath(directory, newest.number, newest.version), newest.number);
+  const hasBackup = stored[0]?.number === backupNumber;
   const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
-  const first = snapshot?.firstSegment ?? 1;
+  const hasFirst = numbers[0] === 1;
+  const first = hasFirst ? await readFirstSegment(files, directory) : undefined;
+  if (first?.isStub) numbers.shift();
+  const version = newest?.version ?? (first?.version === 1 ? 1 : latestVersion);
   const markedRecords = readSyncMark(names);
-  const isNew = numbers.length === 0 && snapshot === undefined && markedRecords === 0;
-  if (isNew) return newLog(files, directory, names, capacityBytes);
+  const isEmpty = numbers.length === 0 && snapshot === undefined && markedRecords === 0;
+  if (first?.isStub && snapshot === undefined && !(isEmpty && hasBackup))
+    throw storageErrors.corrupt(segmentPath(directory, 1), 0, 'the snapshot that has replaced this segment is missing');
+  if (isEmpty) return { ...newLog(files, directory, names, capacityBytes, version), hasBackup };
   const found = await scanLog(files, directory, numbers, snapshot, markedRecords, skipsCovered, onSegment);
+  const { last, retainedFrom, segments, spare, tornEnd } = found;
+  const { logId, number } = (segments[0] as Segment).header;
+  const fenced = hasFirst ? durableVersion(first, number === 1, newest !== undefined) : 1;
+  const fence = new Fence(files, directory, number === 1, fenced);
   const repair = async (): Promise<OpenFile> => {
     const file = await repairEnd(files, found);
     try {
-      await removeLeftovers(files, directory, names, first, newest);
+      await removeLeftovers(files, directory, names, snapshot);
+      await fence.set(version);
       return file;
     } catch (error) {
       await file.close().catch(() => {});
       throw error;
     }
   };
-  const { last, retainedFrom, segments, spare, tornEnd } = found;
-  const { logId } = (segments[0] as Segment).header;
   const isClean = last === undefined || last.frame.kind !== frameKinds.records;
-  const hasBackup = names.includes(placedBackup.name);
-  return { logId, snapshot, hasBackup, segments, spare, isClean, markedRecords, retainedFrom, tornEnd, repair };
+  const log = { logId, segments, spare, isClean, markedRecords, retainedFrom, tornEnd };
+  return { ...log, snapshot, hasBackup, version, fence, repair };
 }
 
-function newLog(files: FileSystem, directory: string, names: readonly string[], capacityBytes: number): RecoveredLog {
+/** Returns the version of the fence, unless the file must be written again. */
+function durableVersion(first: FirstSegment | undefined, isNeeded: boolean, hasSnapshot: boolean): number | undefined {
+  if (!isNeeded) return first?.isStub ? first.version : undefined;
+  // A process may have died before it synced a new version. It would have renamed the snapshot only afterwards.
+  return hasSnapshot || first?.version === 1 ? first?.version : undefined;
+}
+
+function newLog(
+  files: FileSystem,
+  directory: string,
+  names: readonly string[],
+  capacityBytes: number,
+  version: DirectoryVersion,
+): Omit<RecoveredLog, 'hasBackup'> {
   const header = { logId: files.uniqueId(), number: 1, capacityBytes };
   const repair = async (): Promise<OpenFile> => {
     // The name of the directory must be durable before anything is stored in it.
     await syncPath(files, directory);
-    await removeLeftovers(files, directory, names, 1, 0);
-    return (await makeSegment(files, directory, header, () => false)) as OpenFile;
+    await removeLeftovers(files, directory, names, undefined);
+    return (await makeSegment(files, directory, header, () => false, version)) as OpenFile;
   };
   const segments = [new Segment(directory, header, beginning)];
   const { logId } = header;
   return {
     logId,
     snapshot: undefined,
-    hasBackup: names.includes(placedBackup.name),
+    version,
+    fence: new Fence(files, directory, true, version),
     segments,
     repair,
     spare: undefined,
@@ -124,24 +162,22 @@ async function writeAgain(file: OpenFile, { offset, bytesLength }: LastFrame): P
   }
 }
 
-/** Deletes files that a crash has left incomplete, and files that the newest snapshot has replaced. */
+/** Deletes files that a crash has left incomplete, and files that the newest snapshot has replaced, except for the fence. */
 async function removeLeftovers(
   files: FileSystem,
   directory: string,
   names: readonly string[],
-  firstSegment: number,
-  newestSnapshot: number,
+  newest: SnapshotHeader | undefined,
 ): Promise<void> {
   // An earlier process may have ended before the name of the newest snapshot was durable. Until the name is durable, the files
   // that the snapshot replaces are still needed.
   await files.syncDirectory(directory);
   for (const name of names) {
-    const isDraft = /^(log|snapshot)-\d{16}\.(seg|snap)\.tmp$/.test(name);
-    const segment = segmentNumber(name);
-    const number = snapshotNumber(name);
-    if (segment !== undefined && segment < firstSegment) await files.remove(segmentPath(directory, segment));
-    else if (number !== undefined && number < newestSnapshot) await files.remove(snapshotPath(directory, number));
-    else if (isDraft) await files.remove(join(directory, name));
+    const isDraft = /^(log|snapshot)-\d{16}\.(seg|snap|state)\.tmp$/.test(name);
+    const segment = segmentNumber(name) ?? 0;
+    const isOldSegment = segment > 1 && segment < (newest?.firstSegment ?? 1);
+    const isOldSnapshot = snapshotsAmong([name]).some(({ number }) => number < (newest?.number ?? 0));
+    if (isDraft || isOldSegment || isOldSnapshot) await files.remove(join(directory, name));
   }
   await files.syncDirectory(directory);
 }

@@ -1,4 +1,5 @@
 import { type RoundNum, StorageError } from '@paxakos/core/contracts';
+import { latestVersion } from '../directory/directory-version.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { codeOf, storageErrors } from '../storage-errors.ts';
@@ -10,6 +11,7 @@ import {
   segmentHeaderBytes,
   segmentMagic,
   startsWith,
+  versionOffset,
   viewOf,
 } from './format.ts';
 import { SalvagedFile } from './salvaged-file.ts';
@@ -186,8 +188,9 @@ async function readHeader(
   if (bytes.length < segmentHeaderBytes)
     throw storageErrors.corrupt(path, bytes.length, 'the segment ends within its header');
   if (!startsWith(bytes, segmentMagic)) throw storageErrors.corrupt(path, 0, 'this file is not a segment of a log');
-  const version = viewOf(bytes).getUint32(8, true);
-  if (version !== formatVersion) throw storageErrors.unknownVersion(path, version, formatVersion);
+  const version = viewOf(bytes).getUint32(versionOffset, true);
+  const known = [formatVersion, latestVersion];
+  if (!known.includes(version)) throw storageErrors.unknownVersion(path, version, known);
   const header = decodeSegmentHeader(bytes);
   if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
   if (header.number !== number)

@@ -1,23 +1,45 @@
 // A backup that `paxakos restore --data` has put into an empty directory. The node founds its cluster from it at its next start.
-import { join } from 'node:path';
+import { basename } from 'node:path';
+import {
+  backupNumber,
+  type DirectoryVersion,
+  latestVersion,
+  snapshotNameOf,
+  snapshotPath,
+} from '../directory/directory-version.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
-import { snapshotMagic } from '../log/format.ts';
+import { stubHeader } from '../log/fence.ts';
+import { encodeSegmentHeader, snapshotMagic } from '../log/format.ts';
+import { segmentPath } from '../log/segment.ts';
 
-/**
- * Earlier releases know no placed backup, and would found an empty cluster beside it. So the file has the name of the latest possible
- * snapshot, and the header of a snapshot of version 2, which they refuse.
- */
-export const placedBackup: { readonly name: string; readonly header: Uint8Array } = {
-  name: `snapshot-${Number.MAX_SAFE_INTEGER}.snap`,
+/** A file whose content begins with `header`. */
+export interface PlacedFile {
+  readonly name: string;
+  readonly header: Uint8Array;
+}
+
+/** The bytes of the backup follow the header of a snapshot of version 2. Releases up to 0.3, which know no placed backup, refuse that. */
+export const placedBackup: PlacedFile = {
+  name: snapshotNameOf(backupNumber, latestVersion),
   header: Uint8Array.of(...snapshotMagic, 2, 0, 0, 0),
+};
+
+/** Must be placed before the backup. Releases up to 0.5 do not see that, and would found an empty cluster beside it. */
+export const placedFence: PlacedFile = {
+  name: basename(segmentPath('', 1)),
+  header: encodeSegmentHeader(stubHeader, latestVersion),
 };
 
 const chunkBytes = 1_048_576;
 
 /** Yields the bytes of the backup, which has its own checksums. */
-export async function* readPlacedBackup(files: FileSystem, directory: string): AsyncGenerator<Uint8Array> {
-  const file = await files.open(join(directory, placedBackup.name), 'read');
+export async function* readPlacedBackup(
+  files: FileSystem,
+  directory: string,
+  version: DirectoryVersion,
+): AsyncGenerator<Uint8Array> {
+  const file = await files.open(snapshotPath(directory, backupNumber, version), 'read');
   try {
     const length = await file.length();
     for (let at = placedBackup.header.length; at < length; at += chunkBytes)

@@ -1,6 +1,5 @@
-import { join } from 'node:path';
+import { dirname } from 'node:path';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
-import { numberIn, paddedNumber } from '../files/number-in.ts';
 import { readFully } from '../files/read-fully.ts';
 import { writeAll } from '../files/write-all.ts';
 import {
@@ -15,26 +14,15 @@ import {
   snapshotMagic,
   snapshotSeedOf,
   startsWith,
+  versionOffset,
   viewOf,
 } from '../log/format.ts';
 import { storageErrors } from '../storage-errors.ts';
-import { placedBackup } from './placed-backup.ts';
 
 /** The number of blocks that are written or read at once. */
 const blocksAtOnce = 16;
 /** The number of blocks that are written between two syncs. */
 const blocksPerSync = 128;
-
-const snapshotName = /^snapshot-(\d{16})\.snap$/;
-
-export function snapshotPath(directory: string, number: number): string {
-  return join(directory, `snapshot-${paddedNumber(number)}.snap`);
-}
-
-/** Returns the number in the name of a snapshot, or undefined for any other name. */
-export function snapshotNumber(name: string): number | undefined {
-  return name === placedBackup.name ? undefined : numberIn(snapshotName, name);
-}
 
 /** Identifies the file of a snapshot. */
 export type SnapshotFile = Pick<SnapshotHeader, 'logId' | 'number'>;
@@ -45,12 +33,11 @@ export type SnapshotFile = Pick<SnapshotHeader, 'logId' | 'number'>;
  */
 export async function writeSnapshot(
   files: FileSystem,
-  directory: string,
+  path: string,
   identity: SnapshotFile,
   data: AsyncIterable<Uint8Array>,
   headerOf: () => Omit<SnapshotHeader, 'bytesLength' | keyof SnapshotFile>,
 ): Promise<SnapshotHeader> {
-  const path = snapshotPath(directory, identity.number);
   const temporary = `${path}.tmp`;
   const file = await files.open(temporary, 'create');
   let header: SnapshotHeader;
@@ -67,7 +54,7 @@ export async function writeSnapshot(
   }
   await file.close();
   await files.rename(temporary, path);
-  await files.syncDirectory(directory);
+  await files.syncDirectory(dirname(path));
   return header;
 }
 
@@ -111,20 +98,15 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
 }
 
 /** Reads the header of a snapshot. Rejects with a `StorageError` if the file is incomplete or its header is damaged. */
-export async function readSnapshotHeader(
-  files: FileSystem,
-  directory: string,
-  number: number,
-): Promise<SnapshotHeader> {
-  const path = snapshotPath(directory, number);
+export async function readSnapshotHeader(files: FileSystem, path: string, number: number): Promise<SnapshotHeader> {
   const file = await files.open(path, 'read');
   try {
     const bytes = await readFully(file, 0, snapshotHeaderBytes);
     if (bytes.length < snapshotHeaderBytes)
       throw storageErrors.corrupt(path, bytes.length, 'the snapshot ends within its header');
     if (!startsWith(bytes, snapshotMagic)) throw storageErrors.corrupt(path, 0, 'this file is not a snapshot');
-    const version = viewOf(bytes).getUint32(8, true);
-    if (version !== formatVersion) throw storageErrors.unknownVersion(path, version, formatVersion);
+    const version = viewOf(bytes).getUint32(versionOffset, true);
+    if (version !== formatVersion) throw storageErrors.unknownVersion(path, version, [formatVersion]);
     const header = decodeSnapshotHeader(bytes);
     if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
     if (header.number !== number)

@@ -1,20 +1,27 @@
 import type { StoredSnapshot } from '@paxakos/core/contracts';
-import type { FileSystem } from '../files/file-system.ts';
+import { backupNumber, type DirectoryVersion, snapshotPath, snapshotsAmong } from '../directory/directory-version.ts';
+import type { FileSystem, OpenFile } from '../files/file-system.ts';
+import { removeIfThere } from '../files/remove-if-there.ts';
+import { Turns } from '../files/turns.ts';
 import type { SnapshotHeader } from '../log/format.ts';
-import { codeOf, storageErrors } from '../storage-errors.ts';
-import { readBlocks, snapshotPath } from './snapshot-file.ts';
+import { storageErrors } from '../storage-errors.ts';
+import { readBlocks } from './snapshot-file.ts';
 
 /** The snapshots in a directory: the newest one, and earlier ones that are still being read. */
 export class SnapshotStore {
   readonly #files: FileSystem;
   readonly #directory: string;
   #newest: SnapshotHeader | undefined;
+  #version: DirectoryVersion;
   readonly #open = new Set<SnapshotReader>();
+  /** Readers open and delete their files at any time, and must not do so while the names change. */
+  readonly #naming = new Turns();
 
-  constructor(files: FileSystem, directory: string, newest: SnapshotHeader | undefined) {
+  constructor(files: FileSystem, directory: string, newest: SnapshotHeader | undefined, version: DirectoryVersion) {
     this.#files = files;
     this.#directory = directory;
     this.#newest = newest;
+    this.#version = version;
   }
 
   /** The number of the newest snapshot, or 0. */
@@ -22,10 +29,25 @@ export class SnapshotStore {
     return this.#newest?.number ?? 0;
   }
 
+  /** The version of the names. */
+  get version(): DirectoryVersion {
+    return this.#version;
+  }
+
+  pathOf(number: number): string {
+    return snapshotPath(this.#directory, number, this.#version);
+  }
+
   /** Opens the newest snapshot. Its file remains until the reader is closed. */
   open(onRead?: (bytes: number, bytesTotal: number) => void): StoredSnapshot | undefined {
-    if (this.#newest === undefined) return undefined;
-    const reader = new SnapshotReader(this.#files, this.#directory, this.#newest, (closed) => this.#closed(closed));
+    const header = this.#newest;
+    if (header === undefined) return undefined;
+    const openFile: FileOpener = () =>
+      this.#naming.run(async () => {
+        const path = this.pathOf(header.number);
+        return { path, file: await this.#files.open(path, 'read') };
+      });
+    const reader = new SnapshotReader(openFile, this.#directory, header, (closed) => this.#closed(closed));
     reader.onRead = onRead;
     this.#open.add(reader);
     return reader;
@@ -36,6 +58,28 @@ export class SnapshotStore {
     const previous = this.#newest;
     this.#newest = newest;
     if (previous !== undefined) await this.#removeIfUnread(previous.number);
+  }
+
+  /** Deletes a placed backup. After a crash during `rename`, it may have either name. */
+  async removeBackup(): Promise<void> {
+    for (const version of [1, 8] as const)
+      await removeIfThere(this.#files, snapshotPath(this.#directory, backupNumber, version));
+  }
+
+  /**
+   * Gives all files the names of this version. No snapshot may be written meanwhile. After a crash, a release that knows only version 1
+   * sees either the newest file or none: from an older one, it would continue with a state that it has left.
+   */
+  rename(version: DirectoryVersion): Promise<void> {
+    return this.#naming.run(async () => {
+      const directory = this.#directory;
+      const all = snapshotsAmong(await this.#files.list(directory)).filter((each) => each.version !== version);
+      for (const { number, version: from } of version === 1 ? all.reverse() : all) {
+        await this.#files.rename(snapshotPath(directory, number, from), snapshotPath(directory, number, version));
+        await this.#files.syncDirectory(directory);
+      }
+      this.#version = version;
+    });
   }
 
   async close(): Promise<void> {
@@ -50,29 +94,27 @@ export class SnapshotStore {
 
   async #removeIfUnread(number: number): Promise<void> {
     for (const { header } of this.#open) if (header.number === number) return;
-    try {
-      await this.#files.remove(snapshotPath(this.#directory, number));
-    } catch (error) {
-      if (codeOf(error) !== 'ENOENT') throw error;
-    }
+    await this.#naming.run(() => removeIfThere(this.#files, this.pathOf(number)));
   }
 }
 
+type FileOpener = () => Promise<{ readonly path: string; readonly file: OpenFile }>;
+
 class SnapshotReader implements StoredSnapshot {
   readonly header: SnapshotHeader;
-  readonly #files: FileSystem;
+  readonly #openFile: FileOpener;
   readonly #directory: string;
   readonly #onClose: (reader: SnapshotReader) => Promise<void>;
   #isClosed = false;
   onRead: ((bytes: number, bytesTotal: number) => void) | undefined;
 
   constructor(
-    files: FileSystem,
+    openFile: FileOpener,
     directory: string,
     header: SnapshotHeader,
     onClose: (reader: SnapshotReader) => Promise<void>,
   ) {
-    this.#files = files;
+    this.#openFile = openFile;
     this.#directory = directory;
     this.header = header;
     this.#onClose = onClose;
@@ -92,8 +134,7 @@ class SnapshotReader implements StoredSnapshot {
     };
     check();
     try {
-      const path = snapshotPath(this.#directory, this.header.number);
-      const file = await this.#files.open(path, 'read');
+      const { file, path } = await this.#openFile();
       try {
         let bytes = from;
         for await (const data of readBlocks(file, path, this.header, from, to)) {

@@ -14,7 +14,7 @@ import { bytesOf, directory, numberOf, openedLog, snapshotOf, storageOver } from
 import { SimulatedDisk } from '../simulated-disk.ts';
 
 const segment = (number: number): string => `${directory}/log-${String(number).padStart(16, '0')}.seg`;
-const snapshotFile = `${directory}/snapshot-${String(1).padStart(16, '0')}.snap`;
+const snapshotFile = `${directory}/snapshot-${String(1).padStart(16, '0')}.state`;
 const keepAll = { entries: 1_000, bytes: 1_000_000 };
 
 interface Log {
@@ -211,7 +211,7 @@ test('H50 a log with a missing, renamed or foreign segment, or a renamed snapsho
   blank.bytes(segment(4)).set(encodeSegmentHeader({ logId: logId as Uint8Array, number: 5, capacityBytes: 4_096 }));
   t.is(await given(blank), 'PAXAKOS_STORAGE_CORRUPT', 'a segment without records, under the name of another');
   const renamed = disk.copy();
-  await renamed.rename(snapshotFile, snapshotFile.replace('1.snap', '2.snap'));
+  await renamed.rename(snapshotFile, snapshotFile.replace('1.state', '2.state'));
   t.is(await given(renamed), 'PAXAKOS_STORAGE_CORRUPT');
 });
 

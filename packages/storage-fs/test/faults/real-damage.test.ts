@@ -32,7 +32,7 @@ async function makeLog(t: ExecutionContext, closes: boolean): Promise<string> {
   }
   if (closes) await storage.close();
   const names = await readdir(directory);
-  const kinds = ['log-.seg', 'log-.seg', 'snapshot-.snap', ...(closes ? ['synced-'] : [])];
+  const kinds = ['log-.seg', 'log-.seg', 'snapshot-.state', ...(closes ? ['synced-'] : [])];
   t.deepEqual(names.map((name) => name.replace(/\d/g, '')).sort(), kinds);
   return directory;
 }

@@ -1,0 +1,32 @@
+// A copy of a directory lacks all that its original has acknowledged since. Its claim shows that it is one (H116).
+import type { StorageTrouble } from '@paxakos/core/contracts';
+import { showText } from '@paxakos/settings';
+import { lstat, stat } from '../files/file-calls.ts';
+import type { Claim } from './claim-file.ts';
+import type { Claimant } from './claimant.ts';
+
+/** Resolves to true if one of these claims is not the file that its holder has written. In doubt, it resolves to false. */
+export async function hasCopiedClaim(directory: string, claims: readonly Claim[], self: Claimant): Promise<boolean> {
+  for (const claim of claims) if (await isCopy(directory, claim, self).catch(() => false)) return true;
+  return false;
+}
+
+/** The number of the device does not count, because a reboot may change it. So may an inode number, unless the disk is local. */
+async function isCopy(directory: string, { path, text }: Claim, self: Claimant): Promise<boolean> {
+  // A released claim has these fields too.
+  const { file, inode } = JSON.parse(text) as Pick<Claimant, 'file' | 'inode'>;
+  if (!file) return self.isLocal && inode.split(':')[1] !== self.inode.split(':')[1];
+  const [, ino, birthNs] = file.split(':');
+  const [found, folder] = [await lstat(path), await stat(directory)];
+  // Without statx, Node.js reports the last change as the birth. The lock has just changed the directory.
+  const knowsBirths = folder.birthtimeNs !== 0n && folder.birthtimeNs !== folder.ctimeNs;
+  // A copy often gets the inode number of a deleted original.
+  return (self.isLocal && ino !== String(found.ino)) || (knowsBirths && birthNs !== String(found.birthtimeNs));
+}
+
+export function copiedDirectory(directory: string): StorageTrouble {
+  const problem = `${showText(directory)} is a copy of the directory that the node last used. If the original ran on after it was copied, those changes are missing here, and locks repeat their tokens`;
+  const remedy =
+    'To make the tokens of a sole member jump, run "paxakos backup" now, and restore that backup. A member with peers must start on an empty directory instead. If you have only moved a stopped node, all is well';
+  return { type: 'copied', reason: `${problem}. ${remedy}` };
+}
