@@ -18,7 +18,7 @@ const works = (call: Promise<unknown>): Promise<boolean> =>
     () => false,
   );
 const cardsIn = (storage: string): string[] =>
-  readdirSync(join(storage, 'replicas')).filter((name) => /^card-.*(json|sock)$/.test(name));
+  readdirSync(join(storage, 'replicas')).filter((name) => /^card-.*(note|sock)$/.test(name));
 
 async function start(t: ExecutionContext, storage: string, more: Partial<ReplicaOptions> = {}) {
   const lines: string[] = [];
@@ -86,7 +86,7 @@ test('H106: a card returns after a cleaner has deleted it, and damaged files hin
   await until('the card is back', () => cardsIn(storage).length === 2);
   await host.stop();
   t.deepEqual(cardsIn(storage), []);
-  for (const name of [...cards, 'census.json']) writeFileSync(join(storage, 'replicas', name), '{"unfit":');
+  for (const name of [...cards, 'census.note']) writeFileSync(join(storage, 'replicas', name), '{"unfit":');
   await (await start(t, storage, { member })).append(pay('ada', 5));
 });
 

@@ -112,7 +112,7 @@ test('startReplica: a host deletes its socket, but not that of a later host', as
   await old.close();
   t.true(existsSync(join(storage, 'replicas/member.sock')));
   await next.close();
-  t.deepEqual(readdirSync(join(storage, 'replicas')), ['member.json']);
+  t.deepEqual(readdirSync(join(storage, 'replicas')), ['member.note']);
 });
 
 test('startReplica: replicas fail rather than found or follow another cluster', async (t) => {

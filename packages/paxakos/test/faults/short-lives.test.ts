@@ -24,7 +24,7 @@ for (const entrance of cases(['createNode', 'startReplica'], ['startNode', 'star
     }
     const names = readdirSync(directory);
     t.true(
-      names.some((name) => name.endsWith('.snap')),
+      names.some((name) => name.endsWith('.state')),
       names.join(),
     );
     t.false(names.includes('log-0000000000000001.seg'), names.join());

@@ -2,15 +2,18 @@
 import { coordinated, type LogUsage } from '@paxakos/coordination';
 import { InvalidError, type Standby } from '@paxakos/core';
 import { showText } from '@paxakos/core/contracts';
+import { storageFormat } from '@paxakos/core/plugin-kit';
 import type { DefinedMember } from '../../member/member-definition.ts';
 import { chainOf, handledTypesOf } from '../../member/member-versions.ts';
 import type { Card, Cardless } from '../folder/census-files.ts';
 
 export type Abilities = Pick<Card, 'formats' | 'hasOwnState' | 'entryTypes' | 'versions'>;
 
+const ofLibrary = (): Card['formats'] => ({ ...coordinated().formats, [storageFormat.name]: storageFormat.version });
+
 export function abilitiesOf(definition: DefinedMember | undefined): Abilities {
   const { state, version = 1 } = definition ?? {};
-  const formats = { ...state?.formats, ...coordinated().formats, ...(state && { version, memberVersion: version }) };
+  const formats = { ...state?.formats, ...ofLibrary(), ...(state && { version, memberVersion: version }) };
   const versions = chainOf(definition ?? {}).map((each) => each.version ?? 1);
   return { formats, versions, hasOwnState: state !== undefined, entryTypes: handledTypesOf(definition ?? {}) };
 }
@@ -34,7 +37,7 @@ export function unfitError(lack: string): InvalidError {
 
 /** A process without a state of its own may be another program, which no reload will change. So it holds back only the library's formats. */
 export function standbyOf(name: string, { formats, hasOwnState, entryTypes }: Abilities): Standby {
-  const counts = (format: string): boolean => hasOwnState || format in (coordinated().formats ?? {});
+  const counts = (format: string): boolean => hasOwnState || format in ofLibrary();
   return {
     name,
     reads: (format) => (counts(format) ? (formats[format] ?? 1) : Number.POSITIVE_INFINITY),

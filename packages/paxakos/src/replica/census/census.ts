@@ -4,11 +4,18 @@ import { realTime } from '@paxakos/core/plugin-kit';
 import { files, processExists } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import { type Card, type Cardless, type Findings, findingsName, readFindings } from '../folder/census-files.ts';
-import { folderOf, noticeIn, replaceFile } from '../folder/meeting-place.ts';
+import { hasNote, writeNote } from '../folder/folder-notes.ts';
+import { folderOf, noticeIn } from '../folder/meeting-place.ts';
 import { ProcessWatch } from '../folder/process-watch.ts';
 import { cardlessStandby, isBeyondOldest, lackOf, standbyOf } from './abilities.ts';
 import { OldestRelease, type Signs } from './oldest-release.ts';
 import { processList } from './process-list.ts';
+
+/**
+ * A process that is only assumed stops counting after this many milliseconds, also if no host lives for long enough to miss it. By then, it
+ * would have met a host, or taken the directory.
+ */
+const assumptionMsMax = 10_000;
 
 /** A host's knowledge of the processes of its machine. It tells the member what they can read, and tells those that are unfit (H106). */
 export class Census implements Standbys {
@@ -49,12 +56,14 @@ export class Census implements Standbys {
     const reads = Promise.all([noticeIn(this.#directory), readFindings(this.#directory)]);
     const [notice, former] = await reads.catch(() => []);
     // A host without a card has kept no findings, so any release may have stood by.
-    const oldest = notice !== undefined && notice.release === undefined ? '0.3' : former?.cardless.oldest;
-    if (oldest !== undefined) {
+    const isAfterCardless = notice !== undefined && notice.release === undefined;
+    const { assumedSince = Date.now() } = (!isAfterCardless && former?.cardless) || {};
+    const oldest = isAfterCardless ? '0.3' : former?.cardless.oldest;
+    if (oldest !== undefined && Date.now() - assumedSince < assumptionMsMax) {
       this.#inherited = former?.cardless.pids ?? [];
       for (const pid of this.#inherited) this.#pids.add(pid);
       this.#oldest = new OldestRelease(oldest);
-      this.#findings = { unfit: {}, cardless: { pids: this.#inherited, oldest } };
+      this.#findings = { unfit: {}, cardless: { pids: this.#inherited, oldest, assumedSince } };
     }
     await this.look();
   }
@@ -75,6 +84,11 @@ export class Census implements Standbys {
 
   get cards(): readonly Card[] {
     return [...this.#watch.cards.values()];
+  }
+
+  /** True while a process of release 0.5 or an earlier one is known to run. */
+  get hasOlder(): boolean {
+    return this.#watch.hasOlder || this.#oldest?.seen !== undefined || [...this.#pids].some(processExists);
   }
 
   get processes(): readonly object[] {
@@ -102,9 +116,11 @@ export class Census implements Standbys {
       this.onOutgrown?.();
       this.onOutgrown = undefined;
     }
-    const text = JSON.stringify(this.#findings);
-    if (this.#node === undefined || (text === this.#published && names.includes(findingsName))) return;
-    await replaceFile(this.#directory, findingsName, this.#findings);
+    const copy = this.hasOlder ? this.#findings : undefined;
+    const text = JSON.stringify([this.#findings, copy]);
+    if (this.#node === undefined || (text === this.#published && hasNote(names, findingsName, copy !== undefined)))
+      return;
+    await writeNote(folderOf(this.#directory), findingsName, this.#findings, copy);
     this.#published = text;
     for (const name of Object.keys(this.#findings.unfit)) this.#watch.prompt(name);
   }
@@ -136,7 +152,9 @@ export class Census implements Standbys {
     const heirs = Math.max(0, places - cards.filter(({ hasPlace }) => hasPlace).length);
     const inherited = await conditionOf(this.#inherited.filter((pid) => this.#pids.has(pid)));
     const oldest = this.#oldest.step({ waiters: this.#lock.olderWaiters, heirs, inherited }, realTime.now());
-    return { pids: [...this.#pids], oldest };
+    const isAssumed = oldest !== undefined && this.#oldest.seen === undefined && this.#pids.size === 0;
+    const assumedSince = isAssumed ? (this.#findings.cardless.assumedSince ?? Date.now()) : undefined;
+    return { pids: [...this.#pids], oldest, assumedSince };
   }
 }
 

@@ -1,7 +1,8 @@
 // The files through which the processes of a machine tell what they can read. Releases meet here, so fields may only be added.
 import { join } from 'node:path';
 import { files } from '@paxakos/storage-fs/shared';
-import { folderOf, replaceFile } from './meeting-place.ts';
+import { deleteNote, formerFileOf, noteFileOf, readNote } from './folder-notes.ts';
+import { folderOf } from './meeting-place.ts';
 
 /** What a process that could host says about itself. A socket of the same name shows that it lives, also while it is paused. */
 export interface Card {
@@ -28,6 +29,8 @@ export interface Cardless {
   readonly pids: readonly number[];
   /** The oldest release that may stand by; absent if none does. */
   readonly oldest?: '0.3' | '0.4' | undefined;
+  /** The time of day since which no host has had a sign of that release, in milliseconds. */
+  readonly assumedSince?: number | undefined;
 }
 
 /** What the latest host with a card has found. */
@@ -37,34 +40,30 @@ export interface Findings {
   readonly cardless: Cardless;
 }
 
-export const findingsName = 'census.json';
+export const findingsName = 'census';
 
-export const cardNameOf = (file: string): string | undefined => /^(card-[0-9a-f]{16})\.(json|sock)$/.exec(file)?.[1];
+export const cardNameOf = (file: string): string | undefined =>
+  /^(card-[0-9a-f]{16})\.(json|note|sock)$/.exec(file)?.[1];
 
-/** Resolves to `undefined` if the file is missing or damaged. Rejects after other errors, such as a lack of descriptors. */
-async function readJson<Value>(directory: string, name: string): Promise<Partial<Value> | undefined> {
-  try {
-    return JSON.parse(await files.readText(join(folderOf(directory), name))) as Partial<Value>;
-  } catch (error) {
-    if (error instanceof SyntaxError || (error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
+/** Returns the names of the cards of release 0.5 among the files of the folder. Their processes may be dead. */
+export function olderCardsAmong(names: readonly string[]): readonly string[] {
+  return names.flatMap((file) => {
+    const name = cardNameOf(file);
+    return name !== undefined && file === formerFileOf(name) && !names.includes(noteFileOf(name)) ? name : [];
+  });
 }
 
 export async function readCard(directory: string, name: string): Promise<Card | undefined> {
-  const card = await readJson<Card>(directory, `${name}.json`);
+  const card = await readNote<Card>(folderOf(directory), name);
   return card?.formats && Array.isArray(card.entryTypes ?? []) ? (card as Card) : undefined;
 }
 
-export const writeCard = (directory: string, name: string, card: Card): Promise<boolean> =>
-  replaceFile(directory, `${name}.json`, card);
-
 export async function deleteCard(directory: string, name: string): Promise<void> {
-  const unlink = (ending: string): Promise<void> => files.unlink(join(folderOf(directory), `${name}.${ending}`));
-  await Promise.allSettled(['json', 'json.new', 'sock'].map(unlink));
+  await deleteNote(folderOf(directory), name);
+  await files.unlink(join(folderOf(directory), `${name}.sock`)).catch(() => {});
 }
 
 export async function readFindings(directory: string): Promise<Findings | undefined> {
-  const findings = await readJson<Findings>(directory, findingsName);
+  const findings = await readNote<Findings>(folderOf(directory), findingsName);
   return findings?.unfit && Array.isArray(findings.cardless?.pids) ? (findings as Findings) : undefined;
 }

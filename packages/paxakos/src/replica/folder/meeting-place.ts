@@ -1,12 +1,13 @@
 // The folder `replicas` in the directory of a member, through which its processes find it. Safety does not depend on its content.
 // It uses the calls of the storage, because a takeover must not wait for libuv's pool.
 import { randomBytes } from 'node:crypto';
-import { lstatSync, readFileSync, unlinkSync } from 'node:fs';
+import { lstatSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { files, isOfGroup, makeDirectory, replicaNames, shareFile, withShortPath } from '@paxakos/storage-fs/shared';
+import { readNote, readNoteNow, writeFile, writeNote } from './folder-notes.ts';
 
 const folderName = replicaNames.folder;
-export const noticeName = 'member.json';
+export const noticeName = 'member';
 export const socketName = 'member.sock';
 /** Through this socket, `paxakos … --data` reaches the admin routes. */
 export const operatorSocketName: string = replicaNames.operatorSocket;
@@ -56,15 +57,10 @@ async function prepareFolder(directory: string): Promise<void> {
   await shareFile(folder, 'folder');
 }
 
-async function write(path: string, text: string): Promise<void> {
-  await files.writeFile(path, text);
-  await shareFile(path);
-}
-
 /** Tells the other processes that this one holds the directory and reads its log. `publish` ends that. */
 export async function announceStart(directory: string): Promise<void> {
   await prepareFolder(directory);
-  await write(join(directory, folderName, starterName), String(process.pid));
+  await writeFile(join(directory, folderName, starterName), String(process.pid));
 }
 
 /** Resolves to the id of the process that has announced its start. That process may have ended. */
@@ -72,28 +68,23 @@ export async function starterIn(directory: string): Promise<number> {
   return Number(await files.readText(join(directory, folderName, starterName)));
 }
 
-/** Creates the folder, and writes the notice. Only the holder of the directory may call this. */
-export async function publish(directory: string, notice: Notice): Promise<void> {
-  const folder = join(directory, folderName);
-  await prepareFolder(directory);
-  await files.unlink(join(folder, starterName)).catch(ignoring('ENOENT'));
-  await replaceFile(directory, noticeName, notice);
-}
+/** The processes of releases up to 0.5 that need the notice: those that run, those that may come to call the member, or none. */
+export type OlderReaders = 'present' | 'expected' | 'none';
 
-/** Writes a file of the folder as JSON, so that no reader sees a part of it. Resolves to false if it had that content already. */
-export async function replaceFile(directory: string, name: string, content: object): Promise<boolean> {
-  const text = `${JSON.stringify(content)}\n`;
-  const path = join(folderOf(directory), name);
-  if ((await files.readText(path).catch(() => '')) === text) return false;
-  await write(`${path}.new`, text);
-  await files.rename(`${path}.new`, path);
-  return true;
+/** Creates the folder, and writes the notice. Only the holder of the directory may call this. */
+export async function publish(directory: string, notice: Notice, older: OlderReaders): Promise<void> {
+  await prepareFolder(directory);
+  await files.unlink(join(folderOf(directory), starterName)).catch(ignoring('ENOENT'));
+  // These fields outlast a restart, so their copy wakes no watcher again.
+  const { id, cluster, release } = notice;
+  const copies = { present: notice, expected: { id, cluster, release }, none: undefined };
+  await writeNote(folderOf(directory), noticeName, notice, copies[older]);
 }
 
 /** Resolves to `undefined` if no host has published a notice. Rejects if this user may not read it. */
 export async function noticeIn(directory: string): Promise<Notice | undefined> {
   try {
-    return parsedNotice(await files.readText(join(directory, folderName, noticeName)));
+    return checkedNotice(await readNote<Notice>(folderOf(directory), noticeName));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EACCES') throw error;
     return undefined;
@@ -101,18 +92,11 @@ export async function noticeIn(directory: string): Promise<Notice | undefined> {
 }
 
 /** Returns the notice at once, for the text of an error. */
-export function noticeNow(directory: string): Notice | undefined {
-  try {
-    return parsedNotice(readFileSync(join(directory, folderName, noticeName), 'utf8'));
-  } catch {
-    return undefined;
-  }
-}
+export const noticeNow = (directory: string): Notice | undefined =>
+  checkedNotice(readNoteNow<Notice>(folderOf(directory), noticeName));
 
-function parsedNotice(text: string): Notice | undefined {
-  const notice = JSON.parse(text) as Notice | null;
-  return typeof notice?.id === 'string' ? notice : undefined;
-}
+const checkedNotice = (notice: Partial<Notice> | undefined): Notice | undefined =>
+  typeof notice?.id === 'string' ? (notice as Notice) : undefined;
 
 /**
  * Makes the socket that `listen` opens the member's. Node.js deletes the original path of a socket that closes, although a later host may

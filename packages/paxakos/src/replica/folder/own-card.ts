@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { files, listenIn, type SocketServer } from '@paxakos/storage-fs/shared';
+import { files, listenIn, type SocketServer, stateOf } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
-import { type Card, deleteCard, readFindings, writeCard } from './census-files.ts';
+import { type Card, deleteCard, olderCardsAmong, readFindings } from './census-files.ts';
+import { writeNote } from './folder-notes.ts';
 import { folderOf, makeFolder } from './meeting-place.ts';
 
 /** The card of this process. Any byte over its socket, in either direction, asks the other side to read the files again. */
@@ -32,16 +33,25 @@ export class OwnCard {
   async #show(): Promise<void> {
     const [directory, socketName] = [this.#directory, `${this.#name}.sock`];
     if (this.#server === undefined) await makeFolder(directory);
-    if (!(await files.readdir(folderOf(directory))).includes(socketName)) {
+    const names = await files.readdir(folderOf(directory));
+    if (!names.includes(socketName)) {
       // The former socket deletes its path when it closes.
       await this.#server?.close();
       const greet = (host: Socket): void => void host.on('data', () => void this.refresh()).write('!');
       this.#server = await listenIn(folderOf(directory), socketName, greet);
     }
-    if (await writeCard(directory, this.#name, this.#content()))
+    const [hasOlder, card] = [await this.#hasOlder(names), this.#content()];
+    if (await writeNote(folderOf(directory), this.#name, card, hasOlder ? card : undefined))
       for (const host of this.#server?.watchers ?? []) host.write('!');
     const lack = (await readFindings(directory))?.unfit[this.#name];
     if (lack !== undefined && !this.#isClosed) this.#onUnfit(lack);
+  }
+
+  /** Resolves to true if a process of release 0.5 lives. As a host, it reads only the copy of this card. */
+  async #hasOlder(names: readonly string[]): Promise<boolean> {
+    for (const name of olderCardsAmong(names))
+      if (!['refuses', 'missing'].includes(await stateOf(folderOf(this.#directory), `${name}.sock`))) return true;
+    return false;
   }
 
   async #withdraw(): Promise<void> {

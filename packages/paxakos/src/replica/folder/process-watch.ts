@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { watchSocket } from '@paxakos/storage-fs/shared';
-import { type Card, cardNameOf, deleteCard, readCard } from './census-files.ts';
+import { type Card, cardNameOf, deleteCard, olderCardsAmong, readCard } from './census-files.ts';
+import { formerFileOf, noteFileOf } from './folder-notes.ts';
 import { isHeirSocket } from './heir-line.ts';
 import { folderOf } from './meeting-place.ts';
 
@@ -12,6 +13,8 @@ const creationMsMax = 5_000;
 export class ProcessWatch {
   /** The cards of the processes that live, by name. */
   readonly cards: Map<string, Card> = new Map();
+  /** True while one of them has release 0.5. */
+  hasOlder = false;
   readonly #directory: string;
   readonly #signal: AbortSignal;
   readonly #sockets = new Map<string, Socket>();
@@ -34,6 +37,10 @@ export class ProcessWatch {
     ]);
     const present = new Set(files);
     await Promise.allSettled(Array.from(names, (name) => this.#lookAt(name, present)));
+    this.hasOlder = olderCardsAmong(files).some((name) => this.cards.has(name));
+    // Each process keeps a copy of its card for as long as an older one could become the host.
+    for (const name of this.cards.keys())
+      if (present.has(noteFileOf(name)) && present.has(formerFileOf(name)) !== this.hasOlder) this.prompt(name);
   }
 
   /** Resolves to the number of living heirs of all releases. */
@@ -49,7 +56,7 @@ export class ProcessWatch {
 
   async #lookAt(name: string, files: ReadonlySet<string>): Promise<void> {
     const socket = `${name}.sock`;
-    const isWhole = files.has(`${name}.json`) && files.has(socket);
+    const isWhole = (files.has(noteFileOf(name)) || files.has(formerFileOf(name))) && files.has(socket);
     const since = this.#halves.get(name) ?? realTime.now();
     this.#halves.delete(name);
     if (!(await this.#lives(socket))) {

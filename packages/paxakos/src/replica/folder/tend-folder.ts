@@ -7,7 +7,8 @@ import { files } from '@paxakos/storage-fs/shared';
 import { realTimers } from '../../preset/real-timers.ts';
 import type { Census } from '../census/census.ts';
 import { DeathWatch } from './death-watch.ts';
-import { folderOf, type Notice, noticeName, publish } from './meeting-place.ts';
+import { hasNote } from './folder-notes.ts';
+import { folderOf, type Notice, noticeName, type OlderReaders, publish } from './meeting-place.ts';
 
 /** The time between two looks at the folder, in milliseconds. */
 const lookMs = 250;
@@ -17,6 +18,7 @@ export interface Hosted {
   readonly node: PaxakosNode;
   readonly notice: Notice;
   readonly census: Census;
+  olderReaders(): OlderReaders;
   /** Returns the reason why the broker cannot be reached, if it cannot. */
   busOutage(): string | undefined;
   /** Opens the sockets again that are not among these names. */
@@ -27,14 +29,18 @@ export interface Hosted {
 export async function tendFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
   const { node, notice } = hosted;
   const deaths = new DeathWatch(directory, node, signal);
-  let published = notice.problem?.message;
+  /** The content that is not in `notice`, as it was last written. */
+  let published: string | undefined;
   const look = async (): Promise<void> => {
     const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
     deaths.look(names);
     const problem = outageProblem(hosted.busOutage()) ?? (await problemOf(node));
     if (signal.aborted) return;
-    if (problem?.message !== published || !names.includes(noticeName)) await publish(directory, { ...notice, problem });
-    published = problem?.message;
+    const older = hosted.olderReaders();
+    const content = `${older} ${problem?.message}`;
+    if (content !== published || !hasNote(names, noticeName, older !== 'none'))
+      await publish(directory, { ...notice, problem }, older);
+    published = content;
     await hosted.readmit(names);
   };
   while (!signal.aborted) {

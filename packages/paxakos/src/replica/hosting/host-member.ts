@@ -8,7 +8,7 @@ import {
   StorageError,
   type Transport,
 } from '@paxakos/core';
-import { cleanNames, whenAborted } from '@paxakos/core/plugin-kit';
+import { cleanNames, storageFormat, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import type { DirectoryWait } from '@paxakos/storage-fs';
 import { hasLog } from '@paxakos/storage-fs/shared';
@@ -20,7 +20,7 @@ import { realTimers } from '../../preset/real-timers.ts';
 import { type AnyOptions, startMember } from '../../preset/start-node.ts';
 import { release } from '../../release.ts';
 import type { Census } from '../census/census.ts';
-import { announceStart, publish } from '../folder/meeting-place.ts';
+import { announceStart, type OlderReaders, publish } from '../folder/meeting-place.ts';
 import type { OperatorApi } from '../folder/operator-socket.ts';
 import { type Hosted, problemOf, tendFolder } from '../folder/tend-folder.ts';
 import { withLocalProof } from '../local-proof.ts';
@@ -165,13 +165,17 @@ async function start(
       throw Object.assign(new InvalidError('transport', undefined, needsBus, 'is missing'), { lacksBus: true });
     const about = { id: node.id, cluster: cleanNames(member).cluster, problem: await problemOf(node) };
     const notice = { ...about, adminUrl: node.admin?.url, pid: process.pid, release, ...busNotice(member, outerBus) };
-    await publish(directory, notice);
+    // A script of 0.5 with `canHost: false` shows itself only once it has read the notice.
+    const expectsOlder = (member.formatVersionMax ?? storageFormat.version) < storageFormat.version;
+    const olderReaders = (): OlderReaders => (census.hasOlder ? 'present' : expectsOlder ? 'expected' : 'none');
+    await publish(directory, notice, olderReaders());
     census.follow(node);
     await bus.admit(directory, node.admin ?? {});
     return {
       node,
       notice,
       census,
+      olderReaders,
       busOutage: () => bus.outage,
       readmit: (found) => bus.readmit(directory, node.admin ?? {}, found),
     };
