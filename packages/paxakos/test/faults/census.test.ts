@@ -104,3 +104,12 @@ test('H106: the first keepTtl works although a member has been down since before
   const [a] = await Promise.all([run('a'), run('b')]);
   await t.notThrowsAsync(a.maps.m.set('key', 2, { keepTtl: true }));
 });
+
+test('H115: an older process that was only assumed, long ago, does not keep the names of 0.5', async (t) => {
+  const storage = dataFolder(t);
+  await (await start(t, storage)).stop();
+  const cardless = { pids: [], oldest: '0.3', assumedSince: Date.now() - 60_000 };
+  writeFileSync(join(storage, 'replicas/census.note'), JSON.stringify({ unfit: {}, cardless }));
+  await start(t, storage);
+  t.regex(readdirSync(storage).join(), /snapshot-\d+\.state/);
+});
