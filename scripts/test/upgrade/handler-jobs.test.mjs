@@ -23,7 +23,7 @@ const tasks = {
   start: () => 'started',
   async order(node) {
     await (await node.append({ id: '1', type: 'order' })).applied();
-    while (!readdirSync(storage).some((name) => name.startsWith('snapshot-') && !name.endsWith('.tmp'))) await sleep(10);
+    while (!readdirSync(storage).some((name) => name.endsWith('.snap'))) await sleep(10);
     return 'ordered';
   },
   handle: (node) => new Promise((resolve) => node.schedules.handle('mail', ({ key }) => resolve(key))),

@@ -47,9 +47,10 @@ export interface StorageHolders {
  * - `'recovered'`: all work that had failed has now succeeded.
  * - `'misspelled'`: the storage uses a location whose name is probably a mistake, such as a directory whose name ends with `\r`.
  * - `'copied'`: the storage is a copy, and lacks whatever its original has stored since.
+ * - `'exposed'`: another tool could delete the data.
  */
 export interface StorageTrouble {
-  readonly type: 'full' | 'failing' | 'recovered' | 'misspelled' | 'copied';
+  readonly type: 'full' | 'failing' | 'recovered' | 'misspelled' | 'copied' | 'exposed';
   /** One line that names the location, the cause and the remedy. */
   readonly reason: string;
 }
@@ -146,7 +147,7 @@ export interface Storage {
   readNote?(name: string): Promise<Uint8Array | undefined>;
   /**
    * Tells the storage the highest version of the format `paxakos/storage` that it may use, because the processes that may open it next read no other.
-   * The storage converts its data, upwards or back, after the snapshots that were passed before. A failure poisons it, and reaches `onFailure`.
+   * The storage converts its data, upwards or back, also while it saves a snapshot. A failure poisons it, and reaches `onFailure`.
    */
   useFormat?(versionMax: number): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */

@@ -130,7 +130,8 @@ export class NodeCore {
       onTrouble: (trouble) => this.reportTrouble(trouble),
     };
     this.versions = new MemberVersions(parts, () => this.formats);
-    this.formats = new MemberFormats(parts, this.versions);
+    const canApply = (): boolean => this.applier.state !== undefined && this.replica.view.outdated === undefined;
+    this.formats = new MemberFormats(parts, this.versions, canApply);
     this.moved = new MovedNodes(parts, this.contacts);
     this.applier = new Applier({
       clock,

@@ -1,8 +1,10 @@
 // Goal: a storage uses its new format only while no member and no standby is known to lack it, and a silent member changes nothing (H115).
 // Method: disks that record what they are told, on a virtual network.
+import assert from 'node:assert';
 import test from 'ava';
-import type { Standby } from '../../src/index.ts';
+import { applyWith, type Standby } from '../../src/index.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
+import { add } from './test-state.ts';
 
 async function founded(ofC: StartOptions = {}): Promise<TestCluster> {
   const cluster = new TestCluster({ disks: true });
@@ -58,4 +60,20 @@ test('H115: a silent member moves the storage in neither direction, until its la
   await cluster.clock.pass(5_000);
   await cluster.stopAll();
   t.deepEqual(told(cluster), ['', '8', '']);
+});
+
+test('H115: code that cannot continue the log leaves the storage as it is, so that it can be rolled back', async (t) => {
+  const cluster = await founded({ formatVersionMax: 7 });
+  await cluster.append('a', add());
+  await cluster.clock.pass(1_000);
+  told(cluster);
+  const broken = { apply: () => assert.fail('a bug'), freeze: () => 0 };
+  const lacking = { apply: applyWith({ other: () => {} }), freeze: () => 0 };
+  for (const state of [broken, lacking]) {
+    cluster.kill('c');
+    await cluster.start('c', { state: { create: () => state, thaw: () => state } as never });
+    await cluster.clock.pass(1_000);
+    t.deepEqual([cluster.node('c').status, told(cluster)[2]], [state === broken ? 'disoriented' : 'outdated', '']);
+  }
+  await cluster.stopAll();
 });

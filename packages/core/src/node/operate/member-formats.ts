@@ -21,6 +21,7 @@ const ofApplication: readonly string[] = ['version', 'memberVersion'];
 export class MemberFormats {
   readonly #parts: NodeParts;
   readonly #versions: MemberVersions;
+  readonly #canApply: () => boolean;
   readonly #exchange: FormatExchange;
   readonly #memory: FormatMemory;
   /** The formats of the log and of snapshots. Those of messages do not outlast a process, and so do not concern its standbys. */
@@ -31,10 +32,12 @@ export class MemberFormats {
   /** The version that the storage was last told; 0 if none. It is `undefined` until the standbys count. */
   #ofStorage: number | undefined;
 
-  constructor(parts: NodeParts, versions: MemberVersions) {
+  /** `canApply` returns false while the code of this node cannot continue its log. */
+  constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean) {
     const { communicator, options, view } = parts;
     this.#parts = parts;
     this.#versions = versions;
+    this.#canApply = canApply;
     this.#troubles = new TroubleCounter(parts.onTrouble);
     this.#exchange = new FormatExchange(options.clock, (id, bytes) =>
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
@@ -68,14 +71,14 @@ export class MemberFormats {
     this.#tellStorage()?.catch(() => {});
   }
 
-  /** A silent member moves the storage in neither direction, or each restart would convert it twice. */
   #tellStorage(): Promise<void> | undefined {
     if (this.#ofStorage === undefined) return undefined;
     const { options, view } = this.#parts;
     const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat.name));
     const lowest = Math.min(...versions.filter((version) => version !== undefined));
-    if (lowest === this.#ofStorage || (lowest === storageFormat.version && versions.includes(undefined)))
-      return undefined;
+    // A silent member must not take the storage back and forth at each restart, and code that fails will be rolled back.
+    const mustStay = lowest === storageFormat.version && (versions.includes(undefined) || !this.#canApply());
+    if (mustStay || lowest === this.#ofStorage) return undefined;
     this.#ofStorage = lowest;
     return options.storage.useFormat?.(lowest);
   }
