@@ -43,7 +43,7 @@ export interface StableStorageOptions {
   /** Runs before the directory is locked. May choose another directory than `directory`, or refuse it. */
   readonly locate?: () => Promise<Located>;
   /** Runs before the first change to the log. */
-  readonly prepare?: (directory: string) => Promise<void>;
+  readonly prepare?: (directory: string) => Promise<StorageTrouble | undefined>;
   readonly wait?: DirectoryWait | undefined;
   readonly pool?: { readonly waitMs: number };
 }
@@ -80,14 +80,14 @@ export class StableStorage implements Storage {
   #onFailure: ((error: StorageError) => void) | undefined;
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
   #onProgress: ((progress: StorageProgress) => void) | undefined;
-  /** The trouble that `open` has found. */
+  /** The trouble that was found before the first change. */
   #found: StorageTrouble[] = [];
   #defersChanges = false;
   #hasBackup = false;
-  /** The snapshots that are stored, and the changes of their names. */
+  /** Notes and conversions must not wait for a snapshot, which can take a minute. */
   readonly #saving = new Turns();
-  /** Notes need not wait for a snapshot. */
   readonly #noting = new Turns();
+  readonly #converting = new Turns();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
   readonly #dropped = new Set<Segment>();
 
@@ -170,7 +170,7 @@ export class StableStorage implements Storage {
 
   async useFormat(versionMax: number): Promise<void> {
     const log = this.#opened();
-    await this.#saving.run(() => this.#convert(log, versionMax < latestVersion ? 1 : latestVersion));
+    await this.#converting.run(() => this.#convert(log, versionMax < latestVersion ? 1 : latestVersion));
   }
 
   /** The fence stands for as long as an earlier release would miss a snapshot. */
@@ -250,7 +250,7 @@ export class StableStorage implements Storage {
       );
       const setbacks = new Setbacks(this.#directory, (trouble) => this.#report(trouble));
       const repair: RecoveredLog['repair'] = async () => {
-        await this.#options.prepare?.(this.#directory);
+        this.#find(await this.#options.prepare?.(this.#directory));
         return await recovered.repair();
       };
       const writer = new LogWriter(files, lock, this.#directory, { ...recovered, repair }, segmentBytes, setbacks);
@@ -276,10 +276,11 @@ export class StableStorage implements Storage {
     if (located === undefined) return;
     this.#directory = located.directory;
     this.#found = [];
-    if (located.trouble !== undefined) this.#find(located.trouble);
+    this.#find(located.trouble);
   }
 
-  #find(trouble: StorageTrouble): void {
+  #find(trouble: StorageTrouble | undefined): void {
+    if (trouble === undefined) return;
     this.#found.push(trouble);
     this.#report(trouble);
   }
@@ -372,12 +373,14 @@ export class StableStorage implements Storage {
       let dropped: readonly Segment[] = [];
       const { round } = snapshot;
       const identity = { logId, number: snapshots.lastNumber + 1 };
-      const header = await writeSnapshot(files, snapshots.pathOf(identity.number), identity, data(), () => {
+      const draft = `${snapshots.pathOf(identity.number)}.tmp`;
+      const header = await writeSnapshot(files, draft, identity, data(), () => {
         dropped = writer.segments.slice(0, countDropped(writer.segments, round, position, limits));
         const { number, firstFrame, firstSequence } = writer.segments[dropped.length] as Segment;
         const retainedFrom = Math.max(this.#retainedFrom, ...dropped.map(({ highestRound }) => highestRound + 1));
         return { round, position, firstSegment: number, firstFrame, firstSequence, retainedFrom };
       });
+      await snapshots.place(draft, header.number);
       this.#retainedFrom = Math.max(this.#retainedFrom, header.retainedFrom);
       writer.segments.splice(0, dropped.length);
       for (const segment of dropped) this.#dropped.add(segment);
@@ -405,6 +408,8 @@ export class StableStorage implements Storage {
     if (log === undefined) return;
     await this.#saving.ended;
     await this.#noting.ended;
+    await this.#converting.ended;
+    await log.fence.settled;
     await log.writer.close();
     await log.lock.release();
   }

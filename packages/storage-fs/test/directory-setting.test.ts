@@ -144,6 +144,7 @@ const starts: readonly (readonly [string, string, string, string?])[] = [
   ['shop/sell.js', '.', 'shop/data'],
   ['shop/src/sell.js', 'shop', 'data'],
   ['shop/dist/sell.js', 'shop', 'data'],
+  ['build/src/sell.js', 'build', 'data'],
   ['shop/.next/server.js', 'shop', 'data'],
   ['shop/node_modules/tool/cli.js', 'shop', 'data'],
   ['other/node_modules/tool/cli.js', '.', 'data'],
@@ -156,10 +157,16 @@ for (const [program, cwd, directory, home] of starts)
     `H116 directory: ${program} in ${cwd} ${home ? 'warns' : 'says nothing'} of a new ${directory}`,
     async (t) => {
       const folder = await enterFolder(t);
-      const manifests = ['shop', 'shop/dist', 'shop/.next', 'shop/node_modules/tool'].map(
+      const manifests = ['build', 'shop', 'shop/dist', 'shop/.next', 'shop/node_modules/tool'].map(
         (each) => `${each}/package.json`,
       );
-      for (const file of [...manifests, 'other/bundle.js', 'shop/src/sell.js', 'shop/node_modules/.bin/tool']) {
+      for (const file of [
+        ...manifests,
+        'build/src/sell.js',
+        'other/bundle.js',
+        'shop/src/sell.js',
+        'shop/node_modules/.bin/tool',
+      ]) {
         await mkdir(dirname(file), { recursive: true });
         await writeFile(file, '{}');
       }

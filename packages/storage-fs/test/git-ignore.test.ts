@@ -7,14 +7,18 @@ import { fsStorage } from '../src/index.ts';
 import { bytesOf, snapshotOf } from './model.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
-async function filled(directory: string, version = 8) {
+/** Resolves to the trouble that the storage has reported. */
+async function filled(directory: string, version = 8): Promise<string> {
   const storage = fsStorage({ directory, segmentBytes: 4_096 });
   await storage.open();
   await storage.useFormat?.(version);
   await storage.append([{ parts: [bytesOf(1, 5_000)] }]);
   await storage.saveSnapshot(snapshotOf(1, bytesOf(1, 10)));
   await storage.writeNote?.('sample', Uint8Array.of(1));
+  const found: string[] = [];
+  storage.onTrouble?.(({ type, reason }) => found.push(`${type}: ${reason}`));
   await storage.close();
+  return found.join();
 }
 
 for (const [path, version] of [
@@ -34,11 +38,15 @@ for (const [path, version] of [
     t.deepEqual(await readdir(join(cwd, path)), names);
   });
 
-test('a .gitignore of the user stays as it is, unless it is empty', async (t) => {
-  const directory = await temporaryDirectory(t);
-  for (const text of ['# commit this data\n', '']) {
+for (const [text, isKept, warning] of [
+  ['*\r\n!.gitignore\r\n', true, /^$/],
+  ['*.csv\n', true, /^exposed: .* does not list the files of paxakos, so "git clean" could delete the data/],
+  ['', false, /^exposed: .* was empty, .* commit that$/],
+] as const)
+  test(`H115 a .gitignore with ${JSON.stringify(text)} ${isKept ? 'stays as it is' : 'is filled'}`, async (t) => {
+    const directory = await temporaryDirectory(t);
     await writeFile(join(directory, '.gitignore'), text);
-    await filled(directory);
-    t.is((await readFile(join(directory, '.gitignore'), 'utf8')) === text, text !== '');
-  }
-});
+    t.regex(await filled(directory), warning);
+    t.is((await readFile(join(directory, '.gitignore'), 'utf8')) === text, isKept);
+    if (!isKept) t.is(await filled(directory), '');
+  });

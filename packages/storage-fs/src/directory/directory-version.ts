@@ -6,6 +6,7 @@ import { numberIn, paddedNumber } from '../files/number-in.ts';
 export type DirectoryVersion = 1 | 8;
 
 export const latestVersion = 8;
+export const directoryVersions: readonly number[] = [1, latestVersion];
 
 /** Jest deletes each `.snap` file that belongs to no test. */
 const endings = { 1: 'snap', 8: 'state' } as const;

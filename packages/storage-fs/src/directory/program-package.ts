@@ -17,9 +17,11 @@ export async function programPackage(): Promise<string | undefined> {
   const program = given === undefined ? undefined : await realPathOf(given);
   if (program === undefined) return undefined;
   const [own = program, installed] = program.split(`${sep}node_modules${sep}`);
+  const packages: string[] = [];
   for (let folder = own; folder !== dirname(folder); folder = dirname(folder))
-    if (!generated.test(basename(folder)) && (await exists(join(folder, 'package.json')))) return folder;
-  return installed === undefined ? dirname(program) : undefined;
+    if (await exists(join(folder, 'package.json'))) packages.push(folder);
+  const nearest = packages.find((folder) => !generated.test(basename(folder))) ?? packages.at(-1);
+  return nearest ?? (installed === undefined ? dirname(program) : undefined);
 }
 
 const exists = async (path: string): Promise<boolean> => (await stat(path).catch(() => undefined)) !== undefined;

@@ -4,6 +4,7 @@ import { readFully } from '../files/read-fully.ts';
 import { removeIfThere } from '../files/remove-if-there.ts';
 import { Turns } from '../files/turns.ts';
 import { writeAll } from '../files/write-all.ts';
+import { isFull } from '../storage-errors.ts';
 import { decodeSegmentHeader, type SegmentHeader, segmentHeaderBytes, versionOffset, viewOf } from './format.ts';
 import { makeSegment } from './make-segment.ts';
 import { segmentPath } from './segment.ts';
@@ -48,6 +49,11 @@ export class Fence {
     this.#version = version;
   }
 
+  /** Resolves once no change is in progress. */
+  get settled(): Promise<unknown> {
+    return this.#changes.ended;
+  }
+
   /** Resolves once the first segment durably has this version. */
   set(version: DirectoryVersion): Promise<void> {
     return this.#changes.run(async () => {
@@ -77,8 +83,18 @@ export class Fence {
 
   async #replace(version: DirectoryVersion): Promise<void> {
     const [files, directory] = [this.#files, this.#directory];
-    if (version !== 1) return await (await makeSegment(files, directory, stubHeader, () => false, version))?.close();
+    if (version !== 1) return await this.#makeStub(version);
     await removeIfThere(files, segmentPath(directory, 1));
     await files.syncDirectory(directory);
+  }
+
+  async #makeStub(version: DirectoryVersion): Promise<void> {
+    try {
+      await (await makeSegment(this.#files, this.#directory, stubHeader, () => false, version))?.close();
+    } catch (error) {
+      // On a full disk, the old segment stays as the fence until the next start.
+      if (!isFull(error)) throw error;
+      await this.#overwrite(version).catch(() => Promise.reject(error));
+    }
   }
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import {
   backupNumber,
   type DirectoryVersion,
+  directoryVersions,
   latestVersion,
   snapshotPath,
   snapshotsAmong,
@@ -60,6 +61,8 @@ export async function recoverLog(
   const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
   const hasFirst = numbers[0] === 1;
   const first = hasFirst ? await readFirstSegment(files, directory) : undefined;
+  if (first?.isStub && !directoryVersions.includes(first.version))
+    throw storageErrors.unknownVersion(segmentPath(directory, 1), first.version, directoryVersions);
   if (first?.isStub) numbers.shift();
   const version = newest?.version ?? (first?.version === 1 ? 1 : latestVersion);
   const markedRecords = readSyncMark(names);

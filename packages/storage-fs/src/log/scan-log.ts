@@ -1,11 +1,10 @@
 import { type RoundNum, StorageError } from '@paxakos/core/contracts';
-import { latestVersion } from '../directory/directory-version.ts';
+import { directoryVersions } from '../directory/directory-version.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { codeOf, storageErrors } from '../storage-errors.ts';
 import {
   decodeSegmentHeader,
-  formatVersion,
   type SegmentHeader,
   type SnapshotHeader,
   segmentHeaderBytes,
@@ -189,8 +188,7 @@ async function readHeader(
     throw storageErrors.corrupt(path, bytes.length, 'the segment ends within its header');
   if (!startsWith(bytes, segmentMagic)) throw storageErrors.corrupt(path, 0, 'this file is not a segment of a log');
   const version = viewOf(bytes).getUint32(versionOffset, true);
-  const known = [formatVersion, latestVersion];
-  if (!known.includes(version)) throw storageErrors.unknownVersion(path, version, known);
+  if (!directoryVersions.includes(version)) throw storageErrors.unknownVersion(path, version, directoryVersions);
   const header = decodeSegmentHeader(bytes);
   if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
   if (header.number !== number)

@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { writeAll } from '../files/write-all.ts';
@@ -28,17 +27,16 @@ const blocksPerSync = 128;
 export type SnapshotFile = Pick<SnapshotHeader, 'logId' | 'number'>;
 
 /**
- * Writes a snapshot to a file as its data arrives. The file gets its final name only after it is complete and durable. When all
- * data is written, `headerOf` is called. It returns the other fields of the header.
+ * Writes a snapshot to a temporary file as its data arrives, and syncs it. When all data is written, `headerOf` is called. It returns the
+ * other fields of the header.
  */
 export async function writeSnapshot(
   files: FileSystem,
-  path: string,
+  temporary: string,
   identity: SnapshotFile,
   data: AsyncIterable<Uint8Array>,
   headerOf: () => Omit<SnapshotHeader, 'bytesLength' | keyof SnapshotFile>,
 ): Promise<SnapshotHeader> {
-  const temporary = `${path}.tmp`;
   const file = await files.open(temporary, 'create');
   let header: SnapshotHeader;
   try {
@@ -53,8 +51,6 @@ export async function writeSnapshot(
     throw error;
   }
   await file.close();
-  await files.rename(temporary, path);
-  await files.syncDirectory(dirname(path));
   return header;
 }
 

@@ -14,7 +14,7 @@ export class SnapshotStore {
   #newest: SnapshotHeader | undefined;
   #version: DirectoryVersion;
   readonly #open = new Set<SnapshotReader>();
-  /** Readers open and delete their files at any time, and must not do so while the names change. */
+  /** Files are opened, placed and deleted at any time, but not while the names change. */
   readonly #naming = new Turns();
 
   constructor(files: FileSystem, directory: string, newest: SnapshotHeader | undefined, version: DirectoryVersion) {
@@ -53,6 +53,14 @@ export class SnapshotStore {
     return reader;
   }
 
+  /** Gives a complete and durable snapshot its name, in the version that the directory has by now. */
+  place(draft: string, number: number): Promise<void> {
+    return this.#naming.run(async () => {
+      await this.#files.rename(draft, this.pathOf(number));
+      await this.#files.syncDirectory(this.#directory);
+    });
+  }
+
   /** Called when a newer snapshot is durable. Removes the previous one. */
   async replace(newest: SnapshotHeader): Promise<void> {
     const previous = this.#newest;
@@ -63,11 +71,11 @@ export class SnapshotStore {
   /** Deletes a placed backup. After a crash during `rename`, it may have either name. */
   async removeBackup(): Promise<void> {
     for (const version of [1, 8] as const)
-      await removeIfThere(this.#files, snapshotPath(this.#directory, backupNumber, version));
+      await this.#naming.run(() => removeIfThere(this.#files, snapshotPath(this.#directory, backupNumber, version)));
   }
 
   /**
-   * Gives all files the names of this version. No snapshot may be written meanwhile. After a crash, a release that knows only version 1
+   * Gives all files the names of this version. After a crash, a release that knows only version 1
    * sees either the newest file or none: from an older one, it would continue with a state that it has left.
    */
   rename(version: DirectoryVersion): Promise<void> {

@@ -25,7 +25,7 @@ async function convertOften(model: Model, storage: StableStorage): Promise<void>
   await storage.open();
   for (const steps of [0, 0, 4, 4, 12, 12]) {
     const reader = await storage.openSnapshot();
-    await model.work(storage, steps);
+    await Promise.all([model.work(storage, steps), storage.useFormat(steps === 4 ? 8 : 7)]);
     for (const version of steps === 12 ? [8, 7, 8] : [7, 8, 7]) await storage.useFormat(version);
     await reader?.close();
   }
@@ -77,6 +77,46 @@ test('H115 a snapshot can be read while its name changes', async (t) => {
   }
   await reader?.close();
   t.is((await disk.list(directory)).filter((name) => name.startsWith('snapshot-')).length, 1);
+});
+
+test('H115 a conversion does not wait for a snapshot, which then gets the name of the new version', async (t) => {
+  const [disk, storage] = await worked();
+  for (const version of [7, 8]) {
+    await storage.saveSnapshot({
+      round: 900 + version,
+      async *[Symbol.asyncIterator]() {
+        await storage.useFormat(version);
+        yield bytesOf(900, 50);
+      },
+    });
+    t.is(await verdictOfOlder(disk), version === 7 ? 'opens' : 'refuses');
+  }
+});
+
+test('H115 the stub of a later version is refused, and stays as it is', async (t) => {
+  const [disk, storage] = await worked();
+  await storage.close();
+  disk.bytes(`${directory}/${firstSegment}`)[8] = 9;
+  await t.throwsAsync(storageOver(disk).open(), { code: 'PAXAKOS_STORAGE_VERSION', message: /has format version 9/ });
+  t.is(disk.bytes(`${directory}/${firstSegment}`)[8], 9);
+});
+
+test('H115 without room for the stub, the first segment stays as the fence', async (t) => {
+  const [disk, model] = [new SimulatedDisk(), new Model(1)];
+  const first = storageOver(disk);
+  await first.open();
+  disk.onCall = (_, name, path) => {
+    if (name === 'create' && path.includes(firstSegment)) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+  };
+  await model.work(first, 60);
+  await first.close();
+  const second = storageOver(disk);
+  await model.check(second);
+  await second.close();
+  t.is(await verdictOfOlder(disk), 'refuses');
+  disk.onCall = () => {};
+  await storageOver(disk).open();
+  t.is(disk.bytes(`${directory}/${firstSegment}`).length, 512);
 });
 
 test('H115 a fence that was deleted returns at the next start', async (t) => {
