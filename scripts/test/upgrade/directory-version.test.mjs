@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
+import { binPath } from '../../bootstrap.mjs';
 import { installRelease, releasesWith } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
@@ -94,10 +95,10 @@ class Machine {
     return { folder, last, end, ask, pid: child.pid };
   }
 
-  /** The endings that only earlier releases need. */
+  /** The endings that only earlier releases need. `member.json` stays for their scripts. */
   get formerNames() {
     const names = [this.storage, join(this.storage, 'replicas')].flatMap((folder) => readdirSync(folder));
-    return [...new Set(names.flatMap((name) => /\.(snap|json)$/.exec(name)?.[1] ?? []))].sort().join();
+    return [...new Set(names.flatMap((name) => /(?<!^member)\.(snap|json)$/.exec(name)?.[1] ?? []))].sort().join();
   }
 
   async checkData(process) {
@@ -152,29 +153,47 @@ test.serial('H115: four processes upgrade from 0.5 and return to it, one by one,
   t.log(`${machine.acknowledged.length} keys were acknowledged, and none was lost`);
 });
 
-test.serial('H115: a host of 0.5 counts a new process, and formatVersionMax: 7 is the way back', async (t) => {
-  const machine = new Machine(t);
-  const host = await machine.start(former);
-  const heir = await machine.start(present);
-  const status = await succeeds(t, process.execPath, [
-    cli(present),
-    'status',
-    '--data',
-    machine.storage,
-    '--timeout',
-    '60s',
-  ]);
-  t.regex(status, new RegExp(`\\b${heir.pid}\\b`));
-  await host.end('SIGTERM');
-  await until('the new names', () => machine.formerNames === '');
-  await heir.end('SIGKILL');
+test.serial(
+  'H115: a host of 0.5 counts a new process, its scripts go on, and formatVersionMax: 7 is the way back',
+  async (t) => {
+    const machine = new Machine(t);
+    const host = await machine.start(former);
+    const heir = await machine.start(present);
+    const status = await succeeds(t, process.execPath, [
+      cli(present),
+      'status',
+      '--data',
+      machine.storage,
+      '--timeout',
+      '60s',
+    ]);
+    t.regex(status, new RegExp(`\\b${heir.pid}\\b`));
+    await host.end('SIGTERM');
+    await until('the new names', () => machine.formerNames === '');
+    await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
+    await heir.end('SIGKILL');
 
-  await machine.start(former, { isIdle: true });
-  t.deepEqual(machine.failures.splice(0), ['PAXAKOS_STORAGE_VERSION']);
-  const capped = await machine.start(present, { formatVersionMax: 7, isIdle: true });
-  await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
-  await capped.end('SIGKILL');
-  await machine.checkData(await machine.start(former, { isIdle: true }));
+    await machine.start(former, { isIdle: true });
+    t.deepEqual(machine.failures.splice(0), ['PAXAKOS_STORAGE_VERSION']);
+    rmSync(join(machine.storage, 'replicas/member.json'));
+    const capped = await machine.start(present, { formatVersionMax: 7, isIdle: true });
+    await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
+    await capped.end('SIGKILL');
+    await machine.checkData(await machine.start(former, { isIdle: true }));
+  },
+);
+
+test.serial('H115: what remains for the scripts of 0.5 wakes no watcher, and passes the formatter', async (t) => {
+  const machine = new Machine(t);
+  await (await machine.start(former, { isIdle: true })).end('SIGTERM');
+  const path = join(machine.storage, 'replicas/member.json');
+  const written = [];
+  for (const signal of ['SIGTERM', 'SIGKILL', 'SIGTERM']) {
+    await (await machine.start(present, { isIdle: true })).end(signal);
+    written.push(statSync(path, { bigint: true }).mtimeNs);
+  }
+  t.is(new Set(written).size, 1);
+  await succeeds(t, binPath('biome'), ['format', path], { cwd: machine.storage });
 });
 
 const count = async (t, folder, ...args) =>

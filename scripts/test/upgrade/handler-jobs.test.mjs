@@ -11,7 +11,7 @@ import { installRelease } from '../../releases/releases.mjs';
 const pathOf = (relative) => fileURLToPath(new URL(`../../../${relative}`, import.meta.url));
 const [former, present] = ['old', 'new'].map((name) => mkdtempSync(join(tmpdir(), `paxakos-${name}-`)));
 
-/** Prints the result of one task, and kills itself. The module of the task `start` plans nothing. */
+/** Prints the result of one task, and kills itself. The module of the task `start` plans nothing. The directory keeps its old names. */
 const program = `import { readdirSync, writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { applyWith, defineMember, startNode } from 'paxakos';
@@ -28,7 +28,7 @@ const tasks = {
   },
   handle: (node) => new Promise((resolve) => node.schedules.handle('mail', ({ key }) => resolve(key))),
 };
-const starting = startNode({ id: 'a', members: ['a'], transport: 'memory:', storage, member, schedules: true, logger: false });
+const starting = startNode({ id: 'a', members: ['a'], transport: 'memory:', storage, member, schedules: true, formatVersionMax: 7, logger: false });
 writeSync(1, await starting.then(tasks[task]).catch((error) => error.code));
 process.kill(process.pid, 'SIGKILL');`;
 

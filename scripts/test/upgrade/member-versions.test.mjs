@@ -22,7 +22,8 @@ const partsOf = (version) => {
 };
 const previous = defineMember(partsOf(1));
 const member = newest === '1' ? previous : defineMember({ ...partsOf(2), previous });
-const options = { storage, member, logger: false, stopOnSignals: true };
+// With its new names, the directory would be refused whatever its state.
+const options = { storage, member, formatVersionMax: 7, logger: false, stopOnSignals: true };
 const starting = entrance === 'node' ? startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:' }) : startReplica(options);
 process.on('message', async (fields) => {
   if (Array.isArray(fields)) return process.send(await Promise.all(fields.map(async (number) => (await starting).query('twice', number))));

@@ -20,9 +20,9 @@ export async function writeFile(path: string, text: string): Promise<void> {
 
 /** No reader sees a part of the content. Resolves to false if the file had it already. */
 async function replace(path: string, content: object): Promise<boolean> {
-  const text = `${JSON.stringify(content)}\n`;
-  if ((await files.readText(path).catch(() => '')) === text) return false;
-  await writeFile(`${path}.new`, text);
+  if (JSON.stringify(parsed(await files.readText(path).catch(() => ''))) === JSON.stringify(content)) return false;
+  // Prettier and Biome leave a short copy in this form alone.
+  await writeFile(`${path}.new`, `${JSON.stringify(content, null, 1).replace(/\n */g, ' ')}\n`);
   await files.rename(`${path}.new`, path);
   return true;
 }

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { lstatSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { files, isOfGroup, makeDirectory, replicaNames, shareFile, withShortPath } from '@paxakos/storage-fs/shared';
-import { readNote, readNoteNow, writeFile, writeNote } from './folder-notes.ts';
+import { formerFileOf, readNote, readNoteNow, writeFile, writeNote } from './folder-notes.ts';
 
 const folderName = replicaNames.folder;
 export const noticeName = 'member';
@@ -75,10 +75,11 @@ export type OlderReaders = 'present' | 'expected' | 'none';
 export async function publish(directory: string, notice: Notice, older: OlderReaders): Promise<void> {
   await prepareFolder(directory);
   await files.unlink(join(folderOf(directory), starterName)).catch(ignoring('ENOENT'));
-  // These fields outlast a restart, so their copy wakes no watcher again.
+  // Where an older release has run, its scripts may still come. These fields outlast a restart, so their copy wakes no watcher again.
   const { id, cluster, release } = notice;
-  const copies = { present: notice, expected: { id, cluster, release }, none: undefined };
-  await writeNote(folderOf(directory), noticeName, notice, copies[older]);
+  const isKept = older !== 'none' || (await files.readdir(folderOf(directory))).includes(formerFileOf(noticeName));
+  const lasting = isKept ? { id, cluster, release } : undefined;
+  await writeNote(folderOf(directory), noticeName, notice, older === 'present' ? notice : lasting);
 }
 
 /** Resolves to `undefined` if no host has published a notice. Rejects if this user may not read it. */

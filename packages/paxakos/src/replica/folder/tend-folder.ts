@@ -7,7 +7,7 @@ import { files } from '@paxakos/storage-fs/shared';
 import { realTimers } from '../../preset/real-timers.ts';
 import type { Census } from '../census/census.ts';
 import { DeathWatch } from './death-watch.ts';
-import { hasNote } from './folder-notes.ts';
+import { formerFileOf, noteFileOf } from './folder-notes.ts';
 import { folderOf, type Notice, noticeName, type OlderReaders, publish } from './meeting-place.ts';
 
 /** The time between two looks at the folder, in milliseconds. */
@@ -37,9 +37,10 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
     const problem = outageProblem(hosted.busOutage()) ?? (await problemOf(node));
     if (signal.aborted) return;
     const older = hosted.olderReaders();
+    const isLost =
+      !names.includes(noteFileOf(noticeName)) || (older !== 'none' && !names.includes(formerFileOf(noticeName)));
     const content = `${older} ${problem?.message}`;
-    if (content !== published || !hasNote(names, noticeName, older !== 'none'))
-      await publish(directory, { ...notice, problem }, older);
+    if (content !== published || isLost) await publish(directory, { ...notice, problem }, older);
     published = content;
     await hosted.readmit(names);
   };
