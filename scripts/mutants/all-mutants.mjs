@@ -5,6 +5,7 @@ import { claimMutants } from './claim-mutants.mjs';
 import { clientMutants } from './client-mutants.mjs';
 import { counterMutants } from './counter-mutants.mjs';
 import { delegationMutants } from './delegation-mutants.mjs';
+import { directoryMutants } from './directory-mutants.mjs';
 import { editMutants } from './edit-mutants.mjs';
 import { environmentMutants } from './environment-mutants.mjs';
 import { flowMutants } from './flow-mutants.mjs';
@@ -68,5 +69,6 @@ export const allMutants = [
   ...adminMutants,
   ...environmentMutants,
   ...storageMutants,
+  ...directoryMutants,
   ...surroundingsMutants,
 ];

@@ -14,8 +14,8 @@ export const censusMutants = [
       ['H106 a member declares more than its standbys read', 'standby.reads(name)', 'standby.reads(name) + 999'],
       [
         'H106 a member that is down counts with its first answer',
-        'if (told) this.#memory',
-        'if (told && !this.#memory.versionsOf(sender.id)) this.#memory',
+        'this.#memory.keep(',
+        'if (!this.#memory.versionsOf(sender.id)) this.#memory.keep(',
       ],
     ],
     formats,
