@@ -95,7 +95,9 @@ export const storageMutants = [
   ]),
   ...mutantsOf(`${src}/snapshots/snapshot-file.ts`, [
     ['H39 a snapshot gets its name before it is durable', '    await file.sync();\n', ''],
-    ['H48 the name of a snapshot is not synced', '  await files.syncDirectory(directory);\n', ''],
+  ]),
+  ...mutantsOf(`${src}/snapshots/snapshot-store.ts`, [
+    ['H48 the name of a snapshot is not synced', 'await this.#files.syncDirectory(this.#directory);', ''],
   ]),
   ...mutantsOf(`${src}/log/make-segment.ts`, [
     ['H48 the name of a segment is not synced', '      await files.syncDirectory(directory);\n', ''],

@@ -6,8 +6,16 @@ import { applyWith, type Standby } from '../../src/index.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
+/** Only a node whose state has formats remembers those of its peers. */
+class StoringCluster extends TestCluster {
+  override optionsOf(id: string): ReturnType<TestCluster['optionsOf']> {
+    const options = super.optionsOf(id);
+    return { ...options, state: { ...options.state, formats: { notes: 2 } } };
+  }
+}
+
 async function founded(ofC: StartOptions = {}): Promise<TestCluster> {
-  const cluster = new TestCluster({ disks: true });
+  const cluster = new StoringCluster({ disks: true });
   const nodes = await Promise.all(cluster.ids.map((id) => cluster.start(id, id === 'c' ? ofC : {})));
   await cluster.clock.until(() => nodes.every(({ participation }) => participation.type === 'active'));
   await cluster.clock.pass(1_000);

@@ -127,7 +127,9 @@ export class MemberFormats {
     else if (isPeer) this.#exchange.note(sender);
     const told = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
     if (told === undefined) return isOwn;
-    this.#memory.keep(sender.id, new Map([...told].filter(([name]) => this.#stored.includes(name))));
+    // The founders of `paxakos restore --to` stand in for a program, and have no other format. A note would make its members look old.
+    const kept = this.#stored.length > 1 ? [...told].filter(([name]) => this.#stored.includes(name)) : [];
+    this.#memory.keep(sender.id, new Map(kept));
     this.guideStorage();
     return isOwn;
   }
