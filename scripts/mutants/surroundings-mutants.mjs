@@ -26,7 +26,7 @@ export const surroundingsMutants = [
   ),
   ...mutantsOf(
     'packages/cli/src/backup/place-backup.ts',
-    [['H107 a restored backup stays closed to the group of its volume', 'await shareFile(draft);', '']],
+    [['H107 a restored backup stays closed to the group of its volume', 'await shareFile(path);', '']],
     ['cli', 'faults/surroundings'],
   ),
   ...mutantsOf(

@@ -177,7 +177,8 @@ export class StableStorage implements Storage {
   async #convert({ fence, snapshots, writer }: OpenLog, version: DirectoryVersion): Promise<void> {
     if (version === snapshots.version) return;
     try {
-      await writer.append([]);
+      await writer.begin();
+      if (writer.failure !== undefined) throw writer.failure;
       if (version === latestVersion) await fence.set(version);
       await snapshots.rename(version);
       await fence.set(version);

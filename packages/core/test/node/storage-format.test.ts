@@ -8,9 +8,8 @@ import { add } from './test-state.ts';
 
 /** Only a node whose state has formats remembers those of its peers. */
 class StoringCluster extends TestCluster {
-  override optionsOf(id: string): ReturnType<TestCluster['optionsOf']> {
-    const options = super.optionsOf(id);
-    return { ...options, state: { ...options.state, formats: { notes: 2 } } };
+  override start(id: string, options: StartOptions = {}): ReturnType<TestCluster['start']> {
+    return super.start(id, { state: { ...this.optionsOf(id).state, formats: { notes: 2 } }, ...options });
   }
 }
 
