@@ -3,8 +3,28 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const thread = 'packages/paxakos/src/replica/thread';
 const inheritance = ['paxakos', 'faults/thread-inheritance'];
+const blockedLoop = ['core', 'node/blocked-loop'];
 
 export const surroundingsMutants = [
+  ...mutantsOf(
+    'packages/core/src/plugin-kit/time-limit.ts',
+    [
+      ['H64 a time limit counts the time in which the event loop was blocked', 'this.#endsAt += omittedMs;', ''],
+      ['H47 a time limit never ends while the event loop stays blocked', 'this.#blocks < blocksMax && ', ''],
+    ],
+    blockedLoop,
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/base/driver.ts',
+    [
+      [
+        'H64 the protocol gives up before it has read the waiting answers',
+        'if (waitMs === 0) wake();',
+        'if (true) wake();',
+      ],
+    ],
+    blockedLoop,
+  ),
   ...mutantsOf(
     `${thread}/thread-program.ts`,
     [

@@ -11,6 +11,7 @@ export {
 export { collect } from './collect.ts';
 export { dataFolder, type TestEnd } from './data-folder.ts';
 export { DecoratedCluster, type DecoratedClusterOptions, type DecoratedNode } from './decorated-cluster.ts';
+export { fakeBlocks } from './fake-blocks.ts';
 export { flushMicrotasks } from './flush-microtasks.ts';
 export { freshId } from './fresh-id.ts';
 export { livenessMs, until, withoutSlowness } from './liveness.ts';

@@ -86,6 +86,14 @@ export abstract class RunningCluster<S extends AnyState, Apis extends object, Gi
     return this.of(id).events.filter((event) => event.type === type) as never;
   }
 
+  /** Blocks the event loop while the answers to a node or a client wait. As in Node.js, the overdue timers run before these are read. */
+  async block(id: string, ms: number): Promise<void> {
+    this.network.pause(id);
+    await this.clock.pass(10);
+    await this.clock.jump(ms);
+    this.network.resume(id);
+  }
+
   /** Ends a node without warning, as `kill -9` ends a process. */
   kill(id: string): void {
     const { clock, transport } = this.of(id);

@@ -1,5 +1,6 @@
 // Jest and Vitest replace the global timers by those of `@sinonjs/fake-timers`. Each fake has a property `clock`, and that clock keeps the
 // original of `x` as `_x`. Nothing is captured at import, because the fakes may be installed before or after it.
+import type { Clock } from '../contracts/index.ts';
 
 type Timer = ReturnType<typeof setTimeout>;
 
@@ -51,4 +52,13 @@ export const realTime: RealTime = {
   queueMicrotask: (callback) => (originals()?._queueMicrotask ?? queueMicrotask)(callback),
   setImmediate: (callback) => (originals()?._setImmediate ?? platform.setImmediate)(callback),
   nextTick: (callback) => (originals()?._nextTick ?? platform.process.nextTick)(callback),
+};
+
+/** The clock for waits on processes, sockets and files. Unlike those of `systemClock`, its timers do not end when a test advances fake timers. */
+export const realTimers: Clock = {
+  now: () => realTime.now(),
+  after(delayMs, callback) {
+    const timer = realTime.setTimeout(callback, delayMs);
+    return () => realTime.clearTimeout(timer);
+  },
 };

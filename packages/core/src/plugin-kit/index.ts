@@ -8,7 +8,7 @@ export { readTicket, writeTicket } from '../bytes/ticket.ts';
 export { markImmutable } from '../contracts/immutable-mark.ts';
 export { majorityOf } from '../contracts/majority.ts';
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
-export { type RealTime, realTime } from '../platform/real-time.ts';
+export { type RealTime, realTime, realTimers } from '../platform/real-time.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
 export { checkNames } from './check-names.ts';
@@ -26,6 +26,7 @@ export {
 export { forwardedEntry } from './forwarded-entry.ts';
 export { isSmallValue } from './is-small-value.ts';
 export { OutcomeSlot } from './outcome-slot.ts';
+export { QueueClock } from './queue-clock.ts';
 export { randomId } from './random-id.ts';
 export { type GroupRoute, ReceiverGroups, type ReceiverGroupsParts } from './receiver-groups.ts';
 export {
@@ -39,6 +40,7 @@ export { spelledFlags } from './spelled-flags.ts';
 export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
 export { TicketQueue } from './ticket-queue.ts';
+export { TimeLimit } from './time-limit.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
 export { endWithin, pause } from './waiting.ts';
 export { unlessAborted, whenAborted } from './when-aborted.ts';

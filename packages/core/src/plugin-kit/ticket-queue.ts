@@ -1,5 +1,6 @@
 import type { Clock, Session, SessionTicket } from '../contracts/index.ts';
 import { AbortedError, AppendError, isPaxakosError } from '../contracts/index.ts';
+import { QueueClock } from './queue-clock.ts';
 import { whenAborted } from './when-aborted.ts';
 
 /** The maximum number of open tickets. The nodes must remember every outcome that the caller may still ask for. */
@@ -27,6 +28,7 @@ interface Waiting {
 /** Provides appends with tickets, in order, and begins sessions as needed. If 1,024 tickets are open, the next appends wait. */
 export class TicketQueue {
   readonly #clock: Clock;
+  readonly #waits: QueueClock;
   readonly #beginSession: () => Promise<Session>;
   readonly #waiting = new Set<Waiting>();
   #session: OpenSession | undefined;
@@ -34,6 +36,7 @@ export class TicketQueue {
 
   constructor(clock: Clock, beginSession: () => Promise<Session>) {
     this.#clock = clock;
+    this.#waits = new QueueClock(clock, waitMsMax);
     this.#beginSession = beginSession;
   }
 
@@ -49,10 +52,11 @@ export class TicketQueue {
       if (this.#waiting.size >= waitingMax) return reject(overloaded());
       const leave = (): void => {
         this.#waiting.delete(waiting);
+        if (this.#waiting.size === 0) this.#waits.stop();
         unwatch();
       };
       const waiting: Waiting = {
-        since: this.#clock.now(),
+        since: this.#waits.now(),
         begin: (session) => {
           leave();
           resolve(this.#use(session, append));
@@ -65,6 +69,7 @@ export class TicketQueue {
       const unwatch = whenAborted(signal, () => waiting.refuse(new AbortedError('none', signal?.reason)));
       this.#waiting.add(waiting);
       this.#admit();
+      if (this.#waiting.has(waiting)) this.#waits.enter();
     });
   }
 
@@ -93,7 +98,7 @@ export class TicketQueue {
       // Counts from the first open ticket, because the nodes forget outcomes in the order of their numbers.
       const [first = session.last + 1] = session.open;
       if (session.last + 1 - first >= openMax) return;
-      if (now - next.since >= waitMsMax) next.refuse(overloaded());
+      if (this.#waits.now() - next.since >= waitMsMax) next.refuse(overloaded());
       else next.begin(session);
     }
   }

@@ -1,4 +1,5 @@
 import type { Clock } from '../contracts/index.ts';
+import { TimeLimit } from './time-limit.ts';
 import { whenAborted } from './when-aborted.ts';
 
 /** Resolves after `ms` milliseconds, or as soon as `signal` is aborted. */
@@ -15,10 +16,18 @@ export function pause(clock: Pick<Clock, 'after'>, ms: number, signal: AbortSign
   });
 }
 
-/** Resolves to true once `work` has settled, or to false after `ms` milliseconds. Never rejects: await `work` for its result. */
-export function endWithin(clock: Pick<Clock, 'after'>, ms: number, work: Promise<unknown>): Promise<boolean> {
+/**
+ * Resolves to true once `work` has settled, or to false after a `TimeLimit` of `ms` milliseconds. Never rejects: await `work` for its
+ * result. A clock without `now` shows no blocks of the event loop.
+ */
+export function endWithin(
+  clock: Pick<Clock, 'after'> & Partial<Clock>,
+  ms: number,
+  work: Promise<unknown>,
+): Promise<boolean> {
   return new Promise((resolve) => {
-    const cancel = clock.after(ms, () => resolve(false));
+    const giveUp = (): void => resolve(false);
+    const cancel = clock.now === undefined ? clock.after(ms, giveUp) : new TimeLimit(clock as Clock, ms, giveUp).cancel;
     const end = (): void => {
       cancel();
       resolve(true);

@@ -257,7 +257,7 @@ export class Replica {
       case 'stop':
         return this.#stop();
     }
-    return this.#finishStep();
+    return this.#finishStep(input.type === 'time');
   }
 
   #installed(image: SnapshotImage): void {
@@ -366,7 +366,7 @@ export class Replica {
   }
 
   /** Does all work that may follow from any input, at the end of each step. Returns the effects of the step. */
-  #finishStep(): readonly Effect[] {
+  #finishStep(isWoken = false): readonly Effect[] {
     const { learner, effects } = this.#shared;
     if (learner.committed !== this.#committedBefore) {
       this.#committedBefore = learner.committed;
@@ -377,7 +377,7 @@ export class Replica {
     if (endForcedVoting(this.#shared)) this.#stepDown(false);
     this.#shared.probeAddresses();
     this.#lives.announce();
-    this.#reads.run();
+    this.#reads.run(isWoken);
     this.#admission.offers.run();
     this.#lead();
     this.#appliedLog.forgetAccepted();

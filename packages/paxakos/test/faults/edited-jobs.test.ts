@@ -36,7 +36,7 @@ test('H112 a replay repeats no finished job, even if the handler reads the clock
   t.regex(shop.log, /other jobs.*no clock/);
 });
 
-// This handler blocks the event loop for seconds, in which the `stop` of another test would give up on its storage.
+// This handler blocks the event loop for seconds, which would starve the nodes of the other tests.
 test.serial('H112 the jobs of a handler are stored and run although their room is full', async (t) => {
   const flood = calling("for (let at = 0; at < count; at++) plan(count > 1 ? 'bulk' : 'mail', String(at))");
   const shop = new EditedShop(t, { schedules: true });

@@ -8,7 +8,7 @@ import type { PaxakosNode, StateEditedError } from '../../src/index.ts';
 import { book, booking, type Edit, EditedShop, limited, problemOf, withList } from './edited-shop.ts';
 import { eventually } from './eventually.ts';
 
-// Side by side, these tests block the event loop for seconds, in which a `stop` would give up on its storage.
+// Side by side, these tests block the event loop for seconds, and would starve each other's nodes.
 const test = ava.serial;
 
 const refused = { code: 'PAXAKOS_STATE_EDITED' };

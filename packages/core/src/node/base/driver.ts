@@ -11,6 +11,7 @@ import type {
   Storage,
 } from '../../contracts/index.ts';
 import { encodeRecord } from '../../formats/record.ts';
+import { catchUpMs } from '../../plugin-kit/time-limit.ts';
 import type {
   AttemptFailure,
   DurableRecord,
@@ -175,10 +176,17 @@ export class Driver {
     }
   }
 
+  /** The protocol gives up on disks and peers at the input `time`. After a block, it must first get the answers that are waiting. */
   #wakeAt(at: number): void {
     this.#cancelTimer?.();
     const { clock } = this.#parts;
-    this.#cancelTimer = clock.after(Math.max(0, at - clock.now()), () => this.feed({ type: 'time' }));
+    const now = clock.now();
+    const wake = (): void => this.feed({ type: 'time' });
+    this.#cancelTimer = clock.after(Math.max(0, at - now), () => {
+      const waitMs = catchUpMs(clock.now() - Math.max(at, now));
+      if (waitMs === 0) wake();
+      else this.#cancelTimer = clock.after(waitMs, wake);
+    });
   }
 
   #persist(ticket: number, records: readonly DurableRecord[], then: readonly Effect[]): void {

@@ -1,8 +1,7 @@
 import type { Clock } from '../../contracts/index.ts';
 import { hasFakeTimers } from '../../platform/real-time.ts';
+import { blockMsMin } from '../../plugin-kit/time-limit.ts';
 
-/** A timer counts as late from this many milliseconds on. */
-const lateMs = 50;
 /** A block is remembered for this many milliseconds, which is longer than the measurements that it has spoilt. */
 const keptMs = 90_000;
 
@@ -63,7 +62,7 @@ export class LoopWatch {
   #note(dueAt: number): void {
     const from = Math.max(dueAt, this.#seenTo);
     const to = this.clock.now();
-    if (to - from < lateMs) return;
+    if (to - from < blockMsMin) return;
     this.#seenTo = to;
     // A test that advances fake timers makes the clock jump.
     if (!hasFakeTimers()) this.#blocks = [...this.#blocks.filter((block) => block.to > to - keptMs), { from, to }];

@@ -1,5 +1,5 @@
 import type { Clock } from '../../contracts/index.ts';
-import { endWithin } from '../../plugin-kit/index.ts';
+import { TimeLimit } from '../../plugin-kit/index.ts';
 import { callHook } from './call-hook.ts';
 
 /** The maximum time that all preparations without a limit of their own may delay a stop, in milliseconds. */
@@ -9,6 +9,20 @@ interface Preparation {
   /** Must not reject. */
   run(this: void): Promise<void>;
   readonly msMax: number | undefined;
+}
+
+/** Resolves to the milliseconds that `run` has left over; to `undefined` if the time is up. */
+function runWithin(clock: Clock, ms: number, run: Preparation['run']): Promise<number | undefined> {
+  return new Promise((resolve) => {
+    const limit = new TimeLimit(clock, ms, () => resolve(undefined));
+    const end = (): void => {
+      limit.cancel();
+      // The catch-up after a block must not add up over many preparations.
+      resolve(Math.min(ms, limit.leftMs));
+    };
+    // Deferred, because a preparation may itself call `stop`.
+    Promise.resolve().then(run).then(end, end);
+  });
 }
 
 /** The functions that a node calls when it stops. */
@@ -23,12 +37,10 @@ export class StopHooks {
     let leftMs = prepareMsMax;
     for (let next = this.preparations.pop(); next !== undefined; next = this.preparations.pop()) {
       const { run, msMax } = next;
-      const from = clock.now();
-      // Deferred, because a preparation may itself call `stop`.
-      const hasEnded = await endWithin(clock, msMax ?? leftMs, Promise.resolve().then(run));
+      const restMs = await runWithin(clock, msMax ?? leftMs, run);
       if (msMax !== undefined) continue;
-      if (!hasEnded) break;
-      leftMs = Math.max(0, leftMs - (clock.now() - from));
+      if (restMs === undefined) break;
+      leftMs = restMs;
     }
     this.preparations.length = 0;
   }

@@ -11,7 +11,7 @@ import type {
   Status,
 } from '../../contracts/index.ts';
 import { escapeText, NoQuorumError } from '../../contracts/index.ts';
-import { checkedMs, checkNames } from '../../plugin-kit/index.ts';
+import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
 import { type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
 import type { Appends } from '../append/appends.ts';
@@ -229,7 +229,7 @@ export class HealthCheck {
         // A report of progress waits for the disk, so the check waits for it only if the last one is alarming.
         if (audience.every(({ id }) => answers.has(id) && (reported.has(id) || !this.#isBehind(id)))) end();
       };
-      const cancel = options.clock.after(waitMs, end);
+      const { cancel } = new TimeLimit(options.clock, waitMs, end);
       contacts.answerListeners.add(onAnswer);
       stopHooks.listeners.add(end);
       for (const { id } of audience) driver.feed({ type: 'probe', node: id });

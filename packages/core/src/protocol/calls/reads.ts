@@ -103,17 +103,20 @@ export class Reads {
     for (const query of this.#queries) if (query.id === id) query.seenElsewhere ??= round;
   }
 
-  /** Finishes the queries whose reads can be answered, and sends new ones. Must be called at the end of each step. */
-  run(): void {
+  /**
+   * Finishes the queries whose reads can be answered, and sends new ones. Must be called at the end of each step. `isWoken` is true if its
+   * input is `time`.
+   */
+  run(isWoken: boolean): void {
     if (this.#waiting.size === 0 && this.#queries.length === 0) return;
     const refusal = this.#refusal();
     if (refusal !== undefined) return this.fail(refusal);
-    this.#finish();
-    this.#expire(this.#waiting, []);
+    this.#finish(isWoken);
+    this.#expire(this.#waiting, [], isWoken);
     if (this.#waiting.size === 0 || this.#queries.length >= queriesMax || this.#shared.founding === undefined) return;
     this.#ask();
     // If this node is the only voter, its own answer is sufficient.
-    this.#finish();
+    this.#finish(isWoken);
   }
 
   #refusal(): AttemptFailure | undefined {
@@ -143,7 +146,7 @@ export class Reads {
     effects.send(audience, { type: 'readQuery', query: id, through: 0 });
   }
 
-  #finish(): void {
+  #finish(isWoken: boolean): void {
     const { effects, now, window } = this.#shared;
     for (const query of this.#queries) {
       this.#answerOwn(query);
@@ -153,7 +156,7 @@ export class Reads {
         query.groups.clear();
         continue;
       }
-      this.#expire(query.groups, query.answers.keys());
+      this.#expire(query.groups, query.answers.keys(), isWoken);
       if (now >= query.resend.dueAt) this.#repeat(query, needed);
       effects.wakeAt(query.resend.dueAt);
     }
@@ -231,13 +234,16 @@ export class Reads {
     return voters[Math.floor(settings.random() * voters.length)];
   }
 
-  /** Fails the reads that have waited too long. `heard` contains the nodes that have answered. */
-  #expire(groups: Fifo<ReadGroup>, heard: Iterable<NodeId>): void {
+  /**
+   * Fails the reads that have waited too long. Only the timer does that, because the answers may wait behind any other input. `heard`
+   * contains the nodes that have answered.
+   */
+  #expire(groups: Fifo<ReadGroup>, heard: Iterable<NodeId>, isWoken: boolean): void {
     const { effects, founding, now, settings } = this.#shared;
     // A read that outlasts the founding gets the full time, because the voters need a moment before they answer.
     const waitMs = founding === undefined && settings.origin === 'founder' ? settings.tuning.attemptMs : readMsMax;
     for (let { first } = groups; first !== undefined; { first } = groups) {
-      if (now < first.startedAt + waitMs) return effects.wakeAt(first.startedAt + waitMs);
+      if (!isWoken || now < first.startedAt + waitMs) return effects.wakeAt(first.startedAt + waitMs);
       effects.readable(first.key, this.#lateness(heard));
       groups.shift();
     }

@@ -1,0 +1,43 @@
+import type { Clock } from '../contracts/index.ts';
+import { TimeLimit } from './time-limit.ts';
+
+/** Times the waits in a queue as a `TimeLimit` does, but with one timer for all of them. */
+export class QueueClock {
+  readonly #clock: Clock;
+  readonly #waitMsMax: number;
+  #lap: TimeLimit | undefined;
+  #lapStart = 0;
+  #hasEntered = false;
+
+  /** The clock stands still once each wait has lasted for `waitMsMax` milliseconds. */
+  constructor(clock: Clock, waitMsMax: number) {
+    this.#clock = clock;
+    this.#waitMsMax = waitMsMax;
+  }
+
+  /** Returns the time, in whole milliseconds. */
+  now(): number {
+    return this.#lapStart + (this.#lap === undefined ? 0 : Math.round(this.#waitMsMax - this.#lap.leftMs));
+  }
+
+  /** Keeps the clock running for a wait that begins now. */
+  enter(): void {
+    if (this.#lap === undefined) this.#beginLap();
+    else this.#hasEntered = true;
+  }
+
+  /** Ends the timer. Call this when the queue is empty. */
+  stop(): void {
+    this.#lapStart = this.now();
+    this.#lap?.cancel();
+    this.#lap = undefined;
+  }
+
+  #beginLap(): void {
+    this.#hasEntered = false;
+    this.#lap = new TimeLimit(this.#clock, this.#waitMsMax, () => {
+      this.stop();
+      if (this.#hasEntered) this.#beginLap();
+    });
+  }
+}
