@@ -72,3 +72,17 @@ test('clusterTime: on members without any recipe, the error names the remedy', a
   const client = await connect();
   await t.throwsAsync(clock.run(client.limits.clusterTime()), { code: 'PAXAKOS_INVALID', message: /schedules on/ });
 });
+
+test('clusterTime: counts the answers that have arrived during a block of the event loop', async (t) => {
+  const { clock, network, builder } = world();
+  const [a] = await clock.run(Promise.all(['a', 'b', 'c'].map((id) => builder(id).with(limits).start())));
+  const { clusterTime } = (a as NonNullable<typeof a>).limits;
+  await clock.run(clusterTime());
+  network.pause('a');
+  const time = clusterTime();
+  time.catch(() => {});
+  await clock.pass(10);
+  await clock.jump(11_000);
+  network.resume('a');
+  t.true((await clock.run(time)) >= epochMs + 11_000);
+});

@@ -9,7 +9,7 @@ import {
   StoppedError,
   type UpgradeError,
 } from '@paxakos/core/contracts';
-import { majorityOf, whenAborted } from '@paxakos/core/plugin-kit';
+import { majorityOf, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { MemberLink } from '@paxakos/link';
 
 /** A reading of the members' wall clocks, in whole milliseconds since 1970. If a majority of them agree, both times are about equal. */
@@ -57,6 +57,7 @@ const messageVersion = 1;
 interface Question {
   readonly id: number;
   readonly askedAt: number;
+  readonly limit: TimeLimit;
   readonly answers: Map<NodeId, number>;
   readonly time: Promise<ClusterTime>;
   end(this: void, result: ClusterTime | Error): void;
@@ -102,16 +103,18 @@ class ClockPoll implements MemberClocks {
     if (this.#question !== undefined) return this.#question.time;
     const { clock, random, signal } = this.#host;
     if (signal.aborted) return Promise.reject(new StoppedError('clusterTime'));
+    const limit = new TimeLimit(clock, waitMsMax, () => {});
     let end: Question['end'] = () => {};
     const time = new Promise<ClusterTime>((resolve, reject) => {
       end = (result) => {
         this.#question = undefined;
         this.#cancelRepeat?.();
+        limit.cancel();
         if (result instanceof Error) reject(result);
         else resolve(result);
       };
     });
-    this.#question = { id: random(), askedAt: clock.now(), answers: new Map(), time, end };
+    this.#question = { id: random(), askedAt: clock.now(), limit, answers: new Map(), time, end };
     this.#ask(this.#question, false);
     return time;
   }
@@ -126,7 +129,7 @@ class ClockPoll implements MemberClocks {
     if (this.#hasBeenMember && this.#host.isExiled === true) return question.end(new ExiledError('none'));
     this.#conclude(question, isOverdue);
     if (this.#question !== question) return;
-    if (clock.now() >= question.askedAt + waitMsMax) return question.end(this.#timeout(question));
+    if (question.limit.leftMs === 0) return question.end(this.#timeout(question));
     this.#cancelRepeat = clock.after(repeatMs, () => this.#ask(question, true));
     const others = this.#voters.filter(({ id }) => id !== node.id);
     this.#channel.send(others, encode(messageVersion, question.id));

@@ -10,7 +10,7 @@ import {
   ShutDownError,
   UnfoundedError,
 } from '@paxakos/core/contracts';
-import { randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { randomId, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { coordinationVersion, type RaiseEntry } from './combined-state.ts';
 import { combinedState, currentState } from './coordinated.ts';
 
@@ -103,7 +103,7 @@ export class RestoreGate {
         if (error === undefined) resolve();
         else reject(error);
       };
-      const cancel = this.#host.clock.after(waitMsMax, () => end(this.#timeout()));
+      const { cancel } = new TimeLimit(this.#host.clock, waitMsMax, () => end(this.#timeout()));
       const unwatch = whenAborted(signal, () => end(new AbortedError('none', signal?.reason)));
       this.#waiting.add(end);
     });

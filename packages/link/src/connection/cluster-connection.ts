@@ -27,6 +27,7 @@ import {
   OutcomeSlot,
   TicketIssuer,
   TicketQueue,
+  TimeLimit,
   type WireError,
   whenAborted,
 } from '@paxakos/core/plugin-kit';
@@ -48,6 +49,7 @@ import type { CheckedConnectOptions } from './connect-options.ts';
 import { isTransient } from './is-transient.ts';
 import type { MemberBus } from './member-bus.ts';
 import { endOfWatch, OpenWatches } from './open-watches.ts';
+import { tickMs } from './request-sender.ts';
 import { type Place, RequestWindow } from './request-window.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
@@ -79,7 +81,7 @@ interface Call {
   place?: Place | undefined;
   setback?: AppendError;
   withdraw?: () => void;
-  cancelLimit?: (() => void) | undefined;
+  limit?: TimeLimit | undefined;
 }
 
 /** Turns appends and queries into requests, and their answers into results and errors. */
@@ -255,7 +257,7 @@ export class ClusterConnection implements ClusterLink {
         ),
       );
       cleanUp = () => {
-        call.cancelLimit?.();
+        call.limit?.cancel();
         this.#open.delete(end);
         unwatch();
         if (call.place !== undefined) this.#window.leave(call.place);
@@ -273,9 +275,9 @@ export class ClusterConnection implements ClusterLink {
     if (call.hasFailed) return;
     if (body.type === 'append') call.effect = 'unknown';
     // An append that has waited its turn gets its full time, so that it does not end in doubt just after it was sent.
-    if (call.cancelLimit !== undefined && this.#isMoving(call)) {
-      call.cancelLimit();
-      call.cancelLimit = undefined;
+    if (call.limit !== undefined && this.#isMoving(call)) {
+      call.limit.cancel();
+      call.limit = undefined;
       call.startedAt = this.clock.now();
     }
     call.withdraw = this.#bus.sender.add({
@@ -301,7 +303,7 @@ export class ClusterConnection implements ClusterLink {
         call.attempts += 1;
         // As on a member, a route that fails counts as a lost leader.
         const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
-        const elapsedMs = this.clock.now() - call.startedAt;
+        const elapsedMs = call.limit === undefined ? this.clock.now() - call.startedAt : callMsMax - call.limit.leftMs;
         const delayMs = retry({ attempts: call.attempts, error: asked, elapsedMs, random: this.random });
         // If the time is nearly up, the call waits for its end. Otherwise, it would go from member to member without a pause.
         return delayMs ?? (isTransient(error) ? callMsMax : undefined);
@@ -310,8 +312,9 @@ export class ClusterConnection implements ClusterLink {
   }
 
   #limitTime(call: Call): void {
-    const leftMs = Math.max(0, call.startedAt + callMsMax - this.clock.now());
-    call.cancelLimit ??= this.clock.after(leftMs, () => {
+    // The limit begins within a tick. Any further time was a block of the event loop.
+    const leftMs = callMsMax - Math.min(this.clock.now() - call.startedAt, tickMs);
+    call.limit ??= new TimeLimit(this.clock, leftMs, () => {
       const isBehindOthers = call.effect === 'none' && call.setback === undefined && this.#isMoving(call);
       if (isBehindOthers)
         call.fail(this.#refusal('a call has waited for 30 s behind others of this client', fewerCalls));

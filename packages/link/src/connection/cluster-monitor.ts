@@ -9,7 +9,7 @@ import {
   type RoundNum,
   TransportError,
 } from '@paxakos/core/contracts';
-import { majorityOf, realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { majorityOf, realTime, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
 import type { Answer } from '../wire/member-message.ts';
 import type { ClientEvents, ClientStatus } from './client-events.ts';
@@ -108,7 +108,7 @@ export class ClusterMonitor {
       if (this.#bus.mayRespell && respellTicks.includes(ticks)) await this.#bus.respell();
       if (ticks < hurriedTicks || ticks % idleTicks === 0) sender.search();
       if (ticks >= (this.#hasFault ? faultTicks : connectingTicks)) this.#reportOutage();
-      await this.#until(() => choice.current !== undefined, tickMs, signal);
+      await this.#until(() => choice.current !== undefined, tickMs, signal, true);
     }
     if (this.failure !== undefined) throw this.failure;
     signal?.throwIfAborted();
@@ -290,16 +290,21 @@ export class ClusterMonitor {
     });
   }
 
-  /** Resolves once `isSo` returns true after a message, once the client has ended, or after `ms`. */
-  async #until(isSo: () => boolean, ms: number, signal: AbortSignal | undefined): Promise<void> {
-    const pauses = new WorkPauses(this.#clock);
+  /** Resolves once `isSo` returns true after a message, once the client has ended, or after `ms`. A count of ticks omits blocks by itself. */
+  async #until(isSo: () => boolean, ms: number, signal: AbortSignal | undefined, isTick = false): Promise<void> {
+    let end = (): void => {};
+    const ended = new Promise<void>((resolve) => {
+      end = resolve;
+    });
     const check = (): void => {
-      if (isSo() || this.#isOver || signal?.aborted) pauses.end();
+      if (isSo() || this.#isOver || signal?.aborted) end();
     };
+    const cancel = isTick ? this.#clock.after(ms, end) : new TimeLimit(this.#clock, ms, end).cancel;
     const unwatch = whenAborted(signal, check);
     this.#waiting.add(check);
     check();
-    await pauses.pause(ms);
+    await ended;
+    cancel();
     this.#waiting.delete(check);
     unwatch();
   }

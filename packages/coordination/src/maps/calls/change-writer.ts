@@ -1,5 +1,5 @@
 import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxakos/core/contracts';
-import { realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { QueueClock, realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { bytesOf, entryChangesMax, excessOf } from '../../state/change-history.ts';
 import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../../state/map-batch.ts';
 import {
@@ -61,6 +61,7 @@ export class ChangeWriter {
   #useful = batchVersion;
   #asksUntil: number | undefined;
   readonly #pauses: WorkPauses;
+  readonly #waits: QueueClock;
   /** The error of the last entry if it found no majority. */
   #outage: NoQuorumError | undefined;
   #cancelTimer: (() => void) | undefined;
@@ -68,7 +69,9 @@ export class ChangeWriter {
   constructor(store: MapStore) {
     this.#store = store;
     this.#pauses = new WorkPauses(store.clock);
+    this.#waits = new QueueClock(store.clock, waitMsMax);
     whenAborted(store.signal, () => {
+      this.#waits.stop();
       this.#cancelTimer?.();
       this.#pauses.end();
     });
@@ -88,7 +91,10 @@ export class ChangeWriter {
     else this.#prepare(call, transaction);
     if (this.#calls.size >= waitingMax + entryChangesMax) call.reject(overloaded());
     if (call.isOver) return call.result;
-    call.since = this.#store.clock.now();
+    call.since = this.#waits.now();
+    // A lone call waits for nothing, and needs no timer.
+    const mustWait = this.#calls.size > 0 || call.transaction === undefined;
+    if (mustWait && !this.#store.signal.aborted) this.#waits.enter();
     call.onEnd = this.#onEnd;
     this.#calls.add(call);
     this.#schedule();
@@ -111,6 +117,7 @@ export class ChangeWriter {
     this.#calls.delete(call);
     if (this.#calls.size > 0) return this.#schedule();
     this.#outage = undefined;
+    this.#waits.stop();
     this.#cancelTimer?.();
   };
 
@@ -157,7 +164,7 @@ export class ChangeWriter {
   /** Returns the next calls, up to the limits of a batch. */
   #take(isBatch: boolean): readonly ChangeCall[] {
     const calls: ChangeCall[] = [];
-    const now = this.#store.clock.now();
+    const now = this.#waits.now();
     let changes = 0;
     let bytes = 0;
     for (const call of this.#calls) {
@@ -238,10 +245,12 @@ export class ChangeWriter {
     const first = this.#first;
     if (first === undefined || this.#store.signal.aborted) return;
     if (first.transaction !== undefined && this.#outage === undefined) return;
-    const { clock } = this.#store;
-    this.#cancelTimer = clock.after(Math.max(0, first.since + waitMsMax - clock.now()), () => {
+    this.#cancelTimer = this.#store.clock.after(Math.max(0, first.since + waitMsMax - this.#waits.now()), () => {
       for (const call of this.#calls) {
-        if (clock.now() < call.since + waitMsMax || (call.transaction !== undefined && this.#outage === undefined))
+        if (
+          this.#waits.now() < call.since + waitMsMax ||
+          (call.transaction !== undefined && this.#outage === undefined)
+        )
           break;
         call.reject(this.#overdue(call));
       }

@@ -1,5 +1,5 @@
 import { AbortedError, type Commit, type Random, StoppedError } from '@paxakos/core/contracts';
-import { checkedMs, randomId } from '@paxakos/core/plugin-kit';
+import { checkedMs, endWithin, randomId } from '@paxakos/core/plugin-kit';
 import type { Lease } from '../lease.ts';
 import { checkedLeaseNames, driftMaxDefault, durationMsDefault, type TakeLeaseOptions } from '../leaser-options.ts';
 import { claimRequest } from '../session/claim-request.ts';
@@ -102,10 +102,7 @@ export class RemoteLeaser {
         limit.signal,
       );
     }
-    await new Promise<void>((resolve) => {
-      const cancel = this.#table.clock.after(closeMsMax, resolve);
-      void Promise.allSettled(this.#ending).then(cancel).then(resolve);
-    });
+    await endWithin(this.#table.clock, closeMsMax, Promise.allSettled(this.#ending));
     limit.abort();
   }
 

@@ -1,6 +1,6 @@
 import type { Clock, Commit, CommunicatorTrouble, NodeId, RetryPolicy } from '@paxakos/core/contracts';
 import { AbortedError, isPaxakosError } from '@paxakos/core/contracts';
-import { indefinitely, realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { indefinitely, realTime, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseTableFullError, LeaseTimeoutError } from '@paxakos/errors';
 import type { Lease } from '../lease.ts';
 import type { TakeLeaseOptions } from '../leaser-options.ts';
@@ -136,11 +136,11 @@ export class SessionKeeper implements HandleSession {
     return new Promise((resolve, reject) => {
       const onTimeout = (): void => this.#refuse(handle, this.#timeout(request, waitMs));
       const limitMs = request.queue ? waitMs : this.durationMs;
-      const cancel = limitMs < Number.POSITIVE_INFINITY ? clock.after(limitMs, onTimeout) : undefined;
+      const limit = limitMs < Number.POSITIVE_INFINITY ? new TimeLimit(clock, limitMs, onTimeout) : undefined;
       const unwatchMajority = request.queue ? undefined : majority.watch(onTimeout);
       const unwatch = whenAborted(signal, () => this.#refuse(handle, new AbortedError('unknown', signal?.reason)));
       const stop = (): void => {
-        cancel?.();
+        limit?.cancel();
         unwatchMajority?.();
         unwatch();
       };
