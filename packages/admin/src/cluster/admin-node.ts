@@ -6,7 +6,7 @@ import {
   recipesOf,
 } from '@paxakos/coordination';
 import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
@@ -128,7 +128,7 @@ export class AdminNode {
   ): Promise<Result> {
     const limit = new AbortController();
     const unwatch = whenAborted(signal, () => limit.abort());
-    const cancel = this.host.clock.after(ms, () => limit.abort());
+    const { cancel } = new TimeLimit(this.host.clock, ms, () => limit.abort());
     if (signal.aborted) limit.abort();
     try {
       return await work(limit.signal);

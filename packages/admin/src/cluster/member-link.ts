@@ -1,5 +1,5 @@
 import type { Channel, DecorationHost, NodeId, NodeInfo } from '@paxakos/core/contracts';
-import { randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { randomId, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ErrorAnswer, NodeStatus, Problem, TransferAnswer } from '../answers.ts';
 
 /** The work that a node does for the endpoint of another member. */
@@ -65,7 +65,7 @@ export class MemberLink {
         unwatch();
         resolve(answer);
       };
-      const cancel = this.#host.clock.after(waitMs, () => end());
+      const { cancel } = new TimeLimit(this.#host.clock, waitMs, () => end());
       const unwatch = whenAborted(signal, () => end());
       this.#open.set(id, { peer: peer.id, end });
       this.#send(peer, { id, ...request });

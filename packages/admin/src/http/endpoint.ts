@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { showText } from '@paxakos/core/contracts';
-import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { realTimers, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AdminNode } from '../cluster/admin-node.ts';
 import { type Exchange, exchangeOf } from './exchange.ts';
 import { Fields, readBody, readQuery } from './fields.ts';
@@ -135,7 +135,7 @@ const stopped = (effect?: 'none'): Refusal =>
 class CallLimit {
   readonly #controller = new AbortController();
   readonly #cleanups: (() => unknown)[] = [];
-  #timer: ReturnType<typeof realTime.setTimeout> | undefined;
+  #limit: TimeLimit | undefined;
 
   constructor(response: ServerResponse, node: AdminNode | undefined) {
     response.once('close', () => this.#controller.abort());
@@ -150,12 +150,12 @@ class CallLimit {
 
   /** Replaces the time limit. `effect` is that of a request whose time is up. */
   allow(ms: number | undefined, effect: 'none' | 'unknown' | undefined): void {
-    realTime.clearTimeout(this.#timer);
+    this.#limit?.cancel();
     if (ms === undefined) return;
     const problem = `the request has not ended within ${ms} ms${effect === 'unknown' ? ', but may still take effect' : ''}`;
     const remedy = 'look at the status of the cluster, or pass a greater timeoutMs';
     const abort = (): void => this.#controller.abort(new Refusal('PAXAKOS_ADMIN_TIMEOUT', problem, remedy, effect));
-    this.#timer = realTime.setTimeout(abort, ms);
+    this.#limit = new TimeLimit(realTimers, ms, abort);
   }
 
   onEnd(cleanup: () => unknown): void {
@@ -163,7 +163,7 @@ class CallLimit {
   }
 
   end(): void {
-    realTime.clearTimeout(this.#timer);
+    this.#limit?.cancel();
     this.#controller.abort();
     for (const cleanup of this.#cleanups) cleanup();
   }

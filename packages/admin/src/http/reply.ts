@@ -1,5 +1,5 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http';
-import { realTime } from '@paxakos/core/plugin-kit';
+import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { mountRemedy } from './exchange.ts';
 import { jsonOf } from './json.ts';
 
@@ -57,9 +57,9 @@ export class Reply {
     const response = this.#response;
     if (response.writableEnded || response.destroyed || response.write(chunk)) return;
     await new Promise<void>((resolve) => {
-      const timer = realTime.setTimeout(() => response.destroy(), stalledMs);
+      const limit = new TimeLimit(realTimers, stalledMs, () => response.destroy());
       const end = (): void => {
-        realTime.clearTimeout(timer);
+        limit.cancel();
         response.off('drain', end).off('close', end);
         resolve();
       };

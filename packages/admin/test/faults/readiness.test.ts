@@ -37,7 +37,7 @@ async function probedCluster() {
   };
   await cluster.startAll();
   await cluster.append('a', add());
-  return { cluster, probe };
+  return { cluster, nodes, probe };
 }
 
 for (const id of ['a', 'b']) {
@@ -62,3 +62,16 @@ for (const id of ['a', 'b']) {
     await cluster.stopAll();
   });
 }
+
+test('a node is current, and gets the status of a peer, if the answers arrive during a block of its event loop', async (t) => {
+  const { cluster, nodes } = await probedCluster();
+  const node = nodes.get('a') as AdminNode;
+  const answers = Promise.all([
+    node.isCurrent(700, new AbortController().signal),
+    node.link.status({ id: 'b' }, 2_000),
+  ]);
+  await cluster.block('a', 3_000);
+  const [isCurrent, status] = await cluster.clock.run(answers);
+  t.deepEqual([isCurrent, status !== undefined], [true, true]);
+  await cluster.stopAll();
+});

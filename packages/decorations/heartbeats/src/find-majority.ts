@@ -1,6 +1,6 @@
 import type { AnyLogEntry, AppendOptions, Commit, DecorationHost } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { isEntryRefusal, never } from '@paxakos/core/plugin-kit';
+import { isEntryRefusal, never, TimeLimit } from '@paxakos/core/plugin-kit';
 
 /**
  * The result of a search for a majority. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is
@@ -53,7 +53,7 @@ export function findMajority(
     const waitFrom = (waitedMs: number): void => {
       const ms = limitMs();
       if (ms <= waitedMs) end('none');
-      else cancels.push(clock.after(ms - waitedMs, () => waitFrom(ms)));
+      else cancels.push(new TimeLimit(clock, ms - waitedMs, () => waitFrom(ms)).cancel);
     };
     waitFrom(0);
     for (let index = 1; index < times; index += 1)

@@ -454,3 +454,17 @@ test('heartbeats: the status is cutOff within two intervals, on a leader and on 
   await nodes.clock.until(() => nodes.nodes.every(({ status }) => status !== 'cutOff'), intervalMs * 3);
   await nodes.stopAll();
 });
+
+test('heartbeats: a node is not cut off if the answers of a majority arrive during a block of its event loop', async (t) => {
+  const nodes = await cluster().startAll();
+  const changes: boolean[] = [];
+  nodes.node('a').heartbeats.onChange((isCutOff) => changes.push(isCutOff));
+  nodes.network.pause('a');
+  const sent = nodes.frames.get('a') ?? 0;
+  // The others are silent, so the next frame belongs to a search for a majority.
+  await nodes.clock.until(() => (nodes.frames.get('a') ?? 0) > sent);
+  await nodes.block('a', 6_000);
+  await nodes.clock.pass(intervalMs * 3);
+  t.deepEqual(changes, []);
+  await nodes.stopAll();
+});

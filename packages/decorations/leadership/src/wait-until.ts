@@ -1,5 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 
 /** A condition to wait for. */
 export interface Wait {
@@ -30,7 +30,11 @@ export function waitUntil(
       cancelRepeat = clock.after(delayMs, () => repeat(Math.min(delayMs * 2, repeatMsMax)));
       request?.();
     };
-    const cancels = [subscribe(() => isMet() && end()), clock.after(limitMs, end), whenAborted(signal, end)];
+    const cancels = [
+      subscribe(() => isMet() && end()),
+      new TimeLimit(clock, limitMs, end).cancel,
+      whenAborted(signal, end),
+    ];
     if (request !== undefined) repeat(firstRepeatMs);
   });
 }

@@ -184,3 +184,12 @@ test('leadership: refuses invalid options, and must be added before delegation',
   const wrong = builder.with(trackLeadership()).with(delegation()).with(leadership());
   await t.throwsAsync(wrong.start(), { code: 'PAXAKOS_DECORATION_ORDER' });
 });
+
+test('transfer: finds a successor whose answer arrives during a block of the event loop', async (t) => {
+  const cluster = await ledCluster();
+  const transfer = cluster.node('a').leadership.transfer('b');
+  transfer.catch(() => {});
+  await cluster.block('a', 6_000);
+  t.is(await cluster.clock.run(transfer), 'b');
+  await cluster.stopAll();
+});
