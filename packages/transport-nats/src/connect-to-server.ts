@@ -11,6 +11,7 @@ import { attempt } from './attempt.ts';
 import type { BusConnection } from './bus-connection.ts';
 import { guardReconnections } from './guard-reconnections.ts';
 import { ignoreClockSteps } from './ignore-clock-steps.ts';
+import type { OpenLimit } from './open-limit.ts';
 import { reconnectIfSilent } from './reconnect-if-silent.ts';
 
 /** The defaults for connections that this transport creates. The application can override them. */
@@ -30,19 +31,18 @@ const timeoutDefault = 3_000;
 const retryMs = 100;
 
 /**
- * Connects to a server. Retries for up to `timeMsMax` milliseconds, but stops early on a permanent error. If it fails, rejects with a
+ * Connects to a server. Retries until `limit` ends, but stops early on a permanent error. If it fails, rejects with a
  * `TransportError` that contains the reason. `onRefusal` receives the reason if a setting makes a later reconnection fail.
  */
 export async function connectToServer(
   client: NodeConnectionOptions,
-  timeMsMax: number,
+  limit: OpenLimit,
   signal: AbortSignal,
   onRefusal: (reason: string) => void,
 ): Promise<BusConnection> {
-  const end = performance.now() + timeMsMax;
   for (;;) {
     try {
-      const connection = await connectToAny(client, end, signal);
+      const connection = await connectToAny(client, limit.leftMs, signal);
       guardReconnections(connection, client, signal, (cause, server) => {
         // The connection itself reports refused credentials.
         const reason = isRefusedLogin(cause) ? undefined : finalReason(cause, client, server);
@@ -55,19 +55,23 @@ export async function connectToServer(
       if (signal.aborted) throw new TransportError('the transport was closed while it was opening');
       const final = finalReason(cause, client);
       if (final !== undefined) throw new TransportError(final, { cause, isRefusal: isBadLogin(cause) });
-      if (performance.now() + retryMs > end) throw unreachable(client, timeMsMax, cause);
+      if (limit.leftMs < retryMs) throw unreachable(client, limit.msMax, cause);
       await delay(retryMs, undefined, { signal }).catch(() => {});
     }
   }
 }
 
 /** Tries each server once. The client gets one at a time, because the TLS options depend on the server. Rejects with the last error. */
-async function connectToAny(client: NodeConnectionOptions, end: number, signal: AbortSignal): Promise<NatsConnection> {
+async function connectToAny(
+  client: NodeConnectionOptions,
+  leftMs: number,
+  signal: AbortSignal,
+): Promise<NatsConnection> {
   const given = [client.servers ?? []].flat();
   const first = client.noRandomize === true ? 0 : Math.floor(Math.random() * given.length);
   const servers = given.length === 0 ? [undefined] : [...given.slice(first), ...given.slice(0, first)];
   const { timeout = timeoutDefault } = client;
-  const rest = Math.max(1, Math.min(timeout, end - performance.now()));
+  const rest = Math.max(1, Math.min(timeout, leftMs));
   let last: unknown;
   for (const server of servers) {
     for (const login of loginsOf(client)) {

@@ -12,6 +12,7 @@ import type { BusConnection } from './bus-connection.ts';
 import { connectToServer, discardSocket } from './connect-to-server.ts';
 import { ConnectionMonitor } from './connection-monitor.ts';
 import { type NatsTransportOptions, type ResolvedNatsOptions, resolveOptions } from './nats-transport-options.ts';
+import { OpenLimit } from './open-limit.ts';
 import { roundTrip } from './round-trip.ts';
 import { SendWindow } from './send-window.ts';
 import { Subjects } from './subjects.ts';
@@ -114,11 +115,24 @@ class Nats implements NatsTransport {
   }
 
   async #open(self: NodeInfo, deliver: (frame: Uint8Array) => void, cluster: string): Promise<void> {
-    const { connection, client, openMsMax, prefix, queueBytesMax } = this.#options;
+    const limit = new OpenLimit(this.#options.openMsMax);
+    try {
+      await this.#connect(self, deliver, cluster, limit);
+    } finally {
+      limit.cancel();
+    }
+  }
+
+  async #connect(
+    self: NodeInfo,
+    deliver: (frame: Uint8Array) => void,
+    cluster: string,
+    limit: OpenLimit,
+  ): Promise<void> {
+    const { connection, client, prefix, queueBytesMax } = this.#options;
     const { signal } = this.#aborting;
-    const deadline = performance.now() + openMsMax;
     const onRefusal = (reason: string): void => this.#monitor?.noteRefusal(reason);
-    const bus = connection ?? (await connectToServer(client, openMsMax, signal, onRefusal));
+    const bus = connection ?? (await connectToServer(client, limit, signal, onRefusal));
     this.#bus = bus;
     if (bus.isClosed()) throw new TransportError('the given connection is closed: pass an open one');
     this.#self = self;
@@ -130,7 +144,7 @@ class Nats implements NatsTransport {
     });
     this.#monitor = monitor;
     const { greeting } = this.#receive(bus, self, subjects, deliver);
-    await roundTrip(bus, () => bus.publish(subjects.all, greeting), { deadline, openMsMax, signal });
+    await roundTrip(bus, () => bus.publish(subjects.all, greeting), { limit, signal });
     checkServer(bus);
     if (monitor.refusal !== undefined) throw new TransportError(monitor.refusal);
     monitor.isOpen = true;

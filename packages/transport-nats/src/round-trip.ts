@@ -1,13 +1,13 @@
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { TransportError } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { BusConnection } from './bus-connection.ts';
+import type { OpenLimit } from './open-limit.ts';
 
 const retryMs = 50;
 
 interface WaitLimits {
-  /** The time at which the wait ends, as a value of `performance.now()`. */
-  readonly deadline: number;
-  readonly openMsMax: number;
+  readonly limit: OpenLimit;
   readonly signal: AbortSignal;
 }
 
@@ -16,7 +16,7 @@ interface WaitLimits {
  * again until this succeeds. Rejects with a `TransportError` at the deadline, or if the connection is closed permanently.
  */
 export async function roundTrip(bus: BusConnection, send: () => void, limits: WaitLimits): Promise<void> {
-  const { deadline, openMsMax, signal } = limits;
+  const { limit, signal } = limits;
   for (;;) {
     try {
       send();
@@ -25,9 +25,9 @@ export async function roundTrip(bus: BusConnection, send: () => void, limits: Wa
       return;
     } catch (cause) {
       if (cause instanceof TransportError) throw cause;
-      if (bus.isClosed() || performance.now() + retryMs > deadline) {
+      if (bus.isClosed() || limit.leftMs < retryMs) {
         throw new TransportError(
-          `the connection to the NATS server broke and was not restored within ${openMsMax} ms (openMsMax): check the server`,
+          `the connection to the NATS server broke and was not restored within ${limit.msMax} ms (openMsMax): check the server`,
           { cause },
         );
       }
@@ -37,23 +37,24 @@ export async function roundTrip(bus: BusConnection, send: () => void, limits: Wa
   }
 }
 
-function untilDeadline(answer: Promise<void>, { deadline, openMsMax, signal }: WaitLimits): Promise<void> {
+function untilDeadline(answer: Promise<void>, { limit, signal }: WaitLimits): Promise<void> {
   return new Promise((resolve, reject) => {
     const afterCleanup = (finish: () => void) => (): void => {
-      clearTimeout(timer);
+      unwatch();
       signal.removeEventListener('abort', abort);
       finish();
     };
     const rejectLate = (): void =>
       reject(
         new TransportError(
-          `the NATS server did not answer within ${openMsMax} ms (openMsMax): check that it is running`,
+          `the NATS server did not answer within ${limit.msMax} ms (openMsMax): check that it is running`,
         ),
       );
     const abort = afterCleanup(() => reject(closedError()));
-    const timer = setTimeout(afterCleanup(rejectLate), Math.max(1, deadline - performance.now()));
+    const unwatch = whenAborted(limit.timeUp, afterCleanup(rejectLate));
     signal.addEventListener('abort', abort, { once: true });
     if (signal.aborted) abort();
+    if (limit.timeUp.aborted) afterCleanup(rejectLate)();
     answer.then(afterCleanup(resolve), (error) => afterCleanup(() => reject(error))());
   });
 }

@@ -1,4 +1,5 @@
 import { TransportError } from '@paxakos/core/contracts';
+import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { type OpenErrorContext, openTimeoutError, permanentOpenError } from './open-errors.ts';
 
 interface Step {
@@ -17,7 +18,7 @@ export class OpenAttempt {
   readonly signal: AbortSignal;
   readonly #aborting = new AbortController();
   readonly #closing: AbortSignal;
-  readonly #deadline: NodeJS.Timeout;
+  readonly #deadline: TimeLimit;
   readonly #onAbort = () => this.#abort();
   #lastError: unknown;
   #step: Step | undefined;
@@ -25,7 +26,7 @@ export class OpenAttempt {
   constructor(timeMsMax: number, closing: AbortSignal) {
     this.signal = this.#aborting.signal;
     this.#closing = closing;
-    this.#deadline = setTimeout(this.#onAbort, timeMsMax);
+    this.#deadline = new TimeLimit(realTimers, timeMsMax, this.#onAbort);
     closing.addEventListener('abort', this.#onAbort, { once: true });
     if (closing.aborted) this.#abort();
   }
@@ -54,7 +55,7 @@ export class OpenAttempt {
   }
 
   end(): void {
-    clearTimeout(this.#deadline);
+    this.#deadline.cancel();
     this.#closing.removeEventListener('abort', this.#onAbort);
     this.#step = undefined;
   }

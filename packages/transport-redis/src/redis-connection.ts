@@ -1,4 +1,5 @@
 import { TransportError } from '@paxakos/core/contracts';
+import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { Redis, type RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
 import { AttemptSettings } from './attempt-settings.ts';
@@ -46,8 +47,8 @@ export class RedisConnection {
   #wasReady = false;
   /** The number of losses and failed attempts since the connection was last usable. */
   #losses = 0;
-  /** Starts the next attempt, or ends the wait for the credentials. */
-  #timer: NodeJS.Timeout | undefined;
+  /** Cancels the start of the next attempt, or the time limit of the credentials. */
+  #cancelTimer: (() => void) | undefined;
   #heardBytes = 0;
   #silentProbes = 0;
 
@@ -74,21 +75,21 @@ export class RedisConnection {
   connect(): void {
     const { redis } = this;
     // This attempt is over once the timer has been replaced or removed.
-    const isCurrent = () => this.#timer === timer;
+    const isCurrent = () => this.#cancelTimer === cancel;
     const fail = (error: unknown): void => {
       if (!isCurrent()) return;
       this.#onError(error);
       this.#onLost();
     };
-    const timer = setTimeout(() => {
+    const { cancel } = new TimeLimit(realTimers, credentialsMsMax, () => {
       fail(
         new TransportError(`password or tls gave no result within ${credentialsMsMax} ms: check its function or file`),
       );
-    }, credentialsMsMax);
-    this.#timer = timer;
+    });
+    this.#cancelTimer = cancel;
     this.#credentials().then((credentials) => {
       if (!isCurrent()) return;
-      clearTimeout(timer);
+      cancel();
       this.#server = this.#selector?.current;
       Object.assign(redis.options, this.#server);
       this.#settings.apply(credentials);
@@ -107,8 +108,8 @@ export class RedisConnection {
   /** Closes the connection. Resolves when its socket is closed. */
   async close(): Promise<void> {
     clearInterval(this.#probeTimer);
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
     const { redis } = this;
     redis.removeAllListeners();
     redis.on('error', () => {});
@@ -210,8 +211,8 @@ export class RedisConnection {
     this.#silentProbes = 0;
     this.#losses += 1;
     const most = Math.min(retryMsMin * 2 ** this.#losses, retryMsMax);
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.connect(), most * (0.5 + Math.random() / 2));
+    this.#cancelTimer?.();
+    this.#cancelTimer = realTimers.after(most * (0.5 + Math.random() / 2), () => this.connect());
   }
 
   /**

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core';
-import { realTime } from '@paxakos/core/plugin-kit';
+import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
 import { moduleLoads, surroundingsNow } from './surroundings.ts';
 
@@ -30,14 +30,14 @@ export async function loadMember(option: MemberOption<object>): Promise<LoadedMe
   const load = { surroundings: moduleLoads.get(url)?.surroundings ?? surroundingsNow(), startedAt: Date.now() };
   const failed = failures.get(url) ?? 0;
   const fresh = failed === 0 ? url : `${url}?attempt=${failed}`;
-  let timer: NodeJS.Timeout | undefined;
+  let limit: TimeLimit | undefined;
   const exported = await new Promise<Readonly<Record<string, unknown>>>((done, fail) => {
-    timer = realTime.setTimeout(() => fail(refusal('has not loaded within 60 s', ownModule)), loadMsMax);
+    limit = new TimeLimit(realTimers, loadMsMax, () => fail(refusal('has not loaded within 60 s', ownModule)));
     import(/* webpackIgnore: true */ /* @vite-ignore */ fresh).then(done, (cause: unknown) => {
       failures.set(url, failed + 1);
       fail(Object.assign(refusal(`cannot be loaded (${reasonOf(cause)})`, remedyFor(cause)), { cause }));
     });
-  }).finally(() => realTime.clearTimeout(timer));
+  }).finally(() => limit?.cancel());
   moduleLoads.set(url, load);
   // A CommonJS module has its exports in `default`.
   const definition = [exported['member'], Object(exported['default']).member, exported['default']].find(isDefined);

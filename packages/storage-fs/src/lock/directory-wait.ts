@@ -1,5 +1,5 @@
 import { AbortedError, InvalidError, isPaxakosError, type StorageError } from '@paxakos/core/contracts';
-import { checkedMs, checkNames, realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import { checkedMs, checkNames, realTime, realTimers, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { DirectoryLock } from '../files/file-system.ts';
 import { watchHolder } from './holder-socket.ts';
 
@@ -47,23 +47,41 @@ export async function waitForLock(
   wait: DirectoryWait,
   closing: AbortSignal,
 ): Promise<DirectoryLock> {
-  const { msMax = Number.POSITIVE_INFINITY, signal, onWait, onLock } = wait;
-  const endsAt = realTime.now() + msMax;
+  const { msMax = Number.POSITIVE_INFINITY } = wait;
+  const timeUp = new AbortController();
+  if (msMax === 0) timeUp.abort();
+  const limit = Number.isFinite(msMax) ? new TimeLimit(realTimers, msMax, () => timeUp.abort()) : undefined;
+  try {
+    return await announced(await lockInTime(directory, lock, wait, closing, timeUp.signal), wait.onLock);
+  } finally {
+    limit?.cancel();
+  }
+}
+
+async function lockInTime(
+  directory: string,
+  lock: () => Promise<DirectoryLock>,
+  { signal, onWait }: DirectoryWait,
+  closing: AbortSignal,
+  timeUp: AbortSignal,
+): Promise<DirectoryLock> {
   let last: { readonly message: string; readonly since: number } | undefined;
   for (;;) {
     closing.throwIfAborted();
     if (signal?.aborted) throw new AbortedError('none', signal.reason, undefined, 'the directory');
+    // The refusal of an attempt that began earlier may be out of date.
+    const isLast = timeUp.aborted;
     const result = await lock().catch((error: unknown) => {
-      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && realTime.now() < endsAt) return error;
+      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && !isLast) return error;
       throw error;
     });
-    if ('release' in result) return await announced(result, onLock);
+    if ('release' in result) return result;
     if (result.message !== last?.message) {
       last = { message: result.message, since: realTime.now() };
       onWait?.(result);
     }
     const pauseMs = Math.min(pauseMsMax, pauseMsMin + (realTime.now() - last.since) / 8);
-    await untilChange(directory, pauseMs, endsAt - realTime.now(), [closing, signal]);
+    await untilChange(directory, pauseMs, [closing, signal, timeUp]);
   }
 }
 
@@ -81,20 +99,17 @@ async function announced(lock: DirectoryLock, onLock: DirectoryWait['onLock']): 
   }
 }
 
-/** Resolves once the holder has hung up and `pauseMs` have passed. Resolves earlier after `leftMs`, or if a signal is aborted. */
+/** Resolves once the holder has hung up and `pauseMs` have passed. If a signal is aborted, waits only for the pause. */
 async function untilChange(
   directory: string,
   pauseMs: number,
-  leftMs: number,
   signals: readonly (AbortSignal | undefined)[],
 ): Promise<void> {
   const ending = new AbortController();
   const end = (): void => ending.abort();
   const unwatches = signals.map((signal) => whenAborted(signal, end));
-  const limit = Number.isFinite(leftMs) ? realTime.setTimeout(end, Math.max(leftMs, 0)) : undefined;
   const pause = new Promise<void>((resolve) => realTime.setTimeout(resolve, pauseMs));
   if (signals.some((signal) => signal?.aborted)) end();
   await Promise.all([pause, watchHolder(directory, ending.signal).catch(() => {})]);
-  realTime.clearTimeout(limit);
   for (const unwatch of unwatches) unwatch();
 }
