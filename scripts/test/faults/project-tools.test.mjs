@@ -63,7 +63,7 @@ test.after.always('clean up', () => {
 
 /** Returns each name in a directory with its content, or with its kind if it is no file. */
 function contentOf(directory) {
-  const paths = readdirSync(join(project.folder, directory), { recursive: true }).sort();
+  const paths = readdirSync(join(project.folder, directory), { recursive: true, encoding: 'utf8' }).sort();
   const read = (path) => (statSync(path).isFile() ? readFileSync(path, 'latin1').slice(0, 1_000) : 'no file');
   return paths.map((path) => [path, read(join(project.folder, directory, path))]);
 }
@@ -98,7 +98,7 @@ test.serial('H115: under nodemon, the first program starts once, and once for ea
   const nodemon = join(project.folder, 'node_modules/nodemon/bin/nodemon.js');
   const child = spawn(process.execPath, [nodemon, 'report.js'], { cwd: project.folder, detached: true });
   const closed = once(child, 'close');
-  t.teardown(() => process.kill(-child.pid, 'SIGKILL') && closed);
+  t.teardown(() => process.kill(-Number(child.pid), 'SIGKILL') && closed);
   let output = '';
   child.stdout.on('data', (chunk) => (output += chunk));
   const count = (pattern, text = output) => text.match(pattern)?.length ?? 0;

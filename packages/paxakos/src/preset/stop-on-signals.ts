@@ -1,8 +1,7 @@
 import { inspect } from 'node:util';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core';
-import { checkedMs, checkNames, endWithin } from '@paxakos/core/plugin-kit';
+import { checkedMs, checkNames, endWithin, realTimers } from '@paxakos/core/plugin-kit';
 import { ofProcess } from './of-process.ts';
-import { realTimers } from './real-timers.ts';
 
 /** The form of the option `stopOnSignals` that lets the program end its work first. */
 export interface DrainOptions {

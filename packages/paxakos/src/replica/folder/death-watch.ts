@@ -2,10 +2,9 @@
 
 import { join } from 'node:path';
 import type { PaxakosNode } from '@paxakos/core';
-import { pause } from '@paxakos/core/plugin-kit';
+import { pause, realTimers } from '@paxakos/core/plugin-kit';
 import type { PortableLeases } from '@paxakos/leaser';
 import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/shared';
-import { realTimers } from '../../preset/real-timers.ts';
 import { folderOf } from './meeting-place.ts';
 
 /** The time between two looks at a socket that has hung up, in milliseconds. */

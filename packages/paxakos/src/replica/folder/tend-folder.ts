@@ -2,9 +2,8 @@
 
 import type { PaxakosNode } from '@paxakos/core';
 import { escapeText } from '@paxakos/core/contracts';
-import { pause } from '@paxakos/core/plugin-kit';
+import { pause, realTimers } from '@paxakos/core/plugin-kit';
 import { files } from '@paxakos/storage-fs/shared';
-import { realTimers } from '../../preset/real-timers.ts';
 import type { Census } from '../census/census.ts';
 import { DeathWatch } from './death-watch.ts';
 import { formerFileOf, noteFileOf } from './folder-notes.ts';

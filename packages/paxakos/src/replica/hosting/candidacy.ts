@@ -1,10 +1,9 @@
 import { hostname } from 'node:os';
-import { fakeTime } from '@paxakos/core/plugin-kit';
+import { fakeTime, realTimers } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { loadedDigest } from '../../edits/code-digest.ts';
 import { type DefinedMember, definedKey } from '../../member/member-definition.ts';
 import { ofProcess } from '../../preset/of-process.ts';
-import { realTimers } from '../../preset/real-timers.ts';
 import { release } from '../../release.ts';
 import { type Abilities, abilitiesOf, unfitError } from '../census/abilities.ts';
 import type { Card } from '../folder/census-files.ts';

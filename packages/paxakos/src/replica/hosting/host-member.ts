@@ -8,7 +8,7 @@ import {
   StorageError,
   type Transport,
 } from '@paxakos/core';
-import { cleanNames, storageFormat, whenAborted } from '@paxakos/core/plugin-kit';
+import { cleanNames, realTimers, storageFormat, whenAborted } from '@paxakos/core/plugin-kit';
 import type { LogDetails, Logger, LogLevel, LogMethod } from '@paxakos/logging';
 import type { DirectoryWait } from '@paxakos/storage-fs';
 import { hasLog } from '@paxakos/storage-fs/shared';
@@ -16,7 +16,6 @@ import { isAddress } from '../../bus/connect-transport.ts';
 import type { DefinedMember } from '../../member/member-definition.ts';
 import { withMember } from '../../member/with-member.ts';
 import { type Admin, loadOperatorAdmin } from '../../preset/load-admin.ts';
-import { realTimers } from '../../preset/real-timers.ts';
 import { type AnyOptions, startMember } from '../../preset/start-node.ts';
 import { release } from '../../release.ts';
 import type { Census } from '../census/census.ts';

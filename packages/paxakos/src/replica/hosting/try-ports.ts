@@ -3,10 +3,9 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@paxakos/core';
-import { cleanNames, pause } from '@paxakos/core/plugin-kit';
+import { cleanNames, pause, realTimers } from '@paxakos/core/plugin-kit';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import { connectTransport, isAddress } from '../../bus/connect-transport.ts';
-import { realTimers } from '../../preset/real-timers.ts';
 import { type Notice, noticeIn } from '../folder/meeting-place.ts';
 import type { MemberOptions } from '../replica-options.ts';
 

@@ -1,11 +1,10 @@
 import { isMainThread, MessageChannel, Worker } from 'node:worker_threads';
 import { PaxakosError } from '@paxakos/core';
-import { pause, whenAborted } from '@paxakos/core/plugin-kit';
+import { pause, realTimers, whenAborted } from '@paxakos/core/plugin-kit';
 import { hasAddressRoom } from '@paxakos/storage-fs/shared';
 import { loadMsMax } from '../../member/load-member.ts';
 import { surroundingsNow } from '../../member/surroundings.ts';
 import { ownFile } from '../../packages/own-file.ts';
-import { realTimers } from '../../preset/real-timers.ts';
 import type { HostContext } from '../hosting/host-member.ts';
 import type { TakeoverState } from '../hosting/takeover.ts';
 import { errorOf } from './portable-error.ts';

@@ -1,1 +1,0 @@
-export { realTimers } from '@paxakos/core/plugin-kit';
