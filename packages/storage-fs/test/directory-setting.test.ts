@@ -176,8 +176,33 @@ for (const [program, cwd, directory, home] of starts)
       process.chdir(cwd);
       const { name, warnings } = await open(directory.replace('@', folder));
       if (home === undefined) t.is(warnings, '');
-      else
-        t.true(warnings.includes(`that is "${name}", outside the program's folder "${join(folder, home)}"`), warnings);
+      else t.true(warnings.includes(`to "${name}", outside the program's folder "${join(folder, home)}"`), warnings);
       t.like(await open(directory.replace('@', folder)), { warnings: '' }, 'the directory has data now');
     },
   );
+
+test.serial(
+  'H116 directory: each start that misses the data in the package warns, also from a folder within it',
+  async (t) => {
+    const folder = await enterFolder(t);
+    await mkdir('shop/src', { recursive: true });
+    await writeFile('shop/package.json', '{}');
+    process.argv[1] = join(folder, 'shop/src/sell.js');
+    const from = (cwd: string) => {
+      process.chdir(join(folder, cwd));
+      return open('data');
+    };
+    await from('shop');
+    for (const cwd of ['.', 'shop/src'])
+      for (const effect of ['A node there begins empty', 'These are separate clusters']) {
+        const { warnings } = await from(cwd);
+        t.true(
+          warnings.includes(`"${resolve('data')}", and not to the data in "${folder}/shop/data". ${effect}`),
+          warnings,
+        );
+      }
+    await mkdir(join(folder, 'other'));
+    await symlink('../shop/data', join(folder, 'other/data'));
+    for (const cwd of ['shop', 'other']) t.like(await from(cwd), { warnings: '' });
+  },
+);

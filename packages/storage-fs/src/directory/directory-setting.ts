@@ -3,7 +3,7 @@ import { isAbsolute, join, parse, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core/contracts';
 import { hasInvisible, showText } from '@paxakos/settings';
-import { readdir, stat } from '../files/file-calls.ts';
+import { readdir, realpath, stat } from '../files/file-calls.ts';
 import { isAbsence } from '../lock/claim-file.ts';
 import type { Located } from '../stable-storage.ts';
 import { codeOf } from '../storage-errors.ts';
@@ -39,7 +39,7 @@ export class DirectorySetting {
     // If both hold data, the literal one has the votes that the node cast when it last ran with this option.
     if (literal !== expected && (await this.#isWithinReach()) && (await holdsData(literal)))
       return this.#instead(literal, hasData);
-    if (hasData) return { directory: expected };
+    if (hasData) return await this.#fromPackage(expected, true);
     const [only, ...more] = await misspellingsOf(expected, this.#base);
     if (only === undefined) return await this.#locateEmpty(expected);
     if (more.length === 0) return this.#instead(only, false);
@@ -83,7 +83,7 @@ export class DirectorySetting {
       );
     }
     const above = await nodeAbove(directory);
-    if (above === undefined) return await this.#locateNew(directory);
+    if (above === undefined) return await this.#fromPackage(directory, false);
     const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
     const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
     // A program may keep further nodes inside the directory of its first one, and start them in any order.
@@ -91,15 +91,21 @@ export class DirectorySetting {
     return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
   }
 
-  /** Warns if a relative path has left the package of the program, whose data then probably lies elsewhere. */
-  async #locateNew(directory: string): Promise<Located> {
-    const isRelative = 'path' in this.#reading && !isAbsolute(this.#reading.path);
-    const home = isRelative ? await programPackage() : undefined;
-    if (home === undefined || isWithin(home, directory)) return { directory };
-    const problem = `from the current directory, that is ${showText(directory)}, outside the program's folder ${showText(home)}. It holds no data, so a node there begins empty`;
-    const remedy =
-      'if the data lies elsewhere, stop this process, and pass an absolute path or start it in that folder';
-    return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
+  /** Warns if a relative path misses the data that it names in the program's package, or leads to an empty directory outside it. */
+  async #fromPackage(directory: string, hasData: boolean): Promise<Located> {
+    const path = 'path' in this.#reading ? this.#reading.path : directory;
+    const home = isAbsolute(path) ? undefined : await programPackage();
+    if (home === undefined) return { directory };
+    const usual = resolve(home, path);
+    const isMissed = await holdsOtherData(usual, directory);
+    if (!isMissed && (hasData || isWithin(home, directory))) return { directory };
+    const where = isMissed
+      ? `and not to the data in ${showText(usual)}`
+      : `outside the program's folder ${showText(home)}`;
+    const effect = hasData ? 'These are separate clusters' : 'A node there begins empty';
+    const remedy = 'If that is a mistake, stop this process. Pass an absolute path to say which directory you mean';
+    const reason = `the relative path ${showText(this.#text)} leads from the current directory to ${showText(directory)}, ${where}. ${effect}. ${remedy}`;
+    return { directory, trouble: { type: 'misspelled', reason } };
   }
 
   #instead(directory: string, hasOtherData: boolean): Located {
@@ -123,6 +129,13 @@ async function holdsData(directory: string): Promise<boolean> {
   } catch (error) {
     return !isAbsence(error) && codeOf(error) !== 'ENAMETOOLONG';
   }
+}
+
+/** The folders of two releases may have links to one directory. */
+async function holdsOtherData(other: string, directory: string): Promise<boolean> {
+  if (other === directory || !(await readdir(other).catch(() => [])).some(isData)) return false;
+  const [one, own] = await Promise.all([other, directory].map((each) => realpath(each).catch(() => each)));
+  return one !== own;
 }
 
 /** Resolves to true if all odd names in a path belong to parents that exist, such as the folder of a user. */

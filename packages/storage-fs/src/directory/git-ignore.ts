@@ -42,7 +42,7 @@ export async function hideFromGit(directory: string): Promise<StorageTrouble | u
   if (found !== undefined && found !== '')
     return covering.test(found)
       ? undefined
-      : exposed('does not list the files of paxakos', 'add the line *, or delete it');
+      : exposed('does not list the files of paxakos', 'add the line * to that file');
   try {
     // An empty one keeps a folder in git, or is left by a full disk or a power cut.
     await writeFile(path, text, { flag: found === undefined ? 'wx' : 'w' });

@@ -27,6 +27,6 @@ async function isCopy(directory: string, { path, text }: Claim, self: Claimant):
 export function copiedDirectory(directory: string): StorageTrouble {
   const problem = `${showText(directory)} is a copy of the directory that the node last used. If the original ran on after it was copied, those changes are missing here, and locks repeat their tokens`;
   const remedy =
-    'To make the tokens of a sole member jump, run "paxakos backup" now, and restore that backup. A member with peers must start on an empty directory instead. If you have only moved a stopped node, all is well';
+    'For a sole member, stop its callers, run "paxakos backup", and restore that backup: its tokens then jump. A member with peers must start on an empty directory instead. If you have only moved a stopped node, all is well';
   return { type: 'copied', reason: `${problem}. ${remedy}` };
 }
