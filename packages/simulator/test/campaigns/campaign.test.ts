@@ -14,7 +14,7 @@ function report(failures: readonly SimulationResult[]): string {
 }
 
 /** These reach the branches that the first 32 seeds miss. If a change moves a branch, `SEEDS=250` logs the seeds that reach it now. */
-const rareSeeds = [36, 53, 109, 125, 237];
+const rareSeeds = [53, 93, 109, 125, 237];
 const firstSeeds = seedCount(250, 32);
 const ranges = rareSeeds.filter((seed) => seed >= firstSeeds).map((from) => ({ from, count: 1 }));
 const seeds = firstSeeds + ranges.length;

@@ -31,10 +31,11 @@ test(
 test(
   'H9 a node whose disk is rolled back stops, and restarts with an empty disk',
   // The disk loses its last 2 s. The other nodes can detect this only if the disk then lacks a vote for a later leader. The
-  // pauses make the leader change in these 2 s.
+  // pauses make the leader change in these 2 s. Either node may win, and the simulator spares the one that leads.
   survives(
     { at: 1_500, kind: 'rollBack', node: 'b', backMs: 2_000 },
     'a node fails',
+    { at: 1_500, kind: 'rollBack', node: 'c', backMs: 2_000 },
     { at: 1_600, kind: 'pause', node: 'a', forMs: 600 },
     { at: 2_300, kind: 'pause', node: 'b', forMs: 600 },
   ),
