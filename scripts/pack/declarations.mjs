@@ -7,6 +7,9 @@ import { specifiersOf } from './specifiers.mjs';
 
 const everything = '*';
 
+/** Only the compiled code of other packages imports these entry points, so no compiler of a user needs their types. */
+const untyped = ['@paxakos/storage-fs/shared'];
+
 /** Returns the names that a statement declares, imports or exports. A statement without any is always kept. */
 function namesOf(statement) {
   if (statement.specifiers?.length > 0)
@@ -32,7 +35,7 @@ function statementsOf(file, text) {
 
 /**
  * Returns a map from the path of each needed declaration file to its text. Each word of a statement counts as a use of that name.
- * @type {(each: { folder: string, manifest: { exports: object } }) => Map<string, string>}
+ * @type {(each: { folder: string, manifest: { name: string, exports: object } }) => Map<string, string>}
  */
 export function declarationsOf({ folder, manifest }) {
   const files = new Map();
@@ -50,7 +53,11 @@ export function declarationsOf({ folder, manifest }) {
         );
     }
   }
-  for (const { types } of Object.values(manifest.exports)) if (types) need(posix.normalize(types), [everything]);
+  for (const [path, { types }] of Object.entries(manifest.exports)) {
+    if (untyped.includes(posix.join(manifest.name, path)))
+      files.set(posix.normalize(types), statementsOf(types, 'export {};\n'));
+    if (types) need(posix.normalize(types), [everything]);
+  }
   const textOf = (statements) =>
     statements
       .map(({ isKept, text }) => (isKept ? text : ''))
