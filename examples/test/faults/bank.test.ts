@@ -43,7 +43,7 @@ async function runsTwice(t: ExecutionContext, cwd: string, args: readonly string
     const run = started(t, cwd, args);
     await run.prints(`ada has ${cents} cents\nthe balance is ${cents}`);
     await run.stop();
-    t.true(readdirSync(join(cwd, 'data')).some((name) => name.includes('snap')));
+    t.true(readdirSync(join(cwd, 'data')).some((name) => name.startsWith('snapshot-')));
   }
 }
 

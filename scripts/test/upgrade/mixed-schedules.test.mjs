@@ -57,7 +57,8 @@ test('H111: jobs wait for the upgrade of a member of 9ab94b9a, which then refuse
   const former = await load(join(folder, 'entry.mjs'));
   const present = await load(join(root, 'packages/paxakos/dist/index.js'));
   const shared = { members: [{ id: 'a' }], transport: `tcp+unix://${folder}`, schedules: true, logger: false };
-  const member = { ...shared, id: 'a', storage: join(folder, 'data') };
+  // With its new names, the directory would be refused whatever its state.
+  const member = { ...shared, id: 'a', storage: join(folder, 'data'), formatVersionMax: 7 };
   let node = await former.startNode(member);
   const client = await present.connect(shared);
   t.teardown(() => client.stop().finally(() => node.stop()));

@@ -97,7 +97,7 @@ export class EditedShop {
   async crash(node: ShopNode): Promise<void> {
     const [from, to] = [this.directory(node.id), this.#newFolder()];
     for (const name of readdirSync(from))
-      if (/^outcomes$|\.(seg|snap|backup)$/.test(name)) copyFileSync(join(from, name), join(to, name));
+      if (/^outcomes$|\.(seg|state|backup)$/.test(name)) copyFileSync(join(from, name), join(to, name));
     this.#directories.set(node.id, to);
     this.#network.cut(node.id);
     await node.stop();

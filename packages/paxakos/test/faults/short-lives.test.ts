@@ -1,7 +1,8 @@
 // Goal: at each entrance, a sole member that is always killed counts no entry twice (H102), and its directory does not grow with its age
 // (H103). Method: real processes, one after another on one directory.
 import { execFile } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cases, dataFolder } from '@paxakos/testing';
 import test from 'ava';
@@ -27,5 +28,5 @@ for (const entrance of cases(['createNode', 'startReplica'], ['startNode', 'star
       names.some((name) => name.endsWith('.state')),
       names.join(),
     );
-    t.false(names.includes('log-0000000000000001.seg'), names.join());
+    t.is(statSync(join(directory, 'log-0000000000000001.seg')).size, 512, 'only its stub remains');
   });
