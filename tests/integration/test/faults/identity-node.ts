@@ -25,7 +25,7 @@ class TextList implements State<Text, readonly string[]> {
   }
 }
 
-const { id, members, concurrency, data, bus } = JSON.parse(process.argv[2] ?? '') as IdentityOptions;
+const { members, data, bus, ...options } = JSON.parse(process.argv[2] ?? '') as IdentityOptions;
 const report = (message: IdentityReport): void => {
   if (process.connected) process.send?.(message);
 };
@@ -33,13 +33,17 @@ const codeOf = (error: unknown): string => (isPaxakosError(error) ? error.code :
 
 process.on('disconnect', () => process.exit());
 const node = await createNode({
-  id,
+  ...options,
   members: members.map((member): Member => ({ id: member })),
-  ...(concurrency === undefined ? {} : { concurrency }),
   state: { create: () => new TextList(), thaw: (frozen: readonly string[]) => new TextList(frozen) },
   transport: await connectTransport(bus),
   storage: fsStorage({ directory: data }),
-}).start();
+})
+  .start()
+  .catch((error: unknown) => {
+    report({ type: 'unstarted', reason: String(error) });
+    throw error;
+  });
 node.on('trouble', ({ trouble: { reason = '' } }) => report({ type: 'trouble', reason }));
 node.on('failure', ({ error }) => report({ type: 'failed', code: codeOf(error) }));
 process.on('message', (request: IdentityRequest) => {

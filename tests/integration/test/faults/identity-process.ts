@@ -9,6 +9,7 @@ export interface IdentityOptions {
   readonly id: string;
   readonly members: readonly string[];
   readonly concurrency?: number;
+  readonly snapshotEveryBytes?: number;
   /** The node's own directory. */
   readonly data: string;
   readonly bus: string;
@@ -28,6 +29,7 @@ export interface Seen {
 /** A message from a node's process. */
 export type IdentityReport =
   | { readonly type: 'ready' }
+  | { readonly type: 'unstarted'; readonly reason: string }
   | { readonly type: 'trouble'; readonly reason: string }
   | { readonly type: 'failed'; readonly code: string }
   | { readonly type: 'acknowledged'; readonly text: string; readonly round: number }
@@ -56,7 +58,8 @@ export class IdentityProcess {
   /** Starts a node. Resolves when it has read its disk and is on the bus. */
   static async start(t: ExecutionContext, options: IdentityOptions): Promise<IdentityProcess> {
     const started = new IdentityProcess(t, options);
-    await started.#next(({ type }) => type === 'ready', `${options.id} starts`);
+    const first = await started.#next(({ type }) => type === 'ready' || type === 'unstarted', `${options.id} starts`);
+    if (first.type === 'unstarted') throw new Error(`${options.id} does not start: ${first.reason}`);
     return started;
   }
 

@@ -125,7 +125,12 @@ test('H73: a node that runs on a copied disk alongside the original is detected,
   const copied = join(dataFolder(t), 'c');
   // A socket cannot be copied.
   await cp(join(folder, 'c'), copied, { recursive: true, filter: (path) => !path.endsWith('.sock') });
-  const both = await Promise.all([start('c'), start('c', { data: copied })]);
+  const startBoth = () => Promise.all([start('c'), start('c', { data: copied })]);
+  const idle = await startBoth();
+  await until('one of the idle copies fails', () => idle.some(({ failure }) => failure !== undefined));
+  t.deepEqual(idle.map(({ failure }) => failure).sort(), ['PAXAKOS_CLONED', undefined]);
+  await Promise.all(idle.map((node) => node.kill()));
+  const both = await startBoth();
   const load = (async () => {
     for (let count = 0; count < 20; count += 1) await b.commit(`${count}`);
   })();
@@ -134,7 +139,9 @@ test('H73: a node that runs on a copied disk alongside the original is detected,
   await until('one of the copies fails', () => both.some(({ failure }) => failure !== undefined));
   await load;
   await again.commit('after');
-  t.true(both.every(({ failure }) => failure === undefined || failure === 'PAXAKOS_CLONED'));
+  // Under load, one copy may vote before the other has announced itself. The slower one then lacks a vote, like any older copy (H9).
+  for (const { failure } of both)
+    t.true([undefined, 'PAXAKOS_CLONED', 'PAXAKOS_ROLLED_BACK'].includes(failure), failure);
   t.deepEqual([again.failure, b.failure], [undefined, undefined], 'the other nodes are not affected');
   await areOneLog(t, [again, b, ...both.filter(({ failure }) => failure === undefined)]);
 });
@@ -143,7 +150,8 @@ test('H9, H43: a killed node whose log has a zeroed end learns from its peer tha
   const { url } = await brokers.NATS.start(t);
   const folder = dataFolder(t);
   const start = launcher(t, url, folder);
-  const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
+  // By default, a short pause inside `apply` causes a snapshot. The storage itself would then refuse the log.
+  const [a, b, c] = await Promise.all([start('a'), start('b'), start('c', { snapshotEveryBytes: 2 ** 30 })]);
   await a.commit('before');
   // From now on, each commit needs the vote of c.
   await b.kill();
@@ -153,7 +161,7 @@ test('H9, H43: a killed node whose log has a zeroed end learns from its peer tha
   for (let count = 0; count < 5; count += 1) await a.commit(`${count}`);
   await c.kill();
   await writeFile(segment, (await readFile(segment)).fill(0, end));
-  // On a slow machine, the sync mark may already cover the zeroed records. The storage itself would then refuse the log.
+  // On a slow machine, the sync mark may already cover the zeroed records, like a snapshot.
   for (const name of await readdir(join(folder, 'c')))
     if (name.startsWith('synced-')) await rm(join(folder, 'c', name));
   const again = await start('c');
