@@ -50,25 +50,32 @@ export function formatFailure(name, { title, diagnostics }) {
   );
 }
 
+/** Formats the beginning of a failure, so that the end of a log still shows its cause. */
+export const briefFailure = (name, failure) =>
+  formatFailure(name, failure)
+    .split('\n', 12)
+    .map((line) => line.slice(0, 400))
+    .join('\n');
+
 /**
- * Prints all failures, the results of each package, and the totals. Returns true if all tests passed. The titles of the failures are
+ * Prints all failures, the results of each package, and the totals. Returns true if all tests passed. The beginning of each failure is
  * repeated at the end, because the details can be thousands of lines long.
  */
 export async function printTotals(tasks, { isWhole, showsTimes }) {
   const sum = { passed: 0, failed: 0, skipped: 0 };
-  const titles = [];
+  const briefs = [];
   for (const { name, log } of stepsOf(tasks)) {
     if (!isWhole && !existsSync(log)) continue;
     const input = existsSync(log) ? createReadStream(log, 'utf8') : ['the tests did not build or start\n'];
     const { failures, skips, times, ...counts } = await readResults(input);
     for (const failure of failures) console.log(formatFailure(name, failure));
-    titles.push(...failures.map(({ title }) => formatFailure(name, { title })));
+    briefs.push(...failures.map((failure) => briefFailure(name, failure)));
     if (counts.passed + counts.failed > 0) console.log(`${name}: ${counts.passed} ok, ${counts.failed} not ok`);
     if (showsTimes && times.length > 0) console.log(`    ${times.join(', ')}`);
     for (const title of skips) console.log(`    skipped: ${title}`);
     for (const key of Object.keys(sum)) sum[key] += counts[key];
   }
-  for (const title of titles) console.log(title);
+  for (const brief of briefs) console.log(brief);
   console.log(`${sum.passed} passed, ${sum.failed} failed, ${sum.skipped} skipped`);
   return sum.failed === 0 && sum.passed > 0;
 }

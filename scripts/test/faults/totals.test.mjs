@@ -1,6 +1,6 @@
 // Goal: the totals of `npm test` contain each test result exactly once. Method: call the functions with text like the output of AVA and turbo.
 import test from 'ava';
-import { formatFailure, readResults } from '../../totals.mjs';
+import { briefFailure, formatFailure, readResults } from '../../totals.mjs';
 
 const read = (...lines) => readResults([lines.map((line) => `${line}\n`).join('')]);
 
@@ -49,4 +49,11 @@ test('formatFailure: contains the package, the title and the message', (t) => {
   const shown = formatFailure('core', { title: 'a', diagnostics: { message: 'one\ntwo', at: 'a.ts:1' } });
   t.regex(shown, /^✗ core › a\n {6}"message": "one\n {4}two",\n {6}"at": "a\.ts:1"$/);
   t.is(formatFailure('core', { title: 'a', diagnostics: null }), '✗ core › a');
+});
+
+test('briefFailure: keeps the title and the cause of a long failure', (t) => {
+  const message = `c does not start\n${`${'x'.repeat(1_000)}\n`.repeat(1_000)}`;
+  const shown = briefFailure('core', { title: 'a', diagnostics: { message } });
+  t.regex(shown, /^✗ core › a\n.*c does not start\n/);
+  t.true(shown.length < 5_000);
 });
