@@ -128,7 +128,10 @@ test('H73: a node that runs on a copied disk alongside the original is detected,
   const startBoth = () => Promise.all([start('c'), start('c', { data: copied })]);
   const idle = await startBoth();
   await until('one of the idle copies fails', () => idle.some(({ failure }) => failure !== undefined));
-  t.deepEqual(idle.map(({ failure }) => failure).sort(), ['PAXAKOS_CLONED', undefined]);
+  t.deepEqual(
+    idle.flatMap(({ failure }) => failure ?? []),
+    ['PAXAKOS_CLONED'],
+  );
   await Promise.all(idle.map((node) => node.kill()));
   const both = await startBoth();
   const load = (async () => {
