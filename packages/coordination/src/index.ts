@@ -16,6 +16,7 @@ export {
   type AccessMeanings,
   type AnswerScreen,
   type LimitUse,
+  lacksService,
   type ObservedOperation,
   type Observer,
   Probe,

@@ -147,6 +147,10 @@ export function mapsOver(
   const transactions = new TransactionRunner(store, writer, pauses, formats);
   const parts = { store, writer, transactions, pauses };
   let hasJobs = false;
+  // Only `schedules` opens the map of jobs, so that shows that this process has them. Its copy of this package may be an older one.
+  const allowPlanning = (): void => {
+    hasJobs = true;
+  };
   const api = {
     ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, parts)])),
     transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) =>
@@ -155,7 +159,7 @@ export function mapsOver(
   const opener: MapOpener = {
     further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined, warn), parts),
     separate(name, own) {
-      hasJobs ||= name === jobsMap;
+      if (name === jobsMap) allowPlanning();
       return mapsOver(
         store,
         [[name, undefined]],

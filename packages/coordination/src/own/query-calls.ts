@@ -2,6 +2,7 @@ import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts'
 import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
 import type { ClusterLink } from '@paxakos/link';
+import { lacksService } from '@paxakos/link';
 import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
 import { digestOf } from '../state/bytes-digest.ts';
@@ -79,7 +80,7 @@ async function resultOf(name: string, asking: Promise<QueryAnswer>): Promise<Uin
     new InvalidError('query', name, remedy, `${showText(name)} does not exist on the member`);
   const answer = await asking.catch((cause: unknown) => {
     // The message is well-formed, so the member refuses the service itself.
-    if (!isPaxakosError(cause, 'PAXAKOS_INVALID')) throw cause;
+    if (!lacksService(cause)) throw cause;
     const remedy = 'it has no queries; pass the option member to each node, and to each replica that can host';
     throw Object.assign(lacking(remedy), { cause });
   });

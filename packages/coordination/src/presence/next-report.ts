@@ -1,6 +1,6 @@
-import { isPaxakosError } from '@paxakos/core/contracts';
 import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '@paxakos/link';
+import { lacksService } from '@paxakos/link';
 import { groupOf } from '../recipe/index.ts';
 import type { GroupClaim } from './presence-claim.ts';
 import type { GroupReport } from './roster.ts';
@@ -21,7 +21,7 @@ export async function nextReport(
     const request: ChangesRequest = { group: groupOf(lock) as string, cursor };
     return (await link.query<GroupReport>('presence/changes', request, options)).value;
   } catch (error) {
-    if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+    if (!lacksService(error)) throw error;
   }
   const pauses = new WorkPauses(link.clock);
   if (cursor !== '' && !signal.aborted) await pauses.pause(pollMs).then(whenAborted(signal, () => pauses.end()));

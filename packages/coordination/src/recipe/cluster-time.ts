@@ -1,5 +1,5 @@
-import { isPaxakosError } from '@paxakos/core/contracts';
 import type { ClientServices, ClusterLink, MemberLink } from '@paxakos/link';
+import { lacksService } from '@paxakos/link';
 import { checkedSignal, type SignalOptions } from '../locks/lock-options.ts';
 import type { ClusterTime, MemberClocks } from './member-clocks.ts';
 
@@ -14,7 +14,7 @@ export function serveClusterTime(link: MemberLink, clocks: MemberClocks, clients
 export async function askClusterTime(link: ClusterLink, options: SignalOptions = {}): Promise<number> {
   const how = { mode: 'stale', signal: checkedSignal('clusterTime', options) } as const;
   const { value } = await link.query<ClusterTime>(service, null, how).catch((error: unknown) => {
-    if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+    if (!lacksService(error)) throw error;
     // A member of an older release tells the same time, but only through its schedules.
     return link.query<ClusterTime>('schedules/time', null, how);
   });

@@ -1,6 +1,6 @@
-import { isPaxakosError } from '@paxakos/core/contracts';
 import { randomId } from '@paxakos/core/plugin-kit';
 import type { ClusterLink, RecordBatch, Recorded } from '@paxakos/link';
+import { lacksService } from '@paxakos/link';
 
 /** A client sends at most one batch in this many milliseconds. */
 const spacingMs = 100;
@@ -79,7 +79,7 @@ export class RecordSender {
     };
     // An older member lacks the service, and so does one without metrics.
     const fail = (error: unknown): void => {
-      this.#failures += isPaxakosError(error, 'PAXAKOS_INVALID') ? failuresMax : 1;
+      this.#failures += lacksService(error) ? failuresMax : 1;
     };
     this.#sending = this.#link
       .query('metrics/record', this.#batch, { mode: 'stale' })

@@ -1,12 +1,13 @@
-import type {
-  AnyLogEntry,
-  Clock,
-  Codec,
-  Commit,
-  CommunicatorTrouble,
-  NodeId,
-  Random,
-  RoundNum,
+import {
+  type AnyLogEntry,
+  type Clock,
+  type Codec,
+  type Commit,
+  type CommunicatorTrouble,
+  isPaxakosError,
+  type NodeId,
+  type Random,
+  type RoundNum,
 } from '@paxakos/core/contracts';
 import type { EntryDescription } from './client-service.ts';
 
@@ -62,3 +63,6 @@ export interface ClusterLink {
   /** Emits a `trouble` event of the client. Its reason should be one sentence with the cause and the remedy. */
   reportTrouble?(trouble: CommunicatorTrouble): void;
 }
+
+/** Returns true if the error of a well-formed query says that the member lacks its service, because it is older or has that feature off. */
+export const lacksService = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_INVALID');

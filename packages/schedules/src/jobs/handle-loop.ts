@@ -1,4 +1,5 @@
-import { AppendError, isPaxakosError } from '@paxakos/core/contracts';
+import { lacksService } from '@paxakos/coordination';
+import { AppendError } from '@paxakos/core/contracts';
 import { WorkLoop } from '../runs/work-loop.ts';
 import type { Handling } from './handle-arguments.ts';
 import { JobAttempt, type JobParts } from './job-attempt.ts';
@@ -74,7 +75,7 @@ export class HandleLoop extends WorkLoop {
       return (await this.#parts.link.query<Supply>('schedules/offers', this.#demandAt(now), options)).value;
     } catch (error) {
       // The member tells the time, so it has schedules, but it lacks this service.
-      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+      if (!lacksService(error)) throw error;
       throw new AppendError('PAXAKOS_UPGRADE', 'none', 'a member is too old for jobs: upgrade paxakos on all members');
     }
   }

@@ -1,5 +1,6 @@
 import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxakos/core/contracts';
 import { QueueClock, realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { requestFor, SharedCall } from '../../shared/shared-call.ts';
 import { bytesOf, entryChangesMax, excessOf } from '../../state/change-history.ts';
 import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../../state/map-batch.ts';
 import {
@@ -11,7 +12,6 @@ import {
   stepVersion,
 } from '../../state/map-entry.ts';
 import type { ChangeContent, MapStore } from '../map-store.ts';
-import { requestFor, SharedCall } from '../shared-call.ts';
 import { isFollower, linked } from './call-links.ts';
 import { errorOf } from './outcome-errors.ts';
 

@@ -1,9 +1,9 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
+import { checkedSignal } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import { defaultLimits, type MapLimits, type MapUsage } from '../../state/map-room.ts';
 import type { MapParts } from '../map-parts.ts';
-import { checkedSignal } from '../shared-call.ts';
 
 /** The options of `getLimits` and `setLimits`. */
 export interface MapLimitsOptions {

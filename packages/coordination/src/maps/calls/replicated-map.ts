@@ -1,11 +1,11 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
+import { checkedSignal } from '../../shared/shared-call.ts';
 import { isCountable } from '../../state/counter-bytes.ts';
 import type { MapOperation, Transaction } from '../../state/map-entry.ts';
 import { keyLengthMax } from '../../state/map-table.ts';
 import type { MapParts } from '../map-parts.ts';
 import type { StoreReadOptions } from '../map-store.ts';
-import { checkedSignal } from '../shared-call.ts';
 import { MapWatch } from '../watches/map-watch.ts';
 import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';

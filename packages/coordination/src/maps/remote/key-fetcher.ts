@@ -1,9 +1,9 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { type ClusterLink, checkRequest, type QueryOptions } from '@paxakos/link';
+import { type ClusterLink, checkRequest, lacksService, type QueryOptions } from '@paxakos/link';
+import { SharedCall } from '../../shared/shared-call.ts';
+import { readTogether, SharedReads } from '../../shared/shared-reads.ts';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import { batchVersion, type MapItem } from '../../state/map-entry.ts';
-import { SharedCall } from '../shared-call.ts';
-import { readTogether, SharedReads } from '../shared-reads.ts';
 import { decodeResults, encodeKeys, type KeyResult, readKeysMax } from './key-query.ts';
 
 /** The maximum length of the keys in one request. Even as JSON with escapes, they fit into a query. */
@@ -50,7 +50,7 @@ export class KeyFetcher {
       ask: (calls, signal) => this.#query(calls, isBinary, signal),
       settle: (call, result) => this.#settle(call, result),
       recover: (calls, error) => {
-        const isInvalid = isPaxakosError(error, 'PAXAKOS_INVALID');
+        const isInvalid = lacksService(error);
         const isRefused = isInvalid || isPaxakosError(error, 'PAXAKOS_FORBIDDEN');
         // An older member lacks the binary service, and its own service refuses all keys if it refuses one.
         if (isInvalid && isBinary) this.#fetch(calls, false);

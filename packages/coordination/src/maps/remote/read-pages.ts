@@ -1,7 +1,8 @@
 // Reads many keys from a member, page by page. Each result is the content at the version of its last page.
-import { isPaxakosError } from '@paxakos/core/contracts';
+
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { lacksService } from '@paxakos/link';
 import type { KeyRange } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { ItemPage, RangePage, SelectionRequest } from './map-pages.ts';
@@ -38,7 +39,7 @@ export async function readSelection(link: Link, selection: Selection, options: Q
 
 /** An older member lacks the service. */
 function ignoreOlderMember(error: unknown): undefined {
-  if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
+  if (!lacksService(error)) throw error;
 }
 
 /** Resolves to at least the items of a range, in any order. */

@@ -2,6 +2,7 @@ import { AppendError, type Clock, type Consistency, InvalidError, isPaxakosError
 import { randomId } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
+import { lacksService } from '@paxakos/link';
 import { idOf, type KeyAddress, type KeyRange, type KeySelection } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { MapUsage } from '../../state/map-room.ts';
@@ -145,7 +146,7 @@ export class RemoteMapStore implements MapStore {
       ({ value }) => note(value),
       (error: unknown) => {
         // An older member lacks the service.
-        if (isPaxakosError(error, 'PAXAKOS_INVALID')) return note(1);
+        if (lacksService(error)) return note(1);
         throw error;
       },
     );

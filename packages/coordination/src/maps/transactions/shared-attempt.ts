@@ -1,10 +1,10 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
+import { requestFor } from '../../shared/shared-call.ts';
 import type { MapCall, Transaction, Turn } from '../../state/map-entry.ts';
 import { isFollower } from '../calls/call-links.ts';
 import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
 import { errorOf } from '../calls/outcome-errors.ts';
 import type { ItemSource, MapStore } from '../map-store.ts';
-import { requestFor } from '../shared-call.ts';
 import { type Attempt, type Draft, SharedView } from './shared-view.ts';
 import type { TransactionCall } from './transaction-call.ts';
 

@@ -1,7 +1,7 @@
 import { AbortedError } from '@paxakos/core/contracts';
 import { type AsyncScope, loadAsyncHooks } from '../../shared/async-hooks.ts';
+import { SharedCall } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/key-selection.ts';
-import { SharedCall } from '../shared-call.ts';
 import type { Attempt, Draft, DraftView } from './shared-view.ts';
 
 export interface Plan<Result> {

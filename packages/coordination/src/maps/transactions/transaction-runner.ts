@@ -1,11 +1,11 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames, realTime, type WorkPauses } from '@paxakos/core/plugin-kit';
+import { checkedSignal } from '../../shared/shared-call.ts';
 import type { JobPlanner } from '../../state/job-plans.ts';
 import type { ChangeWriter } from '../calls/change-writer.ts';
 import type { MapFormat } from '../calls/map-format.ts';
 import type { InputOf } from '../calls/value-schema.ts';
 import type { MapStore } from '../map-store.ts';
-import { checkedSignal } from '../shared-call.ts';
 import { MapTransaction, type TransactionMap } from './map-transaction.ts';
 import { lingerMs } from './queue-place.ts';
 import { type AttemptParts, SharedAttempt, sharersMax } from './shared-attempt.ts';

@@ -1,7 +1,6 @@
-import { isPaxakosError } from '@paxakos/core/contracts';
-import { type ClusterLink, checkRequest, type QueryOptions } from '@paxakos/link';
-import { SharedCall } from '../../maps/shared-call.ts';
-import { type ReadRequest, readTogether, SharedReads } from '../../maps/shared-reads.ts';
+import { type ClusterLink, checkRequest, lacksService, type QueryOptions } from '@paxakos/link';
+import { SharedCall } from '../../shared/shared-call.ts';
+import { type ReadRequest, readTogether, SharedReads } from '../../shared/shared-reads.ts';
 import { argumentBytesMax, type QueryAnswer, type QueryMessage, queryService } from '../query-messages.ts';
 import { type BatchAnswer, batchQueriesMax, batchService, decodeAnswers, encodeQueries } from './batch-messages.ts';
 
@@ -64,7 +63,7 @@ export class QueryFetcher {
     settle: (call, answer) => (answer === 'alone' ? this.#askAlone(call) : call.resolve(answer)),
     recover: (calls, error) => {
       // Members up to release 0.4 lack the service.
-      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) return false;
+      if (!lacksService(error)) return false;
       this.#aloneUntil = this.#link.clock.now() + aloneMs;
       for (const call of calls) this.#askAlone(call);
       return true;
