@@ -97,12 +97,12 @@ const ofCalls = [
     ['coordination', 'client-maps'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/remote/remote-map-store.ts',
+    'packages/coordination/src/maps/remote/trial-run.ts',
     [
       [
         'P14 the transaction of a client reads any number of keys',
-        'if (!wanted.has(id) && wanted.size >= readKeysMax) throw excessiveReads();',
-        'if (wanted.size >= 2 * readKeysMax) throw new Error();',
+        "this.slots.length >= readKeysMax) this.#exceed('reads too many keys');",
+        'this.slots.length >= 2 * readKeysMax) throw new Error();',
       ],
     ],
     ['coordination', 'client-maps'],
@@ -224,7 +224,7 @@ const ofAccess = [
   ...mutantsOf(
     'packages/coordination/src/maps/member/map-guard.ts',
     [
-      ['P14 a refused call of a batch takes effect', "refusals[at] === undefined ? call : 'refused'", 'call'],
+      ['P14 a refused call of a batch takes effect', "verdicts[at] === 'allowed' ? call : 'refused'", 'call'],
       ['P14 a client appends the entries of members', 'throw onlyMembers(entry);', 'return entry;'],
     ],
     ['coordination', 'access'],
@@ -244,8 +244,8 @@ const ofAccess = [
     access,
   ),
   ...mutantsOf(
-    'packages/coordination/src/maps/member/serve-maps.ts',
-    [['P14 a client reads a key that is refused', 'refusals[at] === undefined ? key : refusedKey', 'key']],
+    'packages/coordination/src/maps/member/serve-keys.ts',
+    [['P14 a client reads a key that is refused', "verdicts[at] === 'allowed' ? key : withheldKey", 'key']],
     access,
   ),
   ...mutantsOf(

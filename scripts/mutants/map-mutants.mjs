@@ -70,8 +70,8 @@ const ofChanges = [
     [
       [
         'P12 the result of a read shares its bytes with the state',
-        'this.#codec.decode(new Uint8Array(value))',
-        'this.#codec.decode(value)',
+        'this.#codec.decode(new Uint8Array(bytes))',
+        'this.#codec.decode(bytes)',
       ],
     ],
     ['coordination', 'maps-options'],
@@ -115,7 +115,7 @@ const ofChanges = [
       ['P12 a transaction ignores ttlMs', "checkedExpiry('set', options)", "checkedExpiry('set', {})"],
       [
         'P12 a transaction checks its if option only before the commit',
-        'this.#conditions.set(idOf(operation), { map, key, version: current ?? 0 });',
+        'this.#demand({ map, key, version: current ?? 0 });',
         '',
       ],
     ],

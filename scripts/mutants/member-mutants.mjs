@@ -30,7 +30,7 @@ export const memberMutants = [
     ['H85 a type is used before it is recorded', '  await record(type);', '  void record;'],
     ['H85 a new type does not wait for a member without a state', '&& !state.isOwnUsed', '&& state.isOwnUsed'],
   ]),
-  ...of('in-order', 'new-entry-types', [
+  ...of('../shared/in-order', 'new-entry-types', [
     ['H85 an entry overtakes one that waits for its type', 'last === undefined && ', ''],
   ]),
   ...of('peer-types', 'new-entry-types', [

@@ -29,11 +29,7 @@ export const presenceMutants = [
     ['H88 unused presence keeps a timer', 'this.#feeds.delete(lock)', 'void lock'],
   ]),
   ...of('presence/next-report', [
-    [
-      'H85 a watch of presence fails on an older member',
-      "if (!isPaxakosError(error, 'PAXAKOS_INVALID'))",
-      'if (isPaxakosError(error))',
-    ],
+    ['H85 a watch of presence fails on an older member', 'if (!lacksService(error))', 'if (error)'],
   ]),
   ...mutantsOf(
     'packages/coordination/src/state/reserved-names.ts',

@@ -7,7 +7,51 @@ const of = (file, ...changes) =>
 /** The simulator must find these. */
 const simulated = (file, ...changes) => mutantsOf(`packages/coordination/src/${file}.ts`, changes);
 
+const tested = (test, file, ...changes) =>
+  mutantsOf(`packages/coordination/src/${file}.ts`, changes, ['coordination', test]);
+
 export const transactionMutants = [
+  ...tested(
+    'transaction-reads',
+    'maps/remote/trial-run',
+    ['H117 a run counts although its keys stem from two moments', ' && this.#moments.size <= 1', ''],
+    [
+      'H117 a function catches its way past the limit on reads',
+      "if (this.#excess !== undefined) throw this.#excess;\n    if ('error'",
+      "if ('error'",
+    ],
+  ),
+  ...tested(
+    'transaction-reads',
+    'maps/remote/fetched-keys',
+    ['H117 a key that was deleted meanwhile counts as absent at an earlier moment', ' && slot.isLongAbsent', ''],
+    [
+      'H117 a key is refused to which only an assumption leads',
+      'slots[flaw]?.withheld ??',
+      'slots.find((slot) => slot.withheld)?.withheld ??',
+    ],
+  ),
+  ...tested(
+    'transaction-reads',
+    'maps/member/serve-keys',
+    ['H117 a transaction gets the value of a refused key', 'withheld?.[at] ??', '(withheld && undefined) ??'],
+    ['H117 a restricted client gets the neighbours of its keys', ', aheadBytes: 0 }', ' }'],
+  ),
+  ...tested('transaction-mistakes', 'maps/transactions/transaction-runner', [
+    'H117 a transaction commits without its late change',
+    'plan.fault ??= error;',
+    'void error;',
+  ]),
+  ...tested('map-schemas', 'maps/schemas/dropped-values', [
+    'H118 a write keeps a field with another content',
+    '!values.has(content)',
+    'values.size === 0',
+  ]),
+  ...tested('map-schemas', 'maps/schemas/value-defaults', [
+    'H118 a read adds a default that differs on each call',
+    'return isSteady ? fields : [];',
+    'return fields;',
+  ]),
   ...simulated('state/call-chain', [
     'H110 a follower ignores the conflict of the earlier call',
     "!== 'committed') return false;",
@@ -54,7 +98,6 @@ export const transactionMutants = [
     'maps/transactions/shared-attempt',
     ['H110 a refused read fails its neighbours', 'calls.length === 1 || !isOfContent(error)', 'true'],
     ['H110 a follower is refused for what a pending change has caused', '!(follows && isOfContent(error))', 'true'],
-    ['H110 transactions share one limit on reads', 'isShared && view.isOverdrawn', 'false'],
   ),
   ...of('maps/transactions/transaction-call', [
     'H110 an abort denies the effect of a transaction in flight',

@@ -252,7 +252,7 @@ test('formats: both sides report a message of an unknown version with both numbe
   });
   await cluster.clock.pass(1);
   for (const reason of [reasons[0], cluster.events('a', 'trouble').at(-1)?.trouble.reason])
-    t.regex(String(reason), /version 9, but this release reads versions 1 to 7/);
+    t.regex(String(reason), /version 9, but this release reads versions 1 to 8/);
 });
 
 test('status: without checkMs, a client is silent again after a failed call, and its next call ends the outage', async (t) => {

@@ -2,7 +2,8 @@
 
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
-export { enclosingRuns, refuseInTransaction } from './maps/transactions/with-jobs.ts';
+export { enclosingRuns } from './maps/transactions/with-jobs.ts';
+export { refuseInTransaction } from './shared/running-transaction.ts';
 export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf } from './state/job-plans.ts';
 export { type MapContent, mapsIn, type StoredKey } from './state/map-content.ts';
 export { jobsMap } from './state/map-entry.ts';

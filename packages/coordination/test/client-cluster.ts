@@ -19,6 +19,7 @@ import {
   type CoordinatedState,
   connectCoordinated,
   coordinated,
+  defineRecipe,
   type Elections,
   elections,
   locks,
@@ -49,6 +50,8 @@ const mapNames = { config: true, stock: true } as const;
 export class ClientCluster extends ClusterWithClients<State, Apis, TestClient, CoordinatedClientOptions<Values>> {
   /** Applies to the members that start from now on. */
   clientsOptions: ClientsOptions = {};
+  /** The option `maps` of single members. */
+  schemas: Readonly<Record<string, object>> = {};
 
   protected override startMember(placement: MemberPlacement, given: Partial<NodeOptions<State>>) {
     const state = coordinated({ create: () => new Sum(), thaw: (sum: number) => new Sum(sum) });
@@ -62,7 +65,7 @@ export class ClientCluster extends ClusterWithClients<State, Apis, TestClient, C
       .with(locks({ durationMs }))
       .with(elections())
       .with(presence())
-      .with(maps<Values>(mapNames))
+      .with(maps<Values>({ ...mapNames, ...this.schemas[placement.id] }))
       .start();
   }
 
@@ -82,6 +85,23 @@ export const mapUsers: Readonly<Record<string, (cluster: ClientCluster) => Promi
   member: async (cluster) => cluster.node('c').maps,
   client: async (cluster) => (await cluster.connect('w', 'c')).maps,
 };
+
+/** The maps of a client of c, with these schemas. With `isBesideOld`, the client takes its member for one of release 0.5. */
+export async function clientMaps<V extends object = Values>(
+  cluster: ClientCluster,
+  isBesideOld: boolean,
+  schemas: object = mapNames,
+): Promise<ClusterMaps<V>> {
+  const asOlder = defineRecipe({
+    name: 'asOlder',
+    create({ link }) {
+      const formatOf = link.formatOf?.bind(link);
+      return Object.assign(link, { formatOf: (name: string) => (name === 'clients' ? 7 : formatOf?.(name)) }) && {};
+    },
+  });
+  const options = { maps: schemas, decorations: isBesideOld ? [asOlder] : [] };
+  return (await cluster.connect('w', 'c', options as never)).maps as never;
+}
 
 /** Collects the types of the entries that a member applies from now on. */
 export function entryTypesAt(cluster: ClientCluster, id: string): string[] {

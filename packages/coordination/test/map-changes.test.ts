@@ -1,5 +1,6 @@
 // Goal: the changes of one turn share an entry, and still behave like single calls, on a member and on a client.
 
+import { pause } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import type { ValueSchema } from '../src/index.ts';
 import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
@@ -110,9 +111,10 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     // The key appears between the function and the commit.
     cluster.network.link('c', 'a').set({ delayMs: 20 });
     let other: Promise<unknown> | undefined;
-    let runs = user === 'member' ? 1 : 0;
+    const never = new AbortController().signal;
     const racing = maps.transaction(({ stock }) => {
-      if (++runs === 2) other = cluster.node('a').maps.stock.set('new', 1);
+      // A client fetches the key after the function has run.
+      other ??= pause(clock.view(), 10, never).then(() => cluster.node('a').maps.stock.set('new', 1));
       stock.set('new', 2, { if: 'absent' });
     });
     t.like(await clock.failure(racing), { code: 'PAXAKOS_MAP_CONFLICT' });

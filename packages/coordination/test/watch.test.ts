@@ -89,7 +89,7 @@ test('watch: a transaction large enough to end all watches is refused', async (t
   t.like(await clock.failure(change(1_025, 1)), { message: `transaction changes 1025 keys: ${remedy}` });
   t.like(await clock.failure(change(3, 'x'.repeat(2 ** 20 - 2))), {
     code: 'PAXAKOS_INVALID',
-    message: `transaction changes 3145845 bytes: ${remedy}`,
+    message: `transaction changes 2097230 bytes: ${remedy}`,
   });
   t.is(cluster.node('a').round, round);
   await clock.run(change(1_024, 1));

@@ -5,6 +5,7 @@ import {
   type ProbeReading,
   type RecipeContext,
   type SignalOptions,
+  warnInTransaction,
 } from '@paxakos/coordination';
 import { jobsBeside } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
@@ -94,6 +95,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     job: ScheduledJob,
     options: ScheduleOptions = {},
   ): Promise<void> {
+    warnInTransaction('schedules', 'run');
     const schedule = checkedSchedule(name, expression, job, options);
     if (this.#parts.stopping.aborted || schedule.signal?.aborted) return;
     const former = this.#loops.get(name);
@@ -200,6 +202,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   }
 
   async remove(name: string, options: SignalOptions = {}): Promise<boolean> {
+    warnInTransaction('schedules', 'remove');
     checkName('remove', name);
     const signal = checkedSignal('remove', options);
     const { id, locks, random, store } = this.#parts;
@@ -248,6 +251,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
 
   /** Checks the arguments of a call, and waits for its schedule if this process has just begun to run it. Resolves to the signal. */
   async #begin(call: string, name: string, options: SignalOptions): Promise<AbortSignal | undefined> {
+    warnInTransaction('schedules', call);
     checkName(call, name);
     const signal = checkedSignal(call, options);
     await this.#registered([this.#loops.get(name)], signal);

@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { type DefinedMember, defineDecoration, type PaxakosNode, type SnapshotSource, startNode } from 'paxakos';
+import { checkValues } from './check-values.ts';
 
 export interface Trial {
   readonly directory: string;
@@ -25,6 +26,7 @@ interface Finding {
 }
 
 type TrialNode = PaxakosNode & {
+  readonly maps: object;
   readonly editGuard?: { examine(): Promise<readonly Finding[]> };
   readonly memberVersion?: { tryMigrations(): unknown };
 };
@@ -73,7 +75,9 @@ export async function tryMember(trial: Trial, definition: DefinedMember | undefi
     const consistency = node.members.all.length === 1 && isAlone ? 'linearizable' : 'stale';
     await node.read(() => {}, { consistency }).catch((error: unknown) => Promise.reject(thrown ?? error));
     await node.memberVersion?.tryMigrations();
-    return verdictOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
+    const refused = await checkValues(node.maps, definition?.maps);
+    const { problems, notes } = verdictOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
+    return { problems: [...problems, ...refused], notes };
   } finally {
     await node.stop();
   }

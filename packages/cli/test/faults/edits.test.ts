@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
 import { cases, dataFolder } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { startReplica } from 'paxakos';
 import { DemoRun } from '../demo-run.ts';
 import { ran } from '../run-command.ts';
 
@@ -61,15 +62,15 @@ function shopOf(t: ExecutionContext, entrance: string) {
   write('seats.mjs', seats);
   limit('free');
   let bus: string | undefined;
-  const start = async (steps: string): Promise<DemoRun> => {
-    const env = { ENTRANCE: entrance, STEPS: steps };
+  const start = async (steps: string, more: object = {}): Promise<DemoRun> => {
+    const env = { ENTRANCE: entrance, STEPS: steps, ...more };
     if (entrance !== 'serve') return new DemoRun(t, [], { env, through: [process.execPath, join(folder, 'app.mjs')] });
     bus ??= `tcp://127.0.0.1:${await freePort()}`;
     const place = ['--id', 'a', '--members', `a=${bus}`, '--bus', bus, '--admin-port', String(await freePort())];
     return new DemoRun(t, ['serve', ...place, '--data', data, '--member', module], { env });
   };
-  const run = async (steps: string): Promise<string> => {
-    const started = await start(steps);
+  const run = async (steps: string, more: object = {}): Promise<string> => {
+    const started = await start(steps, more);
     await started.ended();
     return started.err;
   };
@@ -96,7 +97,10 @@ for (const entrance of cases(['replica', 'state'], ['member', 'serve'])) {
     limit('free');
     t.regex(await run('show SIGTERM'), /shown \[40,/);
     write('seats.mjs', withList);
-    const log = await run('show SIGTERM');
+    const refusal = await run('show SIGTERM');
+    t.notRegex(refusal, /shown/);
+    const consent = /thaw has lost the whole stored state.*PAXAKOS_ACCEPT_EDIT=(\d+)/.exec(refusal)?.[1];
+    const log = await run('show SIGTERM', { PAXAKOS_ACCEPT_EDIT: consent });
     t.regex(log, /state was 40/);
     t.regex(log, /shown .*thaw has lost the whole stored state/);
     renameSync(data, `${data}.aside`);
@@ -129,7 +133,7 @@ test('H108 check: judges edits on the directory of a running service, and on its
   t.regex(await check(), /^0 .*\nnote: an edit has changed a rule/);
   t.regex(await check(backup), /^0 .*\nnote: this data records no outcomes/);
   write('seats.mjs', withList);
-  t.regex(await check(), /^1 problem: thaw has lost .*state was 40/);
+  t.regex(await check(), /^1 problem: .*thaw has lost .*state was 40/);
   t.regex(await check(backup, '--json'), /^1 \{"isFit":false,"problems":\["thaw has lost/);
   t.false(readdirSync(data).some((name) => name.endsWith('.backup')));
   write('first.mjs', seats);
@@ -155,4 +159,26 @@ test('H108 a replica with an edited rule leaves the member to a process with the
   limit('free');
   await (await start('show stay')).says(/shown \[40,/);
   t.is(edited.process.exitCode, null);
+});
+
+test('H118 check: names the map, the count and the first keys whose values a schema refuses', async (t) => {
+  const { folder, data, write, check } = shopOf(t, 'replica');
+  const replica = await startReplica({ storage: data, maps: { orders: true, other: true }, logger: false });
+  t.teardown(() => replica.stop());
+  const keys = Array.from({ length: 600 }, (_, at) => `order-${String(at).padStart(3, '0')}`);
+  await Promise.all(keys.map((key, at) => replica.maps.orders.set(key, { count: at })));
+  const backup = join(folder, 'backup');
+  t.like(await ran(t, ['backup', backup, '--data', data]), { code: 0 });
+  const withRule = (rule: string): string => `
+    import { defineMember } from 'paxakos';
+    const validate = async (value) => (${rule} ? { value } : { issues: [{ message: 'too few', path: ['count'] }] });
+    export const member = defineMember({ maps: { other: true, orders: { '~standard': { version: 1, validate } } } });`;
+  write('seats.mjs', withRule('value.count >= 0'));
+  t.regex(await check(), /^0 \S+ fits/);
+  write('seats.mjs', withRule('value.count >= 590'));
+  for (const args of [[], [backup]])
+    t.regex(
+      await check(...args),
+      /^1 problem: .*"orders" refuses 590 of 600 .*"order-000" \("count: too few"\), "order-001".*"order-002" \S+ \S+ \S+ Let/,
+    );
 });

@@ -11,6 +11,7 @@ import { defineRecipe } from '../recipe/define-recipe.ts';
 import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../recipe/recipe.ts';
 import { RecordSender } from '../recipe/record-sender.ts';
 import { disabledCall } from '../shared/disabled-watch.ts';
+import { warnOfAppends } from '../shared/running-transaction.ts';
 import { recordLocks } from './record-locks.ts';
 /** The options of a client with locks, maps and recipes. */
 export interface CoordinatedClientOptions<Values = object, Inputs = object> extends LinkOptions {
@@ -64,7 +65,7 @@ export async function connectCoordinated<Values extends object, const D extends 
   client.on('trouble', ({ trouble }) => {
     if (trouble.type === 'lost') replicaRecords?.add('counter', 'locks_lost_total', trouble.count ?? 1);
   });
-  return client as never;
+  return warnOfAppends(client) as never;
 }
 
 /** Builds the locks, the maps and the recipes of a client. */

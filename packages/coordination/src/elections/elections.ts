@@ -14,6 +14,7 @@ import {
   type RecipeContext,
   reservedNames,
   type SignalOptions,
+  warnInTransaction,
   watchHolder,
 } from '../recipe/index.ts';
 
@@ -127,6 +128,7 @@ class LockElections implements Elections {
   }
 
   async run(name: string, job: (term: Term) => unknown, options: ElectionOptions = {}): Promise<void> {
+    warnInTransaction('elections', 'run');
     const signal = checkedSignal('run', options, ['value', 'graceMs', 'reentrant', 'holdMsMax', 'durationMs', 'label']);
     const { signal: _, graceMs = jobGraceMs, reentrant = false, ...others } = options;
     checkReentrant('run', reentrant);

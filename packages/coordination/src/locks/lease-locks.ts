@@ -2,6 +2,7 @@ import { AbortedError, type CommunicatorTrouble, InvalidError } from '@paxakos/c
 import { checkedLeaseNames, type LeaseCaller, type LeaserApi, type TakeLeaseOptions } from '@paxakos/leaser';
 import { type ClusterLink, Probe } from '@paxakos/link';
 import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
+import { warnInTransaction } from '../shared/running-transaction.ts';
 import { isReserved } from '../state/reserved-names.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
 import { holdersOf } from './lock-reads.ts';
@@ -29,6 +30,7 @@ export class LeaseLocks implements Locks {
   }
 
   using<Result>(name: Name, fn: (lock: Lock) => Result | Promise<Result>, options?: TakeLockOptions): Promise<Result> {
+    noteCall('using', name);
     return this.#observed('using', name, () => this.#using(name, fn, options));
   }
 
@@ -55,6 +57,7 @@ export class LeaseLocks implements Locks {
   }
 
   async take(name: Name, options: TakeLockOptions = {}): Promise<Lock> {
+    noteCall('take', name);
     return this.#take(name, leaseOptions('take', options), options.reentrant);
   }
 
@@ -134,6 +137,11 @@ export class LeaseLocks implements Locks {
     };
     return { ...options, onPlace: onWait };
   }
+}
+
+/** The recipes that take reserved locks name their own calls. */
+function noteCall(call: string, name: Name): void {
+  if (typeof name !== 'string' || !isReserved(name)) warnInTransaction('locks', call);
 }
 
 function deadlockTrouble(names: readonly string[], { names: held, holder, token }: Lock): CommunicatorTrouble {

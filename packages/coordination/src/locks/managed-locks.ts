@@ -2,6 +2,7 @@ import { AbortedError, InvalidError, StoppedError } from '@paxakos/core/contract
 import { checkedInteger, randomId } from '@paxakos/core/plugin-kit';
 import type { RevokeEntry } from '@paxakos/leaser';
 import type { ClusterLink } from '@paxakos/link';
+import { warnInTransaction } from '../shared/running-transaction.ts';
 import { LeaseLocks, type LeaseLocksParts } from './lease-locks.ts';
 import { checkedSignal, type SignalOptions } from './lock-options.ts';
 import type { LockPage } from './lock-page.ts';
@@ -45,6 +46,7 @@ export class ManagedLeaseLocks extends LeaseLocks implements ManagedLocks {
   }
 
   async revoke(name: string, options: RevokeOptions = {}): Promise<readonly HoldingClaim[]> {
+    warnInTransaction('locks', 'revoke');
     checkText('revoke: name', name, 1);
     const signal = checkedSignal('revoke', options, ['token']);
     if (options.token !== undefined) checkedInteger('revoke.token', options.token, 1, Number.MAX_SAFE_INTEGER);

@@ -2,10 +2,11 @@ import type { Clock, Consistency } from '@paxakos/core/contracts';
 import type { KeyAddress, KeyRange, KeySelection } from '../state/key-selection.ts';
 import type { BatchEntry, MapChange, MapItem, TransactEntry } from '../state/map-entry.ts';
 import type { MapUsage } from '../state/map-room.ts';
-import type { MapTable } from '../state/map-table.ts';
 
 /** The keys of all maps at one moment. */
-export interface ItemSource extends Pick<MapTable, 'get'> {
+export interface ItemSource {
+  /** With `isPeek`, a key that the caller may not read counts as absent. */
+  get(map: string, key: string, isPeek?: boolean): MapItem | undefined;
   /** Returns true if `get` was called for a key that a client has yet to fetch. */
   isPartial?(): boolean;
 }
@@ -13,6 +14,14 @@ export interface ItemSource extends Pick<MapTable, 'get'> {
 export interface StoreReadOptions {
   readonly consistency: Consistency;
   readonly signal?: AbortSignal;
+}
+
+/** What a client should know before it fetches the keys of a function. */
+export interface LookUpHints {
+  /** The keys that the function will probably read. */
+  readonly expected?: readonly KeyAddress[];
+  /** True if the function serves several callers. It then rejects with `PAXAKOS_FORBIDDEN` also if `authorize` is slow for one key. */
+  readonly isShared?: boolean;
 }
 
 /** An entry that changes maps, without its id. */
@@ -37,12 +46,8 @@ export interface MapStore {
   /** Aborted when the calls of a client end, which is after the graces of its jobs. */
   readonly closed?: AbortSignal;
   get(address: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined>;
-  /** Resolves to the result of `fn`. May call `fn` several times, and once less if it reads only the `expected` keys. */
-  lookUp<Result>(
-    fn: (items: ItemSource) => Result,
-    options: StoreReadOptions,
-    expected?: readonly KeyAddress[],
-  ): Promise<Result>;
+  /** Settles as the last call of `fn` does, whose reads were true at one moment. A client calls `fn` several times. */
+  lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions, hints?: LookUpHints): Promise<Result>;
   /** Resolves to all items of a map, in the order of their versions. */
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** Resolves to the items that a range had at one moment, in the order of their keys. */

@@ -10,6 +10,7 @@ import {
 import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { type ClientServices, type ClientsNeeds, Probe } from '@paxakos/link';
 import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
+import { warnInTransaction } from '../shared/running-transaction.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
 import { jobsMap, type MapEntry } from '../state/map-entry.ts';
 import { isLibraryMap } from '../state/map-room.ts';
@@ -140,12 +141,12 @@ export function mapsOver(
   codec: Codec,
   writer: ChangeWriter = new ChangeWriter(store),
 ): object {
-  const warn = (reason: string): void => store.warn(reason);
-  const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema, warn));
+  const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema, store));
   const pauses = new WorkPauses(store.clock);
   whenAborted(store.closed ?? store.signal, () => pauses.end());
   const transactions = new TransactionRunner(store, writer, pauses, formats);
   const parts = { store, writer, transactions, pauses };
+  const isOfLibrary = schemas.some(([name]) => isLibraryMap(name));
   let hasJobs = false;
   // Only `schedules` opens the map of jobs, so that shows that this process has them. Its copy of this package may be an older one.
   const allowPlanning = (): void => {
@@ -153,11 +154,13 @@ export function mapsOver(
   };
   const api = {
     ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, parts)])),
-    transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) =>
-      transactions.run(withJobs(fn, hasJobs), options),
+    transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) => {
+      if (!isOfLibrary) warnInTransaction('maps', 'transaction');
+      return transactions.run(withJobs(fn, hasJobs), options);
+    },
   };
   const opener: MapOpener = {
-    further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined, warn), parts),
+    further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined, store), parts),
     separate(name, own) {
       if (name === jobsMap) allowPlanning();
       return mapsOver(

@@ -11,11 +11,11 @@ import {
 } from '@paxakos/core/contracts';
 import { unlessAborted } from '@paxakos/core/plugin-kit';
 import type { EntryDescription } from '@paxakos/link';
+import { andThen, inOrder } from '../shared/in-order.ts';
 import { CombinedState } from '../state/combined-state.ts';
 import { isSkipped, versionKey } from '../state/versioned-state.ts';
 import { droppedBy, droppedFields, tooNewFor } from './fields/dropped-fields.ts';
 import { PeerFields } from './fields/peer-fields.ts';
-import { andThen, inOrder } from './in-order.ts';
 import type { MemberVersion } from './member-version.ts';
 import { overtaken } from './versions/switch-route.ts';
 import type { VersionSwitch } from './versions/version-switch.ts';

@@ -13,8 +13,8 @@ import {
 } from '@paxakos/core/contracts';
 import { isAppendError } from '@paxakos/core/plugin-kit';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
+import { inOrder } from '../shared/in-order.ts';
 import { CombinedState } from '../state/combined-state.ts';
-import { inOrder } from './in-order.ts';
 import { type HandledTypes, PeerTypes } from './peer-types.ts';
 import { usedTypesIn, usedTypesMap } from './used-by.ts';
 

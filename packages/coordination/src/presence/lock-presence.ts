@@ -1,6 +1,13 @@
 import { StoppedError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { checkedSignal, endOfCall, followRemote, type RecipeContext, type SignalOptions } from '../recipe/index.ts';
+import {
+  checkedSignal,
+  endOfCall,
+  followRemote,
+  type RecipeContext,
+  type SignalOptions,
+  warnInTransaction,
+} from '../recipe/index.ts';
 import { KeptEntry } from './kept-entry.ts';
 import { nextReport } from './next-report.ts';
 import type { OwnPresence, Presence, PresenceEntry } from './presence-api.ts';
@@ -18,6 +25,7 @@ export class LockPresence implements Presence {
   }
 
   async join<Value>(group: string, value?: Value, options: SignalOptions = {}): Promise<OwnPresence<Value>> {
+    warnInTransaction('presence', 'join');
     const { link, locks, random, stopping } = this.#parts;
     const name = lockOf('join', group);
     const published = claimValueOf(randomKey(random), 0, checkedValue('join', value));

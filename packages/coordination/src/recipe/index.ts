@@ -16,6 +16,7 @@ export { disabledWatch } from '../shared/disabled-watch.ts';
 export { isEnclosed, runJobOf } from '../shared/enclosing-locks.ts';
 export { endOfCall } from '../shared/end-of-call.ts';
 export { followRemote } from '../shared/follow-remote.ts';
+export { warnInTransaction } from '../shared/running-transaction.ts';
 export { leasesIn } from '../state/coordinated.ts';
 export {
   groupOf,

@@ -26,9 +26,11 @@ export class SharedCall<Result> {
       this.#reject = reject;
     });
     if (signal === undefined) return;
-    const abort = (): void => this.reject(new AbortedError(this.effect, signal.reason));
-    if (signal.aborted) abort();
-    else this.#unwatch = whenAborted(signal, abort);
+    const aborted = (): AbortedError => new AbortedError(this.effect, signal.reason);
+    this.isOver = signal.aborted;
+    // A subclass has no fields yet, so its `reject` must not run.
+    if (this.isOver) this.#reject(aborted());
+    else this.#unwatch = whenAborted(signal, () => this.reject(aborted()));
   }
 
   resolve(result: Result): void {

@@ -1,4 +1,4 @@
-import { idOf } from './key-selection.ts';
+import { idOf, type KeyAddress } from './key-selection.ts';
 import type { MapChange, MapOperation } from './map-entry.ts';
 
 /** The limits of the history, and of the unread changes of a watch: a number of changes, and their size in bytes. */
@@ -15,8 +15,12 @@ export function bytesOf({ map, key, value }: MapOperation): number {
 
 /** Returns the reason why one entry cannot contain all these operations, or `undefined` if it can. */
 export function excessOf(operations: readonly MapOperation[]): string | undefined {
-  if (operations.length > entryChangesMax) return `changes ${operations.length} keys`;
   const bytes = operations.reduce((sum, operation) => sum + bytesOf(operation), 0);
+  return excessAt(operations.length, bytes);
+}
+
+export function excessAt(changes: number, bytes: number): string | undefined {
+  if (changes > entryChangesMax) return `changes ${changes} keys`;
   return bytes > entryBytesMax ? `changes ${bytes} bytes` : undefined;
 }
 
@@ -57,6 +61,11 @@ export class ChangeHistory {
     if (this.#first < changesMax) return;
     this.#changes.splice(0, this.#first);
     this.#first = 0;
+  }
+
+  /** Returns false also if the history does not reach back to that version. */
+  isUnchangedSince(address: KeyAddress, version: number): boolean {
+    return version >= this.base && (this.#lastVersions.get(idOf(address)) ?? 0) <= version;
   }
 
   /** Returns those changes after a version that the history still contains. */

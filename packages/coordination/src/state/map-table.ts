@@ -218,6 +218,11 @@ export class MapTable {
     return this.#history.after(version);
   }
 
+  /** Returns true if the table knows that a key has not changed after a version. */
+  isUnchangedSince(address: KeyAddress, version: number): boolean {
+    return !this.#isJob(address.map) && this.#history.isUnchangedSince(address, version);
+  }
+
   /** Returns the selected changes after a version. They are complete unless `refusalOf` returns an error. */
   changesIn(selection: KeySelection, after: number): readonly MapChange[] {
     return this.#history.after(after).filter((change) => isSelected(change, selection));

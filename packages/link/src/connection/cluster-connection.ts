@@ -38,6 +38,7 @@ import {
   type AppendRequest,
   entryBytesMax,
   establishedAnswers,
+  longQueryVersion,
   type QueryRequest,
   queryBytesMax,
   type WatchStanding,
@@ -208,11 +209,12 @@ export class ClusterConnection implements ClusterLink {
     { mode, isLinearizable = false, isBinary = false, isShared = false, isVital = false, signal }: QueryOptions,
   ): Promise<{ readonly round: RoundNum; readonly value: Value }> {
     const payload = isBinary ? (request as Uint8Array) : jsonCodec.encode(request);
-    if (payload.length > queryBytesMax)
+    const mayBeLong = payload.length > queryBytesMax && isBinary && (this.formatOf('clients') ?? 0) >= longQueryVersion;
+    if (payload.length > (mayBeLong ? entryBytesMax : queryBytesMax))
       throw new InvalidError(
         'request',
         request,
-        'a client can ask for up to 1 MiB of keys at once',
+        `a client can ask this member for up to ${mayBeLong ? 16 : 1} MiB of keys at once`,
         `has ${payload.length} bytes`,
       );
     const minRound = this.#bus.choice.round;

@@ -11,7 +11,7 @@ import {
 import type { EntryDescription } from '../contracts/client-service.ts';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 7;
+export const wireVersion = 8;
 /** The version that introduced tallies. */
 export const tallyVersion = 3;
 /** The version that introduced single attempts. */
@@ -22,10 +22,12 @@ export const referralVersion = 5;
 export const descriptionVersion = 6;
 /** The version that introduced receipts, and that tells watches from other queries. */
 export const flowVersion = 7;
+/** The version that lets the request of a query be as long as an entry. */
+export const longQueryVersion = 8;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
-/** The maximum sizes of an encoded entry and of the request of a query, in bytes. */
+/** The maximum sizes of an encoded entry and of the request of a query before `longQueryVersion`, in bytes. */
 export const entryBytesMax: number = 16 * 1024 * 1024;
 export const queryBytesMax: number = 1024 * 1024;
 /** The maximum number of requests that one client may have open. */
@@ -163,7 +165,8 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
   const type = typeOf(message);
   const description = message.type === 'append' ? message.description : undefined;
-  writer.u8(description === undefined ? (laterVersions[type] ?? 1) : descriptionVersion);
+  const isLong = message.type === 'query' && message.payload.length > queryBytesMax;
+  writer.u8(isLong ? longQueryVersion : description === undefined ? (laterVersions[type] ?? 1) : descriptionVersion);
   writer.u8(types.indexOf(type));
   if (message.type === 'hello' || message.type === 'goodbye' || message.type === 'whoLeads') return writer.view();
   if (message.type === 'present') {
@@ -196,7 +199,7 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
 
 /** Returns `undefined` if the bytes are not a valid message. A payload is a view of `bytes`. */
 export function decodeClientMessage(bytes: Uint8Array): ClientMessage | undefined {
-  return decodeWith(bytes, (reader) => readMessage(reader, bytes[0] === descriptionVersion));
+  return decodeWith(bytes, (reader) => readMessage(reader, bytes[0] as number));
 }
 
 /** All messages share this reader, because the cache of a new reader would take more memory than most messages. */
@@ -225,7 +228,7 @@ export function readAll<Item>(reader: ByteReader, read: () => Item): readonly It
   return items;
 }
 
-function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
+function readMessage(reader: ByteReader, version: number): ClientMessage {
   const type = types[reader.u8()];
   if (type === undefined) throw new MalformedError('an unknown type');
   if (type === 'hello' || type === 'goodbye' || type === 'whoLeads') return { type };
@@ -251,7 +254,7 @@ function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
       entryId,
       payload,
     } as const;
-    if (!isDescribed) return request;
+    if (version !== descriptionVersion) return request;
     return {
       description: { version: reader.varint(), droppedFields: readAll(reader, () => readCodeUnits(reader)) },
       ...request,
@@ -267,7 +270,7 @@ function readMessage(reader: ByteReader, isDescribed: boolean): ClientMessage {
     service,
     minRound,
     isLinearizable,
-    payload: reader.block(queryBytesMax),
+    payload: reader.block(version < longQueryVersion ? queryBytesMax : entryBytesMax),
     ...watch,
   };
 }

@@ -18,6 +18,7 @@ import {
   lost,
   otherReplay,
   refusal,
+  wayBack,
 } from './findings.ts';
 import { formerStates, keepFormerState } from './former-states.ts';
 import { forgottenBy } from './freeze-trial.ts';
@@ -71,6 +72,8 @@ export class EditGuard {
   #onEntry: ((round: RoundNum) => void) | undefined;
   #snapshotBytes: number;
   #thawChange: ThawChange | undefined;
+  /** True if `thaw` has returned what `create` does. */
+  #isThawedBlank = false;
   #ruleChange: Difference | undefined;
   #lostFile: string | undefined;
   /** A program that has never needed a snapshot may have a stub for `thaw`. */
@@ -113,7 +116,7 @@ export class EditGuard {
     this.#ruleChange = await rehearseSamples(copies, samples);
     const after = rewound();
     if (after !== before && after === rewound()) throw lastingTrial(directory, stored.round + 1);
-    if (found !== undefined) this.#refuse(found.round, differenceText(found), found.cause);
+    if (found !== undefined) this.#refuse(found.round, differenceText(found), wayBack.replay, found.cause);
     this.#rewind();
   }
 
@@ -126,10 +129,10 @@ export class EditGuard {
   }
 
   /** The consent names its round, so that a forgotten variable allows no later edit. */
-  #refuse(round: RoundNum, problem: string, cause?: unknown): void {
+  #refuse(round: RoundNum, problem: string, way: string, cause?: unknown): void {
     if (this.#findings.has('accepted')) return;
     if (cleanSetting(process.env[consentVariable] ?? '') !== String(round))
-      throw refusal(this.#parts.directory, round, problem, cause);
+      throw refusal(this.#parts.directory, round, problem, way, cause);
     this.#report(accepted(problem));
   }
 
@@ -164,6 +167,12 @@ export class EditGuard {
       this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
       state = present(() => whole.thaw(wholeBytes));
     }
+    this.#isThawedBlank =
+      this.#thawChange !== undefined &&
+      isDeepStrictEqual(
+        attempt(() => whole.encode(formOf(state))),
+        this.#initial ?? null,
+      );
     // The entries themselves may change the kind of a state. After a switch, the initial state belongs to an earlier version.
     const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
     if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
@@ -224,12 +233,19 @@ export class EditGuard {
   }
 
   async #keepFormerState(): Promise<void> {
-    const { directory, storage } = this.#parts;
+    const { directory, storage, stored } = this.#parts;
     const leaves = this.#thawChange?.lost ?? [];
-    const [next] = this.#journal.outcomes;
-    // A copy of the snapshot would lack these entries.
-    if (this.#isEdited && leaves.length > 0 && next !== undefined)
-      this.#refuse(next, `${lost(leaves, this.#fields, undefined).message}, on which round ${next} builds`);
+    // A copy of the snapshot would lack the entries that follow it. And without any of its state, a member would sell each seat again.
+    const isWhole = this.#isThawedBlank || leaves.some(({ path }) => path.length === 0);
+    const [next = isWhole ? stored.round + 1 : undefined] = this.#journal.outcomes;
+    if (this.#isEdited && leaves.length > 0 && next !== undefined) {
+      const { message, values } = lost(leaves, this.#fields, undefined);
+      this.#refuse(
+        next,
+        `${message} (${values}), on which round ${next} builds`,
+        isWhole ? wayBack.thaw : wayBack.replay,
+      );
+    }
     const snapshot = this.#thawChange && (await storage.openSnapshot());
     const kind = leaves.length > 0 ? 'lost' : 'converted';
     const file = snapshot && (await keepFormerState(directory, kind, snapshot));

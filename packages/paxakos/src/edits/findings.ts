@@ -22,8 +22,20 @@ const entryText = (round: RoundNum, type: string): string => `the entry ${showTe
 
 export const differenceText = ({ round, type, what }: Difference): string => `${entryText(round, type)} now ${what}`;
 
-export function refusal(directory: string, round: RoundNum, problem: string, cause?: unknown): StateEditedError {
-  const ways = `Start the former code and end it with stop(); or ${newVersion}; or accept other results with ${consentVariable}=${round}`;
+/** A clean stop ends the replay of entries, but not a loss in `thaw`. */
+export const wayBack = {
+  replay: 'Start the former code and end it with stop()',
+  thaw: 'Start the former code, and keep it even after a stop(), or let thaw read the stored form',
+} as const;
+
+export function refusal(
+  directory: string,
+  round: RoundNum,
+  problem: string,
+  way: string,
+  cause?: unknown,
+): StateEditedError {
+  const ways = `${way}; or ${newVersion}; or accept other results with ${consentVariable}=${round}`;
   const message = `the code of the state was edited, and would change acknowledged results: ${problem}. ${directory} is unchanged. ${ways}`;
   return new StateEditedError(round, message, cause === undefined ? undefined : { cause });
 }

@@ -1,4 +1,5 @@
 import type { LocksOptions, MapsOptions } from '@paxakos/coordination';
+import type { PaxakosNode } from '@paxakos/core';
 import { type AnyState, DecorationError, InvalidError, type StateFactory } from '@paxakos/core';
 import type { FeatureDecoration } from './load-features.ts';
 
@@ -31,6 +32,7 @@ export async function loadCoordination({
 }: CoordinationOptions): Promise<{
   readonly state: unknown;
   readonly decorations: readonly FeatureDecoration[];
+  readonly equipped?: (node: PaxakosNode) => PaxakosNode;
 }> {
   if (typeof elections !== 'boolean') throw new InvalidError('elections', elections, 'pass true or false');
   if (elections && locks === false)
@@ -63,5 +65,6 @@ export async function loadCoordination({
   return {
     state: isInvalid ? state : coordination.coordinated(state as never),
     decorations: decorations as FeatureDecoration[],
+    equipped: coordination.warnOfAppends,
   };
 }

@@ -340,7 +340,7 @@ async function startWith(
   const node = await withProgress<PaxakosNode>(store, options, () => decorated.start());
   try {
     if (isAddress(transport)) checkFounders(transport, bus as Transport, node, rest.members);
-    return guard.equipped(node);
+    return guard.equipped(coordination.equipped?.(node) ?? node);
   } catch (error) {
     await node.stop();
     throw error;

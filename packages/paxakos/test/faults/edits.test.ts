@@ -2,10 +2,10 @@
 // The tests of the command line repeat the main cases with SIGKILL, at each entrance.
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ava from 'ava';
+import ava, { type ExecutionContext } from 'ava';
 import { digestOf, idDigestOf } from '../../src/edits/value-digest.ts';
 import type { PaxakosNode, StateEditedError } from '../../src/index.ts';
-import { book, booking, type Edit, EditedShop, limited, problemOf, withList } from './edited-shop.ts';
+import { book, booking, type Edit, EditedShop, limited, problemOf, type ShopNode, withList } from './edited-shop.ts';
 import { eventually } from './eventually.ts';
 
 // Side by side, these tests block the event loop for seconds, and would starve each other's nodes.
@@ -14,6 +14,16 @@ const test = ava.serial;
 const refused = { code: 'PAXAKOS_STATE_EDITED' };
 const converting: Edit = { ...withList, thaw: "(old) => seats(typeof old === 'number' ? { free: old } : old)" };
 const stamped: Edit = { parameter: '{ free, at } = { free: 100, at: Date.now() }', frozen: '{ free, at }' };
+
+/** Starts an edit that is refused without a consent. */
+async function startWithConsent(t: ExecutionContext, shop: EditedShop, edit: Edit): Promise<ShopNode> {
+  const files = shop.files();
+  const message = /thaw has lost .*Start the former code.*previous.*PAXAKOS_ACCEPT_EDIT=/;
+  const { round } = await t.throwsAsync<StateEditedError>(shop.start(edit), { ...refused, message });
+  t.deepEqual(shop.files(), files);
+  process.env['PAXAKOS_ACCEPT_EDIT'] = String(round);
+  return await shop.start(edit).finally(() => Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
+}
 
 const harmful: Record<string, readonly [Edit, Edit, RegExp]> = {
   'a handler': [{}, limited, /returns another outcome/],
@@ -75,7 +85,7 @@ test('H108 a new version is a way out of a refusal, and its previous can be dele
   await t.throwsAsync(shop.start({ ...second, helper: 'false' }), refused);
   await shop.run(second, 5, 'stop');
   t.is(shop.log, '');
-  await shop.start({ ...second, thaw: '() => seats()' });
+  await startWithConsent(t, shop, { ...second, thaw: '() => seats()' });
   t.regex(shop.log, /lost the stored field "free" \(state.free was 30\)/);
 });
 
@@ -183,7 +193,7 @@ test('H108 a small state is stored soon after its last entry, which makes an edi
 
 test('H108 a loss in thaw is reported until its backup is deleted, and that backup has the former state', async (t) => {
   const shop = await new EditedShop(t, { locks: true }).run({}, 60, 'stop');
-  const node = await shop.start(withList);
+  const node = await startWithConsent(t, shop, withList);
   t.regex(shop.log, /thaw has lost the whole stored state, a number \(state was 40\).*paxakos restore/);
   t.false((await node.health()).isHealthy);
   const problem = await problemOf(node);
@@ -209,9 +219,27 @@ test('H108 a loss in thaw is refused if entries follow the snapshot, because its
 });
 
 test('H108 the rollback after a loss in thaw still names the backup from before that loss', async (t) => {
-  const shop = await (await new EditedShop(t).run({}, 60, 'stop')).run(withList, 1, 'stop');
+  const shop = await new EditedShop(t).run({}, 60, 'stop');
+  const node = await startWithConsent(t, shop, withList);
+  await book(node, 1).then(() => node.stop());
   const first = /\S+\.backup/.exec(shop.log)?.[0] as string;
-  t.true((await problemOf(await shop.start()))?.remedy.includes(first));
+  t.true((await problemOf(await startWithConsent(t, shop, {})))?.remedy.includes(first));
+});
+
+test('H108 a rollback whose thaw ignores the whole state is refused, and the code that has stored it still starts', async (t) => {
+  const renamed: Edit = { parameter: '{ left: free = 100 } = {}', frozen: '{ left: free }' };
+  for (const rollback of [{}, renamed]) {
+    const shop = await new EditedShop(t, { locks: true }).run(withList, 60, 'stop');
+    await t.throwsAsync(shop.start(rollback), { ...refused, message: /thaw has lost/ });
+    t.deepEqual(await (await shop.start(withList)).query('all'), { free: 40, waiting: [] });
+  }
+});
+
+test('H108 unchanged code starts, even if its thaw ignores the whole state', async (t) => {
+  const forgetting: Edit = { thaw: '() => seats()' };
+  const shop = await new EditedShop(t).run(forgetting, 60, 'stop');
+  t.is(await (await shop.start(forgetting)).query('all'), 100);
+  t.regex(shop.log, /thaw has lost the whole stored state/);
 });
 
 test('H108 the trials of paxakos check thaw the form that the former code has not stored yet', async (t) => {
@@ -277,9 +305,12 @@ const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
 for (const [name, [former, edited, line]] of Object.entries(thaws)) {
   test(`H108 a start tells a loss in thaw from a conversion: ${name}`, async (t) => {
     const shop = await new EditedShop(t).run(former, 60, 'stop');
-    const node = await shop.start(edited);
-    t.regex(shop.log, line);
     const isLost = line.source.startsWith('lost');
+    // The guests remain only beside the number.
+    const node = await (isLost && !name.startsWith('a number')
+      ? startWithConsent(t, shop, edited)
+      : shop.start(edited));
+    t.regex(shop.log, line);
     t.is((await node.health()).isHealthy, !isLost);
     t.is(
       readdirSync(shop.directory()).some((file) => file.startsWith('lost-state')),

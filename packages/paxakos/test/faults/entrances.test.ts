@@ -8,7 +8,10 @@ import test, { type ExecutionContext } from 'ava';
 import { connect, type MemberClient, type QueryError, startNode, startReplica } from '../../src/index.ts';
 import { fee, member, pay } from '../bank.ts';
 
-type Entrance = Pick<MemberClient<typeof member>, 'query' | 'watch' | 'maps' | 'locks' | 'schedules' | 'presence'> & {
+type Entrance = Pick<
+  MemberClient<typeof member>,
+  'query' | 'watch' | 'maps' | 'locks' | 'schedules' | 'presence' | 'on'
+> & {
   append(entry: ReturnType<typeof pay>): Promise<{ applied(): Promise<number> }>;
   stop(): Promise<unknown>;
 };
@@ -132,6 +135,19 @@ const cases: Readonly<Record<string, (t: ExecutionContext, it: Entrance) => Prom
     const failing = failureOf(t, watch.next());
     await it.append(pay('eve', -1));
     t.is((await failing).reason, 'thrown');
+  },
+
+  async 'a transaction with an aborted signal has no effect, and an append inside one warns'(t, it) {
+    const aborted = it.maps.transaction(({ config }) => config.set('aborted', 1), { signal: AbortSignal.abort() });
+    t.like(await t.throwsAsync(aborted), { code: 'PAXAKOS_ABORTED', effect: 'none' });
+    const warnings: unknown[] = [];
+    t.teardown(it.on('trouble', ({ trouble }) => void warnings.push(trouble.reason)));
+    await (await it.maps.transaction(() => [it.append(pay('fay', 1))]))[0];
+    await it.maps.transaction(() => void it.schedules.pause('none').catch(() => {}));
+    t.regex(
+      warnings.join('\n'),
+      /^append\(\) was called in the function of a transaction.*\nschedules\.pause\(\) was/m,
+    );
   },
 
   async 'the maps of the definition check their values, beside locks, presence and schedules'(t, it) {

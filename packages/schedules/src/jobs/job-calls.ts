@@ -1,4 +1,4 @@
-import { checkedSignal, type SignalOptions } from '@paxakos/coordination';
+import { checkedSignal, type SignalOptions, warnInTransaction } from '@paxakos/coordination';
 import { checkedPlan, enclosingRuns, jobIdOf, jobPrefixOf, refuseInTransaction } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
@@ -17,6 +17,7 @@ export function jobCalls(parts: JobParts): JobCalls {
   const { jobs } = parts;
   const loops = new Map<string, HandleLoop>();
   const find = (call: string, kind: string, key: string, options: SignalOptions): Promise<StoredJob | null> => {
+    warnInTransaction('schedules', call);
     jobIdOf(call, kind, key);
     return ask(parts, 'job', { kind, key }, checkedSignal(call, options));
   };

@@ -13,7 +13,7 @@ import {
 } from '../../state/map-entry.ts';
 import type { ChangeContent, MapStore } from '../map-store.ts';
 import { isFollower, linked } from './call-links.ts';
-import { errorOf } from './outcome-errors.ts';
+import { errorOf, excessiveChanges } from './outcome-errors.ts';
 
 /** A batch has at most this many bytes, unless it consists of one call. Larger entries would gain nothing. */
 export const batchBytesMax: number = 256 * 1024;
@@ -37,6 +37,8 @@ export type CallResult = Extract<CallOutcome, { readonly version: number }>;
 class ChangeCall extends SharedCall<CallResult> {
   /** `undefined` while a schema checks the value. */
   transaction: MapCall | undefined;
+  /** Returns true while the check waits for a read, which has a time limit and an error of its own. */
+  isReading: (() => boolean) | undefined;
   since = 0;
   onEnd: ((call: ChangeCall) => void) | undefined;
 
@@ -81,12 +83,20 @@ export class ChangeWriter {
    * Carries out a call, and rejects if nothing has changed. If a member is too old for the call, a turn is left out, and any other call rejects
    * with `PAXAKOS_UPGRADE`. Later calls wait for a transaction that is still a promise.
    */
-  commit(transaction: MapCall | Promise<MapCall>, signal: AbortSignal | undefined): Promise<CallResult> {
+  commit(
+    transaction: MapCall | Promise<MapCall>,
+    signal: AbortSignal | undefined,
+    isReading?: () => boolean,
+  ): Promise<CallResult> {
     const call = new ChangeCall(signal);
+    call.isReading = isReading;
     if (transaction instanceof Promise)
       transaction.then(
         (ready) => this.#prepare(call, ready),
-        (error: unknown) => call.reject(error),
+        (error: unknown) => {
+          if (isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#outage = error;
+          call.reject(error);
+        },
       );
     else this.#prepare(call, transaction);
     if (this.#calls.size >= waitingMax + entryChangesMax) call.reject(overloaded());
@@ -103,10 +113,7 @@ export class ChangeWriter {
 
   #prepare(call: ChangeCall, transaction: MapCall): void {
     const excess = excessOf(transaction.operations);
-    if (excess !== undefined)
-      return call.reject(
-        new InvalidError('transaction', undefined, 'it can change up to 1,024 keys and 2 MiB', excess),
-      );
+    if (excess !== undefined) return call.reject(excessiveChanges(excess));
     call.transaction = transaction;
     this.#wanted = Math.max(this.#wanted, versionOf(transaction));
     this.#useful = Math.max(this.#useful, this.#wanted, isFollower(transaction) ? chainVersion : 0);
@@ -243,23 +250,22 @@ export class ChangeWriter {
   #watchTime(): void {
     this.#cancelTimer?.();
     const first = this.#first;
-    if (first === undefined || this.#store.signal.aborted) return;
-    if (first.transaction !== undefined && this.#outage === undefined) return;
+    if (first === undefined || this.#store.signal.aborted || !this.#isTimed(first)) return;
     this.#cancelTimer = this.#store.clock.after(Math.max(0, first.since + waitMsMax - this.#waits.now()), () => {
       for (const call of this.#calls) {
-        if (
-          this.#waits.now() < call.since + waitMsMax ||
-          (call.transaction !== undefined && this.#outage === undefined)
-        )
-          break;
+        if (this.#waits.now() < call.since + waitMsMax || !this.#isTimed(call)) break;
         call.reject(this.#overdue(call));
       }
       this.#watchTime();
     });
   }
 
-  #overdue({ transaction, effect }: ChangeCall): Error {
-    if (transaction === undefined)
+  #isTimed({ transaction, isReading }: ChangeCall): boolean {
+    return this.#outage !== undefined || (transaction === undefined && isReading?.() !== true);
+  }
+
+  #overdue({ transaction, effect, isReading }: ChangeCall): Error {
+    if (transaction === undefined && isReading?.() !== true)
       return new InvalidError('schema', undefined, 'make its validate function end sooner', 'took more than 30 s');
     if (this.#outage === undefined) return overloaded();
     return Object.assign(new NoQuorumError(effect, this.#outage), { message: this.#outage.message });

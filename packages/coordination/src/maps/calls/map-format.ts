@@ -1,12 +1,24 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
 import { checkedMs, encodeWithin, longMsMax } from '@paxakos/core/plugin-kit';
+import { andThen } from '../../shared/in-order.ts';
+import { plainCopyOf } from '../../shared/plain-values.ts';
+import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
 import { writesJsonNumbers } from '../../state/counter-bytes.ts';
-import type { CallOperation, Increment, MapChange, MapCondition } from '../../state/map-entry.ts';
+import type { CallOperation, Increment, MapChange, MapCondition, MapItem } from '../../state/map-entry.ts';
 import { keyLengthMax, valueBytesMax } from '../../state/map-table.ts';
+import type { MapStore } from '../map-store.ts';
+import { DroppedValues } from '../schemas/dropped-values.ts';
+import { MapSchema } from '../schemas/map-schema.ts';
+import { missingFields } from '../schemas/missing-fields.ts';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
-import type { KeyChange, SetOptions } from './versioned-map.ts';
+import type { KeyChange, KeyValue, SetOptions } from './versioned-map.ts';
 
 type Expiry = Pick<Increment, 'ttlMs' | 'keepTtl'>;
+
+type FormatHost = Pick<MapStore, 'clock' | 'warn'>;
+
+/** Returns the value that a key has before a change. */
+type ReadStored = () => Uint8Array | undefined | Promise<Uint8Array | undefined>;
 
 const yearMs = 365 * 86_400_000;
 
@@ -17,25 +29,28 @@ const isLikeDate = (ms: number): boolean => ms > 1.7e12 && ms < 2.5e12 && ms % y
 export class MapFormat<Value> {
   readonly name: string;
   readonly #codec: Codec;
-  readonly #schema: ValueSchema<Value> | undefined;
-  #warnOnce: ((reason: string) => void) | undefined;
+  readonly #schema: MapSchema<Value> | undefined;
+  readonly #host: FormatHost;
+  readonly #warn: WarnOnce;
   #isCountedInState: boolean | undefined;
 
-  constructor(name: string, codec: Codec, schema: ValueSchema<Value> | undefined, warn?: (reason: string) => void) {
+  constructor(name: string, codec: Codec, schema: ValueSchema<Value> | undefined, host: FormatHost) {
     this.name = name;
     this.#codec = codec;
-    this.#schema = schema;
-    this.#warnOnce = warn;
+    this.#host = host;
+    this.#warn = warnOnce((reason) => host.warn(reason));
+    this.#schema =
+      schema && new MapSchema(schema, { map: name, clock: host.clock, warn: this.#warn, decode: this.#decode });
   }
 
   /** Returns the lifetime that the options of a call ask for. Throws an `InvalidError` if it is invalid. */
   checkedExpiry(call: string, { ttlMs, keepTtl = false }: Pick<SetOptions, 'ttlMs' | 'keepTtl'>): Expiry {
     if (ttlMs !== undefined && isLikeDate(checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax))) {
       const readings = `counts as ${Math.round(ttlMs / yearMs)} years, and not as the date ${new Date(ttlMs).toISOString()}`;
-      this.#warnOnce?.(
+      this.#warn(
+        'ttlMs',
         `${call}.ttlMs is ${ttlMs} in map ${this.name}, which ${readings}: for that date, subtract Date.now()`,
       );
-      this.#warnOnce = undefined;
     }
     if (typeof keepTtl !== 'boolean') throw new InvalidError(`${call}.keepTtl`, keepTtl, 'pass true or false');
     return { ttlMs, keepTtl };
@@ -47,22 +62,50 @@ export class MapFormat<Value> {
     return this.#isCountedInState;
   }
 
-  /** Returns the operation that sets a valid value. */
-  set(key: string, value: unknown, expiry: Expiry): CallOperation | Promise<CallOperation> {
+  /** Returns the operation that sets a valid value. Calls `readStored` only if the schema drops a field. */
+  set(key: string, value: unknown, expiry: Expiry, readStored?: ReadStored): CallOperation | Promise<CallOperation> {
     this.checkKey(key);
-    const result = this.#schema?.['~standard'].validate(value) ?? { value: value as Value };
-    // The promise may come from another realm, for example in a test runner.
-    if ('then' in result) return Promise.resolve(result).then((late) => this.#encoded(key, late, expiry));
-    return this.#encoded(key, result, expiry);
+    const schema = this.#schema;
+    if (schema === undefined) return this.#operation(key, this.#encode(key, value), expiry);
+    const accept = (result: SchemaResult<Value>): CallOperation | Promise<CallOperation> => {
+      if (result.issues !== undefined)
+        throw this.#refusal(key, 'is refused', result.issues.map(({ message }) => message).join('; '));
+      const bytes = this.#encode(key, result.value);
+      schema.noteWrite(bytes);
+      if (readStored === undefined || missingFields(value, result.value).length === 0)
+        return this.#operation(key, bytes, expiry);
+      const dropped = new DroppedValues(value, this.#decode(bytes));
+      return andThen(readStored, (stored) => {
+        const whole = stored && dropped.keptFrom(this.#decode(stored));
+        return this.#operation(key, whole === undefined ? bytes : this.#encode(key, whole), expiry);
+      });
+    };
+    return andThen(() => schema.validate(value), accept);
   }
 
-  #encoded(key: string, result: SchemaResult<Value>, { ttlMs, keepTtl }: Expiry): CallOperation {
-    const what = (): string => `value of ${JSON.stringify(key)} in map ${this.name}`;
-    if (result.issues !== undefined)
-      throw new InvalidError(what(), undefined, result.issues.map(({ message }) => message).join('; '), 'is refused');
-    const value = encodeWithin(this.#codec, result.value, valueBytesMax);
-    if (value === undefined)
-      throw new InvalidError(what(), undefined, 'a value can be up to 1 MiB', 'has too many bytes');
+  #encode(key: string, value: unknown): Uint8Array {
+    let bytes: Uint8Array | undefined;
+    try {
+      bytes = encodeWithin(this.#codec, value, valueBytesMax);
+    } catch (error) {
+      // An optional field may be `undefined`. Only a value that the codec refuses pays for the copy.
+      const copy = andThen(
+        () => plainCopyOf(value),
+        (plain) => plain,
+        () => value,
+      );
+      if (copy === value) throw error;
+      bytes = encodeWithin(this.#codec, copy, valueBytesMax);
+    }
+    if (bytes === undefined) throw this.#refusal(key, 'has too many bytes', 'a value can be up to 1 MiB');
+    return bytes;
+  }
+
+  #refusal(key: string, problem: string, remedy: string): InvalidError {
+    return new InvalidError(`value of ${JSON.stringify(key)} in map ${this.name}`, undefined, remedy, problem);
+  }
+
+  #operation(key: string, value: Uint8Array, { ttlMs, keepTtl }: Expiry): CallOperation {
     const operation = { map: this.name, key, value };
     const timed = ttlMs === undefined ? operation : { ...operation, ttlMs };
     return keepTtl ? { ...timed, keepTtl } : timed;
@@ -86,7 +129,7 @@ export class MapFormat<Value> {
 
   /** Returns a format whose values are functions that decode them. */
   deferred(): MapFormat<() => Value> {
-    const format = new MapFormat<() => Value>(this.name, this.#codec, undefined);
+    const format = new MapFormat<() => Value>(this.name, this.#codec, undefined, this.#host);
     format.decoded = (change) => {
       const { key, value, version } = change;
       return { key, value: value && (() => this.decoded(change).value as Value), version };
@@ -94,9 +137,31 @@ export class MapFormat<Value> {
     return format;
   }
 
-  /** Returns a change or an item with its decoded value. */
+  /** Returns a change or an item with its value as it is stored. */
   decoded({ key, value, version }: MapChange): KeyChange<Value> {
-    // Decodes a copy, because some codecs return parts of their input, and the caller may change the result.
-    return { key, value: value && (this.#codec.decode(new Uint8Array(value)) as Value), version };
+    return { key, value: value && this.#decode(value), version };
   }
+
+  /** Returns a change or an item with the defaults of the schema. Returns a promise only if the schema does. */
+  read(change: MapChange): KeyChange<Value> | Promise<KeyChange<Value>> {
+    const [schema, { key, value: bytes, version }] = [this.#schema, change];
+    if (schema === undefined || bytes === undefined) return this.decoded(change);
+    return andThen(
+      () => schema.read(bytes),
+      (value) => ({ key, value: value as Value, version }),
+    );
+  }
+
+  async readAll(items: readonly MapItem[]): Promise<readonly KeyValue<Value>[]> {
+    const all = items.map((item) => this.read(item));
+    const isAsync = all.some((each) => each instanceof Promise);
+    return (isAsync ? await Promise.all(all.map(async (each) => each)) : all) as KeyValue<Value>[];
+  }
+
+  readAtOnce(bytes: Uint8Array): Value {
+    return this.#schema === undefined ? this.#decode(bytes) : (this.#schema.readAtOnce(bytes) as Value);
+  }
+
+  /** Decodes a copy, because some codecs return parts of their input, and the caller may change the result. */
+  readonly #decode = (bytes: Uint8Array): Value => this.#codec.decode(new Uint8Array(bytes)) as Value;
 }

@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
+import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import { defaultLimits, type MapLimits, type MapUsage } from '../../state/map-room.ts';
@@ -36,6 +37,7 @@ const highestLimits: MapLimits = { keysMax: 4_000_000, bytesMax: 2 * 1024 ** 3 }
 
 export function limitCalls({ store, writer }: MapParts): MapLimitCalls {
   const signalOf = (call: string, options: MapLimitsOptions): AbortSignal | undefined => {
+    warnInTransaction('maps', call);
     checkNames(call, options, ['signal']);
     return checkedSignal(call, options.signal);
   };

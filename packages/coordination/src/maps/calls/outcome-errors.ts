@@ -22,6 +22,10 @@ export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'co
   }
 }
 
+export function excessiveChanges(problem: string): InvalidError {
+  return new InvalidError('transaction', undefined, 'it can change up to 1,024 keys and 2 MiB', problem);
+}
+
 export function uncountable({ map, key }: KeyAddress, reason: 'noNumber' | 'overflow'): InvalidError {
   const problem = reason === 'noNumber' ? 'is not a number' : 'would leave the range of ±9,007,199,254,740,991';
   const what = `increment: the value of ${JSON.stringify(key)} in map ${map}`;

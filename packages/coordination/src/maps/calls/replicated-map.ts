@@ -1,8 +1,10 @@
-import { InvalidError } from '@paxakos/core/contracts';
+import { AbortedError, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
+import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import { isCountable } from '../../state/counter-bytes.ts';
 import type { MapOperation, Transaction } from '../../state/map-entry.ts';
+import { isLibraryMap } from '../../state/map-room.ts';
 import { keyLengthMax } from '../../state/map-table.ts';
 import type { MapParts } from '../map-parts.ts';
 import type { StoreReadOptions } from '../map-store.ts';
@@ -36,10 +38,12 @@ export function deferredMap(map: ClusterMap): Pick<ClusterMap<() => unknown>, 'g
 export class ReplicatedMap<Value> implements ClusterMap<Value> {
   readonly #format: MapFormat<Value>;
   readonly #parts: MapParts;
+  readonly #owner: string | undefined;
 
   constructor(format: MapFormat<Value>, parts: MapParts) {
     this.#format = format;
     this.#parts = parts;
+    this.#owner = isLibraryMap(format.name) ? undefined : `maps.${format.name}`;
   }
 
   deferred(): ReplicatedMap<() => Value> {
@@ -47,12 +51,14 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   }
 
   async get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined> {
+    this.#note('get');
     this.#format.checkKey(key);
     const item = await this.#parts.store.get({ map: this.#format.name, key }, readOptionsOf('get', options));
-    return item && (this.#format.decoded(item) as KeyValue<Value>);
+    return item && (this.#format.read(item) as KeyValue<Value> | Promise<KeyValue<Value>>);
   }
 
   async entries(options: RangeOptions = {}): Promise<readonly KeyValue<Value>[]> {
+    this.#note('entries');
     const readOptions = readOptionsOf('entries', options, [...readNames, ...rangeNames]);
     const { prefix = '', after = '', limit = Number.MAX_SAFE_INTEGER } = options;
     const range = {
@@ -64,20 +70,44 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     const { store } = this.#parts;
     const isRange = rangeNames.some((name) => name in options);
     const items = await (isRange ? store.range(range, readOptions) : store.items(range.map, readOptions));
-    return items.map((item) => this.#format.decoded(item) as KeyValue<Value>);
+    return this.#format.readAll(items);
   }
 
   async set(key: string, value: Value, options: SetOptions = {}): Promise<{ readonly version: number }> {
+    this.#note('set');
     checkNames('set', options, ['if', 'ttlMs', 'keepTtl', 'signal']);
     const signal = checkedSignal('set', options.signal);
     const transactionOf = this.#conditional('set', key, options);
-    const operation = this.#format.set(key, value, this.#format.checkedExpiry('set', options));
+    let isReading = false;
+    const readStored = (): Promise<Uint8Array | undefined> => {
+      isReading = true;
+      return this.#stored(key, signal);
+    };
+    const operation = this.#format.set(key, value, this.#format.checkedExpiry('set', options), readStored);
     const transaction = operation instanceof Promise ? operation.then(transactionOf) : transactionOf(operation);
-    const { version } = await this.#parts.writer.commit(transaction, signal);
+    const { version } = await this.#parts.writer.commit(transaction, signal, () => isReading);
     return { version };
   }
 
+  async #stored(key: string, signal: AbortSignal | undefined): Promise<Uint8Array | undefined> {
+    try {
+      return (
+        await this.#parts.store.get({ map: this.#format.name, key }, { ...linearizable, ...(signal && { signal }) })
+      )?.value;
+    } catch (error) {
+      // A client that may only write has not read the fields that it passes.
+      if (isPaxakosError(error, 'PAXAKOS_FORBIDDEN')) return undefined;
+      throw error;
+    }
+  }
+
+  /** The calls on a map of the library have their own names. */
+  #note(call: string): void {
+    if (this.#owner !== undefined) warnInTransaction(this.#owner, call);
+  }
+
   async increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number> {
+    this.#note('increment');
     this.#format.checkKey(key);
     if (!isCountable(by)) throw new InvalidError('increment: by', by, 'pass a number in the range of safe integers');
     checkNames('increment', options, ['ttlMs', 'keepTtl', 'signal']);
@@ -94,6 +124,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
   delete(key: string, options?: DeleteOptions): Promise<void>;
   async delete(key: string | { readonly prefix: string }, options: DeleteOptions = {}): Promise<unknown> {
+    this.#note('delete');
     const map = this.#format.name;
     const isPrefix = typeof key === 'object' && key !== null;
     checkNames('delete', options, isPrefix ? ['signal'] : ['if', 'signal']);
@@ -116,6 +147,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     keys: string | { readonly prefix: string } = { prefix: '' },
     options: WatchOptions<Value> = {},
   ): AsyncIterableIterator<KeyChange<Value>> {
+    this.#note('watch');
     if (typeof keys === 'string') this.#format.checkKey(keys);
     else checkNames('watch', keys, ['prefix']);
     if (typeof keys !== 'string' && typeof keys.prefix !== 'string')
@@ -142,5 +174,7 @@ function readOptionsOf(call: string, options: MapReadOptions | undefined, names 
   checkNames(call, options, names);
   const { consistency = 'linearizable' } = options;
   const signal = checkedSignal(call, options.signal);
+  // A stale read of a member would not look at its signal.
+  if (signal?.aborted) throw new AbortedError('none', signal.reason);
   return signal === undefined ? { consistency } : { consistency, signal };
 }

@@ -1,7 +1,7 @@
-import { type AnyLogEntry, type DecorationHost, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
-import type { ForbiddenError } from '@paxakos/errors';
+import { type AnyLogEntry, type Clock, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { type ClientAccess, type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../../shared/guard-entries.ts';
+import { verdictsOn } from '../../shared/verdicts.ts';
 import { idOf } from '../../state/key-selection.ts';
 import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../state/map-batch.ts';
 import {
@@ -17,6 +17,9 @@ import { isTransaction } from '../../state/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { runsSchedules } from './room-watch.ts';
+
+/** Once `authorize` has decided on one call of a batch, the member waits this many milliseconds for the others. */
+const changeVerdictsMs = 500;
 
 /** Checks every entry of maps that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
@@ -67,10 +70,17 @@ async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
 }
 
 /** Replaces the calls that are not allowed, so that the other calls of the batch still succeed. */
-async function allowedCalls(calls: readonly MapCall[], caller: ClientCaller): Promise<readonly BatchCall[]> {
-  const refusals = await refusalsOf(calls, (call) => demandCall(caller, call));
-  if (!refusals.includes(undefined)) throw refusals[0];
-  return calls.map((call, at): BatchCall => (refusals[at] === undefined ? call : 'refused'));
+async function allowedCalls(
+  calls: readonly MapCall[],
+  caller: ClientCaller,
+  clock: Clock,
+): Promise<readonly BatchCall[]> {
+  const verdicts = await verdictsOn(calls, (call) => demandCall(caller, call), clock, changeVerdictsMs);
+  // After this error, a client of any release sends the halves of its batch in their order. So only the slow call can run out of time.
+  if (verdicts.includes('late'))
+    throw new InvalidError('entry', undefined, 'send its calls apart', 'has a call for which authorize is slow');
+  if (!verdicts.includes('allowed')) throw verdicts[0];
+  return calls.map((call, at): BatchCall => (verdicts[at] === 'allowed' ? call : 'refused'));
 }
 
 async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> {
@@ -84,7 +94,9 @@ async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: Cli
   }
   const calls = decodeBatch(entry.bytes) ?? [];
   checkRequest(entry, calls.length > 0 && !calls.includes('refused'));
-  const checked = withOneWish(caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller) : calls);
+  const checked = withOneWish(
+    caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, store.clock) : calls,
+  );
   if (checked.every((call, at) => call === calls[at])) return entry;
   return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;
 }
@@ -98,16 +110,4 @@ export function withOneWish(calls: readonly BatchCall[]): readonly BatchCall[] {
     isGranted = true;
     return call;
   });
-}
-
-/** Resolves to the `ForbiddenError` of each part of a request, or to `undefined` for a part that is allowed. */
-export function refusalsOf<Part>(
-  parts: readonly Part[],
-  demand: (part: Part) => Promise<void>,
-): Promise<readonly (ForbiddenError | undefined)[]> {
-  const refusalOf = (error: unknown): ForbiddenError => {
-    if (isPaxakosError(error, 'PAXAKOS_FORBIDDEN')) return error;
-    throw error;
-  };
-  return Promise.all(parts.map((part) => demand(part).then(() => undefined, refusalOf)));
 }

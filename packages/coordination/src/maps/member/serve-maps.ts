@@ -1,36 +1,25 @@
-import { InvalidError } from '@paxakos/core/contracts';
-import {
-  type AnswerScreen,
-  type ClientAccess,
-  type ClientCaller,
-  type ClientService,
-  type ClientServices,
-  checkRequest,
-  type QueryWait,
-} from '@paxakos/link';
+import { type AnswerScreen, type ClientAccess, type ClientServices, checkRequest, type QueryWait } from '@paxakos/link';
 import { bytesOf } from '../../state/change-history.ts';
 import { combinedState } from '../../state/coordinated.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
 import { type MapItem, mapsVersion } from '../../state/map-entry.ts';
 import type { MapTable } from '../../state/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
-import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../remote/key-query.ts';
-import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../remote/map-pages.ts';
+import {
+  type ItemPage,
+  pageBytes,
+  type RangePage,
+  type RangeRequest,
+  type SelectionRequest,
+} from '../remote/map-pages.ts';
 import { WaitingWatches } from '../watches/waiting-watches.ts';
 import type { LocalMapStore } from './local-map-store.ts';
-import { refusalsOf } from './map-guard.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
+import { serveKeys } from './serve-keys.ts';
 
-/** The maximum size of the keys that one transaction of a client can read, in bytes. */
-const readBytesMax = 8 * 1024 * 1024;
-/** A page ends once it has reached this size, in bytes. */
-const pageBytes = 1024 * 1024;
 /** So many items always exceed the size of a page. */
 const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));
 /** A page of more items would hold the member up, and a busy map could outrun its history before the next one. */
 const rangeItemsMax = 4_096;
-/** Takes the place of a key that the client may not read. No map has this name. */
-const refusedKey: KeyAddress = { map: '', key: '' };
 
 /** Lets clients read and watch maps. */
 export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
@@ -53,12 +42,6 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     });
   const reading = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, request.isWatch)];
   const watching = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, true)];
-  serve(
-    'maps/keys',
-    checkedKeys,
-    (keys) => keys.map(([map, key]) => accessTo({ map, key })),
-    (keys) => (table) => itemsAt(table, keys),
-  );
   serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request), screenPage);
   for (const isWatch of [false, true])
     serve(
@@ -88,41 +71,7 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     () => [accessTo(limitsKey)],
     () => (table) => table.room.usage,
   );
-  clients.serve('maps/get', getService);
-}
-
-const getService: ClientService = {
-  isBinary: true,
-  isAffectedBy: () => false,
-  async authorize(request, caller: ClientCaller): Promise<Uint8Array> {
-    const keys = checkedKeyBytes(request);
-    const refusals = await refusalsOf(keys, (key) => caller.demand([accessTo(key)]));
-    // The error has the reason, for which the answer has no room.
-    if (keys.length === 1 && refusals[0] !== undefined) throw refusals[0];
-    return encodeKeys(keys.map((key, at) => (refusals[at] === undefined ? key : refusedKey)));
-  },
-  prepare(request) {
-    const keys = checkedKeyBytes(request);
-    return (state) => {
-      const { maps } = combinedState(state);
-      const resultOf = ({ map, key }: KeyAddress): KeyResult =>
-        map === refusedKey.map ? 'refused' : (maps.get(map, key) ?? 'absent');
-      return encodeResults(keys.map(resultOf), pageBytes);
-    };
-  },
-};
-
-function checkedKeyBytes(request: unknown): readonly KeyAddress[] {
-  const keys = decodeKeys(request as Uint8Array) ?? [];
-  checkRequest(request, keys.length > 0);
-  return keys;
-}
-
-function checkedKeys(request: unknown): readonly (readonly [map: string, key: string])[] {
-  const isPair = (pair: unknown): boolean =>
-    Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === 'string');
-  checkRequest(request, Array.isArray(request) && request.length <= readKeysMax && request.every(isPair));
-  return request as never;
+  serveKeys(clients, store.clock);
 }
 
 function checkedSelection(request: unknown): SelectionRequest {
@@ -139,13 +88,6 @@ function checkedRange(request: unknown): RangeRequest {
   const isTexts = [map, prefix, after].every((each) => typeof each === 'string');
   checkRequest(request, isTexts && [limit, since].every(Number.isSafeInteger) && limit > 0);
   return { map, prefix, after, limit, since };
-}
-
-function itemsAt(table: MapTable, keys: readonly (readonly [string, string])[]): readonly (MapItem | null)[] {
-  const items = keys.map(([map, key]) => table.get(map, key) ?? null);
-  const bytes = items.reduce((sum, item) => sum + (item === null ? 0 : bytesOf(item)), 0);
-  if (bytes <= readBytesMax) return items;
-  throw new InvalidError('transaction', undefined, 'on a client, it can read up to 8 MiB', `reads ${bytes} bytes`);
 }
 
 function pageOf(table: MapTable, request: SelectionRequest): ItemPage {

@@ -2,6 +2,9 @@
 import type { KeyRange, KeySelection } from '../../state/key-selection.ts';
 import type { MapChange, MapItem } from '../../state/map-entry.ts';
 
+/** A page ends once it has reached this size, in bytes. */
+export const pageBytes: number = 1024 * 1024;
+
 /** Asks for the selected items or changes with a version greater than `after`. */
 export interface SelectionRequest extends KeySelection {
   readonly after: number;

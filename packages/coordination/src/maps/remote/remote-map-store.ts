@@ -3,18 +3,25 @@ import { randomId } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';
-import { idOf, type KeyAddress, type KeyRange, type KeySelection } from '../../state/key-selection.ts';
+import type { KeyAddress, KeyRange, KeySelection } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { MapUsage } from '../../state/map-room.ts';
-import type { ChangeContent, ItemSource, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from '../map-store.ts';
+import type {
+  ChangeContent,
+  ItemSource,
+  LookUpHints,
+  MapStore,
+  StoreReadOptions,
+  WatchReceiver,
+  WatchStart,
+} from '../map-store.ts';
 import { ChangeRequests } from './change-requests.ts';
+import { FetchedKeys } from './fetched-keys.ts';
 import { KeyFetcher } from './key-fetcher.ts';
-import { readKeysMax } from './key-query.ts';
 import type { ItemPage, SelectionRequest } from './map-pages.ts';
 import { readRange, readSelection } from './read-pages.ts';
+import { ViewFetcher } from './view-fetcher.ts';
 
-/** The maximum number of times that a transaction fetches keys. Each key whose name depends on another value needs one more fetch. */
-const fetchesMax = 100;
 /** While a member is too old for a format, the client asks again after this many milliseconds. */
 const formatMs = 5_000;
 
@@ -44,36 +51,13 @@ export class RemoteMapStore implements MapStore {
     return this.#fetchers[modeOf(consistency)].get(address, signal);
   }
 
-  /** Runs `fn` with the keys that are known. If `fn` asks for others, discards its result, fetches all its keys at once, and runs it again. */
   async lookUp<Result>(
     fn: (items: ItemSource) => Result,
     { consistency, signal }: StoreReadOptions,
-    expected: readonly KeyAddress[] = [],
+    { isShared = false, expected }: LookUpHints = {},
   ): Promise<Result> {
-    const mode = modeOf(consistency);
-    const keys: (readonly [map: string, key: string])[] = [];
-    /** The index of each key in `keys` and in `known`. */
-    const wanted = new Map<string, number>();
-    let known: readonly (MapItem | null)[] = [];
-    const get = (map: string, key: string): MapItem | undefined => {
-      const id = idOf({ map, key });
-      // The error also ends a loop that searches for a key, and that would never find one among the unknown keys.
-      if (!wanted.has(id) && wanted.size >= readKeysMax) throw excessiveReads();
-      if (!wanted.has(id)) wanted.set(id, keys.push([map, key]) - 1);
-      return known[wanted.get(id) as number] ?? undefined;
-    };
-    const isPartial = (): boolean => wanted.size > known.length;
-    for (const { map, key } of expected) get(map, key);
-    for (let fetches = 0; fetches <= fetchesMax; fetches += 1) {
-      if (keys.length > 0) known = (await this.#link.query<typeof known>('maps/keys', keys, { mode, signal })).value;
-      try {
-        const result = fn({ get, isPartial });
-        if (!isPartial()) return result;
-      } catch (error) {
-        if (!isPartial()) throw error;
-      }
-    }
-    throw excessiveReads();
+    const fetcher = new ViewFetcher(this.#link, { mode: modeOf(consistency), signal });
+    return await new FetchedKeys(fetcher, isShared).lookUp(fn, expected);
   }
 
   async items(map: string, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
@@ -177,9 +161,4 @@ function throwCommitted(error: unknown): never {
   if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
   const text = 'the entry of this change is committed, but its outcome is lost: read the keys';
   throw Object.assign(new AppendError('PAXAKOS_DISORIENTED', 'unknown', text), { cause: error });
-}
-
-function excessiveReads(): InvalidError {
-  const remedy = 'on a client, it can read 4,096 keys, of which 100 may depend on the value of the previous one';
-  return new InvalidError('transaction', undefined, remedy, 'reads too many keys');
 }

@@ -1,9 +1,13 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { MapConflictError } from '@paxakos/errors';
+import { inTransaction } from '../../shared/running-transaction.ts';
+import type { WarnOnce } from '../../shared/warn-once.ts';
+import { bytesOf, excessAt } from '../../state/change-history.ts';
 import { idOf } from '../../state/key-selection.ts';
 import type { CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
 import type { MapFormat } from '../calls/map-format.ts';
+import { excessiveChanges } from '../calls/outcome-errors.ts';
 import type { DeleteOptions, SetOptions } from '../calls/versioned-map.ts';
 import type { DraftView } from './shared-view.ts';
 
@@ -21,19 +25,42 @@ export interface TransactionMap<Value = unknown, Input = Value> {
   delete(key: string, options?: Omit<DeleteOptions, 'signal'>): void;
 }
 
+const lateProblem = 'was called after the function of the transaction has returned';
+const lateRemedy =
+  'its maps are synchronous, so remove each await, async callback and timer from the function, as in items.forEach(async …)';
+
 /** One attempt at a transaction. It records what the transaction's function reads and changes. */
 export class MapTransaction {
   /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
-  readonly #conditions = new Map<string, MapCondition>();
+  readonly #conditions = new Map<string, Map<string, MapCondition>>();
   readonly #operations = new Map<string, CallOperation>();
   readonly #table: DraftView;
+  readonly #warn: WarnOnce;
+  readonly #onLateChange: (error: Error) => void;
+  #bytes = 0;
+  /** The function may catch this error, but must not commit the changes before it. */
+  #excess: Error | undefined;
+  #hasReturned = false;
 
-  constructor(table: DraftView) {
+  constructor(table: DraftView, warn: WarnOnce, onLateChange: (error: Error) => void) {
     this.#table = table;
+    this.#warn = warn;
+    this.#onLateChange = onLateChange;
+  }
+
+  /** Calls the function. Afterwards, each change throws. */
+  run<Result>(fn: () => Result): Result {
+    try {
+      const result = inTransaction(this.#warn, fn);
+      if (this.#excess !== undefined) throw this.#excess;
+      return result;
+    } finally {
+      this.#hasReturned = true;
+    }
   }
 
   get conditions(): readonly MapCondition[] {
-    return [...this.#conditions.values()];
+    return [...this.#conditions.values()].flatMap((ofMap) => [...ofMap.values()]);
   }
 
   get operations(): readonly MapOperation[] {
@@ -62,16 +89,20 @@ export class MapTransaction {
     return {
       get: (key) => {
         format.checkKey(key);
-        const id = idOf({ map, key });
+        if (this.#hasReturned)
+          this.#warn('late read', `${map}.get() ${lateProblem}, so it is no part of it: ${lateRemedy}`);
         const item = this.#table.get(map, key);
-        const version = item?.version ?? 0;
-        const changed = this.#operations.get(id);
-        if (changed === undefined) this.#conditions.set(id, { map, key, version });
-        return format.decoded({ map, key, version, ...(changed ?? item) }).value;
+        const changed = this.#operations.size === 0 ? undefined : this.#operations.get(idOf({ map, key }));
+        if (changed === undefined) this.#demand({ map, key, version: item?.version ?? 0 });
+        const bytes = (changed ?? item)?.value;
+        return bytes && format.readAtOnce(bytes);
       },
       set: (key, value, options = {}) => {
+        this.#checkOpen(map, 'set');
         checkNames('transaction: set', options, ['if', 'ttlMs', 'keepTtl']);
-        const operation = format.set(key, value, format.checkedExpiry('set', options));
+        const operation = format.set(key, value, format.checkedExpiry('set', options), () =>
+          this.#table.peek(map, key),
+        );
         if (operation instanceof Promise) {
           operation.catch(() => {});
           throw new InvalidError(`schema of map ${map}`, undefined, 'use a synchronous one', 'is asynchronous');
@@ -79,6 +110,7 @@ export class MapTransaction {
         this.#change(operation, format.conditionOf('set', key, options));
       },
       delete: (key, options = {}) => {
+        this.#checkOpen(map, 'delete');
         checkNames('transaction: delete', options, ['if']);
         format.checkKey(key);
         this.#change({ map, key }, format.conditionOf('delete', key, options));
@@ -86,19 +118,42 @@ export class MapTransaction {
     };
   }
 
-  /** Adds a change that depends on no read. */
-  readonly write = (operation: MapOperation): void => this.#change(operation, undefined);
+  /** Adds the plan or the cancellation of a job. */
+  readonly write = (operation: MapOperation): void => {
+    this.#checkOpen('', operation.value === undefined ? 'cancel' : 'plan');
+    this.#change(operation, undefined);
+  };
+
+  #demand(condition: MapCondition): void {
+    const ofMap = this.#conditions.get(condition.map);
+    if (ofMap === undefined) this.#conditions.set(condition.map, new Map([[condition.key, condition]]));
+    else ofMap.set(condition.key, condition);
+  }
+
+  #checkOpen(map: string, call: string): void {
+    if (this.#excess !== undefined) throw this.#excess;
+    if (!this.#hasReturned) return;
+    const error = new InvalidError(`${map}${map && '.'}${call}()`, undefined, lateRemedy, lateProblem);
+    this.#onLateChange(error);
+    throw error;
+  }
 
   #change(operation: CallOperation, condition: MapCondition | undefined): void {
     const { map, key } = operation;
     if (condition !== undefined) {
       const current = this.#table.committed(map, key)?.version;
       // Recorded even if it fails, because the function may catch the error, and act on it.
-      this.#conditions.set(idOf(operation), { map, key, version: current ?? 0 });
+      this.#demand({ map, key, version: current ?? 0 });
       if (condition.version !== (current ?? 0)) throw new MapConflictError(map, key, current);
     }
     const id = idOf(operation);
-    this.#operations.set(id, merged(this.#operations.get(id), operation));
+    const earlier = this.#operations.get(id);
+    this.#operations.set(id, merged(earlier, operation));
+    this.#bytes += bytesOf(operation) - (earlier === undefined ? 0 : bytesOf(earlier));
+    const excess = excessAt(this.#operations.size, this.#bytes);
+    if (excess === undefined) return;
+    this.#excess = excessiveChanges(excess);
+    throw this.#excess;
   }
 }
 

@@ -1,4 +1,5 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
+import { endWithin } from '@paxakos/core/plugin-kit';
 import { requestFor } from '../../shared/shared-call.ts';
 import type { MapCall, Transaction, Turn } from '../../state/map-entry.ts';
 import { isFollower } from '../calls/call-links.ts';
@@ -15,6 +16,9 @@ const passesMax = 8;
 /** A turn takes no further transaction after this many milliseconds, so that slow functions do not cost the process its place. */
 const turnMsMax = 50;
 
+/** A read that takes this many milliseconds loses its turn, because `authorize` may hang for one of its keys. */
+const stallMs = 1_000;
+
 /** The codes of the errors that the keys or the values of one transaction can cause. */
 const contentCodes: readonly string[] = [
   'PAXAKOS_FORBIDDEN',
@@ -26,6 +30,9 @@ const isOfContent = (error: unknown): boolean =>
   isPaxakosError(error) && contentCodes.includes(error.code) && !('effect' in error && error.effect === 'unknown');
 
 const needsDraft = ({ isOver, isWriting }: TransactionCall): boolean => !isOver && !isWriting;
+
+/** For each call its attempt, or `undefined` if it has to wait. As a whole `undefined` if the calls must go on alone. */
+type Attempts = readonly (Attempt | undefined)[] | undefined;
 
 const noTurn: Turn = { kind: 'turn', place: 0, skip: 0, wish: 'none' };
 
@@ -42,6 +49,8 @@ export interface OfferedTurn {
   take(call: TransactionCall): Turn;
   /** Returns true if the transaction has only waited for other processes. */
   note(outcome: CallResult): boolean;
+  /** Gets each transaction whose read has lost the turn. It goes on as a first attempt. */
+  onStall(call: TransactionCall): void;
 }
 
 /**
@@ -69,19 +78,25 @@ export class SharedAttempt {
     const calls = all.filter(needsDraft);
     const [first] = calls;
     if (first === undefined) return;
-    let attempts: readonly (Attempt | undefined)[] | undefined;
-    try {
-      const draft = (): Promise<typeof attempts> => this.#draft(calls);
-      attempts = await (calls.length === 1 ? first.readAlone(draft) : first.within(draft));
-    } catch (error) {
+    const draft = (): Promise<Attempts> => this.#draft(calls);
+    const reading = (calls.length === 1 ? first.readAlone(draft) : first.within(draft)).catch((error: unknown) => {
       if (calls.length === 1 || !isOfContent(error)) for (const call of calls) call.reject(error);
-    }
+      return undefined;
+    });
+    if (this.#turn === undefined || (await endWithin(this.#parts.store.clock, stallMs, reading)))
+      return this.#conclude(calls, await reading, hasTurn);
+    for (const call of calls) this.#turn.onStall(call);
+    void reading.then((attempts) => new SharedAttempt(this.#parts).#conclude(calls, attempts, false));
+  }
+
+  async #conclude(calls: readonly TransactionCall[], attempts: Attempts, hasTurn: boolean): Promise<void> {
     if (attempts === undefined) return void (await Promise.all(calls.map((call, at) => this.#run([call], at === 0))));
     const writes: Promise<void>[] = [];
     for (const [at, call] of calls.entries()) {
       const attempt = attempts[at];
       if (!needsDraft(call)) continue;
-      if (attempt === undefined) this.#parts.onSetback(call);
+      if (call.plan.fault !== undefined) call.reject(call.plan.fault);
+      else if (attempt === undefined) this.#parts.onSetback(call);
       else if ('error' in attempt) call.reject(attempt.error);
       else if (attempt.transaction === undefined) call.resolve(attempt.result);
       else writes.push(call.within(() => this.#write(call, attempt, hasTurn && writes.length === 0)));
@@ -89,30 +104,27 @@ export class SharedAttempt {
     await Promise.all(writes);
   }
 
-  /** Resolves to `undefined` if the calls read too much to share a view. */
-  #draft(calls: readonly TransactionCall[]): Promise<readonly (Attempt | undefined)[] | undefined> {
+  /** Resolves to `undefined` if the calls need too many runs to share a view. */
+  #draft(calls: readonly TransactionCall[]): Promise<Attempts> {
     const { store } = this.#parts;
     const isShared = calls.length > 1;
     let passes = 0;
-    let isOverdrawn = false;
-    const pass = (table: ItemSource): readonly (Attempt | undefined)[] | undefined => {
+    const pass = (table: ItemSource): Attempts => {
       passes += 1;
-      if (isOverdrawn || (isShared && passes > passesMax)) return undefined;
+      if (isShared && passes > passesMax) return undefined;
       const view = new SharedView(table);
       const until = store.clock.now() + turnMsMax;
       const attempts: (Attempt | undefined)[] = [];
       for (const call of calls) {
         attempts.push(needsDraft(call) ? view.attempt(call) : undefined);
-        isOverdrawn = isShared && view.isOverdrawn;
-        if (isOverdrawn) return undefined;
         if (this.#turn !== undefined && (view.isFull || store.clock.now() > until)) break;
       }
       if (table.isPartial?.()) this.#writeEarly(calls, attempts);
       return attempts;
     };
-    const expected = isShared ? calls.flatMap(({ reads }) => reads) : [];
+    const expected = calls.flatMap(({ reads }) => reads);
     return requestFor(calls, (signal) =>
-      store.lookUp(pass, { consistency: 'linearizable', ...(signal && { signal }) }, expected),
+      store.lookUp(pass, { consistency: 'linearizable', ...(signal && { signal }) }, { expected, isShared }),
     );
   }
 

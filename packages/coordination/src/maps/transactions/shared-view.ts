@@ -11,6 +11,8 @@ export interface DraftView {
   get(map: string, key: string): (MapItem & CallOperation) | undefined;
   /** For an attempt that needs what only a commit decides, such as a version. If the key has a pending change, the attempt waits for it. */
   committed(map: string, key: string): MapItem | undefined;
+  /** Returns a value on which the attempt does not depend. It needs no right to read the key. */
+  peek(map: string, key: string): Uint8Array | undefined;
 }
 
 /** The changes of one attempt, if it has any, and its result if they commit. */
@@ -30,8 +32,6 @@ interface Drafter {
 
 /** The maps at one moment, with the changes of the transactions that have run over this view so far. */
 export class SharedView implements DraftView {
-  /** True if the table has refused a key. The reads of all transactions count for that, so no single one is to blame. */
-  isOverdrawn = false;
   readonly #table: ItemSource;
   readonly #pending = new Map<string, CallOperation>();
   #changes = 0;
@@ -64,6 +64,11 @@ export class SharedView implements DraftView {
     return this.#read(map, key);
   }
 
+  peek(map: string, key: string): Uint8Array | undefined {
+    const item = this.#read(map, key, true);
+    return (this.#pendingAt({ map, key }) ?? item)?.value;
+  }
+
   /** Runs the next transaction. Returns `undefined` if it has to wait for the result of the earlier ones. */
   attempt(drafter: Drafter): Attempt | undefined {
     drafter.reads = this.#reads = [];
@@ -75,7 +80,7 @@ export class SharedView implements DraftView {
     if (!this.#hasSeenPending) return attempt;
     // No commit would check what this attempt has seen (H110). But it may count as the first of all, if it changes nothing there.
     const get = (map: string, key: string): MapItem | undefined => this.#read(map, key);
-    const first = drafter.draft({ get, committed: get });
+    const first = drafter.draft({ get, committed: get, peek: (map, key) => this.#read(map, key, true)?.value });
     return first.transaction === undefined ? first : undefined;
   }
 
@@ -99,13 +104,8 @@ export class SharedView implements DraftView {
     return this.#pending.size === 0 ? undefined : this.#pending.get(idOf(address));
   }
 
-  #read(map: string, key: string): MapItem | undefined {
+  #read(map: string, key: string, isPeek = false): MapItem | undefined {
     this.#reads.push({ map, key });
-    try {
-      return this.#table.get(map, key);
-    } catch (error) {
-      this.isOverdrawn = true;
-      throw error;
-    }
+    return this.#table.get(map, key, isPeek);
   }
 }

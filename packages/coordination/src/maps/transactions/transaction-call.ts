@@ -9,6 +9,8 @@ export interface Plan<Result> {
   draft(this: void, view: DraftView): Draft<Result>;
   readonly attemptsMax: number;
   readonly signal: AbortSignal | undefined;
+  /** Set if a draft has turned out to be incomplete. The call then fails, unless its changes are on their way. */
+  fault?: Error;
 }
 
 const hooks = /* @__PURE__ */ loadAsyncHooks();

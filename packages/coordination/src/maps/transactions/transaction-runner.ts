@@ -1,6 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames, realTime, type WorkPauses } from '@paxakos/core/plugin-kit';
 import { checkedSignal } from '../../shared/shared-call.ts';
+import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
 import type { JobPlanner } from '../../state/job-plans.ts';
 import type { ChangeWriter } from '../calls/change-writer.ts';
 import type { MapFormat } from '../calls/map-format.ts';
@@ -43,11 +44,13 @@ export class TransactionRunner {
   readonly #formats: ReadonlyMap<string, MapFormat<unknown>>;
   readonly #parts: AttemptParts;
   readonly #waiting: WaitingTransactions;
+  readonly #warn: WarnOnce;
   #begun: TransactionCall[] = [];
   #endedAt = Number.NEGATIVE_INFINITY;
 
   constructor(store: MapStore, writer: ChangeWriter, pauses: WorkPauses, formats: readonly MapFormat<unknown>[]) {
     this.#store = store;
+    this.#warn = warnOnce((reason) => store.warn(reason));
     this.#formats = new Map(formats.map((format) => [format.name, format]));
     const onCommit = (): void => {
       this.#endedAt = store.clock.now();
@@ -60,12 +63,18 @@ export class TransactionRunner {
     if (typeof fn !== 'function') throw new InvalidError('transaction', fn, 'pass a function that receives the maps');
     checkNames('transaction', options, ['signal']);
     const signal = checkedSignal('transaction', options.signal);
-    return this.carryOut({ draft: (table) => this.#draft(fn, table), attemptsMax, signal });
+    const onLateChange = (error: Error): void => {
+      plan.fault ??= error;
+    };
+    const draft = (table: DraftView): Draft<Result> =>
+      this.#draft(fn, new MapTransaction(table, this.#warn, onLateChange));
+    const plan: Plan<Result> = { draft, attemptsMax, signal };
+    return this.carryOut(plan);
   }
 
   carryOut<Result>(plan: Plan<Result>): Promise<Result> {
     const call = new TransactionCall(plan, this.#store.clock.now() - this.#endedAt <= lingerMs);
-    if (this.#begun.push(call) === 1) realTime.queueMicrotask(() => this.#flush());
+    if (!call.isOver && this.#begun.push(call) === 1) realTime.queueMicrotask(() => this.#flush());
     return call.result as Promise<Result>;
   }
 
@@ -79,15 +88,17 @@ export class TransactionRunner {
     }
   }
 
-  #draft<Result>(fn: TransactionBody<Result>, table: DraftView): Draft<Result> {
-    const recorded = new MapTransaction(table);
-    const result = fn(recorded.maps(this.#formats) as never, recorded.write);
+  #draft<Result>(fn: TransactionBody<Result>, recorded: MapTransaction): Draft<Result> {
+    const result = recorded.run(() => fn(recorded.maps(this.#formats) as never, recorded.write));
     if (result instanceof Promise) {
       result.catch(() => {});
       const remedy = 'remove async, and await other work before the call. The maps of a transaction are synchronous';
       throw new InvalidError('transaction', fn, remedy, 'got a function that returns a promise');
     }
-    const { conditions, operations } = recorded;
-    return { transaction: operations.length === 0 ? undefined : { conditions, operations }, result };
+    const { operations } = recorded;
+    return {
+      transaction: operations.length === 0 ? undefined : { conditions: recorded.conditions, operations },
+      result,
+    };
   }
 }

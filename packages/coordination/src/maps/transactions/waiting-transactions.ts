@@ -73,6 +73,7 @@ export class WaitingTransactions {
         pauseMs = this.#place.note(outcome);
         return pauseMs !== undefined;
       },
+      onStall: this.#onEnd,
     };
     await new SharedAttempt(this.#parts, turn).run(calls);
     if (taker?.isOver === false) {

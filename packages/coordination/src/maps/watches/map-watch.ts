@@ -5,9 +5,9 @@ import { endOfCall } from '../../shared/end-of-call.ts';
 import { interruptible } from '../../shared/interruptible.ts';
 import { bytesOf, changeBytesMax, changesMax } from '../../state/change-history.ts';
 import type { KeySelection } from '../../state/key-selection.ts';
-import type { MapChange } from '../../state/map-entry.ts';
+import type { MapChange, MapItem } from '../../state/map-entry.ts';
 import type { MapFormat } from '../calls/map-format.ts';
-import type { KeyChange, KeyValue, WatchOptions } from '../calls/versioned-map.ts';
+import type { KeyChange, WatchOptions } from '../calls/versioned-map.ts';
 import type { MapStore, WatchReceiver, WatchStart } from '../map-store.ts';
 
 /** Collects the selected changes from its creation on, until the reader takes them. */
@@ -92,9 +92,9 @@ export class MapWatch<Value> implements WatchReceiver {
         const first = this.#first;
         this.#first = undefined;
         if (first !== undefined && this.#start === 'latest')
-          await this.#onReset?.(first.map((item) => this.#format.decoded(item) as KeyValue<Value>));
+          await this.#onReset?.(await this.#format.readAll(first as readonly MapItem[]));
         else if (first !== undefined || this.#unread.length > 0) {
-          for (const change of first ?? this.#take()) if (!this.#isOver) yield this.#format.decoded(change);
+          for (const change of first ?? this.#take()) if (!this.#isOver) yield this.#format.read(change);
         } else if (this.#failure === undefined) {
           await new Promise<void>((resolve) => {
             this.#wake = resolve;

@@ -1,6 +1,8 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { ByteWriter } from '@paxakos/core/plugin-kit';
+import { ForbiddenError } from '@paxakos/errors';
 import { type ClientCaller, type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
+import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
 import { isSameBytes } from '../../state/same-bytes.ts';
 import { type QueryAnswer, type QueryMessage, resultBytesMax } from '../query-messages.ts';
 import { type BatchAnswer, decodeQueries, encodeQueries, writeAnswer } from './batch-messages.ts';
@@ -8,8 +10,6 @@ import { type BatchAnswer, decodeQueries, encodeQueries, writeAnswer } from './b
 /** An answer ends once it has taken this many milliseconds, or has this many bytes. The caller asks for the rest, after the other callers. */
 const answerMs = 4;
 const answerBytes = resultBytesMax / 2;
-/** Once `authorize` has decided on one query, the batch waits this many milliseconds for the other verdicts. */
-const verdictsMs = 100;
 /** Takes the place of a query that is not allowed so far. No call has this name. */
 const withheld: QueryMessage = { name: '' };
 
@@ -29,10 +29,12 @@ export function batchesOf(steps: QuerySteps, clock: Clock): ClientService {
     isAffectedBy: () => false,
     async authorize(request, caller): Promise<unknown> {
       const queries = checked(request);
-      const demand = (query: QueryMessage): Promise<void> => steps.demand(query, caller);
-      if (queries.length > 1) return encodeQueries(await allowedOf(queries, demand, clock));
-      await demand(queries[0] as QueryMessage);
-      return request;
+      if (queries.length === 1) return steps.demand(queries[0] as QueryMessage, caller).then(() => request);
+      // A query may also fail for a malformed argument. It gets its error when it comes again, alone.
+      const demand = (query: QueryMessage): Promise<void> =>
+        steps.demand(query, caller).catch(() => Promise.reject(new ForbiddenError(query.name)));
+      const verdicts = await verdictsOn(queries, demand, clock, readVerdictsMs);
+      return encodeQueries(queries.map((query, at) => (verdicts[at] === 'allowed' ? query : withheld)));
     },
     prepare(request, wait) {
       const queries = checked(request);
@@ -46,32 +48,6 @@ function checked(request: unknown): readonly QueryMessage[] {
   const queries = decodeQueries(request);
   checkRequest(request, queries.length > 0);
   return queries;
-}
-
-/** Withholds each query whose verdict is a refusal, an error, or late. */
-function allowedOf(
-  queries: readonly QueryMessage[],
-  demand: (query: QueryMessage) => Promise<void>,
-  clock: Clock,
-): Promise<readonly QueryMessage[]> {
-  return new Promise((resolve) => {
-    const allowed = queries.map(() => withheld);
-    let open = queries.length;
-    let cancel: (() => void) | undefined;
-    const onVerdict = (at: number, query: QueryMessage): void => {
-      allowed[at] = query;
-      open -= 1;
-      cancel ??= clock.after(verdictsMs, () => resolve(allowed));
-      if (open > 0) return;
-      cancel();
-      resolve(allowed);
-    };
-    for (const [at, query] of queries.entries())
-      demand(query).then(
-        () => onVerdict(at, query),
-        () => onVerdict(at, withheld),
-      );
-  });
 }
 
 function answersTo(

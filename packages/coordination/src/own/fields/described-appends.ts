@@ -1,7 +1,8 @@
 import { type AnyLogEntry, type Commit, InvalidError } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin, wireErrorOf } from '@paxakos/core/plugin-kit';
 import type { ClusterLink, EntryDescription } from '@paxakos/link';
-import { andThen, inOrder } from '../in-order.ts';
+import { andThen, inOrder } from '../../shared/in-order.ts';
+import { warnInTransaction } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, tooNewFor } from './dropped-fields.ts';
 
@@ -38,6 +39,7 @@ export function describedAppends(
       },
     );
   return async (given, options = {}) => {
+    warnInTransaction('', 'append');
     checkNames('append', options, ['signal']);
     const { signal } = options;
     if (signal !== undefined && !(signal instanceof AbortSignal))

@@ -1,15 +1,13 @@
 // A Standard Schema does not list its fields. What it drops from an entry shows which of them it does not know.
 import { type AnyLogEntry, type NodeId, showText, UpgradeError } from '@paxakos/core/contracts';
-import { andThen } from '../in-order.ts';
+import { andThen } from '../../shared/in-order.ts';
+import { isRecord } from '../../shared/plain-values.ts';
 import type { EntryCheck } from '../member-version.ts';
 
 /** The levels of an entry that are compared, the paths that are listed, and the length to which a path is cut. */
 export const depthMax = 32;
 const pathsMax = 256;
 const pathLengthMax = 256;
-
-export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  Object.prototype.toString.call(value) === '[object Object]';
 
 /** Returns the paths of the fields that `given` has and `kept` lacks, such as `guests[].diet`. */
 export function droppedFields(given: unknown, kept: unknown): readonly string[] {

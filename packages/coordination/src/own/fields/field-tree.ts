@@ -1,4 +1,5 @@
-import { depthMax, isRecord } from './dropped-fields.ts';
+import { isRecord } from '../../shared/plain-values.ts';
+import { depthMax } from './dropped-fields.ts';
 
 /** An object that has had more keys than this is a dictionary, whose further keys count as one field. */
 const keysMax = 128;

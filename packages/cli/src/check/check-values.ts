@@ -1,0 +1,53 @@
+import { showText } from '@paxakos/settings';
+import type { ClusterMap, KeyValue } from 'paxakos';
+
+interface Schema {
+  readonly '~standard': { validate(value: unknown): Outcome | Promise<Outcome> };
+}
+
+interface Outcome {
+  readonly issues?: readonly { readonly message: string; readonly path?: readonly unknown[] }[] | undefined;
+}
+
+const pageLength = 256;
+const namedMax = 3;
+
+/** Returns a problem for each map that has values which its schema refuses. */
+export async function checkValues(maps: object, schemas: object = {}): Promise<readonly string[]> {
+  const problems: string[] = [];
+  for (const [name, schema] of Object.entries(schemas) as [string, true | Schema][]) {
+    const problem = schema === true ? undefined : await problemOf(name, Reflect.get(maps, name), schema);
+    if (problem !== undefined) problems.push(problem);
+  }
+  return problems;
+}
+
+async function problemOf(name: string, map: ClusterMap, schema: Schema): Promise<string | undefined> {
+  const first: string[] = [];
+  let [count, refused] = [0, 0];
+  for (let after: string | undefined = ''; after !== undefined; ) {
+    const page: readonly KeyValue<unknown>[] = await map.entries({ after, limit: pageLength, consistency: 'stale' });
+    for (const item of page) {
+      const reason = await refusalOf(schema, item.value);
+      if (reason !== undefined && ++refused <= namedMax) first.push(`${showText(item.key)} (${showText(reason)})`);
+    }
+    count += page.length;
+    after = page.at(-1)?.key;
+  }
+  if (refused === 0) return undefined;
+  const remedy =
+    'Let the schema accept what it has stored, for example with a default, or set these values again first';
+  return `the schema of map ${showText(name)} refuses ${refused} of ${count} stored values, such as ${first.join(', ')}. ${remedy}`;
+}
+
+async function refusalOf(schema: Schema, value: unknown): Promise<string | undefined> {
+  try {
+    const { issues } = await schema['~standard'].validate(value);
+    if (issues === undefined) return undefined;
+    const { message = 'refused', path = [] } = issues[0] ?? {};
+    const place = path.map((step) => String(typeof step === 'object' ? Object(step).key : step)).join('.');
+    return place === '' ? message : `${place}: ${message}`;
+  } catch (error) {
+    return String(error);
+  }
+}

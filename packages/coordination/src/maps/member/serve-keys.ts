@@ -1,0 +1,143 @@
+import { type Clock, InvalidError } from '@paxakos/core/contracts';
+import { type ClientService, type ClientServices, checkRequest } from '@paxakos/link';
+import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
+import { bytesOf } from '../../state/change-history.ts';
+import { combinedState } from '../../state/coordinated.ts';
+import type { KeyAddress } from '../../state/key-selection.ts';
+import type { MapItem } from '../../state/map-entry.ts';
+import type { MapTable } from '../../state/map-table.ts';
+import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../remote/key-query.ts';
+import { pageBytes } from '../remote/map-pages.ts';
+import {
+  aheadBytesOf,
+  decodeView,
+  encodeViewAnswer,
+  type Refusal,
+  readBytesMax,
+  type ViewRequest,
+  type ViewResult,
+} from '../remote/view-query.ts';
+import { accessTo } from './screen-maps.ts';
+
+/** Takes the place of a key that is not allowed so far. No map has this name. */
+const withheldKey: KeyAddress = { map: '', key: '' };
+
+/** Lets clients read single keys: for `get`, and for their transactions. */
+export function serveKeys(clients: ClientServices, clock: Clock): void {
+  clients.serve('maps/get', getService(clock));
+  clients.serve('maps/view', viewService(clock));
+  clients.serve('maps/keys', keysService);
+}
+
+const getService = (clock: Clock): ClientService => ({
+  isBinary: true,
+  isAffectedBy: () => false,
+  async authorize(request, caller): Promise<Uint8Array> {
+    const keys = checkedKeyBytes(request);
+    const verdicts = await verdictsOn(keys, (key) => caller.demand([accessTo(key)]), clock, readVerdictsMs);
+    // The error has the reason, for which the answer has no room.
+    if (keys.length === 1 && verdicts[0] !== 'allowed') throw verdicts[0];
+    return encodeKeys(keys.map((key, at) => (verdicts[at] === 'allowed' ? key : withheldKey)));
+  },
+  prepare(request) {
+    const keys = checkedKeyBytes(request);
+    return (state) => {
+      const { maps } = combinedState(state);
+      const resultOf = ({ map, key }: KeyAddress): KeyResult =>
+        map === withheldKey.map ? 'refused' : (maps.get(map, key) ?? 'absent');
+      return encodeResults(keys.map(resultOf), pageBytes);
+    };
+  },
+});
+
+/** A request after `authorize`. Bytes cannot stand for it, so no client can forge it. */
+interface JudgedView extends ViewRequest {
+  readonly withheld?: readonly (Refusal | 'late' | undefined)[];
+}
+
+const viewService = (clock: Clock): ClientService => ({
+  isBinary: true,
+  isAffectedBy: () => false,
+  async authorize(bytes, caller): Promise<JudgedView> {
+    const request = checkedView(bytes);
+    const waitMs = request.isShared ? readVerdictsMs : Number.POSITIVE_INFINITY;
+    const verdicts = await verdictsOn(request.keys, (key) => caller.demand([accessTo(key)]), clock, waitMs);
+    const withheld = verdicts.map((each) =>
+      each === 'allowed' ? undefined : each === 'late' ? each : { refusal: each.message },
+    );
+    return { ...request, withheld, aheadBytes: 0 };
+  },
+  prepare(given) {
+    const request = given instanceof Uint8Array ? checkedView(given) : (given as JudgedView);
+    return (state) => {
+      const { maps } = combinedState(state);
+      return encodeViewAnswer({ version: maps.version, results: viewOf(maps, request), ahead: aheadOf(maps, request) });
+    };
+  },
+});
+
+/** Ends after the key that exceeds the limit, so that the client can tell which run reads too much. */
+function viewOf(table: MapTable, { keys, since, withheld }: JudgedView): readonly ViewResult[] {
+  const results: ViewResult[] = [];
+  let bytes = 0;
+  for (const [at, address] of keys.entries()) {
+    if (bytes > readBytesMax) break;
+    const result =
+      withheld?.[at] ??
+      table.get(address.map, address.key) ??
+      (table.isUnchangedSince(address, since) ? 'longAbsent' : 'absent');
+    if (typeof result !== 'string' && 'value' in result) bytes += bytesOf({ ...address, ...result });
+    results.push(result);
+  }
+  return results;
+}
+
+function aheadOf(table: MapTable, { keys, aheadBytes }: ViewRequest): readonly MapItem[] {
+  if (aheadBytes === 0) return [];
+  const { map, key } = keys[0] as KeyAddress;
+  const items: MapItem[] = [];
+  let left = Math.min(aheadBytes, pageBytes);
+  for (const item of table.range({ map, prefix: '', after: key, limit: readKeysMax })) {
+    left -= aheadBytesOf(item);
+    if (left < 0) break;
+    items.push(item);
+  }
+  return items;
+}
+
+/** Refuses all keys if it refuses one, and tells the reason. The transactions of releases up to 0.5 use only this service. */
+const keysService: ClientService = {
+  isAffectedBy: () => false,
+  authorize: async (request, caller) =>
+    caller.demand(checkedKeys(request).map(([map, key]) => accessTo({ map, key }))).then(() => request),
+  prepare(request) {
+    const keys = checkedKeys(request);
+    return (state) => itemsAt(combinedState(state).maps, keys);
+  },
+};
+
+function itemsAt(table: MapTable, keys: readonly (readonly [string, string])[]): readonly (MapItem | null)[] {
+  const items = keys.map(([map, key]) => table.get(map, key) ?? null);
+  const bytes = items.reduce((sum, item) => sum + (item === null ? 0 : bytesOf(item)), 0);
+  if (bytes <= readBytesMax) return items;
+  throw new InvalidError('transaction', undefined, 'on a client, it can read up to 8 MiB', `reads ${bytes} bytes`);
+}
+
+function checkedKeyBytes(request: unknown): readonly KeyAddress[] {
+  const keys = decodeKeys(request as Uint8Array) ?? [];
+  checkRequest(request, keys.length > 0);
+  return keys;
+}
+
+function checkedView(bytes: unknown): ViewRequest {
+  const request = decodeView(bytes);
+  checkRequest(bytes, request !== undefined);
+  return request as ViewRequest;
+}
+
+function checkedKeys(request: unknown): readonly (readonly [map: string, key: string])[] {
+  const isPair = (pair: unknown): boolean =>
+    Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === 'string');
+  checkRequest(request, Array.isArray(request) && request.length <= readKeysMax && request.every(isPair));
+  return request as never;
+}

@@ -1,0 +1,86 @@
+import { InvalidError } from '@paxakos/core/contracts';
+import { ForbiddenError } from '@paxakos/errors';
+import type { KeyAddress } from '../../state/key-selection.ts';
+import type { ItemSource } from '../map-store.ts';
+import { readKeysMax } from './key-query.ts';
+import { KeySlots, type Moment, type Slot } from './key-slots.ts';
+import { TrialRun } from './trial-run.ts';
+import type { ViewFetcher } from './view-fetcher.ts';
+import { aheadBytesOf } from './view-query.ts';
+
+/** Each key whose name depends on the previous value needs a run. The other half is for changes that lead to other keys meanwhile. */
+const runsMax = 2 * readKeysMax;
+/** A run with more reads than this first fetches only its new keys. Otherwise, a chain of n keys would fetch n² of them. */
+const refetchedMax = 32;
+/**
+ * After as many runs, each also fetches the neighbours of its new key: this many bytes for each key that it knows, up to a total. A function that
+ * throws for each absent product would otherwise run once for each, even if its cart has most of the map.
+ */
+const aheadBytesPerKey = 1_024;
+const aheadBytesMax = 16 * 1024 * 1024;
+
+/**
+ * Lets a synchronous function read keys on a client. A run takes each key that is not fetched yet as absent. It counts only if the member
+ * confirms that all its reads were true at one moment. Otherwise, the function runs again with what the member has sent (H117).
+ */
+export class FetchedKeys {
+  readonly #fetcher: ViewFetcher;
+  readonly #isShared: boolean;
+  readonly #slots = new KeySlots();
+  /** True once a change by another process has been the only flaw of a run. */
+  #wasOvertaken = false;
+  #runs = 0;
+  #aheadBytesLeft = aheadBytesMax;
+
+  constructor(fetcher: ViewFetcher, isShared: boolean) {
+    this.#fetcher = fetcher;
+    this.#isShared = isShared;
+  }
+
+  /** Settles as the last run of `fn` does. */
+  async lookUp<Result>(fn: (items: ItemSource) => Result, expected: readonly KeyAddress[] = []): Promise<Result> {
+    const first = new Set(expected.map(({ map, key }) => this.#slots.at(map, key)));
+    if (first.size > 0) await this.#fetch([...first].slice(0, readKeysMax), 0);
+    for (; this.#runs < runsMax; this.#runs += 1) {
+      const run = new TrialRun(this.#slots, fn);
+      if (run.isExact || (await this.#confirms(run))) return run.end();
+      this.#slots.trimTo(run.slots);
+    }
+    const remedy = 'choose random keys before the call, and pass them in';
+    throw new InvalidError('transaction', undefined, remedy, 'reads other keys in each run');
+  }
+
+  async #confirms(run: TrialRun<unknown>): Promise<boolean> {
+    const { slots, assumed } = run;
+    if (slots.length > refetchedMax && assumed.length > 0 && assumed.length < slots.length) {
+      await this.#fetch(assumed, 1, undefined, (slots.length - assumed.length) * aheadBytesPerKey);
+      if (assumed[0]?.withheld === undefined && assumed.some(({ item }) => item !== undefined)) return false;
+    }
+    const now = await this.#fetch(slots, run.realCount, run.moment);
+    const flaw = slots.findIndex((slot, at) => slot.moment !== now || (slot.item?.version ?? 0) !== run.versions[at]);
+    if (flaw < 0) return true;
+    // Only a key to which real data leads can be refused: the data of this moment, or that of the run.
+    const withheld = slots[flaw]?.withheld ?? (run.moment && assumed[0]?.withheld);
+    // After this error, transactions that share their reads go on alone. So only one of them waits or fails.
+    if (withheld === 'late') throw new ForbiddenError('read a key for which authorize is slow');
+    if (withheld !== undefined) throw Object.assign(new ForbiddenError(''), { message: withheld.refusal });
+    if (run.moment === undefined || !assumed.every((slot) => slot.moment === now && slot.isLongAbsent)) return false;
+    // The run was true at its own moment. A run on the present data is better, but if each run has a new key, a busy key overtakes them all.
+    if (this.#wasOvertaken) return true;
+    this.#wasOvertaken = true;
+    return false;
+  }
+
+  async #fetch(keys: readonly Slot[], sure: number, earlier?: Moment, wanted = 0): Promise<Moment> {
+    const aheadBytes = this.#runs > refetchedMax ? Math.min(wanted, this.#aheadBytesLeft) : 0;
+    const request = { keys, since: earlier?.version ?? 0, isShared: this.#isShared, aheadBytes };
+    const { version, results, ahead } = await this.#fetcher.fetch(request, sure);
+    const moment = { version };
+    for (const item of ahead) {
+      this.#aheadBytesLeft -= aheadBytesOf(item);
+      this.#slots.fill(this.#slots.at(item.map, item.key), item, moment);
+    }
+    for (const [at, slot] of keys.entries()) this.#slots.fill(slot, results[at], moment);
+    return moment;
+  }
+}

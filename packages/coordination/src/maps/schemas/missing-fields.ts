@@ -1,0 +1,88 @@
+// A Standard Schema does not list its fields. Only a comparison of its input with its output shows what it drops and what it adds.
+import { isRecord } from '../../shared/plain-values.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** The keys that lead to a field. `null` stands for any item of an array. */
+export type Place = readonly (string | null)[];
+
+/** A field that one value has, and another one lacks. */
+export interface MissingField {
+  readonly place: Place;
+  readonly key: string;
+  readonly value: unknown;
+  /** The object that lacks the field. */
+  readonly owner: Record<string, unknown>;
+}
+
+/** The default codec refuses a deeper value. */
+const depthMax = 500;
+/** If more items of an array differ, the schema changes each of them. It has not moved them, so they need no search. */
+const movedMax = 1_000;
+
+/** Returns a text such as `items[].gift`. */
+export const textOf = (place: Place): string =>
+  place.map((step, at) => (step === null ? '[]' : at === 0 ? step : `.${step}`)).join('');
+
+/** Returns the fields, at any depth, that `whole` has and `part` lacks. */
+export function missingFields(whole: unknown, part: unknown): readonly MissingField[] {
+  const found: MissingField[] = [];
+  const place: (string | null)[] = [];
+  const enter = (step: string | null, full: unknown, lacking: unknown): void => {
+    if (typeof full !== 'object' || full === lacking || place.length >= depthMax) return;
+    place.push(step);
+    compare(full, lacking);
+    place.pop();
+  };
+  const compare = (full: unknown, lacking: unknown): void => {
+    if (Array.isArray(full) && Array.isArray(lacking))
+      for (const [at, partner] of partnersOf(full, lacking).entries()) enter(null, full[at], partner);
+    else if (isRecord(full) && isRecord(lacking))
+      for (const key of Object.keys(full)) {
+        const [value, other] = [full[key], Object.hasOwn(lacking, key) ? lacking[key] : undefined];
+        if (other !== undefined) enter(key, value, other);
+        else if (value !== undefined && key !== '__proto__')
+          found.push({ place: [...place, key], key, value, owner: lacking });
+      }
+  };
+  compare(whole, part);
+  return found;
+}
+
+/** Returns the values that a value has at a place. */
+export function valuesAt(value: unknown, place: Place): readonly unknown[] {
+  let found = [value];
+  for (const step of place)
+    found = found.flatMap((each): readonly unknown[] => {
+      if (step === null) return Array.isArray(each) ? each : [];
+      return isRecord(each) && Object.hasOwn(each, step) ? [each[step]] : [];
+    });
+  return found;
+}
+
+/** Returns for each item of `full` the item of `other` that stems from the same one. A schema may sort or filter an array. */
+function partnersOf(full: readonly unknown[], other: readonly unknown[]): readonly unknown[] {
+  if (full.length === other.length && full.every((item, at) => isLike(item, other[at]))) return other;
+  const isInPlace = (at: number): boolean => full.length === other.length && isLike(full[at], other[at]);
+  const free = new Set([...other.keys()].filter((at) => !isInPlace(at)));
+  const isSearched = free.size <= movedMax;
+  const places = full.map((item, at) => {
+    if (isInPlace(at)) return at;
+    if (isSearched) for (const place of free) if (isLike(item, other[place]) && free.delete(place)) return place;
+    return undefined;
+  });
+  return places.map((place, at) =>
+    place === undefined ? (full.length === other.length && free.has(at) ? other[at] : undefined) : other[place],
+  );
+}
+
+/** Returns false if two values differ in a simple value that both have. */
+function isLike(one: unknown, other: unknown, depth = 0): boolean {
+  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
+  if (one === other || depth >= depthMax || ArrayBuffer.isView(one)) return true;
+  for (const key of Object.keys(one)) {
+    const [mine, theirs] = [(one as Fields)[key], Object.hasOwn(other, key) ? (other as Fields)[key] : undefined];
+    if (mine !== undefined && theirs !== undefined && !isLike(mine, theirs, depth + 1)) return false;
+  }
+  return true;
+}

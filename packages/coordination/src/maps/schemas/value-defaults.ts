@@ -1,0 +1,98 @@
+import { andThen } from '../../shared/in-order.ts';
+import { contentOf, plainCopyOf } from '../../shared/plain-values.ts';
+import { type MissingField, missingFields, textOf } from './missing-fields.ts';
+
+/** What the defaults of one map need. */
+export interface DefaultsParts {
+  decode(bytes: Uint8Array): unknown;
+  /** Returns the schema's output for a stored value; `undefined` if the schema refuses it. */
+  outputOf(bytes: Uint8Array): unknown;
+  /** Gets each place whose default differs on each call. */
+  onUnsteady(place: string): void;
+}
+
+/** The missing fields of a value, by their place. */
+type Defaults = ReadonlyMap<string, readonly MissingField[]>;
+
+/** A stored value, and the default that the schema has given it twice. */
+interface Sample {
+  readonly bytes: Uint8Array;
+  readonly content: string;
+}
+
+/** The keys of a record can be data, so only this many places are remembered. Each further one is tried in each read. */
+const placesMax = 64;
+
+const contentAt = (defaults: Defaults, place: string): string =>
+  contentOf(defaults.get(place)?.map(({ value }) => value)) ?? '';
+
+/**
+ * Adds the defaults of a schema to the values that were stored before their fields existed. It leaves out a default that differs on each
+ * call, such as a new id, because each process and each read would get another value for the same version.
+ */
+export class ValueDefaults {
+  readonly #parts: DefaultsParts;
+  readonly #samples = new Map<string, Sample | 'unsteady'>();
+
+  constructor(parts: DefaultsParts) {
+    this.#parts = parts;
+  }
+
+  /** Adds the defaults to `stored`, which is the decoded form of `bytes`. Returns a promise only if the schema does. */
+  complete(stored: unknown, bytes: Uint8Array): unknown {
+    const add = (fields: readonly MissingField[]): unknown => {
+      // A schema may return the same default object each time.
+      for (const { owner, key, value } of fields) owner[key] = plainCopyOf(value);
+      return stored;
+    };
+    return andThen(
+      () => this.#defaultsOf(stored, bytes),
+      (defaults) => {
+        if (defaults.size === 0) return stored;
+        const steady = Array.from(defaults.keys(), (place) => this.#steadyAt(place, defaults, bytes));
+        if (!steady.some((each) => each instanceof Promise)) return add((steady as MissingField[][]).flat());
+        return Promise.all(steady.map(async (each) => each)).then((all) => add(all.flat()));
+      },
+    );
+  }
+
+  #defaultsOf(stored: unknown, bytes: Uint8Array): Defaults | Promise<Defaults> {
+    return andThen(
+      () => this.#parts.outputOf(bytes),
+      (output) => {
+        const defaults = new Map<string, MissingField[]>();
+        for (const field of missingFields(output, stored)) {
+          const place = textOf(field.place);
+          const fields = defaults.get(place);
+          if (fields === undefined) defaults.set(place, [field]);
+          else fields.push(field);
+        }
+        return defaults;
+      },
+    );
+  }
+
+  /** A default may follow from other fields. So another content proves nothing, until the same value gets another one too. */
+  #steadyAt(
+    place: string,
+    defaults: Defaults,
+    bytes: Uint8Array,
+  ): readonly MissingField[] | Promise<readonly MissingField[]> {
+    const known = this.#samples.get(place);
+    if (known === 'unsteady') return [];
+    const [fields = [], content] = [defaults.get(place), contentAt(defaults, place)];
+    if (known?.content === content) return fields;
+    const sample = known ?? { bytes: bytes.slice(), content };
+    return andThen(
+      () => this.#defaultsOf(this.#parts.decode(sample.bytes), sample.bytes),
+      (again) => {
+        // An asynchronous schema may refuse the sample by now.
+        const isSteady = !again.has(place) || contentAt(again, place) === sample.content;
+        if (known !== undefined || this.#samples.size < placesMax)
+          this.#samples.set(place, isSteady ? sample : 'unsteady');
+        if (!isSteady) this.#parts.onUnsteady(place);
+        return isSteady ? fields : [];
+      },
+    );
+  }
+}

@@ -1,0 +1,42 @@
+import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
+import type { ForbiddenError } from '@paxakos/errors';
+
+/** What `authorize` has said about one part of a request. A part is late if the request no longer waits for it. */
+export type Verdict = 'allowed' | 'late' | ForbiddenError;
+
+/** Once `authorize` has decided on one read of a request, the member waits this many milliseconds for the others. */
+export const readVerdictsMs = 100;
+
+/**
+ * Resolves to the verdict on each part, at most `waitMs` after the first one. So a function that hangs for one call does not hold up the
+ * calls that share its request. Rejects if `demand` fails with another error than a refusal.
+ */
+export function verdictsOn<Part>(
+  parts: readonly Part[],
+  demand: (part: Part) => Promise<void>,
+  clock: Clock,
+  waitMs: number,
+): Promise<readonly Verdict[]> {
+  let cancel: (() => void) | undefined;
+  let isOver = false;
+  const all = new Promise<readonly Verdict[]>((resolve, reject) => {
+    const verdicts = parts.map((): Verdict => 'late');
+    let open = parts.length;
+    const note = (at: number, verdict: Verdict): void => {
+      if (isOver) return;
+      verdicts[at] = verdict;
+      open -= 1;
+      if (open === 0) resolve(verdicts);
+      else if (Number.isFinite(waitMs)) cancel ??= clock.after(waitMs, () => resolve([...verdicts]));
+    };
+    for (const [at, part] of parts.entries())
+      demand(part).then(
+        () => note(at, 'allowed'),
+        (error: unknown) => (isPaxakosError(error, 'PAXAKOS_FORBIDDEN') ? note(at, error) : reject(error)),
+      );
+  });
+  return all.finally(() => {
+    isOver = true;
+    cancel?.();
+  });
+}
