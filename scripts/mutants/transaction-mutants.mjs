@@ -44,8 +44,8 @@ export const transactionMutants = [
   ]),
   ...tested('map-schemas', 'maps/schemas/dropped-values', [
     'H118 a write keeps a field with another content',
-    '!values.has(content)',
-    'values.size === 0',
+    '[contentOf(value), value]',
+    '[content, value]',
   ]),
   ...tested('map-schemas', 'maps/schemas/value-defaults', [
     'H118 a read adds a default that differs on each call',

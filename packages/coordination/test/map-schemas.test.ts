@@ -76,7 +76,7 @@ for (const who of ['member', 'client']) {
         await clock.run(write(maps, { coupon: undefined, list: [{ note: undefined }] }));
         t.deepEqual(await stored(), { list: [{}] });
         t.regex(
-          (await clock.failure(write(maps, { coupon: undefined, list: [undefined] }))).message,
+          ((await clock.failure(write(maps, { coupon: undefined, list: [undefined] }))) as Error).message,
           /^value\.list\[0\]/,
         );
       }

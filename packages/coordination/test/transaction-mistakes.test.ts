@@ -24,7 +24,7 @@ for (const who of ['member', 'client']) {
       late.push(take().catch((error: Error) => error.message));
     });
     const cause = /^stock\.set\(\) was called after the function .* has returned: .*await/;
-    t.regex((await clock.failure(order)).message, cause);
+    t.regex(((await clock.failure(order)) as Error).message, cause);
     for (const message of await Promise.all(late)) t.regex(String(message), cause);
     t.deepEqual(await keys(), []);
   });
@@ -117,7 +117,7 @@ for (const who of ['member', 'client']) {
             accepted += 1;
           } catch {}
       });
-      t.regex((await clock.failure(flood)).message, /up to 1,024 keys and 2 MiB/);
+      t.regex(((await clock.failure(flood)) as Error).message, /up to 1,024 keys and 2 MiB/);
       t.is(accepted, limit);
     }
     t.deepEqual(await keys(), []);

@@ -130,7 +130,7 @@ test('H117: a client refuses the 4,097th read, even if the function catches that
       }
     });
   t.is(await clock.run(read(4_096)), 4_096);
-  t.regex((await clock.failure(read(4_097))).message, /reads too many keys/);
+  t.regex(((await clock.failure(read(4_097))) as Error).message, /reads too many keys/);
 });
 
 for (const who of ['client', 'client of 0.5'])
@@ -150,7 +150,7 @@ for (const who of ['client', 'client of 0.5'])
     t.is(await clock.run(bill('acme/order')), 7);
     const refusal = await clock.failure(bill('acme/none'));
     t.like(refusal, { code: 'PAXAKOS_FORBIDDEN' });
-    t.regex(refusal.message, /"unassigned"/);
+    t.regex((refusal as Error).message, /"unassigned"/);
     t.deepEqual(await clock.run(Promise.all(['acme/none', 'acme/order'].map((key) => bill(key).catch(codeOf)))), [
       'PAXAKOS_FORBIDDEN',
       7,
@@ -172,7 +172,7 @@ const addOne = (maps: Maps, key: string) =>
   });
 
 test('authorize: if it hangs for one key, only the reads of that key wait', async (t) => {
-  let open = (_: boolean): void => {};
+  let open: (verdict: boolean) => void = () => {};
   const verdict = new Promise<boolean>((resolve) => (open = resolve));
   const { clock, maps } = await setUp('client', ({ key }) => key !== 'slow' || verdict);
   const results = resultsOf({
@@ -232,4 +232,22 @@ test('H117: a client with restricted rights gets no neighbour of its keys', asyn
   );
   t.like(await clock.failure(walk), { code: 'PAXAKOS_FORBIDDEN' });
   t.deepEqual(seen, [undefined]);
+});
+
+test('H117: a long transaction sees both halves of a transfer that commits between its fetches', async (t) => {
+  const { cluster, clock, maps, own, fill } = await setUp('client');
+  const chain = upTo(40).map((at) => `link/${at}`);
+  const setBoth = (from: number, to: number) =>
+    own.transaction(({ stock }) => [stock.set('to', to), stock.set('a from', from)]);
+  await fill(chain);
+  await clock.run(setBoth(9, 1));
+  cluster.network.link('w', 'c').set({ delayMs: 5 });
+  const sum = maps.transaction(({ config, stock }) => {
+    const from = stock.get('a from');
+    return from && chain.every((key) => config.get(key)) && from + (stock.get('to') ?? 0);
+  });
+  // Each fetch takes 5 ms, and the last ones ask only for the new key.
+  await clock.pass(5 * 33 + 1);
+  await clock.run(setBoth(4, 6));
+  t.is(await clock.run(sum), 10);
 });

@@ -14,7 +14,7 @@ export function plainCopyOf(value: unknown, depth = 0): unknown {
   // The object may come from another realm, for example in a test runner.
   if (!isArray && prototype !== null && Object.getPrototypeOf(prototype) !== null) return value;
   // These copies keep what a codec must refuse: symbol keys, holes, and the extra properties of an array.
-  const copy = (isArray ? Object.assign(new Array(value.length), value) : { ...value }) as Record<string, unknown>;
+  const copy = (isArray ? Object.assign(value.slice(), value) : { ...value }) as Record<string, unknown>;
   for (const key of Object.keys(copy))
     if (copy[key] === undefined && !isArray) delete copy[key];
     else copy[key] = plainCopyOf(copy[key], depth + 1);

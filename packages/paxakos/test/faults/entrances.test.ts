@@ -8,11 +8,9 @@ import test, { type ExecutionContext } from 'ava';
 import { connect, type MemberClient, type QueryError, startNode, startReplica } from '../../src/index.ts';
 import { fee, member, pay } from '../bank.ts';
 
-type Entrance = Pick<
-  MemberClient<typeof member>,
-  'query' | 'watch' | 'maps' | 'locks' | 'schedules' | 'presence' | 'on'
-> & {
+type Entrance = Pick<MemberClient<typeof member>, 'query' | 'watch' | 'maps' | 'locks' | 'schedules' | 'presence'> & {
   append(entry: ReturnType<typeof pay>): Promise<{ applied(): Promise<number> }>;
+  on(type: 'trouble', listener: (event: { trouble: { reason?: string | undefined } }) => void): () => void;
   stop(): Promise<unknown>;
 };
 

@@ -11,7 +11,7 @@ type View = Pick<TransactionMap<Value>, 'get' | 'set' | 'delete'>;
 type Body = (map: View) => unknown;
 type Step = (map: View, key: string, seen: unknown[]) => string;
 
-const keys = [...'abcdefgh'];
+const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
 /** Each step gets the key that the last one has led to, and returns the next. */
 function generate(random: () => number): Body {
