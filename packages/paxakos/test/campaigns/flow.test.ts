@@ -324,3 +324,27 @@ for (const status of ['leading', 'following']) {
     t.deepEqual((await clock.run(Promise.all([backlog(), node.stop()])))[0], { PAXAKOS_SHUT_DOWN: 40 });
   });
 }
+
+test.serial('H113: the large entries of many clients wait their turn, and no block is dropped', async (t) => {
+  const { clock, connect, network, warnings } = await started();
+  const clients: Caller[] = [];
+  for (const id of times(24, (at) => `writer${at}`)) clients.push(await connect(id));
+  network.setAll({ delayMs: 10 });
+  const appending = tally(384, async (at) => clients[at % 24]?.append(turn(0, 140_000)));
+  t.deepEqual([await clock.run(appending), warnings], [{ ok: 384 }, []]);
+});
+
+test.serial('H113: clients that announce blocks and send none hold up nobody', async (t) => {
+  const { clock, connect, heavy, network } = await started();
+  const ids = times(20, (at) => `stopped${at}`);
+  const stopped: Caller[] = [];
+  for (const id of ids) stopped.push(await connect(id));
+  for (const client of stopped) await clock.run(client.append(turn()));
+  for (const id of ids) network.link('a', id).set({ isCut: true });
+  const appending = tally(320, async (at) => stopped[at % 20]?.append(turn(0, 140_000)));
+  await clock.pass(20);
+  const own = tally(16, () => heavy.append(turn(0, 140_000)));
+  t.deepEqual(await clock.run(own, 500), { ok: 16 });
+  for (const id of ids) network.link('a', id).set({ isCut: false });
+  t.deepEqual(await clock.run(appending), { ok: 320 });
+});

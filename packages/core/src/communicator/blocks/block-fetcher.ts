@@ -1,4 +1,5 @@
 import type { Clock, NodeId, Sender } from '../../contracts/index.ts';
+import { type Announcement, AnnouncementQueue } from './announcement-queue.ts';
 import type { BlockKey } from './block-key.ts';
 import type { MissingBlock } from './block-reader.ts';
 import type { BlockStore } from './block-store.ts';
@@ -13,6 +14,11 @@ const silenceMsMax = 1_000;
 
 /** If no part of a block arrives for this many milliseconds, the block is abandoned. */
 const givenUpMs = 30_000;
+
+/** While a peer without any block waits, it is abandoned after this many milliseconds. */
+const displacedMs = 3_000;
+
+const incomplete = 'a large block of a message did not arrive completely';
 
 /** The maximum number of blocks that may be arriving at once: in total, and from one peer. */
 const blocksMax = 256;
@@ -43,6 +49,7 @@ export class BlockFetcher {
   readonly #blocks = new Map<BlockKey, IncomingBlock>();
   /** The unanswered requests to each peer from which blocks are arriving. */
   readonly #flows = new Map<NodeId, PartFlow<PartRequest>>();
+  #queue: AnnouncementQueue;
   #cancelCheck: (() => void) | undefined;
   /** The time at which the next check is due. */
   #checkAt = 0;
@@ -50,10 +57,61 @@ export class BlockFetcher {
 
   constructor(parts: BlockFetcherParts) {
     this.#parts = parts;
+    this.#queue = new AnnouncementQueue(parts.incomingBytesMax / 4);
   }
 
   /** Requests a missing block. The message is delivered once the block has arrived. */
-  await(sender: Sender, message: Uint8Array, { key, length }: MissingBlock): void {
+  await(sender: Sender, bytes: Uint8Array, { key, length }: MissingBlock): void {
+    const announcement = { key, length, message: { sender, bytes } };
+    if (this.#blocks.has(key) || (this.#queue.isEmpty && this.#hasRoomFor(announcement))) this.#fetch(announcement);
+    else this.#postpone(announcement);
+    this.#admit();
+  }
+
+  #hasRoomFor({ length, message }: Announcement): boolean {
+    if (this.#blocks.size >= blocksMax) return false;
+    const bytes = sumOf([...this.#blocks.values()]) + length + message.bytes.length;
+    return this.#blocks.size === 0 || bytes <= this.#parts.incomingBytesMax;
+  }
+
+  #postpone(announcement: Announcement): void {
+    if (!this.#queue.add(announcement)) this.#parts.onGivenUp(announcement.message.sender.id, incomplete);
+  }
+
+  /** Begins to fetch the blocks that wait, as far as there is room, or a block that must give way. */
+  #admit(): void {
+    while (!this.#queue.isEmpty) {
+      const counts = new Map<NodeId, number>();
+      const countOf = (peer: NodeId): number => counts.get(peer) ?? 0;
+      for (const { source } of this.#blocks.values()) counts.set(source, countOf(source) + 1);
+      const next = this.#queue.next(countOf) as Announcement;
+      const peer = next.message.sender.id;
+      const hasArrived = this.#parts.store.get(next.key) !== undefined;
+      if (hasArrived || this.#blocks.has(next.key) || this.#hasRoomFor(next)) {
+        this.#queue.shift(peer);
+        if (hasArrived) this.#parts.deliver(next.message);
+        else this.#fetch(next);
+      } else if (!this.#makeRoom(countOf(peer), countOf)) return;
+    }
+  }
+
+  /** Removes a block for a peer from which `count` are arriving. So neither dead nor slow peers can take all the room. */
+  #makeRoom(count: number, countOf: (peer: NodeId) => number): boolean {
+    const blocks = [...this.#blocks.values()];
+    const silentSince = this.#parts.clock.now() - displacedMs;
+    const dead = blocks.find(({ isLacking, heardAt }) => isLacking || (count === 0 && heardAt <= silentSince));
+    const most = Math.max(count + 2, ...blocks.map(({ source }) => countOf(source)));
+    const plenty = blocks.filter(({ source }) => countOf(source) === most);
+    if (plenty.length > 0 && dead?.isLacking !== true) {
+      const block = leastOf(plenty);
+      this.#remove(block);
+      for (const message of block.messages) this.#postpone({ key: block.key, length: block.length, message });
+    } else if (dead !== undefined) this.#giveUp(dead);
+    return plenty.length > 0 || dead !== undefined;
+  }
+
+  #fetch({ key, length, message }: Announcement): void {
+    const { sender } = message;
     const now = this.#parts.clock.now();
     let block = this.#blocks.get(key);
     if (block === undefined || block.length !== length) {
@@ -65,7 +123,7 @@ export class BlockFetcher {
       block.source = sender.id;
     }
     block.isLacking = false;
-    if (!block.addMessage({ sender, bytes: message })) {
+    if (!block.addMessage(message)) {
       // The peer has repeated the message. If it does so twice, and no part of the block arrives in between, the requests may have
       // been lost. This node then repeats them.
       if (block.isStalled) this.#release(block);
@@ -96,6 +154,7 @@ export class BlockFetcher {
     const { whole } = block;
     if (whole !== undefined) this.#complete(block, whole);
     this.#requestFrom(peer);
+    if (whole !== undefined) this.#admit();
     return true;
   }
 
@@ -105,6 +164,7 @@ export class BlockFetcher {
     this.#cancelCheck = undefined;
     this.#blocks.clear();
     this.#flows.clear();
+    this.#queue = new AnnouncementQueue(0);
   }
 
   #complete(block: IncomingBlock, whole: Uint8Array): void {
@@ -153,7 +213,10 @@ export class BlockFetcher {
     // A late check means that the process was suspended or busy, and may not have read all answers yet (H64). A late check therefore does
     // not treat any request as lost.
     this.#wasLate = !this.#wasLate && now >= this.#checkAt + checkMs;
-    if (!this.#wasLate) this.#repeatLost(now);
+    if (!this.#wasLate) {
+      this.#repeatLost(now);
+      this.#admit();
+    }
     this.#cancelCheck = this.#blocks.size > 0 ? this.#checkLater() : undefined;
   }
 
@@ -186,12 +249,12 @@ export class BlockFetcher {
   #giveUpLeast(blocks: readonly IncomingBlock[]): void {
     const lacking = blocks.find(({ isLacking }) => isLacking);
     if (lacking !== undefined) return this.#giveUp(lacking);
-    this.#giveUp(blocks.reduce((least, block) => (block.arrived < least.arrived ? block : least)));
+    this.#giveUp(leastOf(blocks));
   }
 
   #giveUp(block: IncomingBlock): void {
     this.#remove(block);
-    this.#parts.onGivenUp(block.source, 'a large block of a message did not arrive completely');
+    this.#parts.onGivenUp(block.source, incomplete);
   }
 
   #remove(block: IncomingBlock): void {
@@ -207,6 +270,10 @@ export class BlockFetcher {
       block.lose(request);
     }
   }
+}
+
+function leastOf(blocks: readonly IncomingBlock[]): IncomingBlock {
+  return blocks.reduce((least, block) => (block.arrived < least.arrived ? block : least));
 }
 
 function sizeOf(block: IncomingBlock): number {

@@ -11,6 +11,15 @@ export interface WaitingMessage {
   readonly bytes: Uint8Array;
 }
 
+export function isSameMessage({ sender, bytes }: WaitingMessage, other: WaitingMessage): boolean {
+  return (
+    sender.id === other.sender.id &&
+    sender.life === other.sender.life &&
+    bytes.length === other.bytes.length &&
+    bytes.every((byte, at) => byte === other.bytes[at])
+  );
+}
+
 /** A request for one part of a block, or for the rest of a part. */
 export interface PartRequest extends SentRequest {
   readonly block: IncomingBlock;
@@ -72,12 +81,7 @@ export class IncomingBlock {
    * drops the oldest one.
    */
   addMessage(message: WaitingMessage): boolean {
-    const isSame = ({ sender, bytes }: WaitingMessage): boolean =>
-      sender.id === message.sender.id &&
-      sender.life === message.sender.life &&
-      bytes.length === message.bytes.length &&
-      bytes.every((byte, at) => byte === message.bytes[at]);
-    if (this.messages.some(isSame)) return false;
+    if (this.messages.some((known) => isSameMessage(known, message))) return false;
     this.messages.push(message);
     if (this.messages.length > messagesMax) this.messages.shift();
     return true;
@@ -108,6 +112,8 @@ export class IncomingBlock {
    */
   add(offset: number, bytes: Uint8Array): boolean {
     const part = Math.floor(offset / this.#partBytes);
+    // A late answer to an earlier attempt at this block. The request for a complete part would never be answered.
+    if (part >= this.#next) return false;
     const arrived = this.#arrivedOf[part] ?? 0;
     const end = this.#endOf(part);
     if (bytes.length === 0 || offset !== part * this.#partBytes + arrived || offset + bytes.length > end) return false;
