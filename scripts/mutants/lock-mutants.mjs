@@ -190,4 +190,14 @@ export const lockMutants = [
     ],
     ['coordination', 'lock-batches'],
   ),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/session/session-keeper.ts',
+    [['H119 a process that is behind keeps renewing', 'if (!this.#isGood) this.#stall.suspect();', '', 'stay behind']],
+    ['../tests/integration', 'campaigns/majority'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/session/session-stall.ts',
+    [['H119 a caller that gives up and asks again escapes the stall', 'this.#since = lag.since;', '']],
+    ['paxakos', 'campaigns/laggards'],
+  ),
 ];

@@ -1,5 +1,6 @@
 // `npm run simulate` runs `paxakos simulate`. With `--decorated`, it uses the testbed, and each node has all decorations.
 // With `--decorated --majority`, each node has the defaults of `startNode`. `--master-leases` adds master leases to them.
+// `--laggards` lets the nodes outside the majority stay behind, while all ask for a lock.
 // With `--workload NAME`, three decorated nodes run only this workload.
 // `npm run soak` measures a cluster with a large state. `npm run drill` measures failovers and rolling restarts.
 import { relative } from 'node:path';
@@ -24,15 +25,16 @@ let file = isMajority
   ? new URL('./decorated/majority-simulation.js', import.meta.url)
   : new URL('./decorated/simulation.js', import.meta.url);
 
-if (args.includes('--master-leases')) {
+const majorityModules = { '--master-leases': 'leased-majority', '--laggards': 'laggard' };
+for (const [flag, name] of Object.entries(majorityModules)) {
+  if (!args.includes(flag)) continue;
   if (!isMajority) {
-    console.error(
-      '--master-leases needs --decorated --majority. With --decorated alone, the nodes always have master leases',
-    );
+    const hint = flag === '--laggards' ? '' : '. With --decorated alone, the nodes always have master leases';
+    console.error(`${flag} needs --decorated --majority${hint}`);
     process.exit(2);
   }
-  args = args.filter((arg) => arg !== '--master-leases');
-  file = new URL('./decorated/leased-majority-simulation.js', import.meta.url);
+  args = args.filter((arg) => arg !== flag);
+  file = new URL(`./decorated/${name}-simulation.js`, import.meta.url);
 }
 
 if (args.includes('--workload')) {

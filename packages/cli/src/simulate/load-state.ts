@@ -25,6 +25,7 @@ const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolea
   unchecked: 'object',
   operatorInstallsSnapshots: 'boolean',
   requireUnpromptedLeader: 'boolean',
+  laggards: 'boolean',
   formatVersionMax: 'function',
   release: 'function',
   decorate: 'function',

@@ -131,6 +131,7 @@ class Leaser implements LeaserApi {
         async (waitMs) => (await node.health({ waitMs })).hasQuorum,
         () => host.pace.roundTripMs,
       ),
+      lag: {},
       nextId: () => {
         this.#ids += 1;
         return `${this.#prefix}${this.#ids}`;

@@ -60,9 +60,11 @@ test('RemoteLeaser: ignores a report that a later one has overtaken', async (t) 
   await flushMicrotasks();
   clear();
   await clock.pass(1_100);
-  // The first report shows the cleared token. The second one follows the renewal, which has made the claim again.
-  const [late, current] = control.heldBack;
-  current?.();
+  // The first report shows the cleared token. The second one follows a probe, and the third the entry that has made the claim again.
+  const [late, probed] = control.heldBack;
+  probed?.();
+  await flushMicrotasks();
+  control.heldBack[2]?.();
   const lease = await taking;
   late?.();
   await flushMicrotasks();

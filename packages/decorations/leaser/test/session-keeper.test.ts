@@ -1,6 +1,6 @@
 // Goal: a lease session keeps the order of the calls, and leaves no claim behind, even if appends fail. Method: one lease session. The
 // test decides which entries fail and which are applied.
-import { InvalidError } from '@paxakos/core';
+import { DisorientedError, InvalidError } from '@paxakos/core';
 import { flushMicrotasks } from '@paxakos/testing';
 import test from 'ava';
 import type { LeaseEntry } from '../src/index.ts';
@@ -30,7 +30,7 @@ test('SessionKeeper: claims that are made while an entry is in flight share the 
 
 test('SessionKeeper: claims from a failed append are retried at the next renewal, ahead of newer claims', async (t) => {
   const solo = new SoloSession();
-  solo.errorOf = () => Object.assign(new InvalidError('x', 1, 'y'), { code: 'PAXAKOS_DISORIENTED' });
+  solo.errorOf = () => new DisorientedError('none');
   void solo.take('one');
   await flushMicrotasks();
   void solo.take('two');

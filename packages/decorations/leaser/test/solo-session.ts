@@ -36,6 +36,7 @@ export class SoloSession {
       holder: 'a',
       driftMax: 0.1,
       majority: new MajorityWatch(clock, async () => true),
+      lag: {},
       reportTrouble: () => {},
       nextId: () => `id ${++this.#ids}`,
       table: () => this.table,

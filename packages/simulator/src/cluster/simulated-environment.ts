@@ -71,6 +71,8 @@ export class SimulatedEnvironment {
   violation: Violation | undefined;
   readonly checked: EnvironmentParts['checked'];
   isHealed = false;
+  /** The ids of the nodes that must commit, if only a majority heals. */
+  majority: readonly string[] = [];
   /** Called with each observation, after the checkers. */
   onObservation: ((observation: Observation) => void) | undefined;
   /** The ids in the `members` option with which each node starts. */
@@ -171,6 +173,7 @@ export class SimulatedEnvironment {
       signal: life.signal,
       worldMs: () => this.scheduler.now,
       isHealed: () => this.isHealed,
+      isInMajority: () => this.majority.includes(life.node),
       reportViolation,
       complain: reportViolation,
       count: (branch, times) => {

@@ -57,6 +57,8 @@ export class SimulatedNetwork {
   readonly #links = new Map<string, SimulatedLink>();
   /** The bandwidth limits of individual link directions, in bytes per ms. */
   readonly #bandwidths = new Map<string, number>();
+  /** The additional delays of individual link directions, in ms. */
+  readonly #delays = new Map<string, number>();
   /** The nodes whose frames have a different format version. */
   readonly #otherFormat = new Set<string>();
   weather: Weather;
@@ -119,6 +121,11 @@ export class SimulatedNetwork {
     this.#bandwidths.set(`${from}>${to}`, bytesPerMs);
   }
 
+  /** Delays the frames of one direction of a link by this many ms, until `mendAll` is called. */
+  delay(from: string, to: string, delayMs: number): void {
+    this.#delays.set(`${from}>${to}`, delayMs);
+  }
+
   /** Stamps an unknown format version on all frames to or from this node, until `mendAll` is called. */
   changeFormat(node: string): void {
     this.#otherFormat.add(node);
@@ -128,11 +135,12 @@ export class SimulatedNetwork {
     return this.#otherFormat.has(from) === this.#otherFormat.has(to);
   }
 
-  /** Removes all cuts, per-link losses and limits, and format mismatches. */
+  /** Removes all cuts, per-link losses, limits and delays, and format mismatches. */
   mendAll(): void {
     this.#cuts.clear();
     this.#losses.clear();
     this.#bandwidths.clear();
+    this.#delays.clear();
     this.#otherFormat.clear();
   }
 
@@ -193,7 +201,7 @@ export class SimulatedNetwork {
     if (takesMs === undefined) return onCarry?.(life, to, undefined);
     const copies = duplication > 0 && random.chance(duplication) ? 2 : 1;
     for (let copy = 0; copy < copies; copy += 1) {
-      const delayMs = takesMs + latencyMs + jitterMs * random.next() ** 3;
+      const delayMs = takesMs + latencyMs + jitterMs * random.next() ** 3 + (this.#delays.get(way) ?? 0);
       this.#arriveAfter(flight, delayMs);
       onCarry?.(life, to, delayMs);
     }

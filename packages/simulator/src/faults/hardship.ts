@@ -27,7 +27,7 @@ const networkLoss = 0.05;
 export class Hardship {
   readonly #world: World;
   readonly #random: SeededRandom;
-  readonly #setting: (typeof settings)[number];
+  readonly #setting: (typeof settings)[number] | 'laggards';
   readonly #syncMs: number;
   readonly #roundTripMs: number;
   #texts: string[] = [];
@@ -37,20 +37,25 @@ export class Hardship {
   /** The node whose links lose most of their frames, while all other nodes and links are intact. It must not stay the leader. */
   lossyLeader: Host | undefined;
 
-  constructor(world: World, seed: number) {
+  constructor(world: World, seed: number, hasLaggards: boolean) {
     const random = world.random.fork('hardship');
     this.#world = world;
     this.#random = random;
-    this.#setting = settings[seed % settings.length] ?? 'mixed';
-    const slow = slowParts[seed % slowParts.length];
+    this.#setting = hasLaggards ? 'laggards' : (settings[seed % settings.length] ?? 'mixed');
+    const slow = hasLaggards ? 'nothing' : slowParts[seed % slowParts.length];
     this.#syncMs = slow === 'disks' || slow === 'both' ? random.pick([400, 1_500, 3_000]) : 0;
     this.#roundTripMs = slow === 'links' || slow === 'both' ? random.pick([500, 1_000, 1_500]) : 0;
-    this.needsLeader = this.#setting === 'leader link' || this.strikesLeader || random.chance(0.25);
+    this.needsLeader = this.#setting === 'leader link' || this.strikesLeader || hasLaggards || random.chance(0.25);
   }
 
   /** True if the majority should do without the leader. */
   get strikesLeader(): boolean {
     return this.#setting === 'lossy leader';
+  }
+
+  /** True if the majority should include the leader. A leader is never behind. */
+  get keepsLeader(): boolean {
+    return this.#setting === 'laggards';
   }
 
   /** The time that the slowness adds to one round. */
@@ -68,6 +73,7 @@ export class Hardship {
     if (this.#setting === 'leader link') return this.#cutLeaderLink(majority);
     if (this.#setting === 'lossy leader') return this.#spoilLeaderLinks(others);
     if (this.#setting === 'lossy network') return this.#spoilAllLinks();
+    if (this.#setting === 'laggards') return this.#holdBack(others);
     for (const host of others) this.#strike(host, this.#setting === 'mixed' ? this.#random.pick(fates) : this.#setting);
     // A restart erases all that the nodes have learned about each other.
     if (!this.#random.chance(0.25)) return;
@@ -133,6 +139,22 @@ export class Hardship {
     const { network } = this.#world;
     network.weather = { ...network.weather, loss: networkLoss };
     this.#note('all links are lossy', `all links lose ${networkLoss * 100} %`);
+  }
+
+  #holdBack(others: readonly Host[]): void {
+    const { hosts, network } = this.#world;
+    for (const { id } of others) {
+      const senders = hosts.map((host) => host.id).filter((from) => from !== id);
+      if (this.#random.chance(0.5)) {
+        const delayMs = this.#random.pick([1_000, 2_500, 8_000, 30_000]);
+        for (const from of senders) network.delay(from, id, delayMs);
+        this.#note('another node hears late', `${id} hears everything ${delayMs} ms late`);
+      } else {
+        const bytesPerMs = this.#random.pick([0.1, 0.3, 1, 2]);
+        for (const from of senders) network.limit(from, id, bytesPerMs);
+        this.#note('another node hears slowly', `${id} hears ${bytesPerMs * 1_000} bytes a second`);
+      }
+    }
   }
 
   #strike(host: Host, fate: Fate): void {

@@ -110,6 +110,11 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly heals?: 'all' | 'majority';
   /**
+   * With `heals: 'majority'`, the other nodes reach the majority well, but hear it on slow or late links. So they stay behind.
+   * @defaultValue false
+   */
+  readonly laggards?: boolean;
+  /**
    * The indexes of the planned faults to keep. All other faults are left out.
    * @defaultValue all
    */
@@ -140,6 +145,7 @@ export interface CheckedSimulation {
   readonly codec: Codec | undefined;
   readonly limits: PlanLimits;
   readonly heals: 'all' | 'majority';
+  readonly laggards: boolean;
   readonly nodes: number | undefined;
   readonly keep: readonly number[] | undefined;
   readonly onLine: ((line: string) => void) | undefined;
@@ -196,6 +202,7 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
     },
     nodes,
     heals: checkedHeals(options),
+    laggards: options.laggards ?? false,
     keep: options.keep,
     onLine: options.onLine,
   };

@@ -4,6 +4,7 @@ import type { SeededRandom } from '../engine/seeded-random.ts';
 import { endFaults } from '../faults/end-faults.ts';
 import { Hardship } from '../faults/hardship.ts';
 import type { Nemesis } from '../faults/nemesis.ts';
+import type { CheckedSimulation } from '../options/simulation-options.ts';
 import { MajorityWatch } from './majority-watch.ts';
 
 /** The time within which a cluster without any fault must be founded and have a leader, in simulated milliseconds. */
@@ -18,10 +19,10 @@ export class MajorityPhase {
   readonly #random: SeededRandom;
   readonly #appending = new Set<Host['life']>();
 
-  constructor(world: World, nemesis: Nemesis, seed: number) {
+  constructor(world: World, nemesis: Nemesis, { seed, laggards }: Pick<CheckedSimulation, 'seed' | 'laggards'>) {
     this.#world = world;
     this.#nemesis = nemesis;
-    this.#hardship = new Hardship(world, seed);
+    this.#hardship = new Hardship(world, seed, laggards);
     this.#random = world.random.fork('majority');
   }
 
@@ -32,6 +33,7 @@ export class MajorityPhase {
     // A change of the members that is still under way can outvote the chosen nodes. Another majority then takes their place.
     while (world.violation === undefined) {
       this.#hardship.end();
+      world.majority = [];
       endFaults(world, this.#nemesis);
       if (!(await this.#becomesReady())) return undefined;
       const levelAfterMs = await this.#judge(this.#choose());
@@ -67,6 +69,7 @@ export class MajorityPhase {
     // The last nodes stay. A majority has the most work if it needs those that are furthest behind.
     if (this.#random.chance(0.5)) order.sort((a, b) => b.safelyCommitted - a.safelyCommitted);
     if (this.#hardship.strikesLeader) order.sort((a, b) => Number(b === leader) - Number(a === leader));
+    if (this.#hardship.keepsLeader) order.sort((a, b) => Number(a === leader) - Number(b === leader));
     return order.reduce((chosen, host) => {
       const fewer = chosen.filter((other) => other !== host);
       return incarnations.canCommit(fewer) ? fewer : chosen;
@@ -77,6 +80,7 @@ export class MajorityPhase {
   async #judge(majority: readonly Host[]): Promise<number | undefined> {
     const world = this.#world;
     this.#hardship.begin(majority);
+    world.majority = majority.map(({ id }) => id);
     this.#startProcesses();
     const setting = `the majority is ${majority.map(({ id }) => id).join(', ')}; ${this.#hardship.description}`;
     world.note(`from now on, ${setting}`);

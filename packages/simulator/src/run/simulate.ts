@@ -103,7 +103,7 @@ async function run(
   const { seed } = checked;
   const nemesis = new Nemesis(world, checked.changes);
   const lastPhase =
-    checked.heals === 'all' ? new ConvergencePhase(world, nemesis) : new MajorityPhase(world, nemesis, seed);
+    checked.heals === 'all' ? new ConvergencePhase(world, nemesis) : new MajorityPhase(world, nemesis, checked);
   let levelAfterMs: number | undefined;
   for (const id of world.plan.founders) world.host(id).start();
   if (world.plan.founders.length === 1) world.count('a cluster of one');

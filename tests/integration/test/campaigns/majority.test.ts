@@ -3,6 +3,7 @@
 import { campaign } from '@paxakos/simulator';
 import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
+import { simulation as lagging } from '../../src/decorated/laggard-simulation.ts';
 import { simulation as leased } from '../../src/decorated/leased-majority-simulation.ts';
 import { simulation } from '../../src/decorated/majority-simulation.ts';
 
@@ -55,3 +56,9 @@ for (const [name, options] of Object.entries({ without: simulation, with: leased
     });
     t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
   });
+
+test('H119: members that stay behind do not keep a majority from a lock', async (t) => {
+  t.timeout(600_000);
+  const { failures, unmet } = await campaign({ ...lagging, heals: 'majority', seeds: isVerifying ? 24 : 3 });
+  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+});

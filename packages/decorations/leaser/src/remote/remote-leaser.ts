@@ -7,6 +7,7 @@ import { leaseEnds } from '../session/lease-end.ts';
 import type { LeaseCaller } from '../session/lease-handle.ts';
 import { MajorityWatch } from '../session/majority-watch.ts';
 import type { SessionKeeper } from '../session/session-keeper.ts';
+import type { Lag } from '../session/session-stall.ts';
 import { StopGrace } from '../session/stop-grace.ts';
 import { checkedLabel, labelNote, lifeNote, sessionNote } from '../table/claim-notes.ts';
 import type { LeaseEntry } from '../table/lease-entry.ts';
@@ -24,6 +25,7 @@ export class RemoteLeaser {
   readonly #note: string;
   readonly #grace: StopGrace;
   readonly #majority: MajorityWatch;
+  readonly #lag: Lag = {};
   readonly #format: RemoteFormat = { allowsBatches: false };
   /** The appends that end sessions and have no result yet. */
   readonly #ending = new Set<Promise<unknown>>();
@@ -77,6 +79,7 @@ export class RemoteLeaser {
     const parts = {
       driftMax: driftMaxDefault,
       majority: this.#majority,
+      lag: this.#lag,
       isStopping: () => this.#grace.isOver,
       nextId: () => this.#nextId(),
       onEnd: () => void this.#sessions.delete(durationMs + suffix),

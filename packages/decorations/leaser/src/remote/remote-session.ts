@@ -66,7 +66,7 @@ export class RemoteSession {
     table: RemoteTable,
     format: RemoteFormat,
     durationMs: number,
-    parts: Pick<SessionKeeperParts, 'driftMax' | 'majority' | 'isStopping' | 'nextId' | 'onEnd'>,
+    parts: Pick<SessionKeeperParts, 'driftMax' | 'majority' | 'lag' | 'isStopping' | 'nextId' | 'onEnd'>,
     session: string,
   ) {
     this.#table = table;

@@ -58,15 +58,19 @@ export const leaseEnds: Readonly<
 /** The maximum number of names in one report. */
 const namedMax = 8;
 
-/** Returns the report for leases that were lost together. */
-export function lossTrouble(names: readonly string[], { why, remedy, cause }: LeaseEnd): CommunicatorTrouble {
+/** Returns a text such as `locks "a", "b"`. */
+export function lockList(names: readonly string[]): string {
   const named = names.slice(0, namedMax).map((name) => JSON.stringify(name));
   const more = names.length > namedMax ? ` and ${names.length - namedMax} more` : '';
-  const locks = `${names.length > 1 ? 'locks' : 'lock'} ${named.join(', ')}${more}`;
+  return `${names.length > 1 ? 'locks' : 'lock'} ${named.join(', ')}${more}`;
+}
+
+/** Returns the report for leases that were lost together. */
+export function lossTrouble(names: readonly string[], { why, remedy, cause }: LeaseEnd): CommunicatorTrouble {
   const detail = cause instanceof Error ? ` (${cause.message})` : '';
   return {
     type: 'lost',
     count: names.length,
-    reason: `this process has lost the ${locks}: ${why}${detail}. ${remedy}`,
+    reason: `this process has lost the ${lockList(names)}: ${why}${detail}. ${remedy}`,
   };
 }

@@ -13,6 +13,7 @@ import { type HandleSession, type LeaseCaller, LeaseHandle } from './lease-handl
 import type { MajorityWatch } from './majority-watch.ts';
 import type { OwnEntry } from './own-entry.ts';
 import { ReleaseQueue } from './release-queue.ts';
+import { type Lag, SessionStall } from './session-stall.ts';
 import { SessionValidity } from './session-validity.ts';
 import type { SessionView } from './session-view.ts';
 
@@ -22,6 +23,7 @@ export interface SessionKeeperParts {
   readonly holder: NodeId;
   readonly driftMax: number;
   readonly majority: MajorityWatch;
+  readonly lag: Lag;
   /** Returns an id that no other entry, claim or session has. */
   nextId(this: void): string;
   /** Returns the current table, or `undefined` if the node has no state. */
@@ -61,6 +63,7 @@ export class SessionKeeper implements HandleSession {
   readonly #parts: SessionKeeperParts;
   readonly #retry: RetryPolicy;
   readonly #validity: SessionValidity;
+  readonly #stall: SessionStall;
   /** The holding and waiting claims, keyed by id, in call order. */
   readonly #handles = new Map<string, LeaseHandle>();
   readonly #queue = new ClaimQueue();
@@ -93,6 +96,7 @@ export class SessionKeeper implements HandleSession {
       return code === 'PAXAKOS_OVERLOADED' ? (attempt.random() * durationMs) / 10 : retry(attempt);
     };
     this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
+    this.#stall = new SessionStall(parts.clock, parts.lag);
     const append = (entry: LeaseEntry | LeaseBatchEntry, signal: AbortSignal): Promise<unknown> =>
       parts.append(entry, { retry: this.#retry, signal });
     this.#releases = new ReleaseQueue(parts.clock, durationMs, {
@@ -184,6 +188,7 @@ export class SessionKeeper implements HandleSession {
     }
     if (!this.#isOver) {
       this.#isOver = true;
+      this.#stall.end();
       this.#cancelRenewal();
       this.#cancelExpiry();
       for (const { controller } of this.#renewals) controller?.abort();
@@ -194,6 +199,7 @@ export class SessionKeeper implements HandleSession {
 
   #sendClaims(): void {
     if (this.#queue.size === 0 || this.#taking !== undefined) return;
+    if (this.#stall.isOn) return this.#renewals.length === 0 ? this.#probe() : undefined;
     const claims = this.#queue.next(this.#handles.values());
     const { durationMs, holder, session } = this;
     const id = this.#parts.nextId();
@@ -211,8 +217,10 @@ export class SessionKeeper implements HandleSession {
       // The refused entry has postponed the next renewal, but has renewed nothing.
       this.renew();
     };
-    if (isBatch) this.#releases.sendWith((released) => this.#append(this.#batch(id, released, claims), onFailed));
-    else void this.#append({ id, type: 'lease/take', version: 1, session, holder, durationMs, claims }, onFailed);
+    if (isBatch)
+      this.#releases.sendWith((released) => this.#appendRenewal(this.#batch(id, released, claims), onFailed));
+    else
+      void this.#appendRenewal({ id, type: 'lease/take', version: 1, session, holder, durationMs, claims }, onFailed);
   }
 
   #batch(id: string, released: readonly string[], claims: readonly ClaimRequest[]): LeaseBatchEntry {
@@ -221,23 +229,46 @@ export class SessionKeeper implements HandleSession {
   }
 
   /** A renewal alone is no batch, because its type shows that it changes no claim, and so wakes no watch. */
-  #extend(): void {
-    void this.#append(
-      { id: this.#parts.nextId(), type: 'lease/extend', version: 1, session: this.session },
-      (error) => {
-        if (isPermanent(error)) this.refuseAll(error);
-      },
+  #extension(session: string): LeaseEntry {
+    return { id: this.#parts.nextId(), type: 'lease/extend', version: 1, session };
+  }
+
+  readonly #onExtensionFailed = (error: unknown): void => {
+    if (isPermanent(error)) this.refuseAll(error);
+  };
+
+  /** Extends a session that does not exist. That takes as long as a renewal, but keeps no claim alive. */
+  #probe(): void {
+    const dueAt = this.clock.now() + this.durationMs * (1 - this.#parts.driftMax);
+    void this.#append(this.#extension(this.#parts.nextId()), this.#onExtensionFailed, () => {
+      if (!this.#isOver && this.#stall.isOn && this.clock.now() < dueAt && this.#stall.answered()) this.renew();
+    });
+    const trouble = this.#stall.trouble(this.durationMs, () =>
+      [...this.#handles.values()].flatMap(({ names }) => names),
     );
+    if (trouble !== undefined) this.#parts.reportTrouble(trouble);
+  }
+
+  #appendRenewal(entry: LeaseEntry | LeaseBatchEntry, onFailed: (error: unknown) => void): Promise<unknown> {
+    this.#validity.sending(entry.id);
+    this.#stall.sending(entry.id);
+    return this.#append(entry, (error) => {
+      if (isPermanent(error) || Object(error).effect === 'none') this.#stall.refused(entry.id);
+      onFailed(error);
+    });
   }
 
   /**
-   * Appends an entry that renews the session, and schedules the next renewal. Calls `onFailed` if this
-   * node cannot append or apply the entry. The result need not be awaited.
+   * Appends a renewal or a probe, and schedules the next one. Calls `onFailed` if this node cannot append or apply the entry. The result
+   * need not be awaited.
    */
-  #append(entry: LeaseEntry | LeaseBatchEntry, onFailed: (error: unknown) => void): Promise<unknown> {
+  #append(
+    entry: LeaseEntry | LeaseBatchEntry,
+    onFailed: (error: unknown) => void,
+    onApplied?: () => void,
+  ): Promise<unknown> {
     this.#cancelRenewal();
     this.#cancelRenewal = this.#parts.clock.after(this.#intervalMs, () => this.renew());
-    this.#validity.sending(entry.id);
     const controller = new AbortController();
     const renewal: { controller: AbortController | undefined } = { controller };
     const { signal } = controller;
@@ -248,7 +279,7 @@ export class SessionKeeper implements HandleSession {
         renewal.controller = undefined;
         return commit.applied();
       })
-      .catch((error: unknown) => {
+      .then(onApplied, (error: unknown) => {
         if (signal.aborted || this.#isOver) return;
         this.#lastError = error;
         onFailed(error);
@@ -271,9 +302,11 @@ export class SessionKeeper implements HandleSession {
   renew(): void {
     this.lookAtClock();
     if (this.#handles.size === 0) return;
-    this.#taking = undefined;
-    if (this.#queue.size > 0) this.#sendClaims();
-    else this.#extend();
+    if (!this.#isGood) this.#stall.suspect();
+    if (!this.#stall.isOn) this.#taking = undefined;
+    if (this.#stall.isOn) this.#probe();
+    else if (this.#queue.size > 0) this.#sendClaims();
+    else void this.#appendRenewal(this.#extension(this.session), this.#onExtensionFailed);
     this.#releaseUnused();
     this.#releases.send();
   }
@@ -285,12 +318,15 @@ export class SessionKeeper implements HandleSession {
     const isIgnored = results.length < claims.length;
     const isRenewal = !isIgnored && this.#validity.applied(id);
     if (isRenewal) this.#lastError = undefined;
-    if (isRenewal && !this.#isGood && this.leftMs > 0) {
+    const isInTime = isRenewal && this.leftMs > 0;
+    const hasStalled = isInTime && this.#stall.answered();
+    if (isInTime && !this.#isGood) {
       this.#isGood = true;
       this.#watchExpiry();
       this.#compare(table);
     }
     if (claims.length > 0) this.#onTaken({ id, claims, results }, table);
+    if (hasStalled) this.renew();
   }
 
   #onTaken({ id, claims, results }: OwnEntry, table: SessionView): void {

@@ -1,0 +1,76 @@
+import type { Clock, CommunicatorTrouble } from '@paxakos/core/contracts';
+import { lockList } from './lease-end.ts';
+
+/** What the sessions of one process know about its lag. Without it, a caller that gives up and asks again would escape each stall. */
+export interface Lag {
+  /** The time since which this process has had no answer in time. */
+  since?: number | undefined;
+  isReported?: boolean;
+}
+
+/** A session that ends with an entry that has had no answer for this many milliseconds shows a lag. */
+const lagMsMin = 500;
+
+/**
+ * Notices that the entries of a session may reach the log while this process learns of them too late, for example as it catches up. The
+ * process could then hold a lock without knowing, and each renewal would keep the others waiting (H119). So a *stalled* session renews
+ * nothing, and sends only probes until one is answered in time.
+ */
+export class SessionStall {
+  readonly #clock: Clock;
+  readonly #lag: Lag;
+  /** The last entry that renews the session, until any such entry is answered, or this one is known to have had no effect. */
+  #open: { readonly id: string; readonly since: number } | undefined;
+  #since: number | undefined;
+
+  constructor(clock: Clock, lag: Lag) {
+    this.#clock = clock;
+    this.#lag = lag;
+    this.#since = lag.since;
+  }
+
+  get isOn(): boolean {
+    return this.#since !== undefined;
+  }
+
+  sending(id: string): void {
+    this.#open = { id, since: this.#open?.since ?? this.#clock.now() };
+  }
+
+  /** Called if an entry has certainly not reached the log. */
+  refused(id: string): void {
+    if (this.#open?.id === id) this.#open = undefined;
+  }
+
+  /** Called when a renewal is due, and the session is not valid. */
+  suspect(): void {
+    this.#since ??= this.#open?.since;
+    this.#lag.since ??= this.#since;
+  }
+
+  /** Called for an answer that came in time. Returns true if it ends a stall. */
+  answered(): boolean {
+    const wasOn = this.isOn;
+    this.#open = undefined;
+    this.#since = undefined;
+    this.#lag.since = undefined;
+    if (wasOn) this.#lag.isReported = false;
+    return wasOn;
+  }
+
+  /** Called when the session has no claim left. */
+  end(): void {
+    if (this.#open !== undefined && this.#clock.now() - this.#open.since >= lagMsMin) this.suspect();
+  }
+
+  /** Returns a warning once in each lag, when it has lasted for a duration. */
+  trouble(durationMs: number, names: () => readonly string[]): CommunicatorTrouble | undefined {
+    const ms = Math.round(this.#clock.now() - (this.#since ?? Number.POSITIVE_INFINITY));
+    if (ms < durationMs || this.#lag.isReported) return undefined;
+    this.#lag.isReported = true;
+    const what = `this process waits for the ${lockList(names())}, but has had no answer in time for ${ms} ms`;
+    const why = 'It would not learn of a grant, so it gives up its place in line, and asks again once it gets answers';
+    const remedy = 'Check that it reaches a majority and has caught up, or raise durationMs';
+    return { type: 'warning', reason: `${what}. ${why}. ${remedy}` };
+  }
+}
