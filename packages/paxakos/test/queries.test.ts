@@ -113,6 +113,27 @@ test('watch: slow queries take a fifth of the time, and each gets its turn', asy
   t.deepEqual(watches[19]?.items, [0, 1]);
 });
 
+test('watch: a pause of the process during a query delays no watch further, but a query that stays slow does', async (t) => {
+  let [spentMs, slowRuns] = [0, 0];
+  const { member: slow } = counting(() => {
+    if (slowRuns-- > 0) spentMs += 3_000;
+  });
+  const cluster = new MemberCluster(['a']);
+  const view = cluster.clock.view();
+  await cluster.startAll(slow, { clock: { ...view, now: () => view.now() + spentMs } });
+  const [{ clock }, a] = [cluster, cluster.node('a')];
+  const { items } = collect(a.watch('balance', 'ada'));
+  const payFor = async (runs: number): Promise<number | undefined> => {
+    slowRuns = runs;
+    await clock.run(a.append(pay('ada', 1)));
+    await clock.pass(900);
+    return items.at(-1) as number;
+  };
+  await clock.pass(100);
+  t.deepEqual([await payFor(1), await payFor(0), await payFor(0)], [1, 2, 3]);
+  t.deepEqual([await payFor(10), await payFor(0)], [4, 4]);
+});
+
 test('watch: a member refuses the different watch after 10,000, until one ends', async (t) => {
   const cluster = await new MemberCluster(['a']).startAll(member);
   const [{ clock }, a] = [cluster, cluster.node('a')];

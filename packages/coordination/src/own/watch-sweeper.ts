@@ -3,6 +3,7 @@ import type { QueryWait } from '@paxakos/link';
 import { digestOf } from '../state/bytes-digest.ts';
 import { CombinedState } from '../state/combined-state.ts';
 import type { QueryAnswer } from './query-messages.ts';
+import { WorkTimes } from './work-times.ts';
 
 /** The number of different pairs of a query and an argument that may wait on one member. A further watch fails. */
 const groupsMax = 10_000;
@@ -38,6 +39,7 @@ interface Result {
 
 /** The watches with the same query and argument, which share each run of that query. */
 interface Group {
+  readonly key: string;
   readonly run: (state: unknown) => QueryAnswer;
   readonly waiters: Set<Waiter>;
 }
@@ -57,6 +59,7 @@ export class WatchSweeper {
   readonly #kept = new Map<Group, Result>();
   #keptBytes = 0;
   readonly #timer: DueTimer;
+  readonly #workTimes = new WorkTimes();
   #isChanged = false;
   #pausedUntil = Number.NEGATIVE_INFINITY;
   #unlisten: (() => void) | undefined;
@@ -87,7 +90,7 @@ export class WatchSweeper {
         const problem = `cannot be watched, because the member has ${groupsMax} different watches: end some, or combine them`;
         return { type: 'failure', reason: 'limit', problem };
       }
-      const group = this.#groups.get(key) ?? { run, waiters: new Set() };
+      const group = this.#groups.get(key) ?? { key, run, waiters: new Set() };
       waiter.since = this.#host.node.round;
       group.waiters.add(waiter);
       this.#groups.set(key, group);
@@ -154,17 +157,21 @@ export class WatchSweeper {
     const startedAt = clock.now();
     if (this.#isChanged) for (const group of this.#groups.values()) this.#due.add(group);
     this.#isChanged = false;
+    let lastKey = '';
     const slice = (state: unknown, round: RoundNum): void => {
       if (state instanceof CombinedState) this.#isOfCoordination = (type) => state.coordinates(type);
       for (const group of this.#due) {
         this.#due.delete(group);
+        lastKey = group.key;
         this.#offer(group, state, round);
         if (clock.now() >= startedAt + sliceMs) return;
       }
     };
     // Without a state, nothing is due. The `QueryRunner` lets each watch look again once there is one.
     node.read(slice, { consistency: 'stale' }).catch(() => this.#due.clear());
-    this.#pausedUntil = clock.now() + Math.max((clock.now() - startedAt) * pauseFactor, pauseMsMin);
+    // Whatever makes a slice long happens in its last query.
+    const workMs = this.#workTimes.counted(clock.now() - startedAt, shortened(lastKey));
+    this.#pausedUntil = clock.now() + Math.max(workMs * pauseFactor, pauseMsMin);
   }
 }
 

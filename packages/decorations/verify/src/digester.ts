@@ -2,6 +2,8 @@ import type { DecorationHost, RoundNum } from '@paxakos/core/contracts';
 import { WorkPauses, WorkSlices } from '@paxakos/core/plugin-kit';
 import { type Digest, DigestBuilder } from './digest.ts';
 
+const firstWorkMsMax = 200;
+
 /** The `digest` option, which replaces the digest of the frozen state. */
 type OwnDigest = ((state: never) => string | Uint8Array) | undefined;
 
@@ -30,6 +32,8 @@ export class Digester {
   #next: Job | undefined;
   /** The time that this node spent on the last digest of a large state, excluding pauses, in milliseconds. */
   workMs = 0;
+  /** The time that the last such digest seemed to take. A long one counts only if it recurs: the process may have been paused. */
+  #measuredMs = 0;
 
   constructor(host: DecorationHost, own: OwnDigest) {
     this.#host = host;
@@ -132,7 +136,8 @@ export class Digester {
         if (!done) job.builder.add(value as Uint8Array);
         workMs += clock.now() - before;
         if (done) {
-          this.workMs = workMs;
+          this.workMs = Math.min(workMs, Math.max(this.#measuredMs, firstWorkMsMax));
+          this.#measuredMs = workMs;
           return job.builder.digest;
         }
         await slices.next((value as Uint8Array).length);

@@ -1,6 +1,7 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { type MigrationDigests, migrationDigestsOf } from '../../state/migration.ts';
 import type { VersionedState } from '../../state/versioned-state.ts';
+import { WorkTimes } from '../work-times.ts';
 
 /** A failed migration is tried again after this many milliseconds, because an entry may have mended the state. */
 const retryMs = 5_000;
@@ -13,6 +14,7 @@ export class MigrationTrial {
   #last:
     | { readonly from: number; readonly failure?: string; readonly digests?: MigrationDigests | undefined }
     | undefined;
+  readonly #workTimes = new WorkTimes();
   #restsUntil = Number.NEGATIVE_INFINITY;
 
   constructor(host: DecorationHost) {
@@ -50,7 +52,7 @@ export class MigrationTrial {
           error,
         );
       this.#last = { from, failure };
-      this.#restsUntil = clock.now() + Math.max(retryMs, (clock.now() - begunAt) * restFactor);
+      this.#restsUntil = clock.now() + Math.max(retryMs, this.#workTimes.counted(clock.now() - begunAt) * restFactor);
       return false;
     }
   }

@@ -3,6 +3,7 @@ import { pause } from '@paxakos/core/plugin-kit';
 import { CombinedState } from '../../state/combined-state.ts';
 import { replacing } from '../../state/restore-gate.ts';
 import { type VersionedState, versionedIn } from '../../state/versioned-state.ts';
+import { WorkTimes } from '../work-times.ts';
 
 /** After a copy that has taken a millisecond or more, reads wait this many times as long. So the member has time for its other work. */
 const restFactor = 4;
@@ -10,6 +11,7 @@ const restFactor = 4;
 /** The functions of `node.read` are written for the newest version. Until that is in force, they get a migrated copy of the state. */
 export function newestReads({ clock, node, signal }: DecorationHost, next: ReadFunction): ReadFunction {
   let restsUntil = Number.NEGATIVE_INFINITY;
+  const workTimes = new WorkTimes();
   const copyOf = (state: VersionedState): unknown => {
     const begunAt = clock.now();
     try {
@@ -22,7 +24,10 @@ export function newestReads({ clock, node, signal }: DecorationHost, next: ReadF
         cause,
       });
     } finally {
-      restsUntil = Math.max(restsUntil, clock.now() + Math.floor(clock.now() - begunAt) * restFactor);
+      restsUntil = Math.max(
+        restsUntil,
+        clock.now() + Math.floor(workTimes.counted(clock.now() - begunAt)) * restFactor,
+      );
     }
   };
   const newest = (state: unknown): unknown => {
