@@ -5,11 +5,11 @@ import { startReplica, type ValueSchema } from 'paxakos';
 export async function serveOrders(order: ValueSchema<object>, create: (name: string, address?: string) => object) {
   const { maps } = await startReplica({ storage: 'order-data', maps: { orders: order }, stopOnSignals: true });
 
-  /** Reads an order, and writes it back with these changes. */
+  /** Reads an order, and writes it back with these changes. Without `keepTtl`, an order that expires would stay for ever. */
   const change = (id: string, changes: object) =>
     maps.transaction(({ orders }) => {
       const found = orders.get(id);
-      if (found !== undefined) orders.set(id, { ...found, ...changes });
+      if (found !== undefined) orders.set(id, { ...found, ...changes }, { keepTtl: true });
     });
 
   /** Stores the defaults that reads add. It loses no change that happens meanwhile, and you can repeat it. */

@@ -30,7 +30,9 @@ test('H118: a map gets a field, is rolled back, and renames a field, with old an
   t.deepEqual(await ask(first, 'pay 2'), bob);
 
   await second.end('SIGINT');
+  await folder.shell(`npx paxakos map set orders held '${JSON.stringify(ada)}' --ttl 1h --data order-data`);
   await ask(first, 'backfill');
+  t.regex(await folder.shell('npx paxakos map get orders held --json --data order-data'), /"ttlMs": ?3600000/);
   t.deepEqual([await stored('1'), await stored('2')], [ada, bob]);
 
   const third = await deploy(3);

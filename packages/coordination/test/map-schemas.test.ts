@@ -219,3 +219,67 @@ for (const who of ['client', 'client of 0.5'])
     const peekAndRead = maps.transaction(({ config }) => [config.set('k', order), config.delete('k'), config.get('j')]);
     t.like(await clock.failure(peekAndRead), { code: 'PAXAKOS_FORBIDDEN' });
   });
+
+test('H118: fields stay with their items if the schema both changes and sorts them', async (t) => {
+  const line = item.transform(({ sku, count }) => ({ sku: sku.toUpperCase(), count, total: count * 10 }));
+  const items = z.array(line).transform((all) => all.toSorted((one, other) => one.sku.localeCompare(other.sku)));
+  const { clock, maps, read, store, stored } = await setUp('client', z.object({ items }));
+  const [b, a] = [
+    { sku: 'b', count: 2, gift: 'Bob' },
+    { sku: 'a', count: 1, gift: 'Ann' },
+  ];
+  await store({ items: [b, a] });
+  t.like(await read(), { items: [{ total: 20 }, { total: 10 }] });
+  await clock.run(maps.config.set('k', await read()));
+  t.like(await stored(), {
+    items: [
+      { sku: 'A', gift: 'Ann' },
+      { sku: 'B', gift: 'Bob' },
+    ],
+  });
+});
+
+test('H118: a schema that has thrown once still gives its defaults to a transaction', async (t) => {
+  const schema = z.object({
+    site: z.string().transform((text) => new URL(text).href),
+    tags: z.array(z.string()).default([]),
+  });
+  const { clock, maps, store, warnings } = await setUp('client', schema);
+  await store({ site: 'http://a/' });
+  await store({ site: 'nonsense' }, 'bad');
+  await clock.failure(maps.config.set('k', { site: 'nonsense' }));
+  const both = await clock.run(maps.transaction(({ config }) => [config.get('bad'), config.get('k')]));
+  t.deepEqual([both, warnings], [[{ site: 'nonsense' }, { site: 'http://a/', tags: [] }], []]);
+});
+
+test('H118: a default that follows the clock is left out, however seldom it changes', async (t) => {
+  const clocks = { ms: () => Date.now(), day: () => new Date().toISOString().slice(0, 10) };
+  const { read, store, warnings } = await setUp(
+    'client',
+    z.object({ ms: z.number().default(clocks.ms), day: z.string().default(clocks.day) }),
+  );
+  await store({});
+  t.deepEqual([await read(), warnings.length], [{}, 2]);
+});
+
+test('H118: a read runs an asynchronous check of Zod once, and outlasts its failure', async (t) => {
+  let [checks, isDown] = [0, false];
+  const check = async (): Promise<boolean> => {
+    checks += 1;
+    if (isDown) throw new Error('the database is down');
+    return true;
+  };
+  const { clock, maps, read } = await setUp('client', z.object({ name: z.string().refine(check) }));
+  await clock.run(maps.config.set('k', { name: 'ada' }));
+  [checks, isDown] = [0, true];
+  t.deepEqual([await read(), checks], [{ name: 'ada' }, 1]);
+});
+
+test('H118: the first write warns of a schema that refuses its own output', async (t) => {
+  const { clock, maps, warnings } = await setUp(
+    'client',
+    z.object({ tags: z.string().transform((text) => text.split(',')) }),
+  );
+  await clock.run(maps.config.set('k', { tags: 'a,b' }));
+  t.regex(warnings.join(), /refuses its own output/);
+});

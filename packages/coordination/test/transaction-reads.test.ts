@@ -222,6 +222,42 @@ test('authorize: if it hangs for one change, the others of its turn keep their o
   t.deepEqual(results, { early: 1, slow: 'PAXAKOS_NO_QUORUM', late: 1 });
 });
 
+test('authorize: if it is only slow for many keys, it judges each change once', async (t) => {
+  let verdicts = 0;
+  const { clock, maps } = await setUp('client', ({ key }) => {
+    verdicts += 1;
+    return !key?.startsWith('slow') || new Promise((resolve) => clock.view().after(1_700, () => resolve(true)));
+  });
+  await clock.run(Promise.all(upTo(100).map((at) => maps.stock.set(`${at % 2 ? 'slow' : 'fast'} ${at}`, 1))));
+  t.is(verdicts, 100);
+});
+
+test('authorize: a hang for a key to which the real data does not lead holds no transaction up', async (t) => {
+  const { clock, maps, own } = await setUp('client', ({ key }) => key !== 'k0' || never);
+  await clock.run(Promise.all([own.stock.set('pointer', 1), own.stock.set('k1', 7)]));
+  const following = maps.transaction(({ stock }) => stock.get(`k${stock.get('pointer') ?? 0}`));
+  t.is(await clock.run(following, 1_000), 7);
+});
+
+test('authorize: a transaction commits if it is slow for a key that depends on another one', async (t) => {
+  const { clock, maps } = await setUp(
+    'client',
+    ({ key }) => key !== 'k0' || new Promise((resolve) => clock.view().after(2_000, () => resolve(true))),
+  );
+  const following = maps.transaction(({ stock }) => stock.get(`k${stock.get('pointer') ?? 0}`) ?? 'absent');
+  t.is(await clock.run(following, 5_000), 'absent');
+});
+
+test('H117: a late change in a run that does not count leaves the transaction alone', async (t) => {
+  const { clock, maps, own } = await setUp('client');
+  await clock.run(own.stock.set('k', 1));
+  const reading = maps.transaction(({ stock }) => {
+    if (stock.get('k') === undefined) queueMicrotask(() => void t.throws(() => stock.set('k', 2)));
+    return stock.get('k');
+  });
+  t.is(await clock.run(reading), 1);
+});
+
 test('H117: a client with restricted rights gets no neighbour of its keys', async (t) => {
   const { clock, maps, fill } = await setUp('client', ({ key }) => key !== 'link/39 secret');
   const chain = upTo(40).map((at) => `link/${at}`);

@@ -36,7 +36,7 @@ async function problemOf(name: string, map: ClusterMap, schema: Schema): Promise
   }
   if (refused === 0) return undefined;
   const remedy =
-    'Let the schema accept what it has stored, for example with a default, or set these values again first';
+    'Let the schema accept what it has stored, for example with a default, or set these values again first. A schema that converts its input must accept its own output too';
   return `the schema of map ${showText(name)} refuses ${refused} of ${count} stored values, such as ${first.join(', ')}. ${remedy}`;
 }
 

@@ -8,26 +8,28 @@ export type Verdict = 'allowed' | 'late' | ForbiddenError;
 export const readVerdictsMs = 100;
 
 /**
- * Resolves to the verdict on each part, at most `waitMs` after the first one. So a function that hangs for one call does not hold up the
- * calls that share its request. Rejects if `demand` fails with another error than a refusal.
+ * Resolves to the verdict on each part, at most `waitMs` after the first one, or after the last of the first `awaited` parts. So a function
+ * that hangs for one call does not hold up the calls that share its request. Rejects if `demand` fails with another error than a refusal.
  */
 export function verdictsOn<Part>(
   parts: readonly Part[],
   demand: (part: Part) => Promise<void>,
   clock: Clock,
   waitMs: number,
+  awaited = 0,
 ): Promise<readonly Verdict[]> {
   let cancel: (() => void) | undefined;
   let isOver = false;
   const all = new Promise<readonly Verdict[]>((resolve, reject) => {
     const verdicts = parts.map((): Verdict => 'late');
-    let open = parts.length;
+    let [open, openAwaited] = [parts.length, Math.min(awaited, parts.length)];
     const note = (at: number, verdict: Verdict): void => {
       if (isOver) return;
       verdicts[at] = verdict;
       open -= 1;
+      if (at < awaited) openAwaited -= 1;
       if (open === 0) resolve(verdicts);
-      else if (Number.isFinite(waitMs)) cancel ??= clock.after(waitMs, () => resolve([...verdicts]));
+      else if (openAwaited === 0) cancel ??= clock.after(waitMs, () => resolve([...verdicts]));
     };
     for (const [at, part] of parts.entries())
       demand(part).then(

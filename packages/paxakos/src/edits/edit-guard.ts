@@ -32,7 +32,7 @@ import { attempt, type StateCopies } from './state-copies.ts';
 import { past, present } from './surroundings.ts';
 import { compareLargeThaw, misreadKind, type ThawChange, tryRenamedFields, trySmallThaw } from './thaw-trial.ts';
 import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
-import { fieldsOf, kindOf } from './value-leaves.ts';
+import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
 /** A larger snapshot, with its locks and maps, is stored only as the log grows. */
 const earlyBytesMax = 1024 * 1024;
@@ -167,12 +167,15 @@ export class EditGuard {
       this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
       state = present(() => whole.thaw(wholeBytes));
     }
+    const form = this.#thawChange && attempt(() => formOf(state));
+    // An initial state that contains the time is never the same twice, but it still has none of the stored values.
     this.#isThawedBlank =
-      this.#thawChange !== undefined &&
-      isDeepStrictEqual(
-        attempt(() => whole.encode(formOf(state))),
+      form !== undefined &&
+      (isDeepStrictEqual(
+        attempt(() => whole.encode(form)),
         this.#initial ?? null,
-      );
+      ) ||
+        hasNoLeafOf(form, stored));
     // The entries themselves may change the kind of a state. After a switch, the initial state belongs to an earlier version.
     const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
     if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);

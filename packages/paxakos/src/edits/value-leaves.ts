@@ -91,3 +91,8 @@ export function withLeaf(value: unknown, path: Path, leaf: unknown): unknown {
   else copy.set(key as string, inner);
   return isMap(value) ? frozenMap(copy) : Object.fromEntries(copy);
 }
+
+export function hasNoLeafOf(value: unknown, other: unknown): boolean {
+  for (const leaf of leavesOf(other, 1_000)) if (hasLeaf(value, leaf)) return false;
+  return true;
+}

@@ -228,7 +228,8 @@ test('H108 the rollback after a loss in thaw still names the backup from before 
 
 test('H108 a rollback whose thaw ignores the whole state is refused, and the code that has stored it still starts', async (t) => {
   const renamed: Edit = { parameter: '{ left: free = 100 } = {}', frozen: '{ left: free }' };
-  for (const rollback of [{}, renamed]) {
+  const timed: Edit = { parameter: '{ left: free = 100, at = performance.now() } = {}', frozen: '{ left: free, at }' };
+  for (const rollback of [{}, renamed, timed]) {
     const shop = await new EditedShop(t, { locks: true }).run(withList, 60, 'stop');
     await t.throwsAsync(shop.start(rollback), { ...refused, message: /thaw has lost/ });
     t.deepEqual(await (await shop.start(withList)).query('all'), { free: 40, waiting: [] });

@@ -1,7 +1,6 @@
-import { type AnyLogEntry, type Clock, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
+import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { type ClientAccess, type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../../shared/guard-entries.ts';
-import { verdictsOn } from '../../shared/verdicts.ts';
 import { idOf } from '../../state/key-selection.ts';
 import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../state/map-batch.ts';
 import {
@@ -15,14 +14,13 @@ import {
 } from '../../state/map-entry.ts';
 import { isTransaction } from '../../state/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
+import { ChangeVerdicts } from './change-verdicts.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { runsSchedules } from './room-watch.ts';
 
-/** Once `authorize` has decided on one call of a batch, the member waits this many milliseconds for the others. */
-const changeVerdictsMs = 500;
-
 /** Checks every entry of maps that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
+  const patience = new ChangeVerdicts(store.clock);
   const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
     if (entry.type === 'map/batch' && batchVersionOf(entry.bytes) === jobsVersion && !runsSchedules(host))
       throw new InvalidError(
@@ -30,7 +28,7 @@ export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store
         false,
         'for jobs, start all members with schedules: true, and leave the flag schedules on',
       );
-    if (entry.type === 'map/batch') return checkedBatch(store, entry, caller);
+    if (entry.type === 'map/batch') return checkedBatch(store, entry, caller, patience);
     if (entry.type !== 'map/transact') throw onlyMembers(entry);
     checkRequest(entry, isTransaction(entry));
     if (caller.isRestricted) await demandChange(caller, entry);
@@ -73,9 +71,9 @@ async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
 async function allowedCalls(
   calls: readonly MapCall[],
   caller: ClientCaller,
-  clock: Clock,
+  patience: ChangeVerdicts,
 ): Promise<readonly BatchCall[]> {
-  const verdicts = await verdictsOn(calls, (call) => demandCall(caller, call), clock, changeVerdictsMs);
+  const verdicts = await patience.on(calls, (call) => demandCall(caller, call));
   // After this error, a client of any release sends the halves of its batch in their order. So only the slow call can run out of time.
   if (verdicts.includes('late'))
     throw new InvalidError('entry', undefined, 'send its calls apart', 'has a call for which authorize is slow');
@@ -83,7 +81,12 @@ async function allowedCalls(
   return calls.map((call, at): BatchCall => (verdicts[at] === 'allowed' ? call : 'refused'));
 }
 
-async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> {
+async function checkedBatch(
+  store: LocalMapStore,
+  entry: BatchEntry,
+  caller: ClientCaller,
+  patience: ChangeVerdicts,
+): Promise<AnyLogEntry> {
   const version = batchVersionOf(entry.bytes) ?? 0;
   if (version < batchVersion || version > mapsVersion) throw tooNew(version);
   if (store.allowedUpTo(version) < version) {
@@ -95,7 +98,7 @@ async function checkedBatch(store: LocalMapStore, entry: BatchEntry, caller: Cli
   const calls = decodeBatch(entry.bytes) ?? [];
   checkRequest(entry, calls.length > 0 && !calls.includes('refused'));
   const checked = withOneWish(
-    caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, store.clock) : calls,
+    caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, patience) : calls,
   );
   if (checked.every((call, at) => call === calls[at])) return entry;
   return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;

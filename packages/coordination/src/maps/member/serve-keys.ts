@@ -60,8 +60,8 @@ const viewService = (clock: Clock): ClientService => ({
   isAffectedBy: () => false,
   async authorize(bytes, caller): Promise<JudgedView> {
     const request = checkedView(bytes);
-    const waitMs = request.isShared ? readVerdictsMs : Number.POSITIVE_INFINITY;
-    const verdicts = await verdictsOn(request.keys, (key) => caller.demand([accessTo(key)]), clock, waitMs);
+    const demand = (key: KeyAddress): Promise<void> => caller.demand([accessTo(key)]);
+    const verdicts = await verdictsOn(request.keys, demand, clock, readVerdictsMs, request.awaited);
     const withheld = verdicts.map((each) =>
       each === 'allowed' ? undefined : each === 'late' ? each : { refusal: each.message },
     );

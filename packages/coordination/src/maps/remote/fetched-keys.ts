@@ -30,6 +30,7 @@ export class FetchedKeys {
   /** True once a change by another process has been the only flaw of a run. */
   #wasOvertaken = false;
   #runs = 0;
+  #awaited = 0;
   #aheadBytesLeft = aheadBytesMax;
 
   constructor(fetcher: ViewFetcher, isShared: boolean) {
@@ -62,6 +63,10 @@ export class FetchedKeys {
     // Only a key to which real data leads can be refused: the data of this moment, or that of the run.
     const withheld = slots[flaw]?.withheld ?? (run.moment && assumed[0]?.withheld);
     // After this error, transactions that share their reads go on alone. So only one of them waits or fails.
+    if (withheld === 'late' && !this.#isShared) {
+      this.#awaited = readKeysMax;
+      return false;
+    }
     if (withheld === 'late') throw new ForbiddenError('read a key for which authorize is slow');
     if (withheld !== undefined) throw Object.assign(new ForbiddenError(''), { message: withheld.refusal });
     if (run.moment === undefined || !assumed.every((slot) => slot.moment === now && slot.isLongAbsent)) return false;
@@ -73,7 +78,9 @@ export class FetchedKeys {
 
   async #fetch(keys: readonly Slot[], sure: number, earlier?: Moment, wanted = 0): Promise<Moment> {
     const aheadBytes = this.#runs > refetchedMax ? Math.min(wanted, this.#aheadBytesLeft) : 0;
-    const request = { keys, since: earlier?.version ?? 0, isShared: this.#isShared, aheadBytes };
+    // A key to which only an assumption leads must not hold the transaction up, unless a slow `authorize` has already cost it a run.
+    const awaited = this.#isShared ? 0 : Math.max(sure, this.#awaited);
+    const request = { keys, since: earlier?.version ?? 0, awaited, aheadBytes };
     const { version, results, ahead } = await this.#fetcher.fetch(request, sure);
     const moment = { version };
     for (const item of ahead) {

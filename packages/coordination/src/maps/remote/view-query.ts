@@ -1,5 +1,5 @@
 // The bytes of the service `maps/view`, from which a client's transaction reads many keys at one moment. A request is the version of this
-// format, `since`, `isShared`, `aheadBytes`, and the keys. An answer is the version of the table, the number of further
+// format, `since`, `awaited`, `aheadBytes`, and the keys. An answer is the version of the table, the number of further
 // items, these with their keys, and a result for each of the first keys: a tag, for a
 // refusal its message, and for an item its version, its `ttlMs` or 0, and its value.
 import { readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
@@ -24,8 +24,8 @@ export interface ViewRequest {
   readonly keys: readonly KeyAddress[];
   /** The version of the table at an earlier answer. */
   readonly since: number;
-  /** True if several transactions wait for the answer. The member then leaves out the keys for which `authorize` is slow. */
-  readonly isShared: boolean;
+  /** The member waits for `authorize` on this many of the first keys. It leaves out any other key for which that is slow. */
+  readonly awaited: number;
   /** Asks for this many bytes of the items that follow the first key. A member with `authorize` sends none. */
   readonly aheadBytes: number;
 }
@@ -45,11 +45,11 @@ export interface ViewAnswer {
   readonly ahead: readonly MapItem[];
 }
 
-export function encodeView({ keys, since, isShared, aheadBytes }: ViewRequest): Uint8Array {
+export function encodeView({ keys, since, awaited, aheadBytes }: ViewRequest): Uint8Array {
   const writer = new KeyWriter();
   writer.u8(viewVersion);
   writer.varint(since);
-  writer.u8(Number(isShared));
+  writer.varint(awaited);
   writer.varint(aheadBytes);
   for (const key of keys) writer.key(key);
   return writer.view();
@@ -58,10 +58,10 @@ export function encodeView({ keys, since, isShared, aheadBytes }: ViewRequest): 
 /** Returns `undefined` if the bytes are malformed. */
 export function decodeView(bytes: unknown): ViewRequest | undefined {
   const readRequest = (reader: KeyReader): ViewRequest | undefined => {
-    const [version, since, isShared, aheadBytes] = [reader.u8(), reader.varint(), reader.boolean(), reader.varint()];
+    const [version, since, awaited, aheadBytes] = [reader.u8(), reader.varint(), reader.varint(), reader.varint()];
     const keys: KeyAddress[] = [];
     while (reader.remaining > 0 && keys.length < readKeysMax) keys.push(reader.key());
-    return version === viewVersion && keys.length > 0 ? { keys, since, isShared, aheadBytes } : undefined;
+    return version === viewVersion && keys.length > 0 ? { keys, since, awaited, aheadBytes } : undefined;
   };
   return readItems(bytes, 0, 1, readRequest)?.[0];
 }

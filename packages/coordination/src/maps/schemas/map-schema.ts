@@ -31,6 +31,8 @@ export class MapSchema<Value> {
   readonly #parts: SchemaParts;
   readonly #defaults: ValueDefaults;
   #writes = 0;
+  /** A synchronous schema of Zod that throws returns a promise too. Only one that fulfils proves that a schema is asynchronous. */
+  #hasReturnedPromise = false;
   #isAsync = false;
 
   constructor(schema: ValueSchema<Value>, parts: SchemaParts) {
@@ -49,9 +51,12 @@ export class MapSchema<Value> {
   validate(value: unknown): SchemaResult<Value> | Promise<SchemaResult<Value>> {
     const result = this.#schema['~standard'].validate(value);
     if (!('then' in result)) return result;
-    this.#isAsync = true;
+    this.#hasReturnedPromise = true;
     // The promise may come from another realm, for example in a test runner.
-    return Promise.resolve(result);
+    return Promise.resolve(result).then((outcome) => {
+      this.#isAsync = true;
+      return outcome;
+    });
   }
 
   /** Warns if writing this value back would change it. */
@@ -59,7 +64,11 @@ export class MapSchema<Value> {
     this.#writes += 1;
     if (this.#writes > trialWrites && this.#writes % trialWrites !== 0) return;
     const compare = (output: unknown): void => {
-      if (output === undefined || contentOf(output) === contentOf(this.#parts.decode(bytes))) return;
+      if (output === undefined)
+        return this.#warn(
+          'refuses its own output, so its values get no defaults, cannot be written back, and fail paxakos check: convert the value before set(), and let the schema only check it',
+        );
+      if (contentOf(output) === contentOf(this.#parts.decode(bytes))) return;
       this.#warn(
         'changes its own output, so a value changes again whenever a program reads it and writes it back: convert the value before set(), and let the schema only check it',
       );
@@ -71,7 +80,7 @@ export class MapSchema<Value> {
   read(bytes: Uint8Array): unknown {
     const stored = this.#parts.decode(bytes);
     if (typeof stored !== 'object' || stored === null || withinSchema?.getStore()) return stored;
-    if (this.#isAsync) return this.#readLater(bytes, () => this.#defaults.complete(stored, bytes));
+    if (this.#hasReturnedPromise) return this.#readLater(bytes, () => this.#defaults.complete(stored, bytes));
     const completed = this.#defaults.complete(stored, bytes);
     return completed instanceof Promise ? this.#readLater(bytes, () => completed) : completed;
   }
@@ -81,8 +90,12 @@ export class MapSchema<Value> {
     const stored = this.#parts.decode(bytes);
     if (typeof stored !== 'object' || stored === null) return stored;
     const completed = this.#isAsync ? undefined : this.#defaults.complete(stored, bytes);
-    if (!this.#isAsync) return completed;
-    this.#warn('is asynchronous, so a transaction reads its values without defaults: use a synchronous one');
+    if (!this.#isAsync && !(completed instanceof Promise)) return completed;
+    const warn = (): void => {
+      if (this.#isAsync)
+        this.#warn('is asynchronous, so a transaction reads its values without defaults: use a synchronous one');
+    };
+    void andThen(() => completed, warn);
     return this.#parts.decode(bytes);
   }
 
@@ -100,6 +113,10 @@ export class MapSchema<Value> {
 
   /** The schema gets a copy of its own, which it may change. */
   #outputOf(bytes: Uint8Array): unknown {
+    const { parseAsync } = this.#schema as { readonly parseAsync?: (value: unknown) => Promise<unknown> };
+    // Zod's `validate` first makes a synchronous attempt, and drops its promise. If that rejected, a mere read would end the process.
+    if (this.#isAsync && Object(this.#schema['~standard']).vendor === 'zod' && typeof parseAsync === 'function')
+      return parseAsync.call(this.#schema, this.#parts.decode(bytes)).catch(() => undefined);
     return andThen<SchemaResult<Value>, unknown>(
       () => this.validate(this.#parts.decode(bytes)),
       (result) => (result.issues === undefined ? result.value : undefined),

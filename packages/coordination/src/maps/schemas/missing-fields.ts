@@ -71,9 +71,34 @@ function partnersOf(full: readonly unknown[], other: readonly unknown[]): readon
     if (isSearched) for (const place of free) if (isLike(item, other[place]) && free.delete(place)) return place;
     return undefined;
   });
-  return places.map((place, at) =>
-    place === undefined ? (full.length === other.length && free.has(at) ? other[at] : undefined) : other[place],
-  );
+  if (full.length !== other.length) return places.map((place) => (place === undefined ? undefined : other[place]));
+  // The schema has changed the remaining items, and may have moved them too.
+  const marks = new Map(isSearched ? Array.from(free, (place) => [place, marksOf(other[place])]) : []);
+  return places.map((place, at) => {
+    if (place !== undefined) return other[place];
+    const nearest = isSearched ? nearestOf(marksOf(full[at]), marks, at) : at;
+    marks.delete(nearest);
+    return other[nearest];
+  });
+}
+
+/** Returns the simple values of an item with their paths, in a form that the usual conversions keep. */
+function marksOf(item: unknown, path = '', marks = new Set<string>()): ReadonlySet<string> {
+  if (typeof item !== 'object' || item === null) marks.add(`${path}=${String(item).trim().toLowerCase()}`);
+  else if (path.length < depthMax && !ArrayBuffer.isView(item))
+    for (const [key, value] of Object.entries(item)) marksOf(value, `${path}.${key}`, marks);
+  return marks;
+}
+
+/** Returns the place of the item that shares the most marks. Among equals, that is `at`. */
+function nearestOf(own: ReadonlySet<string>, others: ReadonlyMap<number, ReadonlySet<string>>, at: number): number {
+  let [nearest, most] = [at, -1];
+  for (const [place, marks] of others) {
+    let shared = place === at ? 0.5 : 0;
+    for (const mark of own) if (marks.has(mark)) shared += 1;
+    if (shared > most) [nearest, most] = [place, shared];
+  }
+  return nearest;
 }
 
 /** Returns false if two values differ in a simple value that both have. */

@@ -26,6 +26,25 @@ const placesMax = 64;
 const contentAt = (defaults: Defaults, place: string): string =>
   contentOf(defaults.get(place)?.map(({ value }) => value)) ?? '';
 
+/** More than a year, and another day, hour, minute and second. */
+const earlierMs = 400 * 86_400_000 + 3_661_001;
+
+/** Runs synchronous work at another time. Otherwise, two calls in a row would make a default such as today's date look steady. */
+function muchEarlier<Result>(work: () => Result): Result {
+  const real = globalThis.Date;
+  const now = (): number => real.now() - earlierMs;
+  const date = new Proxy(real, {
+    construct: (_, given) => Reflect.construct(real, given.length === 0 ? [now()] : given),
+    get: (_, name) => (name === 'now' ? now : Reflect.get(real, name)),
+  });
+  Reflect.set(globalThis, 'Date', date);
+  try {
+    return work();
+  } finally {
+    Reflect.set(globalThis, 'Date', real);
+  }
+}
+
 /**
  * Adds the defaults of a schema to the values that were stored before their fields existed. It leaves out a default that differs on each
  * call, such as a new id, because each process and each read would get another value for the same version.
@@ -84,7 +103,7 @@ export class ValueDefaults {
     if (known?.content === content) return fields;
     const sample = known ?? { bytes: bytes.slice(), content };
     return andThen(
-      () => this.#defaultsOf(this.#parts.decode(sample.bytes), sample.bytes),
+      () => muchEarlier(() => this.#defaultsOf(this.#parts.decode(sample.bytes), sample.bytes)),
       (again) => {
         // An asynchronous schema may refuse the sample by now.
         const isSteady = !again.has(place) || contentAt(again, place) === sample.content;

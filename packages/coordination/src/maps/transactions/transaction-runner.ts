@@ -63,11 +63,16 @@ export class TransactionRunner {
     if (typeof fn !== 'function') throw new InvalidError('transaction', fn, 'pass a function that receives the maps');
     checkNames('transaction', options, ['signal']);
     const signal = checkedSignal('transaction', options.signal);
-    const onLateChange = (error: Error): void => {
-      plan.fault ??= error;
+    let latest: MapTransaction | undefined;
+    const draft = (table: DraftView): Draft<Result> => {
+      // Only the run that counts can fail the transaction.
+      const recorded: MapTransaction = new MapTransaction(table, this.#warn, (error) => {
+        if (recorded === latest) plan.fault ??= error;
+      });
+      latest = recorded;
+      delete plan.fault;
+      return this.#draft(fn, recorded);
     };
-    const draft = (table: DraftView): Draft<Result> =>
-      this.#draft(fn, new MapTransaction(table, this.#warn, onLateChange));
     const plan: Plan<Result> = { draft, attemptsMax, signal };
     return this.carryOut(plan);
   }

@@ -1,0 +1,53 @@
+import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
+import { readVerdictsMs, type Verdict, verdictsOn } from '../../shared/verdicts.ts';
+import { idOf } from '../../state/key-selection.ts';
+import type { MapCall } from '../../state/map-entry.ts';
+import { limitsKey } from '../calls/map-limits.ts';
+
+/**
+ * A call is late if `authorize` has not decided on its key for this many milliseconds. After 2 s, a client also sends its batch to another
+ * member, and a refusal would leave it in doubt.
+ */
+const hangMs = 1_400;
+/** The halves of a batch are judged one after the other. So if more keys are late, `authorize` is slow, and a split would multiply that. */
+const hungKeysMax = 8;
+const keysMax = 4_096;
+
+const firstKeyOf = ({ operations, step }: MapCall): string =>
+  idOf(operations[0] ?? (step !== undefined && 'key' in step ? step : limitsKey));
+
+/** Waits for the verdicts on the calls of a batch. The copies and the halves of a batch share the wait for a key. */
+export class ChangeVerdicts {
+  readonly #clock: Clock;
+  readonly #slowSince = new Map<string, number>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  async on(calls: readonly MapCall[], demand: (call: MapCall) => Promise<void>): Promise<readonly Verdict[]> {
+    const slow = this.#slowSince;
+    const demands = calls.map(async (call) => {
+      const error: unknown = await demand(call).catch((thrown: unknown) => thrown);
+      // A request that the client has withdrawn says nothing about its key.
+      if (slow.size > 0 && !isPaxakosError(error, 'PAXAKOS_ABORTED')) slow.delete(firstKeyOf(call));
+      if (error !== undefined) throw error;
+    });
+    const lateKeysOf = (verdicts: readonly Verdict[]): ReadonlySet<string> =>
+      new Set(calls.filter((_, at) => verdicts[at] === 'late').map(firstKeyOf));
+    const within = (waitMs: number, awaited = 0): Promise<readonly Verdict[]> =>
+      verdictsOn(demands, (each) => each, this.#clock, waitMs, awaited);
+    const early = await within(readVerdictsMs);
+    if (!early.includes('late')) return early;
+    const now = this.#clock.now();
+    let first = now;
+    for (const key of lateKeysOf(early)) {
+      const since = slow.get(key) ?? now;
+      slow.set(key, since);
+      first = Math.min(first, since);
+    }
+    for (const oldest of slow.keys()) if (slow.size > keysMax) slow.delete(oldest);
+    const verdicts = first + hangMs > now ? await within(first + hangMs - now) : early;
+    return lateKeysOf(verdicts).size > hungKeysMax ? within(0, calls.length) : verdicts;
+  }
+}
