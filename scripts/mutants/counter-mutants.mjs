@@ -97,8 +97,8 @@ const ofRanges = [
   [
     `${maps}/member/map-guard.ts`,
     'P13 a range deletion or an increment passes without authorize',
-    'demandCall(caller, call),',
-    'demandChange(caller, call),',
+    'demandCall(caller, call))',
+    'demandChange(caller, call))',
   ],
 ];
 

@@ -17,7 +17,7 @@ export const handlerJobMutants = [
     ['a handler loses its job', 'changeJobs(this.#operations,', 'changeJobs(this.#operations.slice(1),'],
   ]),
   ...of('coordination/maps/transactions/with-jobs', simulation, [
-    ['a transaction commits without its job', 'hasSchedules ? write :', 'hasSchedules ? () => void write :'],
+    ['a transaction commits without its job', 'hasSchedules ? change :', 'hasSchedules ? () => void change :'],
   ]),
   ...of(
     'schedules/jobs/job-attempt',

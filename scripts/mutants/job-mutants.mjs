@@ -10,7 +10,7 @@ export const jobMutants = [
     ['H111 the success of an old run deletes a new plan', '?.plan === this.#plan', ''],
     ['H111 the failure of an old run overwrites a new plan', 'record, { if: version })', 'record)'],
     ['H111 a moved job runs beside its old run', 'take(jobLockOf(this.#id)', 'take(jobLockOf(this.#id + this.#plan)'],
-    ['H111 a cancelled job is not aborted', 'by === this.#token', 'true'],
+    ['H111 a cancelled job is not aborted', 'by === this.#own?.token', 'true'],
     ['H111 a job that kills its process takes the others along', 'last.attempt < 2', 'true'],
     ['H111 an outage loses the success of a job', 'while (!this.#owner.ending.aborted)', 'while (false)'],
   ),
@@ -47,5 +47,21 @@ export const jobMutants = [
       ['H111 a job cannot start in a full room', 'bytes <= runBytesMax', 'false'],
     ],
     ['coordination', 'job-room'],
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/jobs/job-calls.ts',
+    [
+      [
+        'H120 a plan revives a cancelled job',
+        "run === undefined || run.state === 'over'",
+        "run?.state !== 'cancelled'",
+      ],
+    ],
+    ['schedules', 'campaigns/job-problems'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/maps/transactions/with-jobs.ts',
+    [['H120 a transaction revives a cancelled job', "write(operation, run?.state === 'planned')", 'write(operation)']],
+    ['schedules', 'campaigns/job-problems'],
   ),
 ];

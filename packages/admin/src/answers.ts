@@ -319,3 +319,10 @@ export interface LogAnswer {
   readonly committed: number;
   readonly isStale: boolean;
 }
+
+/** The answer of `/api/maps/sizes`: the first 10,000 maps. */
+export interface MapSizesAnswer {
+  readonly maps: readonly { readonly name: string; readonly keyCount: number }[];
+  readonly hasMore: boolean;
+  readonly isStale: boolean;
+}

@@ -83,6 +83,8 @@ export interface MapLimitsRequest {
 export interface JobChangeRequest {
   readonly kind: string;
   readonly key: string;
+  /** For `/api/jobs/cancel`: the job must be in this state. */
+  readonly state?: 'waiting' | 'running' | 'failed';
 }
 
 export interface TriggerRequest {

@@ -1,10 +1,14 @@
 // What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. These exports may change in any release.
 
+export { UnrecoverableError } from '@paxakos/errors';
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
+export { type EnclosingRun, runPlannedJob } from './shared/enclosing-locks.ts';
 export { refuseInTransaction } from './shared/running-transaction.ts';
-export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf } from './state/job-plans.ts';
+export { type WarnOnce, warnOnce } from './shared/warn-once.ts';
+export { doubtAboutDate, doubtAboutMs, warnOfDate } from './state/date-doubts.ts';
+export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf, warnOfPlan } from './state/job-plans.ts';
 export { type MapContent, mapsIn, type StoredKey } from './state/map-content.ts';
 export { jobsMap } from './state/map-entry.ts';
 export { recipeCodec } from './state/recipe-codec.ts';

@@ -13,3 +13,4 @@ export { NoAnswerError } from './no-answer-error.ts';
 export { QueryError, type QueryFailure } from './query-error.ts';
 export { StateEditedError } from './state-edited-error.ts';
 export { TransferError } from './transfer-error.ts';
+export { UnrecoverableError } from './unrecoverable-error.ts';

@@ -47,6 +47,7 @@ export {
   type QueryFailure,
   StateEditedError,
   TransferError,
+  UnrecoverableError,
 } from '@paxakos/errors';
 export type { Heartbeats, HeartbeatsOptions } from '@paxakos/heartbeats';
 export type { Leadership, LeadershipOptions } from '@paxakos/leadership';

@@ -1,4 +1,6 @@
+export { UnrecoverableError } from '@paxakos/coordination/jobs';
 export type {
+  CancelJobOptions,
   HandleOptions,
   JobCalls,
   JobKindStatus,

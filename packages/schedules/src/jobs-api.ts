@@ -31,6 +31,11 @@ export interface HandleOptions<Data = unknown>
    */
   readonly interrupted?: 'skip' | 'retry';
   /**
+   * For a run whose key gets a new plan. `'abort'` aborts its signal. `'finish'` lets it end. Either way, the new plan starts after that end.
+   * @defaultValue `'abort'`
+   */
+  readonly replaced?: 'abort' | 'finish';
+  /**
    * The number of attempts after which a job has failed for good, from 1 to 1,000.
    * @defaultValue 10
    */
@@ -64,6 +69,12 @@ export interface JobKindStatus extends Readonly<Record<JobStatus['state'], numbe
   readonly isOverdue: boolean;
 }
 
+/** The options of `cancel`. */
+export interface CancelJobOptions extends SignalOptions {
+  /** Removes the job only if it is in this state. */
+  readonly state?: JobStatus['state'];
+}
+
 /** The options of `jobs`. */
 export interface ListJobsOptions extends SignalOptions {
   /** Selects the jobs in this state. */
@@ -88,8 +99,8 @@ export interface JobCalls {
    * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room, and `AppendError` (`PAXAKOS_UPGRADE`) while a member is too old.
    */
   plan<Data = unknown>(kind: string, key: string, options?: PlanOptions<Data> & SignalOptions): Promise<void>;
-  /** Removes a job in any state, and aborts the signal of its run. Resolves to false if it does not exist. */
-  cancel(kind: string, key: string, options?: SignalOptions): Promise<boolean>;
+  /** Removes a job in any state, and aborts the signal of its run, whose later plans of that key have no effect. Resolves to false if it does not exist. */
+  cancel(kind: string, key: string, options?: CancelJobOptions): Promise<boolean>;
   /**
    * Runs the due jobs of a kind, whichever process has planned them. An error of `handler` causes a `trouble` event, and an outage only
    * delays the jobs. Resolves when `signal` is aborted or the process stops, but not before its runs have ended or are given up.

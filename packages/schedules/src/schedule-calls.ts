@@ -105,6 +105,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
       throw new InvalidError('run: the name', name, 'a process can run up to 12,000 schedules; abort some of them');
     const doubt = dateOf(schedule.timetable) === undefined ? doubtAbout(schedule.timetable) : undefined;
     if (doubt !== undefined) this.#parts.reports.ambiguous(schedule, doubt);
+    this.#parts.reports.doubt(schedule, expression);
     const loop = new ClaimLoop(this.#parts, schedule);
     this.#loops.set(name, loop);
     try {

@@ -22,6 +22,7 @@ import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
 import type { JobCalls, JobKindStatus, SchedulesWithJobs } from './jobs-api.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
+import { JobProblems } from './reports/job-problems.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
 import { statusOf } from './reports/schedule-status.ts';
 import { ScheduleTotals } from './reports/schedule-totals.ts';
@@ -140,7 +141,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
-  const index = new JobIndex(context, wallClock);
+  const index = new JobIndex(context, wallClock, new JobProblems(context));
   indexes.set(data, index);
   watchOverdueWork(context, index, wallClock);
   const isFull = (): Promise<boolean> => host.node.read(isFullForDates, { consistency: 'stale' }).catch(() => false);

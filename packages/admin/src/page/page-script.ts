@@ -58,13 +58,15 @@ function table(labels, rows) {
 `;
 
 const views = String.raw`
-function showSummary({ canLose, clusterId, hasMajority, leader, members, node }, clusterName) {
+function showSummary({ canLose, clusterId, hasMajority, leader, members, node, problems }, clusterName) {
   const voters = members.filter(({ role }) => role !== 'learner');
   const isWhole = members.every(({ isCaughtUp, isVoting, role }) => isCaughtUp && (isVoting || role === 'learner'));
   const margin = 'Can lose ' + canLose + ' more member' + (canLose === 1 ? '' : 's');
+  const stuck = problems.find(({ code }) => ['jobsFailed', 'jobsReplaced', 'workOverdue'].includes(code));
   const [tone, title, detail] =
     clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not founded or joined a cluster yet.']
     : !hasMajority ? ['bad', 'No majority', 'Node ' + node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
+    : isWhole && stuck ? ['warn', stuck.code === 'jobsFailed' ? 'Jobs have failed' : 'Work is stuck', 'All members run, but ' + stuck.message + '.']
     : isWhole && members.length === 1 ? ['good', 'Running on one machine', 'Its only member is up. Take backups, because no other machine has its data.']
     : [isWhole ? 'good' : 'warn', margin, isWhole ? 'All members run and have caught up.' : 'The cluster works, but not all members are ready.'];
   const verdict = h('div.' + tone, h('div', h('h2', title), h('p.soft', detail)));

@@ -57,11 +57,11 @@ const changeRoute = (change: 'cancel' | 'retry'): Route => ({
   method: 'POST',
   path: `/api/jobs/${change}`,
   access: 'token',
-  fields: ['kind', 'key'],
+  fields: change === 'cancel' ? ['kind', 'key', 'state'] : ['kind', 'key'],
   async answer(call): Promise<JobChangeAnswer> {
     const { fields, signal } = call;
     const [kind, key] = [fields.text('kind'), fields.text('key')];
-    return { isChanged: await (await schedulesOf(call))[change](kind, key, { signal }) };
+    return { isChanged: await (await schedulesOf(call))[change](kind, key, { ...fields.some('state'), signal }) };
   },
 });
 

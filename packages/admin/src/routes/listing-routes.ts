@@ -5,9 +5,9 @@ import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
 import { jobOverview, jobRoutes } from './job-routes.ts';
-import { mapSummaries } from './map-summaries.ts';
+import { mapSizes, mapSummaries } from './map-summaries.ts';
 import { scheduleOverview, scheduleRoutes } from './schedule-routes.ts';
-import { plainCluster, plainGroup, plainLock, plainProblem } from './without-values.ts';
+import { jobLockPrefix, plainCluster, plainGroup, plainLock, plainProblem } from './without-values.ts';
 
 interface Range {
   readonly prefix: string;
@@ -38,7 +38,11 @@ export const isStaleNow = async ({ node, signal }: Call): Promise<boolean> =>
 
 function locksOf(call: Call, range: Range, isStale: boolean): Promise<LocksAnswer> {
   return stale(call, (state) => {
-    const { hasMore, locks } = locksIn(state, range, call.node.host.clock);
+    const { hasMore, locks } = locksIn(
+      state,
+      call.hasToken ? range : { ...range, except: jobLockPrefix },
+      call.node.host.clock,
+    );
     const page = boundedPage(locks, range.limit, (lock) => (call.hasToken ? lock : plainLock(lock)));
     return { locks: page.items, hasMore: hasMore || page.hasMore, isStale };
   });
@@ -119,6 +123,12 @@ function listRoute(
 
 export const listingRoutes: readonly Route[] = [
   { method: 'GET', path: '/api/overview', access: 'local', answer: overview },
+  {
+    method: 'GET',
+    path: '/api/maps/sizes',
+    access: 'local',
+    answer: async (call) => mapSizes(call, await isStaleNow(call)),
+  },
   listRoute('locks', rangeFields, locksOf),
   listRoute('elections', rangeFields, electionsOf),
   listRoute('presence', ['after', 'limit'], presenceOf),

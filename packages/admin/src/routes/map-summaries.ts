@@ -1,5 +1,5 @@
 import { deferredMap, type MapOutline, mapNamesIn, mapOutlineIn } from '@paxakos/coordination';
-import type { MapSummaries, MapSummary } from '../answers.ts';
+import type { MapSizesAnswer, MapSummaries, MapSummary } from '../answers.ts';
 import type { Call } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
@@ -38,15 +38,27 @@ async function withValues(call: Call, { first, keyCount, name }: MapOutline): Pr
   return { name, keyCount, first: shown };
 }
 
+function* namesIn(call: Call, state: unknown): Iterable<string> {
+  const own = namesOf(call);
+  yield* own;
+  if (servesOthers(call)) for (const name of mapNamesIn(state)) if (!own.includes(name)) yield name;
+}
+
+/** Lists the maps that the routes can use, also those that only other programs of the machine name. */
+export async function mapSizes(call: Call, isStale: boolean): Promise<MapSizesAnswer> {
+  const look = (state: unknown): MapSizesAnswer['maps'] =>
+    firstNames(namesIn(call, state), namesMax).map((name) => ({
+      name,
+      keyCount: mapOutlineIn(state, name, 0).keyCount,
+    }));
+  const maps = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
+  return { maps, hasMore: maps.length >= namesMax, isStale };
+}
+
 /** Summarises the first of the maps that the routes can use. Keys and values need the token, as they do there. */
 export async function mapSummaries(call: Call, limit: number, isStale: boolean): Promise<MapSummaries> {
-  const own = namesOf(call);
-  function* namesIn(state: unknown): Iterable<string> {
-    yield* own;
-    if (servesOthers(call)) for (const name of mapNamesIn(state)) if (!own.includes(name)) yield name;
-  }
   const look = (state: unknown): MapOutline[] =>
-    firstNames(namesIn(state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
+    firstNames(namesIn(call, state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
   const outlines = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
   const all = await Promise.all(outlines.map((outline) => withValues(call, outline)));
   const { items, hasMore } = boundedPage(all, limit, (summary) => summary);

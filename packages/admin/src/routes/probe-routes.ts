@@ -16,6 +16,7 @@ const warned: ReadonlySet<string> = new Set([
   'statesDiffer',
   'mapsNearlyFull',
   'workOverdue',
+  'jobsFailed',
   'watchesFull',
   'migrationFailed',
 ]);

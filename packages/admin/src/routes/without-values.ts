@@ -1,19 +1,22 @@
 // Removes the application's data from the answers to a request without the token. Names, labels and fencing tokens stay.
-import type { LockClaim, LockStatus, PresenceGroup } from '@paxakos/coordination';
+import { type LockClaim, type LockStatus, type PresenceGroup, reservedNames } from '@paxakos/coordination';
 import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 
 /** The library alone writes the messages with these codes. Any other message may quote an error or a value of the application. */
 const plainCodes: ReadonlySet<string> = new Set(
-  `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes migrationFailed watchesFull
+  `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes migrationFailed watchesFull jobsFailed
   deadlock differs disconnected disoriented dropped lost mapsNearlyFull memberDown noAddress noMajority noStorage notMember notVoting occupied outdated reconnected recovered
   refused slow slowStorage stateEdited statesDiffer stopped stopping stranded unasked unfounded unheard unjoined unreachable workOverdue`.split(
     /\s+/,
   ),
 );
 
+/** The name of such a lock contains the key of a job. */
+export const jobLockPrefix: string = `${reservedNames.schedules.locks.prefix}job/`;
+
 export function plainProblem<Kind extends Problem | RecentProblem>(problem: Kind): Kind {
-  if (plainCodes.has(problem.code.replace(/Ended$/, ''))) return problem;
+  if (plainCodes.has(problem.code.replace(/Ended$/, '')) && !problem.message.includes(jobLockPrefix)) return problem;
   return {
     ...problem,
     message: `a problem of the kind "${problem.code}", whose text needs the token. The log of the node has it`,

@@ -146,3 +146,14 @@ test('page: lists the processes of a single machine, and asks for no token if no
   t.deepEqual(problems, []);
   await saveScreenshots(page, 'machine');
 });
+
+test('the head of the page is not green while a job has failed for good', async (t) => {
+  const node = await startAlone(t);
+  void node.schedules.handle('mail', () => Promise.reject(new Error('no server')));
+  await node.schedules.plan('mail', 'ada');
+  const { page } = await openPage(browser, `${node.admin.url}`);
+  await see(page, '#verdict.warn', '1 job has failed for good');
+  await node.schedules.cancel('mail', 'ada');
+  await see(page, '#verdict.good', 'Running on one machine');
+  t.is(await page.isVisible('#verdict.warn'), false);
+});

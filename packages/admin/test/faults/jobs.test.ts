@@ -1,5 +1,6 @@
 // Goal: an operator sees, retries and cancels jobs, in answers of a bounded size. Method: requests to a real endpoint.
 import test from 'ava';
+import { allRoutes } from '../../src/routes/all-routes.ts';
 import { answerWith, ask, startAlone } from '../admin-cluster.ts';
 
 test('jobs: a failed job shows its key and error only with the token, and can be retried or cancelled', async (t) => {
@@ -44,4 +45,36 @@ test('jobs: a page ends at its limit or at 1 MiB, and the next one continues it'
     [...first.jobs, ...second.jobs].map(({ key }) => key),
     keys,
   );
+});
+
+test('jobs: no route shows the key of a running job without the token, or tells it from another key', async (t) => {
+  const node = await startAlone(t);
+  const hang = ({ signal }: { signal: AbortSignal }) =>
+    new Promise((_, fail) => signal.addEventListener('abort', () => fail(signal.reason)));
+  let runs = 0;
+  void node.schedules.handle('mail', (run) => hang(run).finally(() => (runs += 1)), { graceMs: 0 });
+  await Promise.all(['a', 'z'].map((name) => node.locks.take(name)));
+  for (let plans = 0; plans < 6; plans += 1) {
+    await node.schedules.plan('mail', 'SECRET');
+    await answerWith(node, '/api/jobs/get?kind=mail&key=SECRET', ({ job }) => job.state === 'running');
+  }
+  for (const { name } of await node.locks.list({ prefix: 'paxakos/' })) await node.locks.revoke(name);
+  await answerWith(node, '/api/jobs/get?kind=mail&key=SECRET', ({ job }) => runs === 6 && job.state === 'running');
+  t.regex((await ask(node, '/api/overview')).text, /SECRET/);
+  const open = async (path: string) => await ask(node, path, undefined, {});
+  const paths = allRoutes()
+    .filter(({ method, access }) => method === 'GET' && access !== 'token')
+    .map(({ path }) => path);
+  for (const path of paths) t.notRegex((await open(path)).text, /SECRET/, path);
+  t.like((await open('/api/locks')).json, { locks: { length: 2, 1: { name: 'z' } } });
+  for (const guess of ['mail%0ASEC', 'mail%0AT']) {
+    t.like((await open(`/api/locks?prefix=paxakos/schedule/job/${guess}`)).json, {
+      locks: { length: 0 },
+      hasMore: false,
+    });
+    t.like((await open(`/api/locks?after=paxakos/schedule/job/${guess}&limit=1`)).json, {
+      locks: [{ name: 'z' }],
+      hasMore: false,
+    });
+  }
 });

@@ -16,6 +16,7 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/map/set': 'version',
   '/api/maps/limits': 'keysMax',
   '/api/maps/set-limits': 'keysMax',
+  '/api/maps/sizes': 'maps',
   '/api/query': 'result',
   '/api/recipes': 'recipes',
   '/api/recipes/list': 'items',

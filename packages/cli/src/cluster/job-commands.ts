@@ -5,6 +5,7 @@ import { addName, addSwitch, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
+import type { AdminClient } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
 import { pagesOf } from './pages.ts';
 
@@ -17,8 +18,8 @@ interface JobArguments extends ConnectionArguments {
 
 type Job = JobsAnswer['jobs'][number];
 
-/** `retry --all` sends this many requests at once, so that they share entries. */
-const retriesMax = 16;
+/** `--all` sends this many requests at once, so that they share entries. */
+const requestsMax = 16;
 const pageLengthMax = 500;
 
 /** Adds `paxakos jobs`. */
@@ -34,10 +35,16 @@ export function addJobCommands(program: Command): void {
   addClusterCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
   const again = addClusterCommand(jobs, 'retry <KIND> [KEY]', 'Runs a failed job again').action(retry);
   addSwitch(again, '--all', 'Retry all failed jobs of the kind');
-  addClusterCommand(jobs, 'cancel <KIND> <KEY>', 'Removes a job, also while it runs').action(cancel);
+  const remove = addClusterCommand(jobs, 'cancel <KIND> [KEY]', 'Removes a job, also while it runs').action(cancel);
+  addSwitch(remove, '--all', 'Remove all failed jobs of the kind');
+  addText(
+    remove,
+    '--state <STATE>',
+    'Only if it is waiting, running or failed; with --all, those instead of the failed ones',
+  );
 }
 
-function unknown(what: 'job' | 'failed job', kind: string, key: string): CommandError {
+function unknown(what: string, kind: string, key: string): CommandError {
   const message = `no ${what} of the kind ${showText(kind)} has the key ${showText(key)}: see paxakos jobs list`;
   return new CommandError(message, { exitCode: exitCodes.notFound });
 }
@@ -88,26 +95,46 @@ async function printJob(kind: string, key: string, given: JobArguments): Promise
   print(given, job, [...linesOf([job]), ...(job.data === undefined ? [] : ['', jsonOf(job.data)])]);
 }
 
-async function retry(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
-  if ((key === undefined) !== (given.all === true)) throw new UsageError('pass either the key of a job, or --all');
-  const client = await connect(given);
+function checkChoice(key: string | undefined, { all }: JobArguments): void {
+  if ((key === undefined) !== (all === true)) throw new UsageError('pass either the key of a job, or --all');
+}
+
+/** Changes the jobs of a kind that are in a state. Resolves to the number of those that have changed. */
+async function changeAll(
+  client: AdminClient,
+  selection: { readonly kind: string; readonly state: string },
+  change: (key: string) => Promise<JobChangeAnswer>,
+): Promise<number> {
   let count = 0;
-  const request = async (job: Pick<Job, 'key'>): Promise<void> => {
-    if ((await client.post<JobChangeAnswer>('/api/jobs/retry', { kind, key: job.key })).isChanged) count += 1;
-  };
-  if (key === undefined) {
-    for await (const { jobs } of pagesOf(client, '/api/jobs/list', { kind, state: 'failed' }, lastKeyOf))
-      for (let at = 0; at < jobs.length; at += retriesMax)
-        await Promise.all(jobs.slice(at, at + retriesMax).map(request));
-  } else {
-    await request({ key });
-    if (count === 0) throw unknown('failed job', kind, key);
-  }
+  for await (const { jobs } of pagesOf(client, '/api/jobs/list', selection, lastKeyOf))
+    for (let at = 0; at < jobs.length; at += requestsMax) {
+      const answers = await Promise.all(jobs.slice(at, at + requestsMax).map(({ key }) => change(key)));
+      count += answers.filter(({ isChanged }) => isChanged).length;
+    }
+  return count;
+}
+
+async function retry(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
+  checkChoice(key, given);
+  const client = await connect(given);
+  const change = (each: string): Promise<JobChangeAnswer> => client.post('/api/jobs/retry', { kind, key: each });
+  if (key !== undefined && !(await change(key)).isChanged) throw unknown('failed job', kind, key);
+  const count = key === undefined ? await changeAll(client, { kind, state: 'failed' }, change) : 1;
   print(given, { count }, [`${count} failed ${count === 1 ? 'job' : 'jobs'} will run again`]);
 }
 
-async function cancel(kind: string, key: string, given: JobArguments): Promise<void> {
-  const answer = await (await connect(given)).post<JobChangeAnswer>('/api/jobs/cancel', { kind, key });
-  if (!answer.isChanged) throw unknown('job', kind, key);
+async function cancel(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
+  checkChoice(key, given);
+  const client = await connect(given);
+  // With the state, a job stays that was planned anew after the listing.
+  const state = given.state?.toLowerCase() ?? (key === undefined ? 'failed' : undefined);
+  const change = (each: string): Promise<JobChangeAnswer> =>
+    client.post('/api/jobs/cancel', { kind, key: each, state });
+  if (key === undefined) {
+    const count = await changeAll(client, { kind, state: state as string }, change);
+    return print(given, { count }, [`${count} ${state} ${count === 1 ? 'job is' : 'jobs are'} cancelled`]);
+  }
+  const answer = await change(key);
+  if (!answer.isChanged) throw unknown(state === undefined ? 'job' : `${state} job`, kind, key);
   print(given, answer, ['the job is cancelled']);
 }

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import type { MapGetAnswer, MapListAnswer, MapSetAnswer, WatchLine } from '@paxakos/admin';
+import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapSizesAnswer, WatchLine } from '@paxakos/admin';
 import { longMsMax } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
@@ -33,7 +33,10 @@ export function addMapCommands(program: Command): void {
   );
   set.action(setKey);
   const remove = addClusterCommand(map, 'delete <MAP> <KEY>', 'Deletes a key').action(deleteKey);
-  const list = addClusterCommand(map, 'list <MAP>', 'Lists the keys with their values').action(listKeys);
+  const list = addClusterCommand(map, 'list [MAP]', 'Lists the keys of a map with their values, or else the maps');
+  list.action((name: string | undefined, given: MapArguments) =>
+    name === undefined ? listMaps(given) : listKeys(name, given),
+  );
   const watch = addClusterCommand(map, 'watch <MAP> [KEY]', 'Prints the present values, and then each change').action(
     watchKeys,
   );
@@ -86,6 +89,14 @@ async function deleteKey(map: string, key: string, given: MapArguments): Promise
   });
   print(given, await client.post('/api/map/delete', { map, key, if: condition }), []);
   if (before?.item === null) say(`warning: the map ${showText(map)} had no key ${showText(key)}`);
+}
+
+async function listMaps(given: MapArguments): Promise<void> {
+  if (given.prefix !== undefined) throw new UsageError('--prefix needs a map: pass one that paxakos map list shows');
+  const answer = await (await connect(given)).get<MapSizesAnswer>('/api/maps/sizes');
+  warnIfStale(answer);
+  print(given, answer, tableOf([['MAP', 'KEYS'], ...answer.maps.map(({ name, keyCount }) => [name, `${keyCount}`])]));
+  if (answer.hasMore) say('there are more maps');
 }
 
 async function listKeys(map: string, given: MapArguments): Promise<void> {

@@ -42,9 +42,10 @@ async function remove(name: string, given: ConnectionArguments): Promise<void> {
 
 async function request(control: keyof typeof controls, name: string, given: ConnectionArguments): Promise<void> {
   const client = await connect(given);
-  // The answer is empty, so only the list reveals a mistyped URL.
-  const { schedules } = await client.get<SchedulesAnswer>('/api/schedules');
-  if (!schedules.some((schedule) => schedule.name === name)) throw unknown(name);
+  // The answer is empty, so only a read reveals a mistyped URL.
+  await client.get<HistoryAnswer>('/api/schedules/history', { name }).catch((error: CommandError) => {
+    throw error.code === 'PAXAKOS_INVALID' ? unknown(name) : error;
+  });
   print(given, await client.post(`/api/schedules/${control}`, { name }), [controls[control].done(name)]);
 }
 

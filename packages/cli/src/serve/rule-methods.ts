@@ -22,9 +22,23 @@ const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Ope
   schedules: {
     'run pause resume remove schedule': ['schedule'],
     trigger: ['trigger'],
-    'list history overview listSchedules': ['listSchedules'],
+    'list overview listSchedules': ['listSchedules'],
+    // Whoever may run a schedule may read its record.
+    history: ['listSchedules', 'schedule'],
+    'plan cancel retry': ['plan'],
+    handle: ['handle'],
+    'job jobs jobKinds listJobs': ['listJobs'],
   },
   '': { append: ['append'], 'query watch': ['query'] },
+};
+/** What a rule must allow besides, for a method to work. */
+const needsOf: Readonly<Record<string, readonly Operation[]>> = {
+  'maps.increment': ['read'],
+  'maps.transaction': ['read'],
+  'maps.setLimits': ['read'],
+  'locks.revoke': ['lock', 'readLock'],
+  'schedules.handle': ['plan'],
+  'schedules.retry': ['listJobs'],
 };
 const apis = Object.keys(operationsOf).filter((api) => api !== '');
 
@@ -41,7 +55,11 @@ export function fieldsForMethod(verb: string, text: string): string | undefined 
   const meant = found.length === 0 && api !== undefined && api === owner ? all : found;
   if (meant.length === 0) return undefined;
   const name = /limits?$/i.test(method) ? 'paxakos/limits' : map;
-  const operations = spelled([...new Set(meant.flatMap(([, each]) => each))]);
+  const needed = Object.entries(verb === 'allow' ? needsOf : {}).filter(([each]) => {
+    const [ofApi, ofMethod = ''] = each.split('.');
+    return (api ?? ofApi) === ofApi && wordLike(method, [ofMethod]);
+  });
+  const operations = spelled([...new Set([...meant, ...needed].flatMap(([, each]) => each))]);
   return `"${verb}": ${operations}${name === undefined ? '' : `, "name": ${JSON.stringify(name)}`}`;
 }
 

@@ -1,6 +1,8 @@
 // Goal: each command does to a real cluster what the README says, and answers by its exit code. Method: run the program against `dev`, and
 // against the cluster of the guides.
+import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -41,6 +43,7 @@ test('dev: shows a, b and c, keeps the maps that the shell and clients name, and
   t.true(watch.out.includes(`  ${shown}  {"limit":1}\n`));
   await Promise.all(Array.from({ length: 450 }, (_, at) => client.maps.config.set(`many/${at}`, at)));
   t.is((await cli('map', 'list', 'config', '--prefix', 'many/')).out.trimEnd().split('\n').length, 451);
+  t.regex((await cli('map', 'list')).out, /^MAP +KEYS\nconfig +451\n$/);
   await client.stop();
   dev.process.kill('SIGTERM');
   t.is(await dev.ended(), 0);
@@ -114,6 +117,14 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   t.like(await cli('jobs', 'retry', 'mail', 'a'), { code: 0 });
   t.like(await cli('jobs', 'retry', 'mail', '--all'), { code: 0, out: '2 failed jobs will run again\n' });
   await until('the jobs have run', () => new Set(sent).size === 3);
+  sent = undefined;
+  for (const key of ['a', 'b']) await client.schedules.plan('mail', key);
+  await client.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
+  while (!(await cli('status')).out.includes('a: 2 jobs have failed for good (2 of the kind "mail")'));
+  t.like(await cli('status'), { code: 0 });
+  t.like(await cli('jobs', 'cancel', 'mail'), { code: 2 });
+  t.like(await cli('jobs', 'cancel', 'mail', '--all'), { code: 0, out: '2 failed jobs are cancelled\n' });
+  t.like(await cli('jobs', 'cancel', 'mail', '--all', '--state', 'waiting'), { out: '1 waiting job is cancelled\n' });
 });
 
 test('with a member down, no other one can stop or be removed; without a majority, a backup needs --stale', async (t) => {
@@ -230,4 +241,18 @@ test('locks run: the command and its children have ended before the next holder 
   });
   unaware.process.kill('SIGCONT');
   t.is(await unaware.ended(), 123);
+});
+
+test('schedules: a command for one name does not list the others', async (t) => {
+  const paths: string[] = [];
+  const server = createServer((request, response) => {
+    paths.push(new URL(request.url ?? '', 'http://localhost').pathname);
+    response.setHeader('content-type', 'application/json').end('{"runs":[],"isRemoved":true}');
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.teardown(() => void server.close());
+  const env = { PAXAKOS_URL: `http://127.0.0.1:${Object(server.address()).port}`, PAXAKOS_TOKEN: 'the-admin-token' };
+  for (const command of ['pause', 'resume', 'trigger', 'history', 'remove'])
+    t.like(await ran(t, ['schedules', command, 'report'], { env }), { code: 0 });
+  t.false(paths.includes('/api/schedules'));
 });

@@ -3,6 +3,8 @@ import { checkedLeaseNames, type LeaseCaller, type LeaserApi, type TakeLeaseOpti
 import { type ClusterLink, Probe } from '@paxakos/link';
 import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
 import { warnInTransaction } from '../shared/running-transaction.ts';
+import { type WarnOnce, warnOnce } from '../shared/warn-once.ts';
+import { warnOfDate } from '../state/date-doubts.ts';
 import { isReserved } from '../state/reserved-names.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
 import { holdersOf } from './lock-reads.ts';
@@ -18,13 +20,20 @@ export interface LeaseLocksParts {
 
 type Name = string | readonly string[];
 
+const durationOptions = ['waitMs', 'holdMsMax', 'durationMs'] as const;
+
+export const warningsOf = (link: ClusterLink): WarnOnce =>
+  warnOnce((reason) => link.reportTrouble?.({ type: 'warning', reason }));
+
 /** The locks of a member or a client. */
 export class LeaseLocks implements Locks {
   readonly #parts: LeaseLocksParts;
   readonly #probe: Probe;
+  readonly #warn: WarnOnce;
 
   constructor(parts: LeaseLocksParts) {
     this.#parts = parts;
+    this.#warn = warningsOf(parts.link);
     this.#probe = parts.probe ?? new Probe();
     this.#probe.attachTo(this);
   }
@@ -74,6 +83,7 @@ export class LeaseLocks implements Locks {
   }
 
   #take(name: Name, options: TakeLeaseOptions, isReentrant = false): Promise<Lock> {
+    for (const option of durationOptions) warnOfDate(this.#warn, option, options[option]);
     return this.#observed('take', name, () => this.#acquire(name, options, isReentrant));
   }
 

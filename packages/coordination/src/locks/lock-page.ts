@@ -34,10 +34,15 @@ interface NameIndex {
 const indexes = new WeakMap<LeaseTable, NameIndex>();
 
 /** Returns the first locks that a request selects, in the order of their names. */
-export function lockPage(table: LeaseTable, { prefix, after, limit }: PageRequest, clock: Clock): LockPage {
+export function lockPage(
+  table: LeaseTable,
+  { prefix, after, limit }: PageRequest,
+  clock: Clock,
+  except?: string,
+): LockPage {
   const locks: LockStatus[] = [];
   let claims = 0;
-  for (const name of indexOf(table).names.from(after < prefix ? prefix : `${after}\0`)) {
+  for (const name of namesFrom(indexOf(table).names, after < prefix ? prefix : `${after}\0`, except)) {
     if (!name.startsWith(prefix)) break;
     if (locks.length >= limit || claims >= claimsMax) return { locks, hasMore: true };
     const status = lockStatus(table, name, clock);
@@ -45,6 +50,15 @@ export function lockPage(table: LeaseTable, { prefix, after, limit }: PageReques
     claims += status.holders.length + status.waiters.length;
   }
   return { locks, hasMore: false };
+}
+
+/** Skips the names that begin with `except` in one step. */
+function* namesFrom(names: SortedKeys, first: string, except: string | undefined): Iterable<string> {
+  for (const name of names.from(first)) {
+    if (except !== undefined && name.startsWith(except))
+      return yield* names.from(except.slice(0, -1) + String.fromCharCode(except.charCodeAt(except.length - 1) + 1));
+    yield name;
+  }
 }
 
 /** Yields the locks of the groups whose names come after `after`, in their order. */
@@ -78,11 +92,11 @@ function newIndex(table: LeaseTable): NameIndex {
   return index;
 }
 
-/** Returns a page of the locks in a coordinated state, ordered by name. A page ends early once it has 1,000 holders and waiters. */
+/** Returns a page of the locks in a coordinated state, ordered by name. A page ends early once it has 1,000 holders and waiters. It lacks the locks whose names begin with `except`. */
 export function locksIn(
   state: unknown,
-  range: { readonly prefix: string; readonly after: string; readonly limit: number },
+  range: { readonly prefix: string; readonly after: string; readonly limit: number; readonly except?: string },
   clock: Clock,
 ): { readonly locks: readonly LockStatus[]; readonly hasMore: boolean } {
-  return lockPage(combinedState(state).leases, range, clock);
+  return lockPage(combinedState(state).leases, range, clock, range.except);
 }

@@ -11,6 +11,7 @@ import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { type ClientServices, type ClientsNeeds, Probe } from '@paxakos/link';
 import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
 import { warnInTransaction } from '../shared/running-transaction.ts';
+import { warnOnce } from '../shared/warn-once.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
 import { jobsMap, type MapEntry } from '../state/map-entry.ts';
 import { isLibraryMap } from '../state/map-room.ts';
@@ -144,6 +145,7 @@ export function mapsOver(
   const formats = schemas.map(([name, schema]) => new MapFormat(name, codec, schema, store));
   const pauses = new WorkPauses(store.clock);
   whenAborted(store.closed ?? store.signal, () => pauses.end());
+  const warnOfPlan = warnOnce((reason) => store.warn(reason));
   const transactions = new TransactionRunner(store, writer, pauses, formats);
   const parts = { store, writer, transactions, pauses };
   const isOfLibrary = schemas.some(([name]) => isLibraryMap(name));
@@ -156,7 +158,7 @@ export function mapsOver(
     ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, parts)])),
     transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) => {
       if (!isOfLibrary) warnInTransaction('maps', 'transaction');
-      return transactions.run(withJobs(fn, hasJobs), options);
+      return transactions.run(withJobs(fn, hasJobs, warnOfPlan), options);
     },
   };
   const opener: MapOpener = {

@@ -1,5 +1,6 @@
 // No gate can hold the job of a handler back, because nobody knows of it before its entry has committed. So the member acts afterwards.
 import type { DecorationHost, DecorationProblem } from '@paxakos/core/contracts';
+import { warnOnce } from '../shared/warn-once.ts';
 import { currentState } from '../state/coordinated.ts';
 import { type HandlerJobs, invalidKind } from '../state/handler-jobs.ts';
 import { jobsVersion } from '../state/map-entry.ts';
@@ -8,6 +9,7 @@ import { jobsVersion } from '../state/map-entry.ts';
 export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): void {
   const format = host.format('maps');
   const warn = (reason: string): void => host.reportTrouble({ type: 'warning', reason });
+  const doubt = warnOnce((reason) => void Promise.resolve(reason).then(warn));
   let jobs: HandlerJobs | undefined;
 
   const problem = (): DecorationProblem | undefined => {
@@ -40,6 +42,7 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
     jobs.onFirst = () => void Promise.resolve().then(onFirst);
     jobs.onInvalid = ({ message }) =>
       void Promise.resolve(`a handler's job is invalid, see "paxakos jobs list ${invalidKind}": ${message}`).then(warn);
+    jobs.onDoubt = doubt;
     jobs.onFirst();
   };
   for (const type of ['init', 'install'] as const) host.onEvent(type, follow);

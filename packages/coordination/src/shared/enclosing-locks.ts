@@ -1,12 +1,22 @@
 import type { Lease, LeaseCaller } from '@paxakos/leaser';
 import { type AsyncContext, loadAsyncHooks } from './async-hooks.ts';
 
+/** The run of a planned job, as the calls that its handler makes see it. */
+export interface EnclosingRun {
+  /** The key under which the job is stored. */
+  readonly id: string;
+  readonly token: number;
+  /** `'over'` once the run itself has ended its job, by a `cancel` or a success. `'cancelled'` once it knows that others have. */
+  state: 'planned' | 'over' | 'cancelled';
+}
+
 /** A lock whose function has not ended yet, as the calls that this function makes see it. */
 export interface EnclosingLock {
   /** The locks API that took the lock. Another node or client in this process may belong to another cluster. */
   readonly owner: object;
   readonly lock: Lease;
   readonly limit: number;
+  readonly run?: EnclosingRun | undefined;
   isRunning: boolean;
 }
 
@@ -44,15 +54,25 @@ export function runJobOf<Result>(lock: Lease, job: () => Result | Promise<Result
   return runEnclosed(lock, lock, 1, job);
 }
 
+/** Works like `runJobOf`, for the run of a planned job. */
+export function runPlannedJob<Result>(
+  lock: Lease,
+  run: EnclosingRun | undefined,
+  job: () => Result | Promise<Result>,
+): Promise<Result> {
+  return runEnclosed(lock, lock, 1, job, run);
+}
+
 /** Calls `fn`. Until it has ended, `enclosingLocks` contains the lock for everything that `fn` calls or schedules. */
 export async function runEnclosed<Result>(
   owner: object,
   lock: Lease,
   limit: number,
   fn: (lock: Lease) => Result | Promise<Result>,
+  run?: EnclosingRun,
 ): Promise<Result> {
   if (context === undefined) return fn(lock);
-  const enclosing = { owner, lock, limit, isRunning: true };
+  const enclosing = { owner, lock, limit, run, isRunning: true };
   traced.add(lock);
   running += 1;
   try {

@@ -29,8 +29,11 @@ export class HandlerJobs {
   first: { readonly round: RoundNum; readonly raisesFormat: boolean } | undefined;
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
+  onDoubt: ((topic: string, reason: string) => void) | undefined;
   readonly #maps: MapTable;
-  readonly #planner = jobPlanner((operation) => this.#operations.push(operation));
+  readonly #planner = jobPlanner((operation) => this.#operations.push(operation), {
+    warn: (topic, reason) => this.onDoubt?.(topic, reason),
+  });
   #operations: MapOperation[] = [];
   #isApplying = false;
   /** A node passes the same context with each entry, so one copy serves them all. */

@@ -1,6 +1,7 @@
 // A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
-import { InvalidError } from '@paxakos/core/contracts';
+import { InvalidError, showText } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
+import { doubtAboutDate, type Warn } from './date-doubts.ts';
 import { jobsMap, type MapOperation } from './map-entry.ts';
 import { recipeCodec } from './recipe-codec.ts';
 
@@ -51,15 +52,27 @@ export function jobIdOf(call: string, kind: unknown, key: unknown): string {
   throw new InvalidError(`${call}: the key`, key, 'pass a well-formed string of 1 to 512 characters');
 }
 
-/** Returns the calls that pass their changes to `write`. `runOf` returns the token of a job's run if the calls come from that run. */
-export function jobPlanner(
-  write: (operation: MapOperation) => void,
-  runOf?: (id: string) => number | undefined,
-): JobPlanner {
+/** Where a plan comes from. */
+export interface PlanOrigin {
+  readonly warn: Warn;
+  /** Returns the token of a job's run if the plan comes from that run. */
+  tokenOf?(id: string): number | undefined;
+}
+
+/** Warns of a date that seems to be made from Unix seconds. */
+export function warnOfPlan(warn: Warn, kind: string, { at }: JobPlan): void {
+  const doubt = doubtAboutDate(at);
+  if (doubt !== undefined) warn(kind, `a job of the kind ${showText(kind)} runs at once, because its date ${doubt}`);
+}
+
+/** Returns the calls that pass their changes to `write`. */
+export function jobPlanner(write: (operation: MapOperation) => void, origin?: PlanOrigin): JobPlanner {
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
-      write(operationOf(id, checkedPlan(options, runOf?.(id))));
+      const plan = checkedPlan(options, origin?.tokenOf?.(id));
+      if (origin !== undefined) warnOfPlan(origin.warn, kind, plan);
+      write(operationOf(id, plan));
     },
     cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
   };

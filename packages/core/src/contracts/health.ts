@@ -38,8 +38,11 @@ export interface RecentError {
  * `'mapsNearlyFull'`: the maps use 80 % of a limit. `'migrationFailed'`: `migrate` of the member definition fails.
  * `'stateEdited'`: the application's code treats its stored data differently than before.
  * `'workOverdue'`: no process takes a job or a tick that is due.
+ * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job.
  */
 export type DecorationProblemCode =
+  | 'jobsFailed'
+  | 'jobsReplaced'
   | 'mapsNearlyFull'
   | 'migrationFailed'
   | 'stateEdited'

@@ -8,6 +8,7 @@ import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-argument
 /** The arguments of `handle`, with all defaults filled in. `name` is the kind. */
 export interface Handling extends RunPolicy {
   readonly concurrency: number;
+  readonly replaced: 'abort' | 'finish';
   handler(this: void, run: JobRun): unknown;
 }
 
@@ -18,13 +19,16 @@ export function checkedHandling(kind: string, handler: Handling['handler'], opti
   jobPrefixOf('handle', kind);
   if (typeof handler !== 'function')
     throw new InvalidError('handle: the handler', handler, 'pass a function that receives the run');
-  checkedSignal('handle', options, [...policyNames, 'concurrency', 'schema']);
-  const { concurrency = 16, schema } = options;
+  checkedSignal('handle', options, [...policyNames, 'concurrency', 'schema', 'replaced']);
+  const { concurrency = 16, schema, replaced = 'abort' } = options;
+  if (replaced !== 'abort' && replaced !== 'finish')
+    throw new InvalidError('handle.replaced', replaced, "pass one of 'abort', 'finish'");
   if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function')
     throw new InvalidError('handle.schema', schema, 'pass a schema that implements Standard Schema');
   return {
     ...checkedPolicy('handle', kind, options, { interrupted: 'retry', attemptsMax: 10 }),
     concurrency: checkedInteger('handle.concurrency', concurrency, 1, concurrencyMax),
+    replaced,
     handler:
       schema === undefined ? handler : async (run) => handler({ ...run, data: await checkedData(schema, run.data) }),
   };

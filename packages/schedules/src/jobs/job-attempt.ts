@@ -1,5 +1,5 @@
-import type { ClusterLink, Lock, VersionedMap } from '@paxakos/coordination';
-import { jobLockOf } from '@paxakos/coordination/jobs';
+import type { ClusterLink, Lock, SignalOptions, VersionedMap } from '@paxakos/coordination';
+import { type EnclosingRun, type JobPlan, jobLockOf } from '@paxakos/coordination/jobs';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
@@ -36,6 +36,12 @@ const patienceMs = 300_000;
 export const unlessChanged = <Result>(change: Promise<Result>): Promise<Result | undefined> =>
   change.catch((error: unknown) => (isPaxakosError(error, 'PAXAKOS_MAP_CONFLICT') ? undefined : Promise.reject(error)));
 
+/** What the calls of a handler see of its run. */
+export interface OwnRun extends EnclosingRun {
+  /** Stores a plan for the key of the run, unless the job is cancelled. */
+  replan(plan: JobPlan, options: SignalOptions): Promise<void>;
+}
+
 /**
  * Sees one offered job through: takes the lock of its key, claims it, calls the handler, and records the end. Each write names the version
  * that it replaces, so none of them touches a later plan, or revives a cancelled one.
@@ -51,7 +57,7 @@ export class JobAttempt {
   readonly #id: string;
   readonly #record: JobRecord;
   readonly #plan: number;
-  #token: number | undefined;
+  #own: OwnRun | undefined;
   #isReplaced = false;
 
   constructor(parts: JobParts, owner: AttemptOwner, offer: StoredJob) {
@@ -67,7 +73,8 @@ export class JobAttempt {
   /** Notes that the job was moved or cancelled. `by` is the token of the run that has moved it. */
   replace(plan: number, by: number): void {
     this.seen = plan;
-    if (by === this.#token) return;
+    if (plan === 0 && this.#own?.state === 'planned') this.#own.state = 'cancelled';
+    if (by === this.#own?.token || (plan !== 0 && this.#owner.handling.replaced === 'finish')) return;
     this.#isReplaced = true;
     this.call?.interrupt(Object.assign(new Error('the job was moved or cancelled'), { name: 'AbortError' }));
   }
@@ -108,13 +115,22 @@ export class JobAttempt {
     const { token } = lock;
     const { reached: startedAt } = clusterClock.estimate();
     const overdueAt = startedAt + (overdueMsOf(this.#owner.handling) ?? patienceMs);
-    const record = claimedJob(this.#record, this.#plan, { startedAt, node, token, overdueAt });
-    this.#token = token;
+    const claim = { startedAt, node, token, overdueAt };
+    const record = claimedJob(this.#record, this.#plan, claim, this.#owner.handling.replaced);
+    const known = { version: 0, plans: 0 };
+    const own: OwnRun = {
+      id: this.#id,
+      token,
+      state: 'planned',
+      replan: (plan, options) => this.#replan(own, known, plan, options),
+    };
+    this.#own = own;
     const version = await this.#write(record, this.#offer.version);
     if (version === undefined || this.#isReplaced) return;
     // The handler was never called, so this is no attempt.
     if (!lock.isHeld) return this.#persist(() => this.#write(this.#record, version));
-    const call = this.#start(record.run, lock);
+    known.version = version;
+    const call = this.#start(record.run, lock, own);
     this.call = call;
     const end = await call.outcome;
     this.call = undefined;
@@ -125,14 +141,34 @@ export class JobAttempt {
     );
   }
 
-  #start(run: ClaimedRun, lock: Lock): JobCall {
+  /** Only the log can tell that the job still exists, because a cancellation may be on its way (H120). */
+  async #replan(
+    own: OwnRun,
+    known: { version: number; plans: number },
+    plan: JobPlan,
+    options: SignalOptions,
+  ): Promise<void> {
+    const { jobs } = this.#parts;
+    const number = ++known.plans;
+    // The last of several plans counts.
+    for (let version: number | undefined = known.version; version !== undefined && number === known.plans; ) {
+      if (own.state === 'cancelled') return;
+      const set: { readonly version: number } | undefined = await unlessChanged(
+        jobs.set(this.#id, plan, { if: version, ...options }),
+      );
+      if (set !== undefined) known.version = set.version;
+      version = set === undefined ? (await jobs.get(this.#id, options))?.version : undefined;
+    }
+  }
+
+  #start(run: ClaimedRun, lock: Lock, own: OwnRun): JobCall {
     const { ending, handling } = this.#owner;
     const { key } = this.#offer;
     // The handler gets a copy, because the next attempt must not see what it changes.
     const { data } = recordIn(this.#offer);
     const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) =>
       handling.handler({ kind, key, data, scheduledAt, attempt, token, signal, check });
-    return new JobCall(this.#parts, { key, job, ...handling }, run, lock, ending);
+    return new JobCall(this.#parts, { key, job, run: own, ...handling }, run, lock, ending);
   }
 
   /** Repeats a write through an outage, so that a job that has ended does not run again. */
@@ -149,6 +185,8 @@ export class JobAttempt {
   /** A success ends its plan even if the run was given up meanwhile. */
   async #succeed(version: number): Promise<void> {
     const { jobs } = this.#parts;
+    // A transaction that the handler has not awaited may still plan.
+    if (this.#own?.state === 'planned') this.#own.state = 'over';
     if (await unlessChanged(jobs.delete(this.#id, { if: version }).then(() => true))) return;
     const item = await jobs.get(this.#id);
     if (item !== undefined && (item.value as JobRecord | null)?.plan === this.#plan) await this.#succeed(item.version);

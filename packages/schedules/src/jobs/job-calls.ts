@@ -1,11 +1,18 @@
 import { checkedSignal, type SignalOptions, warnInTransaction } from '@paxakos/coordination';
-import { checkedPlan, enclosingRuns, jobIdOf, jobPrefixOf, refuseInTransaction } from '@paxakos/coordination/jobs';
+import {
+  checkedPlan,
+  enclosingRuns,
+  jobIdOf,
+  jobPrefixOf,
+  refuseInTransaction,
+  warnOfPlan,
+} from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { JobCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
 import { checkedHandling, type Handling } from './handle-arguments.ts';
 import { HandleLoop } from './handle-loop.ts';
-import { type JobParts, unlessChanged } from './job-attempt.ts';
+import { type JobParts, type OwnRun, unlessChanged } from './job-attempt.ts';
 import { jobStatusOf, recordIn, type StoredJob, unreadable } from './job-record.ts';
 import { answerJobsMax } from './job-view.ts';
 
@@ -24,13 +31,25 @@ export function jobCalls(parts: JobParts): JobCalls {
   return {
     plan: outsideTransactions('plan', async (kind, key, options = {}) => {
       const id = jobIdOf('plan', kind, key);
-      const plan = checkedPlan(options, enclosingRuns()(id), ['signal']);
+      const run = enclosingRuns()(id) as OwnRun | undefined;
+      const plan = checkedPlan(options, run?.token, ['signal']);
       const signal = checkedSignal('plan', options, ['at', 'data']);
-      await jobs.set(id, plan, signal && { signal });
+      warnOfPlan(parts.reports.warnOnce, kind, plan);
+      if (run === undefined || run.state === 'over') await jobs.set(id, plan, signal && { signal });
+      else await run.replan(plan, signal ? { signal } : {});
     }),
-    cancel: outsideTransactions('cancel', async (kind, key, options = {}) => {
+    cancel: outsideTransactions('cancel', async (kind, key, given = {}) => {
       const id = jobIdOf('cancel', kind, key);
-      checkedSignal('cancel', options);
+      checkedSignal('cancel', given, ['state']);
+      const { state, ...options } = given;
+      checkState('cancel', state);
+      const run = enclosingRuns()(id);
+      if (run?.state === 'planned') run.state = 'over';
+      if (state !== undefined) {
+        const job = await find('cancel', kind, key, options);
+        if (job?.state !== state) return false;
+        return (await unlessChanged(jobs.delete(id, { if: job.version, ...options }).then(() => true))) ?? false;
+      }
       // The first change only tells whether the job exists: version 0 means absent. With a read, a later `plan` could overtake this call.
       const isAbsent = unlessChanged(jobs.delete(id, { if: 0, ...options }).then(() => true));
       return !(await Promise.all([isAbsent, jobs.delete(id, options)]))[0];
@@ -95,6 +114,7 @@ async function handle(parts: JobParts, loops: Map<string, HandleLoop>, handling:
       concurrency,
       'all kinds of a process can have 8,192 together; lower some of them',
     );
+  parts.reports.doubt(handling);
   const loop = new HandleLoop(parts, handling);
   loops.set(kind, loop);
   try {
@@ -104,12 +124,16 @@ async function handle(parts: JobParts, loops: Map<string, HandleLoop>, handling:
   }
 }
 
+function checkState(call: string, state: string | undefined): void {
+  if (![undefined, 'waiting', 'running', 'failed'].includes(state))
+    throw new InvalidError(`${call}.state`, state, "pass one of 'waiting', 'running', 'failed'");
+}
+
 async function list(parts: JobParts, kind: string, options: ListJobsOptions): Promise<readonly JobStatus[]> {
   jobPrefixOf('jobs', kind);
   const signal = checkedSignal('jobs', options, ['state', 'after', 'limit']);
   const { state, after = '', limit = 100 } = options;
-  if (![undefined, 'waiting', 'running', 'failed'].includes(state))
-    throw new InvalidError('jobs.state', state, "pass one of 'waiting', 'running', 'failed'");
+  checkState('jobs', state);
   if (typeof after !== 'string')
     throw new InvalidError('jobs.after', after, 'pass the key of the last job that you have');
   checkedInteger('jobs.limit', limit, 1, 1_000);

@@ -1,6 +1,7 @@
 import type { MemberContext, QueryWait } from '@paxakos/coordination';
 import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
+import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import { JobLine } from './job-line.ts';
 import { recordIn } from './job-record.ts';
@@ -19,6 +20,7 @@ const noticeMs = 5_000;
 export class JobIndex {
   readonly #context: MemberContext;
   readonly #wallClock: () => number;
+  readonly #problems: JobProblems;
   readonly #lines = new Map<string, JobLine>();
   #kinds = new SortedKeys();
   /** The open queries by their kind. */
@@ -29,7 +31,8 @@ export class JobIndex {
   /** The load that is in progress. */
   #load: { after: string } | undefined;
 
-  constructor(context: MemberContext, wallClock: () => number) {
+  constructor(context: MemberContext, wallClock: () => number, problems: JobProblems) {
+    this.#problems = problems;
     this.#context = context;
     this.#wallClock = wallClock;
   }
@@ -82,6 +85,7 @@ export class JobIndex {
     const load = { after: '' };
     this.#load = load;
     this.#lines.clear();
+    this.#problems.clear();
     this.#kinds = new SortedKeys();
     while (this.#loadSlice(maps, load)) {
       await pause(clock, 0, host.signal);
@@ -113,10 +117,12 @@ export class JobIndex {
     if (end < 0) return '';
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
     const line = this.#lines.get(kind) ?? this.#open(kind);
-    if (line.byKey.get(key)?.token !== undefined) line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
+    const before = line.byKey.get(key);
+    if (before?.token !== undefined) line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
     line.delete(key);
     if (change.value !== undefined) line.add(key, change.version, recordIn(change), this.#wallClock());
     else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);
+    this.#problems.note(kind, line, before, line.byKey.get(key));
     return kind;
   }
 

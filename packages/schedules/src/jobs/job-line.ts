@@ -8,6 +8,8 @@ export interface LinedJob {
   readonly by: number | undefined;
   /** The token of its run, whose process may be dead. */
   readonly token: number | undefined;
+  /** True if a new plan aborts that run. */
+  readonly isAbortable: boolean;
   readonly part: 'dated' | 'undated' | 'failed';
   /** For a job without a date, the time at which this member first saw it. */
   readonly dueAt: number;
@@ -46,7 +48,17 @@ export class JobLine {
     const part = error !== undefined ? 'failed' : dueAt === undefined ? 'undated' : 'dated';
     const order = part === 'failed' ? key : [digitsOf(dueAt ?? 0), digitsOf(version)].join('');
     const offeredAt = Number.NEGATIVE_INFINITY;
-    const job: LinedJob = { key, plan, by, token: run?.token, part, dueAt: dueAt ?? now, order, offeredAt };
+    const job: LinedJob = {
+      key,
+      plan,
+      by,
+      token: run?.token,
+      isAbortable: run !== undefined && !record.finishes,
+      part,
+      dueAt: dueAt ?? now,
+      order,
+      offeredAt,
+    };
     this.byKey.set(key, job);
     this.#parts[part].add(job);
     if (part === 'failed') this.failedCount += 1;

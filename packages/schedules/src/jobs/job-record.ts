@@ -1,6 +1,6 @@
 // What the cluster stores for a job, and how runs change it. The functions are pure.
 import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination/jobs';
-import type { JobStatus } from '../jobs-api.ts';
+import type { HandleOptions, JobStatus } from '../jobs-api.ts';
 import { nextAttemptOf } from '../record/run-transitions.ts';
 import { type ClaimedRun, isClaimed, isoOf, isTime, type RunEnd } from '../record/schedule-record.ts';
 import { resultOf, runStatusOf } from '../reports/schedule-status.ts';
@@ -11,6 +11,8 @@ export interface JobRecord extends JobPlan {
   /** The version that the plan had before its first claim. It tells this plan from later ones with the same key. */
   readonly plan?: number;
   readonly run?: ClaimedRun | undefined;
+  /** True if the run goes on after a new plan. */
+  readonly finishes?: true | undefined;
   readonly last?: ClaimedRun & RunEnd;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number | undefined;
@@ -44,10 +46,11 @@ export function claimedJob(
   record: JobRecord,
   plan: number,
   claim: Pick<ClaimedRun, 'startedAt' | 'node' | 'token' | 'overdueAt'>,
+  replaced?: HandleOptions['replaced'],
 ): JobRecord & { readonly run: ClaimedRun } {
   const { at = claim.startedAt, last } = record;
   const run = { scheduledAt: at, attempt: (last?.attempt ?? 0) + 1, isTriggered: false, lane: 0, ...claim };
-  return { ...record, at, plan, run };
+  return { ...record, at, plan, run, finishes: replaced === 'finish' || undefined };
 }
 
 /** Returns the record after a run that has not succeeded. */

@@ -46,7 +46,7 @@ export function nextAttemptOf(
   const same = { scheduledAt, attempt, isTriggered, firstStartedAt };
   if (end === 'unstarted') return same;
   if (end.outcome === 'succeeded' || schedule[end.outcome] !== 'retry') return undefined;
-  if (attempt >= schedule.attemptsMax) return undefined;
+  if (attempt >= schedule.attemptsMax || end.isUnrecoverable) return undefined;
   const next = { ...same, attempt: attempt + 1 };
   if (end.outcome === 'interrupted') return next;
   // Only after a failure: an outage may follow an interruption, and `missed` decides about its ticks.

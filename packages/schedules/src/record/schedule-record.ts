@@ -23,7 +23,7 @@ export interface ClaimedRun extends WaitingRun {
   readonly isFinal?: boolean;
 }
 
-export type RunEnd = Pick<RunResult, 'outcome' | 'durationMs' | 'error'>;
+export type RunEnd = Pick<RunResult, 'outcome' | 'durationMs' | 'error'> & { readonly isUnrecoverable?: true };
 
 /** The end of a run whose process has lost its lock without a word. */
 export const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };

@@ -1,3 +1,4 @@
+import { doubtAboutDate, doubtAboutMs, type WarnOnce, warnOfDate, warnOnce } from '@paxakos/coordination/jobs';
 import { type CommunicatorTrouble, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { repeats } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, isoOf, type RunEnd, type ScheduleRecord } from '../record/schedule-record.ts';
@@ -9,10 +10,12 @@ const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
 /** Turns what goes wrong in the schedules of one process into `trouble` events. */
 export class ScheduleReports {
+  readonly warnOnce: WarnOnce;
   readonly #reportTrouble: (trouble: CommunicatorTrouble) => void;
 
   constructor(reportTrouble: (trouble: CommunicatorTrouble) => void) {
     this.#reportTrouble = reportTrouble;
+    this.warnOnce = warnOnce((reason) => reportTrouble({ type: 'warning', reason }));
   }
 
   /** Reports a change that this process has made to a record. */
@@ -38,6 +41,18 @@ export class ScheduleReports {
       record === undefined ? 'it is more than 7 days ago' : 'that or a later date has run, or it is too old';
     const remedy = 'Pass a later date, or delete the call';
     this.#warn(policy, `ignores the date ${policy.timetable.expression}, because ${cause}. It may have run. ${remedy}`);
+  }
+
+  /** Warns of the numbers and dates in a call that seem to be meant otherwise. */
+  doubt(policy: RunPolicy & Partial<Schedule>, expression?: unknown): void {
+    for (const option of ['timeoutMs', 'lateMs'] as const)
+      warnOfDate(this.warnOnce, `${policy.call}.${option}`, policy[option]);
+    const ofInterval = doubtAboutMs(expression);
+    const remedy = `To run once at that date, pass new Date(${String(expression)} * 1000)`;
+    if (ofInterval !== undefined)
+      this.#warn(policy, `repeats every ${String(expression)} ms, which ${ofInterval}. ${remedy}`);
+    const ofDate = typeof expression === 'object' ? doubtAboutDate(Number(expression)) : undefined;
+    if (ofDate !== undefined) this.#warn(policy, `has a date that ${ofDate}`);
   }
 
   ambiguous(policy: RunPolicy, doubt: string): void {
@@ -66,9 +81,18 @@ export class ScheduleReports {
     this.#warn(policy, `was interrupted on ${JSON.stringify(node)}, and repeats that job`, true);
   }
 
-  givenUp(policy: RunPolicy, key: string, { attempt }: ClaimedRun, { outcome }: RunEnd, error: string): void {
+  givenUp(
+    policy: RunPolicy,
+    key: string,
+    { attempt }: ClaimedRun,
+    { outcome, isUnrecoverable }: RunEnd,
+    error: string,
+  ): void {
     const option = outcome === 'failed' ? 'failed' : 'interrupted';
-    const hint = policy[option] === 'skip' ? `. For further attempts, pass ${option}: 'retry' to handle()` : '';
+    const hint =
+      policy[option] === 'skip' && !isUnrecoverable
+        ? `. For further attempts, pass ${option}: 'retry' to handle()`
+        : '';
     const remedy = `It stays in schedules.jobs() until you retry or cancel it${hint}`;
     this.#warn(policy, `gives up the job ${showText(key)} after attempt ${attempt} (${error}). ${remedy}`);
   }

@@ -1,4 +1,5 @@
-import { type Lock, type Probe, type RecipeContext, runJobOf } from '@paxakos/coordination';
+import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
+import { runPlannedJob } from '@paxakos/coordination/jobs';
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
@@ -77,20 +78,26 @@ export class JobCall {
     };
     try {
       const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
-      await probe.observe({ type: 'run', ...given }, () => runJobOf(this.#lock, () => job(given)));
+      await probe.observe({ type: 'run', ...given }, () => runPlannedJob(this.#lock, this.#task.run, () => job(given)));
       return this.#conclude('succeeded', null);
     } catch (error) {
       const { isHeld } = this.#lock;
       const isExpected = signal.aborted && (error === signal.reason || isInterruption(error));
       if (!isExpected) reports.jobFailed(this.#task, error);
+      if (isPaxakosError(error, 'PAXAKOS_UNRECOVERABLE')) return this.#conclude('failed', textOf(error), true);
       if (this.#timeout !== undefined) return this.#conclude('failed', textOf(this.#timeout));
       return this.#conclude(isHeld && !signal.aborted ? 'failed' : 'interrupted', textOf(error));
     }
   }
 
-  #conclude(outcome: RunEnd['outcome'], error: string | null): RunEnd {
+  #conclude(outcome: RunEnd['outcome'], error: string | null, isUnrecoverable = false): RunEnd {
     const { record, reports } = this.#parts;
-    const end = { outcome, durationMs: Math.round(this.#elapsedMs), error };
+    const end = {
+      outcome,
+      durationMs: Math.round(this.#elapsedMs),
+      error,
+      ...(isUnrecoverable && { isUnrecoverable }),
+    };
     const settle = this.#settle;
     if (settle === undefined) return end;
     this.#settle = undefined;

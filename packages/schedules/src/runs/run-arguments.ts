@@ -1,4 +1,5 @@
 import { checkedSignal } from '@paxakos/coordination';
+import type { EnclosingRun } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
 import type { ScheduledJob, ScheduleOptions } from '../schedules-api.ts';
@@ -18,10 +19,11 @@ export interface RunPolicy
   readonly origin: Error;
 }
 
-/** What a run calls. Only a planned job has a key. */
+/** What a run calls. Only a planned job has `key` and `run`. */
 export interface Task extends RunPolicy {
   readonly job: ScheduledJob;
   readonly key?: string;
+  readonly run?: EnclosingRun;
 }
 
 /** The arguments of `run`, with all defaults filled in. */

@@ -77,6 +77,7 @@ export class ScheduleCluster extends RunningCluster<
   /** The time of the world when the virtual clock was 0. */
   originMs = epochMs;
   clientsOptions: ClientsOptions = {};
+  readonly clients = new Map<string, Pick<ReturnType<ScheduleCluster['node']>, 'on'>>();
   readonly #disks = new Map<string, TestDisk>();
   readonly #processes = new Map<string, Worker>();
 
@@ -112,7 +113,7 @@ export class ScheduleCluster extends RunningCluster<
 
   readonly #onTrouble = ({ trouble }: { readonly trouble: CommunicatorTrouble }): void => {
     if ('error' in trouble) this.errors.push(trouble.error);
-    if (/schedule|jobs/i.test(trouble.reason ?? '')) this.warnings.push(trouble.reason as string);
+    if (/schedule|jobs|the job/i.test(trouble.reason ?? '')) this.warnings.push(trouble.reason as string);
   };
 
   override async start(id: string, { without, ...options }: Given = {}) {
@@ -161,6 +162,7 @@ export class ScheduleCluster extends RunningCluster<
       const options = { id, members: this.founders, locks: { durationMs }, maps: { holds: true } as const, ...parts };
       const client = await this.clock.run(connectCoordinated(options, [schedules()]));
       client.on('trouble', this.#onTrouble);
+      this.clients.set(id, client as never);
       const kill = (): void => {
         view.kill();
         void transport.close();

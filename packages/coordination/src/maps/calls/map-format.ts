@@ -4,6 +4,7 @@ import { andThen } from '../../shared/in-order.ts';
 import { plainCopyOf } from '../../shared/plain-values.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
 import { writesJsonNumbers } from '../../state/counter-bytes.ts';
+import { warnOfDate } from '../../state/date-doubts.ts';
 import type { CallOperation, Increment, MapChange, MapCondition, MapItem } from '../../state/map-entry.ts';
 import { keyLengthMax, valueBytesMax } from '../../state/map-table.ts';
 import type { MapStore } from '../map-store.ts';
@@ -19,11 +20,6 @@ type FormatHost = Pick<MapStore, 'clock' | 'warn'>;
 
 /** Returns the value that a key has before a change. */
 type ReadStored = () => Uint8Array | undefined | Promise<Uint8Array | undefined>;
-
-const yearMs = 365 * 86_400_000;
-
-/** True for a result of `Date.now()` from 2023 to 2049, unless it is a whole number of years. */
-const isLikeDate = (ms: number): boolean => ms > 1.7e12 && ms < 2.5e12 && ms % yearMs !== 0;
 
 /** Checks the keys and values of one map, and converts its values to bytes and back. */
 export class MapFormat<Value> {
@@ -45,13 +41,8 @@ export class MapFormat<Value> {
 
   /** Returns the lifetime that the options of a call ask for. Throws an `InvalidError` if it is invalid. */
   checkedExpiry(call: string, { ttlMs, keepTtl = false }: Pick<SetOptions, 'ttlMs' | 'keepTtl'>): Expiry {
-    if (ttlMs !== undefined && isLikeDate(checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax))) {
-      const readings = `counts as ${Math.round(ttlMs / yearMs)} years, and not as the date ${new Date(ttlMs).toISOString()}`;
-      this.#warn(
-        'ttlMs',
-        `${call}.ttlMs is ${ttlMs} in map ${this.name}, which ${readings}: for that date, subtract Date.now()`,
-      );
-    }
+    if (ttlMs !== undefined)
+      warnOfDate(this.#warn, `${call}.ttlMs`, checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax), ` in map ${this.name}`);
     if (typeof keepTtl !== 'boolean') throw new InvalidError(`${call}.keepTtl`, keepTtl, 'pass true or false');
     return { ttlMs, keepTtl };
   }

@@ -1,27 +1,39 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { enclosingLocks } from '../../shared/enclosing-locks.ts';
+import { type EnclosingRun, enclosingLocks } from '../../shared/enclosing-locks.ts';
+import type { WarnOnce } from '../../shared/warn-once.ts';
 import { type JobPlanner, jobPlanner } from '../../state/job-plans.ts';
 import type { MapOperation } from '../../state/map-entry.ts';
-import { jobLockOf } from '../../state/reserved-names.ts';
 
-/** A transaction's function, as the runner calls it. `write` adds a change that depends on no read. */
-export type TransactionBody<Result> = (maps: never, write: (operation: MapOperation) => void) => Result;
+/** Adds a change of a job. With `ifPresent`, it reads the job, and changes it only if it exists. */
+export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => void;
 
-/** Returns a function that finds the token of a job's run, if the present call comes from that run. */
-export function enclosingRuns(): (id: string) => number | undefined {
+/** A transaction's function, as the runner calls it. */
+export type TransactionBody<Result> = (maps: never, write: WriteJob) => Result;
+
+/** Returns a function that finds the run of a job, if the present call comes from that run. */
+export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
   const enclosing = enclosingLocks();
-  return (id) => enclosing.find(({ lock }) => lock.names[0] === jobLockOf(id))?.lock.token;
+  return (id) => enclosing.find(({ run }) => run?.id === id)?.run;
 }
 
 /** Gives a transaction's function `plan` and `cancel`. */
 export function withJobs<Result>(
   fn: (maps: never, jobs: JobPlanner) => Result,
   hasSchedules: boolean,
+  warn: WarnOnce,
 ): TransactionBody<Result> {
   // The runner refuses it.
   if (typeof fn !== 'function') return fn;
   const runOf = enclosingRuns();
-  return (maps, write) => fn(maps, jobPlanner(hasSchedules ? write : refuseJob, runOf));
+  return (maps, write) => {
+    const change = (operation: MapOperation): void => {
+      const run = runOf(operation.key);
+      if (operation.value === undefined && run?.state === 'planned') run.state = 'over';
+      // A plan from a run that was cancelled has no effect, even if the run has not heard of that yet (H120).
+      if (operation.value === undefined || run?.state !== 'cancelled') write(operation, run?.state === 'planned');
+    };
+    return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { warn, tokenOf: (id) => runOf(id)?.token }));
+  };
 }
 
 /** Nothing would run the job. */

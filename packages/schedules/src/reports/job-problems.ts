@@ -1,0 +1,100 @@
+import type { ClientServices, MemberContext } from '@paxakos/coordination';
+import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import type { JobLine, LinedJob } from '../jobs/job-line.ts';
+
+/** A key is a problem once this many of its runs in a row were aborted by a new plan, each within `replacedMs` of the next. */
+const replacedMax = 5;
+const replacedMs = 60_000;
+/** The number of keys for which a member counts that. */
+const countedMax = 10_000;
+const namedMax = 5;
+
+const failedRemedy = 'see "paxakos jobs list KIND --state failed", and retry or cancel them';
+const replacedRemedy = "plan less often, or pass replaced: 'finish' to handle()";
+
+interface Replaced {
+  readonly name: string;
+  readonly count: number;
+  /** On the member's monotonic clock. */
+  readonly at: number;
+}
+
+function listOf(names: Iterable<string>): string {
+  const first: string[] = [];
+  for (const name of names) if (first.push(name) > namedMax) break;
+  return first.length > namedMax ? `${first.slice(0, namedMax).join(', ')}, and more` : first.join(', ');
+}
+
+/** Adds the jobs that have failed for good, and those that never get to their end, to the health of a member and of its clients. */
+export class JobProblems {
+  readonly #context: MemberContext;
+  /** The number of failed jobs of each kind that has any. */
+  readonly #failed = new Map<string, number>();
+  #failedCount = 0;
+  /** By the id of the job, the latest one last. */
+  readonly #replaced = new Map<string, Replaced>();
+
+  constructor(context: MemberContext) {
+    this.#context = context;
+    context.host.problems?.add(() => this.#failedProblem());
+    context.host.problems?.add(() => this.#replacedProblem());
+  }
+
+  clear(): void {
+    this.#failed.clear();
+    this.#failedCount = 0;
+    this.#replaced.clear();
+  }
+
+  /** Called after each change of a job. */
+  note(kind: string, { failedCount }: JobLine, before: LinedJob | undefined, after: LinedJob | undefined): void {
+    this.#failedCount += failedCount - (this.#failed.get(kind) ?? 0);
+    if (failedCount > 0) this.#failed.set(kind, failedCount);
+    else this.#failed.delete(kind);
+    if (before === undefined) return;
+    const isReplaced =
+      before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
+    if (isReplaced) this.#noteReplaced(kind, before.key);
+    else if (after === undefined && this.#replaced.size > 0) this.#replaced.delete(`${kind}\n${before.key}`);
+  }
+
+  #noteReplaced(kind: string, key: string): void {
+    const [id, at] = [`${kind}\n${key}`, this.#context.clock.now()];
+    const last = this.#replaced.get(id);
+    const count = last !== undefined && at < last.at + replacedMs ? last.count + 1 : 1;
+    const name = last?.name ?? `the job ${showText(key)} of the kind ${showText(kind)}`;
+    this.#replaced.delete(id);
+    this.#replaced.set(id, { name, count, at });
+    if (this.#replaced.size > countedMax) this.#replaced.delete(this.#replaced.keys().next().value as string);
+    if (count !== replacedMax) return;
+    const reason = `new plans have aborted ${count} runs in a row of ${name}, so it may never end: ${replacedRemedy}`;
+    this.#context.host.reportTrouble({ type: 'warning', reason });
+  }
+
+  /** Every client can read a problem, also one from which `authorize` hides these names. */
+  get #isRestricted(): boolean {
+    return (this.#context.host.uses as { readonly clients?: ClientServices }).clients?.isRestricted === true;
+  }
+
+  #failedProblem(): DecorationProblem | undefined {
+    const count = this.#failedCount;
+    if (count === 0) return undefined;
+    const failed = this.#failed;
+    function* kinds(): Iterable<string> {
+      for (const [kind, each] of failed) yield `${each} of the kind ${showText(kind)}`;
+    }
+    const message = `${count} ${count === 1 ? 'job has' : 'jobs have'} failed for good${this.#isRestricted ? '' : ` (${listOf(kinds())})`}`;
+    return { code: 'jobsFailed', message, remedy: failedRemedy, isTolerated: true };
+  }
+
+  #replacedProblem(): DecorationProblem | undefined {
+    const since = this.#context.clock.now() - replacedMs;
+    const names: string[] = [];
+    for (const [id, { name, count, at }] of this.#replaced)
+      if (at <= since) this.#replaced.delete(id);
+      else if (count >= replacedMax) names.push(name);
+    if (names.length === 0) return undefined;
+    const message = `new plans abort each run of ${this.#isRestricted ? 'a job, which the log of each member names' : listOf(names)}`;
+    return { code: 'jobsReplaced', message, remedy: replacedRemedy, isTolerated: true };
+  }
+}

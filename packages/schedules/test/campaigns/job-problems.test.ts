@@ -1,0 +1,176 @@
+// Goal: a cancelled job stays cancelled, and no job fails or starves unseen. Method: a cluster on a virtual clock.
+import test from 'ava';
+import { UnrecoverableError } from '../../src/index.ts';
+import { JobCluster, jobCluster } from './job-cluster.ts';
+import { dateAt, kinds, range } from './schedule-cluster.ts';
+
+type Worker = ReturnType<JobCluster['worker']>;
+
+async function problemOf(cluster: JobCluster, wanted: string): Promise<string | undefined> {
+  const { details, isHealthy } = await cluster.clock.run(cluster.node('b').health());
+  return isHealthy ? details.find(({ code }) => code === wanted)?.message : 'unhealthy';
+}
+
+const planners: Record<string, (worker: Worker, data?: unknown) => Promise<unknown>> = {
+  plan: ({ schedules }, data) => schedules.plan('mail', 'poll', { data }),
+  transaction: ({ maps }, data) => maps.transaction((_, jobs) => jobs?.plan('mail', 'poll', { data })),
+};
+
+for (const kind of kinds)
+  for (const [way, plan] of Object.entries(planners)) {
+    test(`H120 ${kind}: a ${way} from a cancelled run has no effect, whenever the cancellation comes`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const [id] = cluster.workers;
+      cluster.network.setAll({ delayMs: 5 });
+      void cluster.handle(id, { jobMs: 100, job: () => plan(cluster.worker(id)) });
+      for (const waitMs of range(0, 160, 8)) {
+        await cluster.plan('poll');
+        await cluster.started(cluster.runs.length + 2);
+        await cluster.clock.pass(waitMs);
+        t.true(await cluster.clock.run(cluster.api.cancel('mail', 'poll')));
+        await cluster.clock.pass(1_500);
+        t.deepEqual(await cluster.jobs(), [], `after ${waitMs} ms`);
+      }
+    });
+
+    test(`H120 ${kind}: the last ${way} of a run counts, also after its own cancel, and if it is not awaited`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const [id] = cluster.workers;
+      const worker = cluster.worker(id);
+      const steps = [
+        () => Promise.all(['early', 'middle', 'several'].map((data) => plan(worker, data))),
+        () => worker.schedules.cancel('mail', 'poll').then(() => plan(worker, 'after cancel')),
+        () => void plan(worker, 'not awaited'),
+      ];
+      void cluster.handle(id, { job: () => steps.shift()?.() });
+      await cluster.plan('poll', undefined, 'first');
+      await cluster.clock.pass(5_000);
+      t.deepEqual(
+        cluster.runs.map(({ data }) => data),
+        ['first', 'several', 'after cancel', 'not awaited'],
+      );
+    });
+  }
+
+async function edit(cluster: JobCluster, options: object): Promise<number> {
+  let ends = 0;
+  const [id] = cluster.workers;
+  const { clock } = cluster.worker(id);
+  const job = ({ signal }: { signal: AbortSignal }) =>
+    new Promise<void>((resolve, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason));
+      clock.after(1_000, resolve);
+    }).then(() => (ends += 1));
+  void cluster.handle(id, { job, ...options });
+  for (const _ of range(1, 25)) await cluster.plan('ada').then(() => cluster.clock.pass(400));
+  return ends;
+}
+
+for (const kind of kinds) {
+  test(`${kind}: the log and health name a key whose runs are replaced again and again`, async (t) => {
+    const cluster = await jobCluster(kind);
+    t.is(await edit(cluster, {}), 0);
+    t.is(await problemOf(cluster, 'jobsReplaced'), 'new plans abort each run of the job "ada" of the kind "mail"');
+    await cluster.clock.pass(2_000);
+    t.is(await problemOf(cluster, 'jobsReplaced'), undefined);
+    t.regex(cluster.warnings.join(), /5 runs in a row of the job "ada".*replaced: 'finish'/);
+  });
+
+  test(`${kind}: with replaced: 'finish', each run ends before the new plan starts, but a cancel aborts it`, async (t) => {
+    const cluster = await jobCluster(kind);
+    const ends = await edit(cluster, { replaced: 'finish' });
+    t.true(ends >= 9 && cluster.runs.length <= ends + 1, `${ends} of ${cluster.runs.length} runs`);
+    t.deepEqual([await problemOf(cluster, 'jobsReplaced'), cluster.warnings], [undefined, []]);
+    const last = await cluster.plan('ada').then(() => cluster.started(cluster.runs.length + 1));
+    await cluster.clock.run(cluster.api.cancel('mail', 'ada'));
+    await cluster.clock.pass(100);
+    t.true(last.signal.aborted);
+  });
+}
+
+test('a job that plans its own key is no problem', async (t) => {
+  const cluster = await jobCluster('members');
+  void cluster.handle('a', { jobMs: 50, job: () => cluster.worker('a').schedules.plan('mail', 'poll') });
+  await cluster.plan('poll');
+  await cluster.started(20);
+  t.is(await problemOf(cluster, 'jobsReplaced'), undefined);
+});
+
+test('health counts the jobs that have failed for good, and cancel can spare all others', async (t) => {
+  const cluster = await jobCluster('clients');
+  void cluster.handle('x', { job: () => Promise.reject(new Error('no server')) });
+  await cluster.clock.run(Promise.all(range(1, 300).map((key) => cluster.api.plan('mail', `${key}`))));
+  await cluster.started(300);
+  await cluster.plan('1', 1_000);
+  await cluster.clock.pass(2_000);
+  t.is(await problemOf(cluster, 'jobsFailed'), '299 jobs have failed for good (299 of the kind "mail")');
+  const cancelling = range(1, 300).map((key) => cluster.api.cancel('mail', `${key}`, { state: 'failed' }));
+  t.is((await cluster.clock.run(Promise.all(cancelling))).indexOf(false), 0);
+  t.like(await cluster.jobs(), { length: 1, 0: { key: '1' } });
+  t.is(await problemOf(cluster, 'jobsFailed'), undefined);
+});
+
+test('with authorize, health names neither kinds nor keys', async (t) => {
+  const cluster = new JobCluster('members');
+  cluster.clientsOptions = { authorize: () => true };
+  await edit(await cluster.begin(), {});
+  void cluster.handle('a', { kind: 'secret', job: () => Promise.reject(new Error('no server')) });
+  await cluster.clock.run(cluster.api.plan('secret', 'k')).then(() => cluster.clock.pass(200));
+  t.is(await problemOf(cluster, 'jobsFailed'), '1 job has failed for good');
+  t.is(
+    await problemOf(cluster, 'jobsReplaced'),
+    'new plans abort each run of a job, which the log of each member names',
+  );
+});
+
+test('an UnrecoverableError ends the attempts of a job and of a tick', async (t) => {
+  const cluster = await jobCluster('clients');
+  const job = () => Promise.reject(new UnrecoverableError('no such user'));
+  void cluster.handle('x', { job, failed: 'retry', backoffMs: 10 });
+  void cluster.join('x', { job, failed: 'retry', backoffMs: 10, expression: dateAt(2) });
+  await cluster.plan('a');
+  await cluster.passTo(10);
+  t.deepEqual([cluster.trace, cluster.calls.length], ['a#1', 1]);
+  t.like(await cluster.jobs(), [{ state: 'failed', error: 'UnrecoverableError: no such user' }]);
+  await cluster.clock.run(cluster.api.retry('mail', 'a'));
+  await cluster.started(2);
+});
+
+for (const kind of kinds)
+  test(`${kind}: a date in Unix seconds causes a warning with both readings`, async (t) => {
+    const cluster = await jobCluster(kind);
+    const [id] = cluster.workers;
+    const { maps, schedules } = cluster.worker(id);
+    const seconds = 1_800_000_017;
+    const [at, date] = [new Date(seconds), '2027-01-15T08:00:17.000Z'];
+    const said: string[] = [];
+    (kind === 'members' ? cluster.node(id) : cluster.clients.get(id))?.on('trouble', ({ trouble }) =>
+      said.push(trouble.reason as string),
+    );
+    const calls: readonly [() => unknown, RegExp][] = [
+      [
+        () => cluster.join(id, { name: 'a', expression: seconds }),
+        /repeats every 1800000017 ms, which counts as 21 days/,
+      ],
+      [() => cluster.join(id, { name: 'b', expression: at }), /is 1970-01-21T20:00:00.017Z/],
+      [() => cluster.handle(id, { timeoutMs: seconds }), /^handle.timeoutMs is 1800000017, which counts as 21 days/],
+      [() => schedules.plan('one', 'k', { at }), /"one" runs at once, because its date is 1970-01-21/],
+      [() => maps.transaction((_, jobs) => jobs?.plan('two', 'k', { at })), /"two" runs at once/],
+      [
+        () => maps.holds.set('k', 1, { ttlMs: seconds }),
+        /^set.ttlMs is 1800000017 in map holds, which counts as 21 days/,
+      ],
+      [() => cluster.worker(id).locks.take('l', { waitMs: seconds }), /^waitMs is 1800000017/],
+    ];
+    for (const [call, text] of calls) {
+      void call();
+      await cluster.clock.pass(100);
+      t.true(
+        said.splice(0).some((line) => text.test(line) && line.includes(date)),
+        `${text}`,
+      );
+    }
+    void cluster.join(id, { name: 'c', expression: 21 * 86_400_000 });
+    await cluster.clock.pass(100);
+    t.deepEqual(said, []);
+  });
