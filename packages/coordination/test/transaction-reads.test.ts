@@ -226,7 +226,7 @@ test('authorize: if it is only slow for many keys, it judges each change once', 
   let verdicts = 0;
   const { clock, maps } = await setUp('client', ({ key }) => {
     verdicts += 1;
-    return !key?.startsWith('slow') || new Promise((resolve) => clock.view().after(1_700, () => resolve(true)));
+    return !key?.startsWith('slow') || new Promise((resolve) => clock.view().after(900, () => resolve(true)));
   });
   await clock.run(Promise.all(upTo(100).map((at) => maps.stock.set(`${at % 2 ? 'slow' : 'fast'} ${at}`, 1))));
   t.is(verdicts, 100);

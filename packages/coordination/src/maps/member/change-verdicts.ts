@@ -5,10 +5,10 @@ import type { MapCall } from '../../state/map-entry.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 
 /**
- * A call is late if `authorize` has not decided on its key for this many milliseconds. After 2 s, a client also sends its batch to another
+ * A call is late if `authorize` has not decided on its key for this many milliseconds. After a second, a client also sends its batch to another
  * member, and a refusal would leave it in doubt.
  */
-const hangMs = 1_400;
+const hangMs = 700;
 /** The halves of a batch are judged one after the other. So if more keys are late, `authorize` is slow, and a split would multiply that. */
 const hungKeysMax = 8;
 const keysMax = 4_096;
