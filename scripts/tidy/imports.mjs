@@ -113,7 +113,10 @@ export const importRules = [
     values: ['contracts', 'bytes', 'platform'],
     files: [`${core}protocol/collections/fifo.ts`],
   }),
-  coreRule('formats', { values: ['contracts', 'bytes', 'values', 'plugin-kit', 'protocol'] }),
+  coreRule('formats', {
+    values: ['contracts', 'bytes', 'values', 'plugin-kit', 'protocol'],
+    files: [`${core}platform/native-crc.ts`],
+  }),
   coreRule('communicator', { values: ['contracts', 'bytes', 'formats', 'platform', 'plugin-kit'] }),
   coreRule('platform', { values: ['contracts'] }),
   coreRule('node', {

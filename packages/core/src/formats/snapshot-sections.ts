@@ -1,5 +1,6 @@
 import { crc32 } from '../bytes/crc32.ts';
 import { SnapshotError } from '../contracts/index.ts';
+import { runningChecksum } from './running-checksum.ts';
 
 /** The highest format version. Version 2 has the same sections. It marks a migrated state, which earlier releases would misread. */
 export const snapshotCodecVersion = 2;
@@ -40,7 +41,7 @@ export function* encodeSections(sections: Iterable<Section>, version = 1): Gener
   yield Uint8Array.of(...magic, version);
   let checksum = 0;
   for (const { type, bytes } of sections) {
-    checksum = crc32(bytes, 0, bytes.length, checksum);
+    checksum = runningChecksum(bytes, checksum);
     yield headerOf(type, bytes.length, checksum);
     if (bytes.length > 0) yield bytes;
   }
@@ -91,7 +92,7 @@ export class SectionReader {
     const { type, length, checksum } = this.#header;
     const bytes = this.#take(length);
     this.#header = undefined;
-    this.#checksum = crc32(bytes, 0, length, this.#checksum);
+    this.#checksum = runningChecksum(bytes, this.#checksum);
     if (this.#checksum !== checksum) throw damaged();
     if (type === 'end') {
       this.#hasEnded = true;
@@ -125,7 +126,7 @@ export class SectionReader {
     return { type, length: view.getUint32(1, true), checksum: view.getUint32(5, true) };
   }
 
-  /** Removes the first `length` bytes and returns them. Copies them only if they are in several chunks. */
+  /** Removes the first `length` bytes and returns them. If they fill their buffer, it is new, so the state may keep it. */
   #take(length: number): Uint8Array {
     this.#available -= length;
     const [first] = this.#chunks;
@@ -133,7 +134,6 @@ export class SectionReader {
       this.#chunks[0] = first.subarray(length);
       return first.subarray(0, length);
     }
-    if (first?.length === length) return this.#chunks.shift() as Uint8Array;
     const bytes = new Uint8Array(length);
     for (let filled = 0; filled < length; ) {
       const chunk = this.#chunks.shift() as Uint8Array;

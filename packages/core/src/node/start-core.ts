@@ -1,9 +1,9 @@
-import { crc32 } from '../bytes/crc32.ts';
 import { overTransport } from '../communicator/over-transport.ts';
 import type { IncarnationId, Random, SnapshotSource, StoredLog, Transport } from '../contracts/index.ts';
 import { InvalidError, isPaxakosError, recoveryAdvice, SnapshotError, StorageError } from '../contracts/index.ts';
 import { type AnyState, checkStateVersion, thawState } from '../formats/frozen-state.ts';
 import { decodeRecord, encodeRecord } from '../formats/record.ts';
+import { runningChecksum } from '../formats/running-checksum.ts';
 import { type OpenedSnapshot, openSnapshot } from '../formats/snapshot.ts';
 import { randomId } from '../plugin-kit/index.ts';
 import { clusterIdOf, type DurableRecord, type IdentityRecord, type SnapshotImage } from '../protocol/index.ts';
@@ -188,7 +188,7 @@ async function thawed(options: CheckedOptions, { image, parts }: OpenedSnapshot)
   let checksum = 0;
   const checked = async function* (): AsyncGenerator<Uint8Array> {
     for await (const part of parts) {
-      checksum = crc32(part, 0, part.length, checksum);
+      checksum = runningChecksum(part, checksum);
       yield part;
     }
   };
@@ -264,6 +264,7 @@ async function replay(core: NodeCore, head: DurableRecord[], records: AsyncItera
     const next = await records.next();
     if (next.done !== true) batch.push(decodeRecord(next.value));
     if (batch.length < replayBatch && next.done !== true) continue;
+    for (const { type } of batch) if (type === 'promise') core.snapshots.replayedPromises += 1;
     core.replayed(core.replica.replay(batch));
     batch = [];
     if (next.done === true) return;

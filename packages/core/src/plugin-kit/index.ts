@@ -5,6 +5,7 @@ export { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 export { ByteWriter } from '../bytes/byte-writer.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
+export { markBinary } from '../contracts/binary-mark.ts';
 export { markImmutable } from '../contracts/immutable-mark.ts';
 export { majorityOf } from '../contracts/majority.ts';
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';

@@ -3,6 +3,8 @@ import type { Clock } from '../contracts/index.ts';
 /** The limits of one slice: a number of bytes, and a time in milliseconds. */
 const sliceBytes = 131_072;
 const sliceMs = 4;
+/** Work that is behind has only a limit of time. */
+const behindSliceMs = 20;
 /** The longest pause, in milliseconds. Without this limit, a slice whose results are slow to store or send would cause a long pause. */
 const pauseMsMax = 8;
 /** If a pause ends later than planned by more than this many milliseconds, the event loop or the machine is busy. */
@@ -61,18 +63,18 @@ export class WorkSlices {
     this.#startedAt = pauses.clock.now();
   }
 
-  /** Records that `bytes` were processed. Resolves when the work may continue. */
-  async next(bytes: number): Promise<void> {
+  /** Records that `bytes` were processed. Resolves when the work may continue. Work that `isBehind` pauses only for one turn. */
+  async next(bytes: number, isBehind = false): Promise<void> {
     const { clock } = this.#pauses;
     this.#bytes += bytes;
     const tookMs = clock.now() - this.#startedAt;
-    if (this.#bytes < sliceBytes && tookMs < sliceMs) return;
+    if (isBehind ? tookMs < behindSliceMs : this.#bytes < sliceBytes && tookMs < sliceMs) return;
     let pausedAt = clock.now();
-    let pauseMs = Math.min(tookMs, pauseMsMax);
+    let pauseMs = isBehind ? 0 : Math.min(tookMs, pauseMsMax);
     await this.#pauses.pause(pauseMs);
     this.#budgetMs = Math.min(this.#budgetMs + budgetPerSliceMs, budgetMsMax);
     // Timers have a resolution of 1 ms.
-    while (clock.now() - pausedAt > Math.max(pauseMs, 1) + lateMs && this.#budgetMs > 0) {
+    while (!isBehind && clock.now() - pausedAt > Math.max(pauseMs, 1) + lateMs && this.#budgetMs > 0) {
       pausedAt = clock.now();
       pauseMs = busyPauseMs;
       await this.#pauses.pause(pauseMs);

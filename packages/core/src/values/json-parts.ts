@@ -1,4 +1,5 @@
 import { isBytes } from '../bytes/is-bytes.ts';
+import { isMarkedBinary } from '../contracts/binary-mark.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { type BytesItem, decodeBinaryPart, encodeBinaryPart, isBinaryPart } from './binary-part.ts';
 import { BytesMap, viewsOf } from './bytes-map.ts';
@@ -8,6 +9,9 @@ import { StateMap } from './state-map.ts';
 
 /** The size above which a value is divided into several parts, in characters of JSON. The size is only estimated. */
 const partWeight = 32_768;
+
+/** The same for a list of bytes. It makes parts of just under 64 KiB. */
+const listPartWeight = 86_000;
 
 /** A collection that can be divided. */
 type Container = 'array' | 'object' | 'map' | 'bytesMap';
@@ -20,7 +24,7 @@ type Container = 'array' | 'object' | 'map' | 'bytesMap';
  * - `['+', items]` adds items to the current collection. The items of objects and maps are pairs of a key and a value.
  * - `['key', key]` is the key of the next value, if that value is itself divided.
  *
- * The items of a `BytesMap` are in binary parts instead.
+ * The items of a `BytesMap` are in binary parts instead. So are those of an array from `markBinary`, with empty keys.
  */
 type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key', unknown];
 
@@ -38,18 +42,23 @@ function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
     return yield ['=', escaped(value, path)];
   if (!isMap(value)) checkKeys(value as object, path);
   yield [container];
-  yield* value instanceof BytesMap
-    ? binaryPartsOf(frozenMap(value, path))
-    : itemStepsOf(value as object, container, path);
+  if (value instanceof BytesMap) yield* binaryPartsOf(viewsOf(frozenMap(value, path)), partWeight);
+  else if (isMarkedBinary(value as object))
+    yield* binaryPartsOf(keyless(value as readonly Uint8Array[]), listPartWeight);
+  else yield* itemStepsOf(value as object, container, path);
   yield ['end'];
 }
 
-function* binaryPartsOf(map: BytesMap): Generator<Uint8Array> {
+function* keyless(list: readonly Uint8Array[]): Generator<BytesItem> {
+  for (const bytes of list) yield ['', bytes];
+}
+
+function* binaryPartsOf(all: Iterable<BytesItem>, weightMax: number): Generator<Uint8Array> {
   let items: BytesItem[] = [];
   let weight = 0;
-  for (const item of viewsOf(map)) {
+  for (const item of all) {
     const itemWeight = weigh(item[1], item[0].length);
-    if (items.length > 0 && weight + itemWeight > partWeight) {
+    if (items.length > 0 && weight + itemWeight > weightMax) {
       yield encodeBinaryPart(items);
       items = [];
       weight = 0;
@@ -129,15 +138,17 @@ function weigh(value: unknown, from = 0): number {
 /** Decodes the parts of one value. */
 export async function decodeJsonParts(parts: AsyncIterable<Uint8Array>): Promise<unknown> {
   const builder = new ValueBuilder();
-  for await (const part of parts) builder.take(stepOf(part));
+  for await (const part of parts) {
+    if (isBinaryPart(part)) builder.takeBytes(part);
+    else builder.take(decodeJson(part, -stepDepth) as Step);
+  }
   return builder.value();
 }
 
-function stepOf(part: Uint8Array): Step {
-  if (!isBinaryPart(part)) return decodeJson(part, -stepDepth) as Step;
+function itemsIn(part: Uint8Array): readonly BytesItem[] {
   const items = decodeBinaryPart(part);
   if (items === undefined) throw malformed('a binary part whose header does not match its values');
-  return ['+', items];
+  return items;
 }
 
 interface OpenContainer {
@@ -168,6 +179,13 @@ class ValueBuilder {
       this.#open.pop();
       this.#place(isMap(top.value) ? top.value.freeze() : top.value);
     } else throw malformed('a part of an unknown type');
+  }
+
+  takeBytes(part: Uint8Array): void {
+    if (this.#open.at(-1)?.type !== 'array') return this.take(['+', itemsIn(part)]);
+    // The items of a list are views, because a copy of each would take as long as all other work. They keep no more than their part.
+    const own = part.length === part.buffer.byteLength ? part : new Uint8Array(part);
+    this.take(['+', itemsIn(own).map(([, bytes]) => bytes)]);
   }
 
   #place(value: unknown): void {

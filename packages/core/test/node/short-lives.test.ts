@@ -95,6 +95,31 @@ test('H103: if every life ends before its snapshot is stored, a start stores one
   }
 });
 
+test('H103: a sole member with a long log starts without a snapshot, unless its earlier lives have missed that too', async (t) => {
+  const { append, disk, kill, start } = machine();
+  const rounds: (number | undefined)[] = [];
+  for (let life = 0; life < 4; life += 1) {
+    const storage = disk.storage();
+    const node = await start({ storage });
+    rounds.push(disk.snapshot?.round);
+    storage.saveSnapshot = () => new Promise(() => {});
+    await append(node, life === 0 ? 20 : 1, life === 0 ? mebibyte : 0);
+    kill();
+  }
+  t.deepEqual(rounds.map(Boolean), [false, false, false, true]);
+});
+
+test('H103: writes at full speed do not starve a snapshot', async (t) => {
+  const { clock, disk, start } = machine(Array.from({ length: 1_000 }, () => 'x'.repeat(32_000)));
+  const node = await start();
+  let written = 0;
+  for (; disk.snapshot === undefined && written < 100; written += 0.5)
+    await clock
+      .run(node.append({ id: `${written}`, type: 'put', text: 'x'.repeat(mebibyte / 2) }))
+      .then(() => clock.pass(1));
+  t.true(written <= 2 + 4 + 32 / 8 + 1, `${written} MiB`);
+});
+
 test('H103: a node starts although it has missed a snapshot and cannot take one, and then reports that', async (t) => {
   const { append, live, start } = machine(new Date(0));
   await live(1, 30_000);
@@ -182,3 +207,11 @@ for (const [what, everyBytes, storedBytes, below, above] of [
       schedule.isDue({ rounds: 1, applyMs: 0, ageMs: 1_000, ...growth }, () => false);
     t.deepEqual([isDue(below), isDue(above)], [false, true]);
   });
+
+test('H103: bytes thaw four times as fast as JSON, so their snapshot is due after a quarter of the time in apply', (t) => {
+  const schedule = new SnapshotSchedule({ random: () => 0.5, snapshotEveryBytes: undefined });
+  schedule.stored(400 * mebibyte, 400 * mebibyte);
+  const isDue = (applyMs: number) =>
+    schedule.isDue({ bytes: 25 * mebibyte, rounds: 1, applyMs, ageMs: 1_000 }, () => false);
+  t.deepEqual([isDue(3_199), isDue(3_200)], [false, true]);
+});

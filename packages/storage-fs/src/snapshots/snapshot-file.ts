@@ -69,28 +69,41 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
     full.push(whole);
     index += 1;
   };
+  let synced = 0;
+  let writing: Promise<void> | undefined;
+  const write = async (blocks: readonly Uint8Array[], upTo: number): Promise<void> => {
+    await writeAll(file, blocks, snapshotHeaderBytes + (upTo - blocks.length) * snapshotBlockBytes);
+    if (upTo >= synced + blocksPerSync) await file.sync().then(() => (synced = upTo));
+    writing = undefined;
+  };
+  // A busy event loop notices the end of a write late. Meanwhile, further blocks gather for the next one.
   const flush = async (): Promise<void> => {
-    await writeAll(file, full, snapshotHeaderBytes + (index - full.length) * snapshotBlockBytes);
+    await writing;
+    writing = write(full, index);
+    writing.catch(() => {});
     full = [];
   };
-  for await (const chunk of data) {
-    for (let at = 0; at < chunk.length; ) {
-      const part = chunk.subarray(at, at + snapshotBlockBytes - filled);
-      block.set(part, filled);
-      filled += part.length;
-      at += part.length;
-      if (filled < snapshotBlockBytes) break;
-      end();
-      block = new Uint8Array(snapshotBlockBytes);
-      filled = 4;
-      if (full.length >= blocksAtOnce) await flush();
-      if (index % blocksPerSync === 0) await file.sync();
+  try {
+    for await (const chunk of data) {
+      for (let at = 0; at < chunk.length; ) {
+        const part = chunk.subarray(at, at + snapshotBlockBytes - filled);
+        block.set(part, filled);
+        filled += part.length;
+        at += part.length;
+        if (filled < snapshotBlockBytes) break;
+        end();
+        block = new Uint8Array(snapshotBlockBytes);
+        filled = 4;
+        if (full.length >= (writing === undefined ? blocksAtOnce : blocksPerSync)) await flush();
+      }
     }
+    const bytesLength = index * snapshotDataBytes + filled - 4;
+    if (filled > 4) end();
+    if (full.length > 0) await flush();
+    return bytesLength;
+  } finally {
+    await writing;
   }
-  const bytesLength = index * snapshotDataBytes + filled - 4;
-  if (filled > 4) end();
-  if (full.length > 0) await flush();
-  return bytesLength;
 }
 
 /** Reads the header of a snapshot. Rejects with a `StorageError` if the file is incomplete or its header is damaged. */
@@ -127,18 +140,30 @@ export async function* readBlocks(
 ): AsyncGenerator<Uint8Array> {
   const seed = snapshotSeedOf(header);
   const last = Math.ceil(Math.min(to, header.bytesLength) / snapshotDataBytes);
-  for (let first = Math.floor(from / snapshotDataBytes); first < last; first += blocksAtOnce) {
-    const offset = snapshotHeaderBytes + first * snapshotBlockBytes;
-    const count = Math.min(blocksAtOnce, last - first);
-    const bytes = await readFully(file, offset, count * snapshotBlockBytes);
-    for (let index = first; index < first + count; index += 1) {
-      const at = (index - first) * snapshotBlockBytes;
-      const block = bytes.subarray(at, at + snapshotBlockBytes);
-      const data = block.subarray(4);
-      if (data.length === 0 || viewOf(block).getUint32(0, true) !== snapshotBlockChecksum(data, index, seed))
-        throw storageErrors.corrupt(path, offset + at, 'the snapshot checksum does not match');
-      const start = index * snapshotDataBytes;
-      yield data.subarray(Math.max(0, from - start), to - start);
+  const offsetOf = (index: number): number => snapshotHeaderBytes + index * snapshotBlockBytes;
+  const read = (first: number): Promise<Uint8Array> => {
+    const reading = readFully(file, offsetOf(first), Math.min(blocksAtOnce, last - first) * snapshotBlockBytes);
+    reading.catch(() => {});
+    return reading;
+  };
+  // The disk works on the next blocks while the caller decodes these.
+  let ahead: Promise<Uint8Array> | undefined;
+  try {
+    for (let first = Math.floor(from / snapshotDataBytes); first < last; first += blocksAtOnce) {
+      const bytes = await (ahead ?? read(first));
+      const end = Math.min(first + blocksAtOnce, last);
+      ahead = end < last ? read(end) : undefined;
+      for (let index = first; index < end; index += 1) {
+        const at = (index - first) * snapshotBlockBytes;
+        const block = bytes.subarray(at, at + snapshotBlockBytes);
+        const data = block.subarray(4);
+        if (data.length === 0 || viewOf(block).getUint32(0, true) !== snapshotBlockChecksum(data, index, seed))
+          throw storageErrors.corrupt(path, offsetOf(index), 'the snapshot checksum does not match');
+        const start = index * snapshotDataBytes;
+        yield data.subarray(Math.max(0, from - start), to - start);
+      }
     }
+  } finally {
+    await ahead?.catch(() => {});
   }
 }

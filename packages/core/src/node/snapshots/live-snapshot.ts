@@ -29,12 +29,19 @@ export class LiveSnapshot implements Snapshot {
     return this.#bytes;
   }
 
-  async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
+  [Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
+    return this.paced(() => 0);
+  }
+
+  /** Makes fewer pauses while it has yielded less than `dueBytes()`. */
+  async *paced(dueBytes: () => number): AsyncGenerator<Uint8Array> {
+    let bytes = 0;
     while (!this.#state.detach()) await this.#pauses.pause(0);
     const slices = new WorkSlices(this.#pauses);
     for (const chunk of encodeSnapshot(this.#image, this.#state.parts())) {
       yield chunk;
-      await slices.next(chunk.length);
+      bytes += chunk.length;
+      await slices.next(chunk.length, bytes < dueBytes());
     }
   }
 }

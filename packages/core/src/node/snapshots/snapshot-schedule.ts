@@ -11,6 +11,9 @@ const bytesPerApplyMs = 32_768;
 /** This soon after a snapshot, only bytes count. Under full load, the other measures would cause ten snapshots a second. */
 const recentMs = 1_000;
 
+/** The state of a longer log may take a noticeable time to store. */
+const promptBytesMax = 16 * 1_024 * 1_024;
+
 /** The log after the last snapshot, which the next start would have to replay. Earlier lives of the node have written a part of it. */
 export interface LogGrowth {
   /** Infinity if some stored records are damaged. */
@@ -29,6 +32,8 @@ export class SnapshotSchedule {
   #everyBytes: number | undefined;
   /** The size of the stored snapshot. */
   #storedBytes = 0;
+  /** The bytes of it that need no decoding, and thaw four times as fast. */
+  #binaryBytes = 0;
   /** The next snapshot is due after this multiple of the average growth. */
   #dueShare: number;
   /** The number of failures since the last success. */
@@ -49,9 +54,10 @@ export class SnapshotSchedule {
 
   /**
    * Returns true if earlier lives have missed a snapshot, and replaying their log costs far more than storing one. A node that was killed
-   * while it stored a large snapshot has not missed it, and must start without delay.
+   * while it stored a large snapshot has not missed it, and must start without delay. Unless it `mayWait`, so must one with a long log.
    */
-  isMissed(growth: LogGrowth): boolean {
+  isMissed(growth: LogGrowth, mayWait = true): boolean {
+    if (!mayWait && growth.bytes > promptBytesMax && Number.isFinite(growth.bytes)) return false;
     return this.#shareOf(growth) >= 2 && growth.bytes >= 3 * this.#storedBytes;
   }
 
@@ -61,8 +67,9 @@ export class SnapshotSchedule {
   }
 
   /** Records that a snapshot of this size was stored. */
-  stored(bytesLength: number): void {
+  stored(bytesLength: number, binaryBytes = 0): void {
     this.failures = 0;
+    this.#binaryBytes = binaryBytes;
     this.#storedBytes = bytesLength;
     this.#dueShare = this.#variedShare();
     // A storage that does not read the snapshot is not durable, so there is no replay to keep short.
@@ -86,7 +93,8 @@ export class SnapshotSchedule {
     const usual = Math.min(Math.max(bytes, roundBytes, applyBytes) / Math.min(thawBytes, defaultBytesMax), most);
     // Batches of small changes have few bytes, and are slow to apply. Their replay would take five times as long as the thaw, so for them
     // the snapshots may take sixteen times as many bytes as the log.
-    return Math.max(usual, Math.min(applyBytes / thawBytes, 4 * most));
+    const decodedBytes = Math.max(this.#storedBytes - 0.75 * this.#binaryBytes, defaultBytesMin);
+    return Math.max(usual, Math.min(applyBytes / decodedBytes, 4 * most));
   }
 
   /** Varies by up to 50%. All nodes write about the same number of bytes, and would otherwise all store their snapshots at the same time. */

@@ -5,6 +5,7 @@ import { type AnyState, checkStateVersion, thawState } from '../../formats/froze
 import { openSnapshot } from '../../formats/snapshot.ts';
 import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
 import { clusterIdOf, type Replica, type SnapshotImage } from '../../protocol/index.ts';
+import { isBinaryPart } from '../../values/binary-part.ts';
 import type { Applier } from '../apply/applier.ts';
 import type { Driver } from '../base/driver.ts';
 import type { CheckedOptions } from '../base/node-options.ts';
@@ -24,6 +25,12 @@ export interface SnapshotsParts {
   readonly onFailure: (error: unknown) => void;
 }
 
+/** A snapshot stores this many bytes for each byte by which the log grows meanwhile, beyond a slack. So writes at full speed cannot starve it. */
+const paceFactor = 8;
+const paceSlackBytes = 4 * 1_024 * 1_024;
+/** A sole member with a long log gets this many lives to store a snapshot in the background. */
+const livesMax = 2;
+
 /** A snapshot that the storage is saving. */
 interface Saving {
   readonly round: RoundNum;
@@ -33,6 +40,8 @@ interface Saving {
 /** Takes, stores and installs the snapshots of one node. */
 export class Snapshots {
   readonly stateOrigin: { isCopy: boolean } = { isCopy: false };
+  /** The number of promises in the log that the start has replayed. A sole member makes one in each life. */
+  replayedPromises = 0;
   readonly #parts: SnapshotsParts;
   readonly #schedule: SnapshotSchedule;
   #pauses: WorkPauses;
@@ -76,7 +85,7 @@ export class Snapshots {
     );
   }
 
-  #take(state: AnyState, final: boolean): Snapshot | undefined {
+  #take(state: AnyState, final: boolean): LiveSnapshot | undefined {
     const { applier, driver, replica } = this.#parts;
     const frozen = applier.freeze(state);
     const taken = replica.image(applier.round, final);
@@ -129,18 +138,16 @@ export class Snapshots {
   }
 
   /** Stores a snapshot, unless `isReplaced` returns true before it is complete. */
-  async #save(snapshot: Snapshot, isReplaced: () => boolean): Promise<void> {
-    const { beforeSave, onFailure, options, replica } = this.#parts;
+  async #save(snapshot: LiveSnapshot, isReplaced: () => boolean): Promise<void> {
+    const { beforeSave, driver, onFailure, options } = this.#parts;
     beforeSave();
-    const { members, epochs } = replica.view.window;
-    const hasPeers = [members, ...epochs.map((epoch) => epoch.members)].some((all) =>
-      all.some(({ id }) => id !== options.id),
-    );
-    let bytes = 0;
+    const hasPeers = this.#hasPeers;
+    let [bytes, binaryBytes] = [0, 0];
     const chunks = async function* (): AsyncGenerator<Uint8Array> {
-      for await (const chunk of snapshot) {
+      for await (const chunk of snapshot.paced(() => paceFactor * (driver.bytesWritten - paceSlackBytes))) {
         if (isReplaced()) throw new SnapshotError('a later snapshot replaces this one');
         bytes += chunk.length;
+        if (isBinaryPart(chunk)) binaryBytes += chunk.length;
         yield chunk;
       }
     };
@@ -153,8 +160,14 @@ export class Snapshots {
     }
     this.#hasBase = true;
     if (!isReplaced()) this.#isStoredWrong = false;
-    this.#schedule.stored(bytes);
+    this.#schedule.stored(bytes, binaryBytes);
     if (snapshot.round >= this.#installed) this.#installed = 0;
+  }
+
+  get #hasPeers(): boolean {
+    const { options, replica } = this.#parts;
+    const { members, epochs } = replica.view.window;
+    return [members, ...epochs.map((epoch) => epoch.members)].some((all) => all.some(({ id }) => id !== options.id));
   }
 
   /**
@@ -195,7 +208,7 @@ export class Snapshots {
    * never complete one in the background (H103).
    */
   async storeIfMissed(): Promise<void> {
-    if (!this.#schedule.isMissed(this.#growth)) return;
+    if (!this.#schedule.isMissed(this.#growth, this.#hasPeers || this.replayedPromises > livesMax)) return;
     // The node has no other work yet.
     this.hurry();
     this.#isStoring = true;
