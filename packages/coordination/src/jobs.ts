@@ -1,6 +1,7 @@
 // What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. These exports may change in any release.
 
-export { UnrecoverableError } from '@paxakos/errors';
+export { LeaseLostError, UnrecoverableError } from '@paxakos/errors';
+export type { RunCalls, RunRecord } from './maps/calls/run-calls.ts';
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
@@ -10,7 +11,7 @@ export { type WarnOnce, warnOnce } from './shared/warn-once.ts';
 export { doubtAboutDate, doubtAboutMs, warnOfDate } from './state/date-doubts.ts';
 export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf, warnOfPlan } from './state/job-plans.ts';
 export { type MapContent, mapsIn, type StoredKey } from './state/map-content.ts';
-export { jobsMap } from './state/map-entry.ts';
-export { recipeCodec } from './state/recipe-codec.ts';
+export { jobsMap, runsVersion } from './state/map-entry.ts';
+export { recipeCodec, recipeTextOf } from './state/recipe-codec.ts';
 export { jobLockOf } from './state/reserved-names.ts';
 export { SortedKeys } from './state/sorted-keys.ts';

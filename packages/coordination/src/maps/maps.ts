@@ -20,6 +20,7 @@ import { MapFormat } from './calls/map-format.ts';
 import { limitCalls, type MapLimitCalls } from './calls/map-limits.ts';
 import type { Omissible } from './calls/omissible.ts';
 import { ReplicatedMap } from './calls/replicated-map.ts';
+import { RunCalls } from './calls/run-calls.ts';
 import type { InputOf, InputSchema, ValueSchema } from './calls/value-schema.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { KeyExpirer } from './expiry/key-expirer.ts';
@@ -103,7 +104,7 @@ export function maps<Values extends object, Inputs = object>(
       });
       const store = new LocalMapStore(host);
       new KeyExpirer(host, store);
-      watchRoom(host);
+      watchRoom(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
       guardMaps(host, store);
       const probe = new Probe(async () => ({ limits: currentState(host)?.maps.limits ?? {} }));
@@ -121,6 +122,8 @@ interface MapOpener {
   further(name: string): ClusterMap;
   /** Returns a `maps` API with only this map, and a writer of its own. */
   separate(name: string, codec: Codec): object;
+  /** An older copy lacks it. */
+  readonly runs?: RunCalls;
 }
 
 const openerKey = Symbol.for('paxakos.maps');
@@ -163,6 +166,7 @@ export function mapsOver(
   };
   const opener: MapOpener = {
     further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined, store), parts),
+    runs: new RunCalls(writer),
     separate(name, own) {
       if (name === jobsMap) allowPlanning();
       return mapsOver(

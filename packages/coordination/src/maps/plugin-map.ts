@@ -2,6 +2,7 @@ import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/c
 import { currentState } from '../state/coordinated.ts';
 import { jobsMap } from '../state/map-entry.ts';
 import { recipeCodec } from '../state/recipe-codec.ts';
+import type { RunCalls } from './calls/run-calls.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
 import type { TransactionMap } from './transactions/map-transaction.ts';
@@ -18,6 +19,7 @@ export interface RecipeData extends PluginMap {
   readonly map: ClusterMap;
 }
 
+const runCalls = new WeakMap<RecipeData, RunCalls | undefined>();
 const owners = new WeakMap<RecipeData, object>();
 
 /** Returns a further map of the member or the client whose API is `maps`. Applications do not need this function. */
@@ -31,12 +33,14 @@ export function pluginMap(maps: object, name: string): RecipeData {
     transaction: (fn, options) => own.transaction((all) => fn(all[name] as TransactionMap), options),
   };
   owners.set(data, maps);
+  runCalls.set(data, openerOf(own)?.runs);
   return data;
 }
 
 /** Opens the jobs of the process to which `data` belongs, and lets its transactions plan. Applications do not need this function. */
-export function jobsBeside(data: RecipeData): RecipeData {
-  return pluginMap(owners.get(data) as object, jobsMap);
+export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunCalls | undefined } {
+  const jobs = pluginMap(owners.get(data) as object, jobsMap);
+  return { ...jobs, runs: runCalls.get(jobs) };
 }
 
 /**

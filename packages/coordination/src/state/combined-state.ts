@@ -59,7 +59,7 @@ export class CombinedState {
     this.own = own;
     this.#own = own;
     this.leases = new LeaseTable(frozen.leases);
-    this.maps = new MapTable(frozen.maps);
+    this.maps = new MapTable(frozen.maps, this.leases);
     this.handlerJobs = new HandlerJobs(this.maps);
     this.raisedIn = frozen.raisedIn;
     const raise = (entry: RaiseEntry): void => this.#raise(known(entry, 2));

@@ -1,9 +1,8 @@
 import { countWhile } from './count-while.ts';
 import { type KeyRecord, keyAt, keyLengthAt, putDeadlineAt, recordAt, searchKey } from './key-record.ts';
 import type { MapItem } from './map-entry.ts';
+import { allocate, recycle, stepBytes } from './page-memory.ts';
 
-/** The memory of a page grows and shrinks in steps of this many bytes. */
-const stepBytes = 256;
 const noBytes = new Uint8Array(0);
 
 /**
@@ -25,14 +24,22 @@ export class KeyPage {
   readonly #starts: number[] = [];
   /** True if a frozen table may have the bytes, so that they must be copied before a change. */
   #isShared = true;
+  /** The memory in which the page has come from a snapshot, together with its neighbours. */
+  #block: ArrayBufferLike | undefined;
 
-  /** Creates a page from one or more records. It never changes the bytes. */
-  constructor(map: string, bytes: Uint8Array) {
+  /** Creates a page from one or more records. It never changes the bytes. For a page from a snapshot, `onRecord` gets each record and the length of its key. */
+  constructor(map: string, bytes: Uint8Array, onRecord?: (keyLength: number, record: KeyRecord) => void) {
     this.map = map;
     this.firstKey = keyAt(bytes, 0);
     this.length = bytes.length;
     this.#bytes = bytes;
-    for (let at = 0; at < bytes.length; at = this.#note(bytes, at)) this.#starts.push(at);
+    this.#block = onRecord && bytes.buffer;
+    for (let at = 0; at < bytes.length; ) {
+      this.#starts.push(at);
+      const record = this.#note(bytes, at);
+      onRecord?.(keyLengthAt(bytes, at), record);
+      at = record.end;
+    }
   }
 
   get count(): number {
@@ -46,10 +53,6 @@ export class KeyPage {
 
   keyAt(place: number): string {
     return keyAt(this.#bytes, this.#startOf(place));
-  }
-
-  keyLengthAt(place: number): number {
-    return keyLengthAt(this.#bytes, this.#startOf(place));
   }
 
   recordAt(place: number): KeyRecord {
@@ -69,6 +72,7 @@ export class KeyPage {
 
   /** Replaces `count` records from `place` on with the bytes of other records. */
   splice(place: number, count: number, records: Uint8Array = noBytes): void {
+    if (this.#block !== undefined) this.#leaveBlock();
     const starts = this.#starts;
     const from = this.#startOf(place);
     const to = this.#startOf(place + count);
@@ -76,9 +80,10 @@ export class KeyPage {
     const source = this.#bytes;
     const spare = source.length - (this.length + shift);
     if (this.#isShared || spare < 0 || spare > 2 * stepBytes) {
-      this.#bytes = new Uint8Array(Math.ceil((this.length + shift) / stepBytes) * stepBytes);
+      this.#bytes = allocate(this.length + shift);
       this.#bytes.set(source.subarray(0, from));
       this.#bytes.set(source.subarray(to, this.length), to + shift);
+      if (!this.#isShared) recycle(source);
       this.#isShared = false;
     } else if (shift !== 0) source.copyWithin(to + shift, to, this.length);
     this.#bytes.set(records, from);
@@ -86,7 +91,7 @@ export class KeyPage {
     if (shift !== 0)
       for (let later = place + count; later < starts.length; later += 1) (starts[later] as number) += shift;
     const added: number[] = [];
-    for (let at = 0; at < records.length; at = this.#note(records, at)) added.push(from + at);
+    for (let at = 0; at < records.length; at = this.#note(records, at).end) added.push(from + at);
     if (count !== 1 || added.length !== 1) starts.splice(place, count, ...added);
     if (place === 0 && starts.length > 0) this.firstKey = this.keyAt(0);
   }
@@ -95,7 +100,9 @@ export class KeyPage {
   split(): KeyPage {
     const firstHalf = countWhile(this.#starts, (at) => at < this.length / 2);
     const place = Math.min(firstHalf, this.count - 1);
-    const page = new KeyPage(this.map, new Uint8Array(this.#bytes.subarray(this.#startOf(place), this.length)));
+    const page = new KeyPage(this.map, this.#bytes.subarray(this.#startOf(place), this.length));
+    // The new page gets bytes of its own.
+    page.splice(page.count, 0);
     this.splice(place, this.count - place);
     return page;
   }
@@ -121,11 +128,22 @@ export class KeyPage {
     return this.#bytes;
   }
 
-  /** Notes the version of a new record. Returns its end. */
-  #note(bytes: Uint8Array, at: number): number {
-    const { version, end } = recordAt(bytes, at);
-    if (version > this.versionMax) this.versionMax = version;
-    return end;
+  /** All pages of a block leave it together, because the last one would keep it in memory. */
+  #leaveBlock(): void {
+    const block = this.#block;
+    this.#block = undefined;
+    for (const side of ['previous', 'next'] as const)
+      for (let page = this[side]; page !== undefined && page.#block === block; page = page[side]) {
+        page.#block = undefined;
+        page.splice(page.count, 0);
+      }
+  }
+
+  /** Notes the version of a new record. */
+  #note(bytes: Uint8Array, at: number): KeyRecord {
+    const record = recordAt(bytes, at);
+    if (record.version > this.versionMax) this.versionMax = record.version;
+    return record;
   }
 
   #startOf(place: number): number {

@@ -11,7 +11,7 @@ import {
   jobsVersion,
   limitsVersion,
   type MapCall,
-  mapsVersion,
+  runsVersion,
   stepVersion,
 } from './map-entry.ts';
 
@@ -37,8 +37,13 @@ const limitsStep = 10;
 const followStep = 11;
 /** A change of the limits with `addsJobRoom`. It exists from version 6 on. */
 const jobRoomStep = 12;
+/** These kinds exist from version 8 on. Their keys belong to the map of jobs. */
+const startStep = 13;
+const endStep = 14;
+/** The kinds that are the first step of their call. */
+const firstSteps: readonly number[] = [turnStep, endStep];
 /** The kinds that are the only step of their call. */
-const soleSteps: readonly number[] = [incrementStep, prefixStep, keptIncrementStep, limitsStep, jobRoomStep];
+const soleSteps: readonly number[] = [incrementStep, prefixStep, keptIncrementStep, limitsStep, jobRoomStep, startStep];
 /** The last kind of each version. */
 const lastSteps: Readonly<Record<number, number>> = {
   2: refusedStep,
@@ -46,6 +51,7 @@ const lastSteps: Readonly<Record<number, number>> = {
   4: limitsStep,
   5: followStep,
   6: jobRoomStep,
+  8: endStep,
 };
 
 /** Each type and each wish is encoded as its index. `count` and `turn` precede the outcome whose fields they hold. */
@@ -121,6 +127,7 @@ export function readItems<Item>(
 export function versionOf(call: BatchCall): number {
   if (call === 'refused') return batchVersion;
   const { step, operations } = call;
+  if (step?.kind === 'start' || step?.kind === 'end') return runsVersion;
   if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
   if (call.conditions.some(({ follows }) => follows !== undefined)) return chainVersion;
   const keepsTtl = step?.kind === 'increment' ? step.keepTtl : operations.some(({ keepTtl }) => keepTtl);
@@ -166,6 +173,16 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
     writer.varint(step.skip);
     return writer.u8(wishes.indexOf(step.wish));
   }
+  if (step.kind === 'start' || step.kind === 'end') {
+    writer.u8(step.kind === 'start' ? startStep : endStep);
+    writeCodeUnits(writer, step.key);
+    writer.varint(step.holder);
+    if (step.kind === 'end') return writer.varint(step.token);
+    writeCodeUnits(writer, step.lock);
+    writer.varint(step.version);
+    writer.block(step.head);
+    return writer.block(step.tail);
+  }
   if (step.kind === 'limits') {
     writer.u8(step.addsJobRoom ? jobRoomStep : limitsStep);
     writer.varint(step.keysMax);
@@ -181,6 +198,12 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
 function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']> {
   if (kind === turnStep)
     return { kind: 'turn', place: reader.varint(), skip: reader.varint(), wish: wishes[reader.u8()] ?? 'none' };
+  if (kind === startStep || kind === endStep) {
+    const [key, holder] = [readCodeUnits(reader), reader.varint()];
+    if (kind === endStep) return { kind: 'end', key, holder, token: reader.varint() };
+    const [lock, version] = [readCodeUnits(reader), reader.varint()];
+    return { kind: 'start', key, holder, lock, version, head: reader.block(), tail: reader.block() };
+  }
   if (kind === jobRoomStep)
     return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint(), addsJobRoom: true };
   if (kind === limitsStep) return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint() };
@@ -210,13 +233,17 @@ function readOperation(reader: KeyReader, kind: number): CallOperation {
 /** Returns `undefined` if the bytes are not a batch of a known version. */
 export function decodeBatch(bytes: unknown): readonly BatchCall[] | undefined {
   const version = batchVersionOf(bytes) ?? 0;
-  if (version < batchVersion || version > mapsVersion) return undefined;
+  if (lastSteps[version] === undefined) return undefined;
   return readItems(bytes, 1, entryChangesMax, (reader) => readCall(reader, version));
 }
 
 /** Returns the number of keys that a call can change. */
 export function changesOf({ operations, step }: MapCall): number {
-  return step === undefined || step.kind === 'turn' ? operations.length : step.kind === 'prefix' ? entryChangesMax : 1;
+  return step === undefined || step.kind === 'turn' || step.kind === 'end'
+    ? operations.length
+    : step.kind === 'prefix'
+      ? entryChangesMax
+      : 1;
 }
 
 export function batchVersionOf(bytes: unknown): number | undefined {
@@ -232,9 +259,9 @@ function readCall(reader: KeyReader, version: number): BatchCall {
     const kind = reader.u8();
     if (kind === refusedStep && count === 1) return 'refused';
     const isSole = soleSteps.includes(kind);
-    const isMisplaced = kind === refusedStep || (isSole && count > 1) || (kind === turnStep && at > 0);
+    const isMisplaced = kind === refusedStep || (isSole && count > 1) || (firstSteps.includes(kind) && at > 0);
     if (isMisplaced || kind > (lastSteps[version] as number)) throw new MalformedError('an unknown step');
-    if (isSole || kind === turnStep) step = readStep(reader, kind);
+    if (isSole || firstSteps.includes(kind)) step = readStep(reader, kind);
     else if (kind === conditionStep || kind === followStep) conditions.push(readCondition(reader, kind));
     else operations.push(readOperation(reader, kind));
   }

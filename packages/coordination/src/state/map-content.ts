@@ -13,6 +13,8 @@ export interface MapContent {
   /** Called amid an entry, so it must not throw. */
   onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: { readonly isFullOfJobs: boolean };
+  /** Exists once the runs of jobs may share a lock. */
+  readonly runs: { tokenOf(key: string): number | undefined } | undefined;
   sizeOf(map: string): number;
   get(map: string, key: string): StoredKey | undefined;
   /** Yields keys in their order. The maps must not change meanwhile. */

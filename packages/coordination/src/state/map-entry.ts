@@ -78,8 +78,13 @@ export const limitsVersion = 4;
 export const chainVersion = 5;
 /** Version 6 adds `jobsMap`, and gives jobs and finished dates room of their own. */
 export const jobsVersion = 6;
+/**
+ * Version 8 adds `RunStart` and `RunEnd`, and stores pages as bytes. There is no version 7, because `formatVersionMax: 7` keeps the way
+ * back to 0.5 open in all formats.
+ */
+export const runsVersion = 8;
 /** The highest version of the format `maps`. */
-export const mapsVersion = 6;
+export const mapsVersion = 8;
 
 export const schedulesMap = 'paxakos/schedules';
 export const jobsMap = 'paxakos/jobs';
@@ -132,15 +137,36 @@ export interface Turn {
   readonly wish: 'none' | 'wait' | 'stay';
 }
 
-/** One call of a batch. Only a turn comes with conditions and operations. */
+/** Names a run of the job with the stored key `key`. The process of the run holds the lock `lock` with the token `holder`. */
+export interface RunOwner {
+  readonly key: string;
+  readonly lock: string;
+  readonly holder: number;
+}
+
+/** Begins a run if the job has `version`, and no other run. The job gets the value `head`, the digits of the run's token, and `tail`. */
+export interface RunStart extends RunOwner {
+  readonly kind: 'start';
+  readonly version: number;
+  readonly head: Uint8Array;
+  readonly tail: Uint8Array;
+}
+
+/** Ends a run, also if the transaction of its call meets a conflict. The token 0 stands for any run of the holder. */
+export interface RunEnd extends Omit<RunOwner, 'lock'> {
+  readonly kind: 'end';
+  readonly token: number;
+}
+
+/** One call of a batch. Only a turn and the end of a run come with conditions and operations. */
 export interface MapCall extends Transaction {
   readonly conditions: readonly CallCondition[];
   readonly operations: readonly CallOperation[];
-  readonly step?: Increment | PrefixDeletion | Turn | LimitsChange;
+  readonly step?: Increment | PrefixDeletion | Turn | LimitsChange | RunStart | RunEnd;
 }
 
 export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' | 'overflow' }) & {
-  /** The sum of an increment, or the number of keys that a prefix deletion has deleted. */
+  /** The sum of an increment, the number of keys that a prefix deletion has deleted, or the token of a run. */
   readonly count?: number;
   /** The place that a transaction holds now. */
   readonly place?: number;

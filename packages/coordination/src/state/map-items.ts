@@ -42,11 +42,12 @@ export class MapItems {
   constructor(map: string, lifetimes: KeyLifetimes, frozen: readonly Uint8Array[] = []) {
     this.#map = map;
     this.#lifetimes = lifetimes;
-    for (const { buffer, byteOffset, length } of frozen) {
+    const count = (keyLength: number, record: KeyRecord): void => this.#count(keyLength, record, 1);
+    for (const bytes of frozen) {
       // A codec may return a `Buffer`, whose methods differ.
-      const page = new KeyPage(map, new Uint8Array(buffer, byteOffset, length));
-      for (let place = 0; place < page.count; place += 1) this.#count(page.keyLengthAt(place), page.recordAt(place), 1);
-      this.#add(page);
+      const plain =
+        bytes.constructor === Uint8Array ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+      this.#add(new KeyPage(map, plain, count));
     }
   }
 

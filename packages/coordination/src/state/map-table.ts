@@ -1,11 +1,13 @@
 import { type ApplyContext, type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
-import { markImmutable } from '@paxakos/core/plugin-kit';
+import { markBinary, markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
+import { LeaseTable } from '@paxakos/leaser';
 import type { LimitUse } from '@paxakos/link';
 import { applyChain } from './call-chain.ts';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
+import { type FrozenRun, JobRuns } from './job-runs.ts';
 import { KeyLifetimes } from './key-lifetimes.ts';
 import type { KeyRecord } from './key-record.ts';
 import { idOf, isSelected, type KeyAddress, type KeyRange, type KeySelection } from './key-selection.ts';
@@ -29,6 +31,9 @@ import {
   type MapOutcome,
   mapsVersion,
   type PrefixDeletion,
+  type RunEnd,
+  type RunStart,
+  runsVersion,
   schedulesMap,
   stepVersion,
   type TickEntry,
@@ -48,7 +53,7 @@ type VersionGap = readonly [before: number, after: number];
 
 /** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` from 4 on. */
 export interface FrozenMaps {
-  readonly format: 1 | 2 | 3 | 4 | 5 | 6;
+  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 8;
   /** The version of the last change. */
   readonly version: number;
   /** From format 4 on, `pages` has the items and their deadlines instead. */
@@ -66,6 +71,8 @@ export interface FrozenMaps {
   readonly pages?: readonly (readonly [map: string, pages: readonly Uint8Array[]])[];
   /** Exists from format 6 on. */
   readonly lastJobVersion?: number;
+  /** Exists from format 8 on. */
+  readonly runs?: readonly FrozenRun[];
 }
 
 /** The rounds after this one would give jobs versions that are no safe integers. */
@@ -87,6 +94,9 @@ export class MapTable {
   readonly room: MapRoom;
   /** Called amid an entry, so it must not throw. */
   onJobChange: ((change: MapChange) => void) | undefined;
+  /** Exists from the first entry of format 8 on. */
+  runs: JobRuns | undefined;
+  readonly #leases: LeaseTable;
   #version: number;
   #lastJobVersion: number;
   readonly #maps = new Map<string, MapItems>();
@@ -100,14 +110,16 @@ export class MapTable {
   #hasChains: boolean;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
-  constructor(frozen: FrozenMaps = nothing) {
-    if (![1, 2, 3, 4, 5, 6].includes(frozen.format))
+  constructor(frozen: FrozenMaps = nothing, leases: LeaseTable = new LeaseTable()) {
+    if (![1, 2, 3, 4, 5, 6, 8].includes(frozen.format))
       throw new InvalidError(
         'maps.format',
         frozen.format,
         'install the release of @paxakos/coordination that wrote it',
       );
     const { version, history, base = version - history.length, forgotten, gaps = [], elapsedMs = 0 } = frozen;
+    this.#leases = leases;
+    this.runs = frozen.runs && new JobRuns(leases, frozen.runs);
     this.#version = version;
     this.#lastJobVersion = frozen.lastJobVersion ?? 0;
     this.#gaps = gaps;
@@ -116,7 +128,7 @@ export class MapTable {
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
     this.lifetimes = new KeyLifetimes(elapsedMs);
-    this.room = new MapRoom(frozen.limits, frozen.format === jobsVersion);
+    this.room = new MapRoom(frozen.limits, frozen.format >= jobsVersion);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
     const deadlines = new Map(frozen.deadlines);
     for (const { map, key, version: since, value, ttlMs } of frozen.items) {
@@ -153,6 +165,7 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
+    if (this.runs !== undefined) return runsVersion;
     if (this.room.limits !== undefined) return this.room.hasJobRoom ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
@@ -263,13 +276,15 @@ export class MapTable {
     if (limits === undefined) for (const map of this.#maps.values()) map.freezeItems(items, deadlines);
     const frozen = { format: this.format, version: this.#version, items, history: this.#history.after(0) };
     if (this.#forgotten === undefined) return markImmutable(frozen);
-    const pages = limits && Array.from(this.#maps, ([name, map]) => [name, map.freeze()] as const);
+    const pagesOf = (map: MapItems): readonly Uint8Array[] => (this.runs ? markBinary(map.freeze()) : map.freeze());
+    const pages = limits && Array.from(this.#maps, ([name, map]) => [name, pagesOf(map)] as const);
     const { elapsedMs } = this.lifetimes;
     const forgotten = this.#forgotten.freeze();
     const later = {
       ...(this.#queue && { queue: this.#queue.freeze() }),
       ...(limits && pages && { limits, pages }),
       ...(this.room.hasJobRoom && { lastJobVersion: this.#lastJobVersion }),
+      ...(this.runs && { runs: this.runs.freeze() }),
     };
     const { base } = this.#history;
     return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
@@ -318,12 +333,13 @@ export class MapTable {
       for (const items of this.#maps.values()) items.repack();
     }
     if (version === chainVersion) this.#hasChains = true;
-    if (version === jobsVersion) this.room.hasJobRoom = true;
+    if (version >= jobsVersion) this.room.hasJobRoom = true;
+    if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
   }
 
   #batch({ type, bytes }: BatchEntry, context: Pick<ApplyContext, 'round'>): Uint8Array {
     const version = batchVersionOf(bytes) ?? 0;
-    if (version > mapsVersion) known({ type, version }, mapsVersion);
+    if (version > jobsVersion && version !== runsVersion) known({ type, version }, mapsVersion);
     this.#enter(version);
     if (version >= jobsVersion) this.#beginJobsOf(context.round);
     const calls = decodeBatch(bytes) ?? [];
@@ -356,7 +372,34 @@ export class MapTable {
     if (step.kind === 'increment') return this.#increment(step);
     if (step.kind === 'prefix') return this.#deletePrefix(step);
     if (step.kind === 'limits') return this.#setLimits(step);
+    if (step.kind === 'start') return this.#startRun(step, this.runs as JobRuns);
+    if (step.kind === 'end') return this.#endRun(call, step);
     return this.#queue !== undefined && isTransaction(call) ? this.#queue.apply(call, step, rank) : { type: 'void' };
+  }
+
+  #startRun(start: RunStart, runs: JobRuns): CallOutcome {
+    // Also if the run does not begin. An edited handler may plan other jobs in a replay, which must not shift the tokens of locks (H112).
+    const token = runs.nextToken();
+    const { key, version, head, tail } = start;
+    if (!runs.admits(start) || version === 0) return { type: 'conflict', condition: 0, version };
+    if (!runs.makeRoom()) return { type: 'full' };
+    const digits = bytesOfNumber(token);
+    const value = new Uint8Array(head.length + digits.length + tail.length);
+    value.set(head);
+    value.set(digits, head.length);
+    value.set(tail, head.length + digits.length);
+    const conditions = [{ map: jobsMap, key, version }];
+    const outcome = this.#transact({ conditions, operations: [{ map: jobsMap, key, value }] });
+    if (outcome.type !== 'committed') return outcome;
+    runs.start(start, token);
+    return { ...outcome, count: token };
+  }
+
+  #endRun(call: MapCall, end: RunEnd): CallOutcome {
+    const outcome = this.#transact(call);
+    // Otherwise, the job would seem interrupted before its end is recorded.
+    if (outcome.type === 'committed' || outcome.type === 'conflict') this.runs?.end(end);
+    return outcome;
   }
 
   #setLimits(change: LimitsChange): CallOutcome {

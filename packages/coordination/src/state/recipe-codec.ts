@@ -4,6 +4,7 @@ import { hasLostProperty } from '@paxakos/leaser';
 
 /** The maximum nesting of a value. It is far below the depth at which the stack overflows. */
 const depthMax = 500;
+const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
 const usePlainData = 'use only null, booleans, finite numbers, strings, arrays and plain objects';
 
 /**
@@ -11,15 +12,17 @@ const usePlainData = 'use only null, booleans, finite numbers, strings, arrays a
  * leaves out a property that is `undefined`, because that reads back the same. Bytes that are no JSON decode to `null`.
  */
 export const recipeCodec: Codec = {
-  encode: writingJson((value) => new TextEncoder().encode(textOf(value, []))),
+  encode: writingJson((value) => encoder.encode(textOf(value, []))),
   decode: (bytes): unknown => {
     try {
-      return JSON.parse(new TextDecoder().decode(bytes));
+      return JSON.parse(decoder.decode(bytes));
     } catch {
       return null;
     }
   },
 };
+
+export const recipeTextOf = (value: unknown): string => textOf(value, []);
 
 type Path = (string | number)[];
 
@@ -41,8 +44,12 @@ function textOf(value: unknown, path: Path): string {
     return text;
   };
   if (Array.isArray(value)) return `[${Array.from(value, inner).join(',')}]`;
-  const properties = Object.entries(value).filter(([, item]) => item !== undefined);
-  return `{${properties.map(([key, item]) => `${JSON.stringify(key)}:${inner(item, key)}`).join(',')}}`;
+  let text = '';
+  for (const key of Object.keys(value)) {
+    const item: unknown = Reflect.get(value, key);
+    if (item !== undefined) text += `${text && ','}${JSON.stringify(key)}:${inner(item, key)}`;
+  }
+  return `{${text}}`;
 }
 
 /** The object may come from another realm, for example in a test runner. */

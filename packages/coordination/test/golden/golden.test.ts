@@ -1,6 +1,7 @@
 // Goal: the bytes of entries, queries and frozen states never change without a new version. `version-1.json` comes from the first release.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { coordinated, type MapOperation } from '../../src/index.ts';
@@ -155,4 +156,43 @@ test('golden: the formats of version 6', (t) => {
   ]);
   const { frozen, outcomes } = stateAfter([{ type: 'map/batch', bytes }, ...first]);
   t.deepEqual({ batch: hex(bytes), outcomes: hex(outcomes[0]), state: frozen }, goldenOf(6));
+});
+
+test('golden: the formats of version 8', async (t) => {
+  const claims = [{ names: ['l'], claim: 'c', limit: 1, queue: false }];
+  const take = { type: 'lease/take', version: 1, session: 's', holder: 'a', durationMs: 9, claims };
+  const job = { map: 'paxakos/jobs', key: 'mail\na' };
+  const [head, tail] = [Uint8Array.of(91), Uint8Array.of(93)];
+  const bytes = encodeBatch([
+    { conditions: [], operations: [{ ...job, value }] },
+    {
+      conditions: [],
+      operations: [],
+      step: { kind: 'start', key: job.key, lock: 'l', holder: 2, version: 1, head, tail },
+    },
+    {
+      conditions: [{ ...job, version: 1 }],
+      operations: [job],
+      step: { kind: 'end', key: job.key, holder: 2, token: 9 },
+    },
+  ]);
+  const { frozen, outcomes } = stateAfter([take, { type: 'map/batch', bytes }, ...first]);
+  const operations = Array.from({ length: 900 }, (_, at) => ({
+    map: 'm',
+    key: `${at}`,
+    value: new Uint8Array(at % 300).fill(at),
+  }));
+  const large = coordinated().thaw(jsonCodec.decode(new TextEncoder().encode(frozen)));
+  large.apply(
+    { id: 'x', type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]) } as never,
+    {} as never,
+  );
+  const parts = [...jsonCodec.encodeParts(large.freeze())];
+  const digest = parts
+    .reduce((hash, part) => hash.update(`${part.length}`).update(part), createHash('sha256'))
+    .digest('hex');
+  const binaryHead = hex(parts.findLast((part) => part[0] === 0)?.subarray(0, 40));
+  const actual = { batch: hex(bytes), outcomes: hex(outcomes[1]), state: frozen, binaryHead, parts: digest };
+  t.deepEqual(actual, goldenOf(8));
+  t.deepEqual(await jsonCodec.decodeParts(Readable.from(parts)), large.freeze());
 });

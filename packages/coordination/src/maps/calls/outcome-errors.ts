@@ -39,6 +39,8 @@ export function uncountable({ map, key }: KeyAddress, reason: 'noNumber' | 'over
 
 function textOf({ operations, step }: MapCall): string {
   if (step?.kind === 'limits') return 'set the limits of the maps';
+  if (step?.kind === 'start' || step?.kind === 'end')
+    return `handle jobs of the kind ${JSON.stringify(step.key.split('\n', 1)[0])}`;
   if (step?.kind === 'prefix') return `delete the keys that begin with ${JSON.stringify(step.key)} of map ${step.map}`;
   const first = step?.kind === 'increment' ? step : operations[0];
   const others = operations.length > 1 ? ' together with the other keys of its transaction' : '';

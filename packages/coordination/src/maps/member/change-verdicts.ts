@@ -13,8 +13,7 @@ const hangMs = 700;
 const hungKeysMax = 8;
 const keysMax = 4_096;
 
-const firstKeyOf = ({ operations, step }: MapCall): string =>
-  idOf(operations[0] ?? (step !== undefined && 'key' in step ? step : limitsKey));
+const firstKeyOf = ({ operations, step }: MapCall): string => idOf(operations[0] ?? { ...limitsKey, ...step });
 
 /** Waits for the verdicts on the calls of a batch. The copies and the halves of a batch share the wait for a key. */
 export class ChangeVerdicts {

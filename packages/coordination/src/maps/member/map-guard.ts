@@ -6,6 +6,7 @@ import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../
 import {
   type BatchEntry,
   batchVersion,
+  jobsMap,
   jobsVersion,
   type MapCall,
   type MapEntry,
@@ -22,7 +23,7 @@ import { runsSchedules } from './room-watch.ts';
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
   const patience = new ChangeVerdicts(store.clock);
   const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
-    if (entry.type === 'map/batch' && batchVersionOf(entry.bytes) === jobsVersion && !runsSchedules(host))
+    if (entry.type === 'map/batch' && !runsSchedules(host) && changesJobs(entry))
       throw new InvalidError(
         'schedules',
         false,
@@ -35,6 +36,14 @@ export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store
     return ofFirstVersion(entry);
   };
   guardEntries(host, (type) => !type.startsWith('lease/'), check);
+}
+
+function changesJobs({ bytes }: BatchEntry): boolean {
+  const version = batchVersionOf(bytes) ?? 0;
+  if (version <= jobsVersion) return version === jobsVersion;
+  const ofJob = (call: BatchCall): boolean =>
+    call !== 'refused' && (call.step?.kind === 'start' || call.operations.some(({ map }) => map === jobsMap));
+  return decodeBatch(bytes)?.some(ofJob) === true;
 }
 
 async function demandChange(caller: ClientCaller, transaction: Transaction): Promise<void> {
@@ -55,6 +64,10 @@ async function demandChange(caller: ClientCaller, transaction: Transaction): Pro
 async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
   const { step } = call;
   if (step === undefined || step.kind === 'turn') return demandChange(caller, call);
+  if (step.kind === 'start' || step.kind === 'end') {
+    await caller.demand((['set', 'read'] as const).map((operation) => ({ operation, name: jobsMap, key: step.key })));
+    return demandChange(caller, call);
+  }
   // A step that changes no limit only gives the library's maps their room, which a client with schedules may need.
   if (step.kind === 'limits' && step.keysMax === 0 && step.bytesMax === 0) return;
   const { map: name, key } = step.kind === 'limits' ? limitsKey : step;

@@ -5,6 +5,8 @@ import type { MapContent } from '../../state/map-content.ts';
 import { jobsMap } from '../../state/map-entry.ts';
 import { type RoomName, roomOf } from '../../state/map-room.ts';
 import type { MapTable } from '../../state/map-table.ts';
+import type { LocalMapStore } from './local-map-store.ts';
+import { packingOf } from './packing.ts';
 
 const checkMs = 500;
 /** The shares of a limit at which a member warns. It warns of one again only after the use has fallen by `calmShare`. */
@@ -38,7 +40,8 @@ export function checkWithMaps({ node }: DecorationHost, check: (maps: MapContent
 export const runsSchedules = ({ node }: DecorationHost): boolean => furtherChecks.has(node.members);
 
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
-export function watchRoom(host: DecorationHost): void {
+export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
+  const pack = packingOf(host, store);
   let warned = 0;
   host.problems?.add((): DecorationProblem | undefined => {
     const table = currentState(host)?.maps;
@@ -63,6 +66,7 @@ export function watchRoom(host: DecorationHost): void {
     const table = currentState(host)?.maps;
     if (table === undefined) return checkMs;
     furtherChecks.get(host.node.members)?.(table);
+    pack(table);
     const use = tightestOf(table);
     const level = levelOf(shareOf(use));
     if (level > warned)

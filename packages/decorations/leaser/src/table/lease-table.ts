@@ -247,6 +247,11 @@ export class LeaseTable {
     this.#last = Math.max(this.#last, min);
   }
 
+  /** Issues a token that belongs to no claim, and is greater than all before. This changes the state, so call it only while an entry is applied. */
+  nextToken(): number {
+    return this.#next();
+  }
+
   /** Returns the table's contents as a value that does not change afterwards. */
   freeze(): FrozenLeases {
     const frozen: FrozenLeases = {

@@ -1,0 +1,36 @@
+import { jobsMap, type RunEnd, type RunStart } from '../../state/map-entry.ts';
+import type { ChangeWriter } from './change-writer.ts';
+
+/** The change with which a run ends. It takes effect only if the job has `version`. Without a value, it deletes the job. */
+export interface RunRecord {
+  readonly version: number;
+  readonly value?: Uint8Array;
+}
+
+/** Begins and ends the runs of jobs. The calls keep their order with the other changes of jobs, and share their entries. */
+export class RunCalls {
+  readonly #writer: ChangeWriter;
+
+  constructor(writer: ChangeWriter) {
+    this.#writer = writer;
+  }
+
+  /** Resolves to the token of the run and the new version of the job; `undefined` if the run must not begin. */
+  async start(
+    start: Omit<RunStart, 'kind'>,
+  ): Promise<{ readonly token: number; readonly version: number } | undefined> {
+    const step = { kind: 'start', ...start } as const;
+    const { count, version } = await this.#writer.commit({ conditions: [], operations: [], step }, undefined);
+    return count === undefined ? undefined : { token: count, version };
+  }
+
+  /** Resolves to false if the job no longer has the version of the record. The run ends in any case. */
+  async end(end: Omit<RunEnd, 'kind'>, record?: RunRecord): Promise<boolean> {
+    const address = { map: jobsMap, key: end.key };
+    const conditions = record === undefined ? [] : [{ ...address, version: record.version }];
+    const operations =
+      record === undefined ? [] : [record.value === undefined ? address : { ...address, value: record.value }];
+    const step = { kind: 'end', ...end } as const;
+    return (await this.#writer.commit({ conditions, operations, step }, undefined)).type === 'committed';
+  }
+}

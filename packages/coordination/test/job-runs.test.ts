@@ -1,0 +1,119 @@
+// Goal: the log lets one run of a job begin at a time, however the processes behave (H121). Method: apply entries to a state, which is
+// frozen and thawed before each of them.
+import { jsonCodec } from '@paxakos/core';
+import test from 'ava';
+import { combinedState, coordinated } from '../src/state/coordinated.ts';
+import { decodeOutcomes, encodeBatch } from '../src/state/map-batch.ts';
+import { jobsMap, type MapCall } from '../src/state/map-entry.ts';
+import { jobLockOf } from '../src/state/reserved-names.ts';
+
+const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
+const key = 'mail\na';
+
+function log() {
+  const factory = coordinated();
+  let state = combinedState(factory.create());
+  let round = 0;
+  const apply = (entry: object) => {
+    state = combinedState(factory.thaw(jsonCodec.decode(jsonCodec.encode(state.freeze()))));
+    return state.apply({ id: 'x', version: 1, ...entry } as never, { round: ++round } as never);
+  };
+  const call = (parts: Partial<MapCall>) =>
+    decodeOutcomes(apply({ type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations: [], ...parts }]) }))[0];
+  const versionOf = (of = key): number => state.maps.get(jobsMap, of)?.version ?? 0;
+  const holderOf = (lock: string): number => state.leases.holderOf(lock)?.token ?? 0;
+  const take = (lock: string): number => {
+    const claims = [{ names: [lock], claim: lock, limit: 1, queue: false }];
+    apply({ type: 'lease/take', session: lock, holder: 'a', durationMs: 1_000, claims });
+    return holderOf(lock);
+  };
+  const plan = (of = key) => call({ operations: [{ map: jobsMap, key: of, value: bytesOf('{}') }] });
+  const start = (lock: string, more: object = {}) => {
+    const of = Object(more).key ?? key;
+    const [head, tail] = [bytesOf('['), bytesOf(']')];
+    const step = {
+      kind: 'start',
+      key: of,
+      lock,
+      holder: holderOf(lock),
+      version: versionOf(of),
+      head,
+      tail,
+      ...more,
+    } as const;
+    return call({ step })?.count;
+  };
+  const end = (lock: string, token: number, version = versionOf()) => {
+    const address = { map: jobsMap, key };
+    const step = { kind: 'end', key, holder: holderOf(lock), token } as const;
+    return call({ step, conditions: [{ ...address, version }], operations: [address] })?.type;
+  };
+  take('x');
+  take('y');
+  plan();
+  return { state: () => state, apply, take, plan, start, end, versionOf, holderOf };
+}
+
+test('H121: a run begins only for the offered version, and its job has its token', (t) => {
+  const { state, plan, start, versionOf } = log();
+  const offered = versionOf();
+  plan();
+  t.is(start('x', { version: offered }), undefined);
+  t.is(start('x', { key: 'mail\nabsent' }), undefined);
+  const token = start('x');
+  t.deepEqual(state().maps.get(jobsMap, key)?.value, bytesOf(`[${token}]`));
+});
+
+test('H121: a new plan waits for the end of the run, which changes nothing else', (t) => {
+  const { plan, start, end, versionOf } = log();
+  const first = start('x') as number;
+  const claimed = versionOf();
+  plan();
+  t.deepEqual([start('x'), start('y')], [undefined, undefined]);
+  t.deepEqual(
+    [end('y', first, claimed), end('x', first + 1, claimed), start('y')],
+    ['conflict', 'conflict', undefined],
+  );
+  t.is(end('x', first, claimed), 'conflict');
+  t.true((start('y') as number) > first);
+});
+
+test('H121: a run lives as long as its lock, also if that is revoked, and no run begins under such a lock', (t) => {
+  const { apply, take, plan, start, holderOf } = log();
+  const holder = holderOf('x');
+  start('x');
+  plan('mail\nb');
+  apply({ type: 'lease/revoke', version: 3, name: 'x', tokenMin: holder, tokenMax: holder });
+  t.deepEqual([start('y'), start('x', { key: 'mail\nb' })], [undefined, undefined]);
+  apply({ type: 'lease/end', session: 'x' });
+  take('x');
+  t.is(start('x', { holder }), undefined);
+  t.not(start('y'), undefined);
+});
+
+test('H121: no run begins while a process of 0.5 holds the lock of the job, and the tokens of both kinds rise', (t) => {
+  const { apply, take, start } = log();
+  const older = take(jobLockOf(key));
+  t.is(start('x'), undefined);
+  apply({ type: 'lease/end', session: jobLockOf(key) });
+  const token = start('x') as number;
+  t.true(older < token && token < take('z'));
+});
+
+test('H112: the tokens of locks do not depend on whether a job exists', (t) => {
+  const [one, other] = [log(), log()];
+  one.start('x');
+  other.start('x', { key: 'mail\nabsent' });
+  t.is(one.take('z'), other.take('z'));
+});
+
+test('the runs of dead processes are forgotten, even if their jobs never run again', (t) => {
+  const { state, apply, take, plan, start } = log();
+  for (let life = 0; life < 50; life += 1) {
+    take('z');
+    plan(`mail\n${life}`);
+    start('z', { key: `mail\n${life}` });
+    apply({ type: 'lease/end', session: 'z' });
+  }
+  t.is(state().maps.freeze().runs?.length, 1);
+});
