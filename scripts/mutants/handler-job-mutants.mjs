@@ -20,9 +20,16 @@ export const handlerJobMutants = [
     ['a transaction commits without its job', 'hasSchedules ? change :', 'hasSchedules ? () => void change :'],
   ]),
   ...of(
-    'schedules/jobs/job-attempt',
+    'coordination/maps/calls/run-calls',
     ['schedules', 'campaigns/jobs'],
-    [['a run revives a job that has ended', 'record, { if: version })', 'record, (void version, {}))', 'stays away']],
+    [
+      [
+        'a run revives a job that has ended',
+        'commit({ conditions, operations,',
+        'commit({ conditions: conditions.slice(1), operations,',
+        'stays away',
+      ],
+    ],
   ),
   ...of('schedules/jobs/job-attempt', simulation, [
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],

@@ -8,11 +8,8 @@ export const jobMutants = [
     'schedules/src/jobs/job-attempt',
     'jobs',
     ['H111 the success of an old run deletes a new plan', '?.plan === this.#plan', ''],
-    ['H111 the failure of an old run overwrites a new plan', 'record, { if: version })', 'record)'],
-    ['H111 a moved job runs beside its old run', 'take(jobLockOf(this.#id)', 'take(jobLockOf(this.#id + this.#plan)'],
     ['H111 a cancelled job is not aborted', 'by === this.#own?.token', 'true'],
     ['H111 a job that kills its process takes the others along', 'last.attempt < 2', 'true'],
-    ['H111 an outage loses the success of a job', 'while (!this.#owner.ending.aborted)', 'while (false)'],
   ),
   ...of('schedules/src/jobs/job-view', 'jobs', [
     'H111 a job runs before its date',
@@ -23,7 +20,8 @@ export const jobMutants = [
     'schedules/src/jobs/handle-loop',
     'jobs',
     ['H111 nobody repeats the job of a dead process', 'isShared ? sharedMs : sleepMsMax', 'sleepMsMax'],
-    ['H111 a process exceeds its concurrency', 'concurrency - own.length', 'concurrency'],
+    ['H111 a process exceeds its concurrency', 'concurrency - this.#placed.size', 'concurrency'],
+    ['H111 an outage loses the success of a job', 'while (!this.isEnding)', 'while (false)'],
   ),
   ...of('schedules/src/reports/overdue-work', 'job-operations', [
     'H111 health tells a client the names that authorize hides',
@@ -63,5 +61,74 @@ export const jobMutants = [
     'packages/coordination/src/maps/transactions/with-jobs.ts',
     [['H120 a transaction revives a cancelled job', "write(operation, run?.state === 'planned')", 'write(operation)']],
     ['schedules', 'campaigns/job-problems'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/state/job-runs.ts',
+    [
+      ['H121 a moved job runs beside its old run', 'this.tokenOf(key) === undefined && ', ''],
+      ['H121 a job runs beside a handler of 0.5', ' && this.#leases.holderOf(jobLockOf(key)) === undefined', ''],
+      ['H121 a run begins under a lost lock', 'claim?.token !== holder', 'claim === undefined'],
+      ['H121 a run begins under a revoked lock', ' || claim.revocation !== undefined', ''],
+      ['H121 a late end removes a later run', ' && (token === 0 || run[3] === token)', ' && token >= 0'],
+      ['H121 a snapshot forgets the runs', 'return [...this.#runs.values()];', 'return [];'],
+    ],
+    ['coordination', 'job-runs'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/state/map-table.ts',
+    [
+      [
+        'H121 a run begins for another version',
+        'const conditions = [{ map: jobsMap, key, version }];',
+        'const conditions: never[] = [];',
+      ],
+      ['H121 a moved job waits for ever', " || outcome.type === 'conflict') this.runs", ') this.runs'],
+      [
+        'H112 a job shifts the tokens of locks',
+        'const token = runs.nextToken();',
+        'const token = start.version && runs.nextToken();',
+      ],
+    ],
+    ['coordination', 'job-runs'],
+  ),
+  ...of('schedules/src/jobs/shared-lock', 'job-sharing', [
+    'H121 a claim in doubt blocks its job',
+    'this.#token = 0;',
+    '',
+  ]),
+  ...of('schedules/src/jobs/job-services', 'job-sharing', [
+    'H121 runs share a lock beside a member of 0.5',
+    '>= runsVersion',
+    '>= runsVersion - 2',
+  ]),
+  ...mutantsOf(
+    'packages/coordination/src/maps/member/packing.ts',
+    [
+      [
+        'H41 large maps enter a format that a member cannot read',
+        'store.allowedUpTo(runsVersion, true) < runsVersion',
+        'false',
+      ],
+    ],
+    ['paxakos', 'large-maps'],
+  ),
+  ...mutantsOf(
+    'packages/coordination/src/state/key-page.ts',
+    [
+      [
+        'H102 a page reuses memory that a snapshot has',
+        'if (!this.#isShared) recycle(source);',
+        'recycle(new Uint8Array(source.buffer));',
+      ],
+    ],
+    ['coordination', 'page-memory'],
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/snapshots/snapshots.ts',
+    [
+      ['H103 writes starve a snapshot', 'const paceFactor = 8;', 'const paceFactor = 0;'],
+      ['H103 a sole member with a long log never waits for a snapshot', 'const livesMax = 2;', 'const livesMax = 99;'],
+    ],
+    ['core', 'node/short-lives'],
   ),
 ];

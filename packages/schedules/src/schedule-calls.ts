@@ -76,7 +76,8 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
   withJobs(): this & JobCalls {
     const parts = this.#parts;
-    return Object.assign(this, jobCalls({ ...parts, jobs: jobsBeside(parts.data).map, suspects: new Gate(1) }));
+    const { map: jobs, runs } = jobsBeside(parts.data);
+    return Object.assign(this, jobCalls({ ...parts, jobs, runs, suspects: new Gate(1) }));
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {

@@ -155,7 +155,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
     return request;
   };
   return {
-    ...jobServices(index),
+    ...jobServices(index, host.format('maps')),
     // Every client may ask for the time.
     time: { answer: time, authorize: async () => null },
     has: {

@@ -1,10 +1,13 @@
 import { lacksService } from '@paxakos/coordination';
 import { AppendError } from '@paxakos/core/contracts';
 import { WorkLoop } from '../runs/work-loop.ts';
-import type { Handling } from './handle-arguments.ts';
+import { concurrencyMax, type Handling } from './handle-arguments.ts';
 import { JobAttempt, type JobParts } from './job-attempt.ts';
+import { JobHolds } from './job-holds.ts';
 import type { StoredJob } from './job-record.ts';
+import { JobReserve } from './job-reserve.ts';
 import { answerJobsMax, type Demand, type Outlook, type Supply } from './job-view.ts';
+import type { RunHold } from './run-hold.ts';
 
 /** While other processes have due jobs, a process with a free place looks at this interval whether they have died, in milliseconds. */
 const sharedMs = 500;
@@ -12,6 +15,19 @@ const sharedMs = 500;
 const sleepMsMax = 3_600_000;
 /** Each query names the running keys. Beyond this length of them, no job starts, so that they fit into it even as JSON with escapes. */
 const keysLengthMax = 128_000;
+
+/** The end of a run waits at most this many milliseconds for the next claims, whose entry it shares. */
+const batchMs = 10;
+/** A process without a free place asks for news only after this many milliseconds. Short jobs have ended by then. */
+const busyMs = 20;
+/** While due jobs fill all places, a reading of the time serves for this many milliseconds. */
+const timeMs = 100;
+/** The offers by which a reserve exceeds `concurrency`, so that one query serves several entries. */
+const reserveMin = 32;
+
+async function afterMicrotasks(): Promise<void> {
+  for (let turns = 0; turns < 8; turns += 1) await undefined;
+}
 
 /** Handles one kind of job with one timer and one open query. Each turn asks a member for as many due jobs as the process can start. */
 export class HandleLoop extends WorkLoop {
@@ -21,13 +37,27 @@ export class HandleLoop extends WorkLoop {
   /** By key. */
   readonly #attempts = new Map<string, JobAttempt>();
   readonly #tasks = new Set<Promise<void>>();
+  readonly #holds: JobHolds;
+  readonly #reserve: JobReserve;
+  /** The attempts whose handlers have not ended. */
+  readonly #placed = new Set<JobAttempt>();
   #listening: AbortController | undefined;
-  #hasTime = false;
+  #cancelBusy: (() => void) | undefined;
+  /** The ends that wait for the next claims. */
+  #batch: { readonly begun: Promise<void>; begin(): void } | undefined;
+  #time: { readonly now: number; readonly readAt: number } | undefined;
+  #isFull = false;
 
   constructor(parts: JobParts, handling: Handling) {
     super(parts, handling);
     this.#parts = parts;
     this.handling = handling;
+    this.#reserve = new JobReserve(parts.clock);
+    const sharing = {
+      nextBatch: () => this.#nextBatch(),
+      persist: (write: () => Promise<unknown>) => this.persist(write),
+    };
+    this.#holds = new JobHolds({ ...parts, ...sharing }, handling, this.ending);
   }
 
   get wakeAt(): number | undefined {
@@ -39,40 +69,117 @@ export class HandleLoop extends WorkLoop {
   }
 
   protected get isNew(): boolean {
-    return !this.#hasTime;
+    return this.#time === undefined;
+  }
+
+  hold(id: string): RunHold | Promise<RunHold | undefined> {
+    return this.#holds.take(id);
+  }
+
+  onRunEnd(attempt: JobAttempt, durationMs: number): void {
+    this.#placed.delete(attempt);
+    this.#reserve.noteRun(durationMs);
+  }
+
+  async persist(write: () => Promise<unknown>): Promise<void> {
+    do {
+      try {
+        return void (await write());
+      } catch (error) {
+        await this.onError(error);
+      }
+    } while (!this.isEnding);
   }
 
   protected async turn(): Promise<number> {
-    this.#listening?.abort(null);
-    const { reached: now } = await this.readTime();
-    this.#hasTime = true;
-    const { offers, changed, nextAt, isShared } = await this.#ask(now);
+    this.#stopListening();
+    const now = await this.#now();
+    const demand = this.#demandAt(now);
+    const { offers, changed, nextAt, isShared, sharesLocks = false } = await this.#ask(demand);
     if (this.isEnding) return 0;
+    this.#holds.isSharing = sharesLocks;
+    this.#isFull = offers.length === demand.count;
     for (const [key, plan, by] of changed) this.#attempts.get(key)?.replace(plan, by);
-    for (const offer of offers) this.#start(offer);
+    this.#reserve.add(offers);
+    await this.#fill();
     if (this.alarm.hasRung || offers.length === answerJobsMax) return 0;
-    this.#listen({ nextAt, isShared, ...this.#demandAt(now) });
+    const listen = (): void => this.#listen({ nextAt, isShared, ...this.#demandAt(now) });
+    if (this.#isFull) this.#cancelBusy = this.#parts.clock.after(busyMs, listen);
+    else listen();
     this.idleUntil = nextAt ?? Number.POSITIVE_INFINITY;
     const leftMs = this.idleUntil - this.#parts.clusterClock.estimate().reached;
     return Math.max(1, Math.min(leftMs, isShared ? sharedMs : sleepMsMax));
   }
 
   protected async close(): Promise<void> {
-    this.#listening?.abort(null);
+    this.#stopListening();
+    this.#batch?.begin();
     await Promise.all(this.#tasks);
+    await this.#holds.close();
+  }
+
+  /** Sends the ends that wait, and claims a job for each free place. The ends come first, and in the same entry. */
+  async #fill(): Promise<void> {
+    this.#batch?.begin();
+    await Promise.resolve();
+    for (const offer of this.isEnding ? [] : this.#reserve.take(Math.max(0, this.#freePlaces)))
+      if (!this.#attempts.has(offer.key)) this.#start(offer);
+  }
+
+  /** A member takes only so many keys, with those whose ends are not recorded yet. */
+  get #freePlaces(): number {
+    const { concurrency } = this.handling;
+    return Math.min(concurrency - this.#placed.size, Math.min(2 * concurrency, concurrencyMax) - this.#attempts.size);
+  }
+
+  #stopListening(): void {
+    this.#cancelBusy?.();
+    this.#listening?.abort(null);
+  }
+
+  /** An older reading is safe, because it only makes fewer jobs due. */
+  async #now(): Promise<number> {
+    const readAt = this.#parts.clock.now();
+    if (this.#time === undefined || !this.#isFull || readAt >= this.#time.readAt + timeMs)
+      this.#time = { now: (await this.readTime()).reached, readAt };
+    return this.#time.now;
+  }
+
+  #nextBatch(): Promise<void> {
+    if (this.isEnding) return Promise.resolve();
+    if (this.#batch !== undefined) return this.#batch.begun;
+    // The other runs of this turn end within the next microtasks.
+    if (this.#reserve.size > 0)
+      void afterMicrotasks()
+        .then(() => this.#fill())
+        .then(() => this.#reserve.size < this.handling.concurrency + 1 && this.wake());
+    else this.wake();
+    let begin = (): void => {};
+    const begun = new Promise<void>((resolve) => {
+      const cancel = this.#parts.clock.after(batchMs, () => begin());
+      begin = () => {
+        cancel();
+        this.#batch = undefined;
+        resolve();
+      };
+    });
+    this.#batch = { begun, begin };
+    return begun;
   }
 
   #demandAt(now: number): Demand {
     const { name: kind, concurrency } = this.handling;
     const own = Array.from(this.#attempts, ([key, { seen }]) => [key, seen] as const);
+    const wanted = this.#freePlaces + (this.#reserve.isWanted ? concurrency + reserveMin : 0);
+    const free = Math.max(0, wanted - this.#reserve.size);
     const isFull = own.reduce((sum, [key]) => sum + key.length, 0) > keysLengthMax;
-    return { kind, now, count: isFull ? 0 : Math.min(concurrency - own.length, answerJobsMax), own };
+    return { kind, now, count: isFull ? 0 : Math.min(free, answerJobsMax), own };
   }
 
-  async #ask(now: number): Promise<Supply> {
+  async #ask(demand: Demand): Promise<Supply> {
     const options = { mode: 'linearizable', signal: this.ending } as const;
     try {
-      return (await this.#parts.link.query<Supply>('schedules/offers', this.#demandAt(now), options)).value;
+      return (await this.#parts.link.query<Supply>('schedules/offers', demand, options)).value;
     } catch (error) {
       // The member tells the time, so it has schedules, but it lacks this service.
       if (!lacksService(error)) throw error;
@@ -92,13 +199,16 @@ export class HandleLoop extends WorkLoop {
   #start(offer: StoredJob): void {
     const attempt = new JobAttempt(this.#parts, this, offer);
     this.#attempts.set(offer.key, attempt);
+    this.#placed.add(attempt);
     const task = attempt
       .run()
       .catch((error: unknown) => this.onError(error))
       .then(() => {
         this.#attempts.delete(offer.key);
         this.#tasks.delete(task);
-        this.wake();
+        // While all places are taken, the end of the next run wakes the loop.
+        this.#placed.delete(attempt);
+        if (this.#freePlaces > 0 && this.#batch === undefined) this.wake();
       });
     this.#tasks.add(task);
   }

@@ -1,6 +1,5 @@
 import type { ClusterLink, Lock, SignalOptions, VersionedMap } from '@paxakos/coordination';
-import { type EnclosingRun, type JobPlan, jobLockOf } from '@paxakos/coordination/jobs';
-import { isPaxakosError } from '@paxakos/core/contracts';
+import type { EnclosingRun, JobPlan, RunCalls } from '@paxakos/coordination/jobs';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
 import { overdueMsOf } from '../reports/schedule-status.ts';
@@ -10,11 +9,14 @@ import { abortable, type Gate } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
 import { claimedJob, endedJob, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
+import { type Closing, closeIn, type RunHold, unlessChanged } from './run-hold.ts';
 
 /** The parts of a member or a client that its jobs use. */
 export interface JobParts extends LoopParts {
   readonly link: ClusterLink;
   readonly jobs: VersionedMap;
+  /** An older copy of `@paxakos/coordination` lacks them. */
+  readonly runs: RunCalls | undefined;
   /** Admits one job at a time whose process has died repeatedly, so that the culprit does not use up the attempts of the others. */
   readonly suspects: Gate;
 }
@@ -23,18 +25,18 @@ export interface JobParts extends LoopParts {
 export interface AttemptOwner {
   readonly handling: Handling;
   readonly ending: AbortSignal;
-  /** Resolves when the work may be repeated, or when the loop ends. */
-  onError(error: unknown): Promise<void>;
+  /** Returns `undefined` if another process has the job, or the majority is gone. */
+  hold(id: string): RunHold | Promise<RunHold | undefined>;
+  /** Called when a handler has ended, or is given up. */
+  onRunEnd(attempt: JobAttempt, durationMs: number): void;
+  /** Repeats a write through an outage, so that a job that has ended does not run again. */
+  persist(write: () => Promise<unknown>): Promise<void>;
 }
 
 /** A suspect leaves its gate after this many milliseconds, because it may hang. */
 const aloneMsMax = 30_000;
 /** A run without `timeoutMs` causes a warning after this many milliseconds. */
 const patienceMs = 300_000;
-
-/** Resolves to `undefined` if the condition of a change is not met. */
-export const unlessChanged = <Result>(change: Promise<Result>): Promise<Result | undefined> =>
-  change.catch((error: unknown) => (isPaxakosError(error, 'PAXAKOS_MAP_CONFLICT') ? undefined : Promise.reject(error)));
 
 /** What the calls of a handler see of its run. */
 export interface OwnRun extends EnclosingRun {
@@ -43,7 +45,7 @@ export interface OwnRun extends EnclosingRun {
 }
 
 /**
- * Sees one offered job through: takes the lock of its key, claims it, calls the handler, and records the end. Each write names the version
+ * Sees one offered job through: claims it, calls the handler, and records the end. Each write names the version
  * that it replaces, so none of them touches a later plan, or revives a cancelled one.
  */
 export class JobAttempt {
@@ -58,6 +60,7 @@ export class JobAttempt {
   readonly #record: JobRecord;
   readonly #plan: number;
   #own: OwnRun | undefined;
+  #ended: JobCall | undefined;
   #isReplaced = false;
 
   constructor(parts: JobParts, owner: AttemptOwner, offer: StoredJob) {
@@ -82,42 +85,46 @@ export class JobAttempt {
   async run(): Promise<void> {
     const { clock, suspects } = this.#parts;
     const { last, run } = this.#record;
-    if (run !== undefined || last?.durationMs !== null || last.attempt < 2) return this.#underLock();
+    if (run !== undefined || last?.durationMs !== null || last.attempt < 2) return this.#attempt();
     let work: Promise<void> | undefined;
     await suspects.pass(() => {
-      work = this.#underLock();
+      work = this.#attempt();
       return endWithin(clock, aloneMsMax, abortable(work, this.#owner.ending));
     }, this.#owner.ending);
     await work;
   }
 
-  async #underLock(): Promise<void> {
-    const { ending, handling } = this.#owner;
-    const { graceMs, durationMs } = handling;
-    const options = { waitMs: 0, signal: ending, endSignal: ending, graceMs, ...(durationMs && { durationMs }) };
-    const lock = await this.#parts.locks.take(jobLockOf(this.#id), options).catch((error: unknown) => {
-      // Another member has offered the job to another process, or the majority is gone.
-      if (!isPaxakosError(error, 'PAXAKOS_LEASE_TIMEOUT')) throw error;
-      return undefined;
-    });
-    if (lock === undefined) return;
+  async #attempt(): Promise<void> {
+    const holding = this.#owner.hold(this.#id);
+    // Without a pause, the claim shares the entry of its turn.
+    const hold = holding instanceof Promise ? await holding : holding;
+    if (hold === undefined) return;
     const { run } = this.#record;
     try {
-      // A process records the end of a run before it releases the lock. So a run that the next holder finds is interrupted.
-      await (run === undefined ? this.#claim(lock) : this.#fail(this.#record, this.#offer.version, run, unreported));
+      // A process records the end of a run before it lets go. So a run that a member offers is interrupted.
+      await (run === undefined
+        ? this.#claim(hold)
+        : this.#fail(hold, this.#record, this.#offer.version, run, unreported));
     } finally {
-      await lock.release();
+      await hold.release();
+      this.#ended?.release();
     }
   }
 
-  async #claim(lock: Lock): Promise<void> {
+  async #claim(hold: RunHold): Promise<void> {
     const { clusterClock, id: node } = this.#parts;
-    const { token } = lock;
+    const owner = this.#owner;
     const { reached: startedAt } = clusterClock.estimate();
-    const overdueAt = startedAt + (overdueMsOf(this.#owner.handling) ?? patienceMs);
-    const claim = { startedAt, node, token, overdueAt };
-    const record = claimedJob(this.#record, this.#plan, claim, this.#owner.handling.replaced);
-    const known = { version: 0, plans: 0 };
+    const overdueAt = startedAt + (overdueMsOf(owner.handling) ?? patienceMs);
+    const recordOf = (token: number): ReturnType<typeof claimedJob> =>
+      claimedJob(this.#record, this.#plan, { startedAt, node, overdueAt, token }, owner.handling.replaced);
+    const begun = await hold.begin(recordOf, this.#offer.version);
+    if (begun === undefined || this.#isReplaced) return;
+    const { token, version } = begun;
+    // The handler was never called, so this is no attempt.
+    if (!hold.lock.isHeld) return owner.persist(() => hold.close({ version, record: this.#record }));
+    const record = recordOf(token);
+    const known = { version, plans: 0 };
     const own: OwnRun = {
       id: this.#id,
       token,
@@ -125,19 +132,17 @@ export class JobAttempt {
       replan: (plan, options) => this.#replan(own, known, plan, options),
     };
     this.#own = own;
-    const version = await this.#write(record, this.#offer.version);
-    if (version === undefined || this.#isReplaced) return;
-    // The handler was never called, so this is no attempt.
-    if (!lock.isHeld) return this.#persist(() => this.#write(this.#record, version));
-    known.version = version;
-    const call = this.#start(record.run, lock, own);
+    const call = this.#start(record.run, hold.lock, own);
     this.call = call;
     const end = await call.outcome;
     this.call = undefined;
-    if (end.outcome === 'succeeded') return this.#persist(() => this.#succeed(version));
-    await this.#persist(() => this.#fail(record, version, record.run, end));
-    void call.end.then((late) =>
-      late.outcome === 'succeeded' ? this.#persist(() => this.#succeed(version)) : undefined,
+    this.#ended = call;
+    owner.onRunEnd(this, end.durationMs ?? 0);
+    if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
+    await owner.persist(() => this.#fail(hold, record, version, record.run, end));
+    const late = { close: (closing: Closing) => closeIn(this.#parts.jobs, this.#id, closing) };
+    void call.end.then(({ outcome }) =>
+      outcome === 'succeeded' ? owner.persist(() => this.#succeed(late, version)) : undefined,
     );
   }
 
@@ -168,40 +173,30 @@ export class JobAttempt {
     const { data } = recordIn(this.#offer);
     const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) =>
       handling.handler({ kind, key, data, scheduledAt, attempt, token, signal, check });
-    return new JobCall(this.#parts, { key, job, run: own, ...handling }, run, lock, ending);
-  }
-
-  /** Repeats a write through an outage, so that a job that has ended does not run again. */
-  async #persist(write: () => Promise<unknown>): Promise<void> {
-    do {
-      try {
-        return void (await write());
-      } catch (error) {
-        await this.#owner.onError(error);
-      }
-    } while (!this.#owner.ending.aborted);
+    return new JobCall(
+      this.#parts,
+      Object.assign(Object.create(handling) as Handling, { key, job, run: own }),
+      run,
+      lock,
+      ending,
+    );
   }
 
   /** A success ends its plan even if the run was given up meanwhile. */
-  async #succeed(version: number): Promise<void> {
-    const { jobs } = this.#parts;
+  async #succeed(hold: Pick<RunHold, 'close'>, version: number): Promise<void> {
     // A transaction that the handler has not awaited may still plan.
     if (this.#own?.state === 'planned') this.#own.state = 'over';
-    if (await unlessChanged(jobs.delete(this.#id, { if: version }).then(() => true))) return;
-    const item = await jobs.get(this.#id);
-    if (item !== undefined && (item.value as JobRecord | null)?.plan === this.#plan) await this.#succeed(item.version);
+    if (await hold.close({ version })) return;
+    const item = await this.#parts.jobs.get(this.#id);
+    if (item !== undefined && (item.value as JobRecord | null)?.plan === this.#plan)
+      await this.#succeed(hold, item.version);
   }
 
-  async #fail(record: JobRecord, version: number, run: ClaimedRun, end: RunEnd): Promise<void> {
+  async #fail(hold: RunHold, record: JobRecord, version: number, run: ClaimedRun, end: RunEnd): Promise<void> {
     const { handling } = this.#owner;
     const ended = endedJob(record, run, handling, end);
-    if ((await this.#write(ended, version)) === undefined) return;
+    if (!(await hold.close({ version, record: ended }))) return;
     if (ended.error !== undefined) this.#parts.reports.givenUp(handling, this.#offer.key, run, end, ended.error);
     else if (end.outcome === 'interrupted') this.#parts.reports.repeated(handling, run);
-  }
-
-  /** Resolves to the new version, or to `undefined` if the job no longer has this one. */
-  #write(record: JobRecord, version: number): Promise<number | undefined> {
-    return unlessChanged(this.#parts.jobs.set(this.#id, record, { if: version }).then((set) => set.version));
   }
 }

@@ -12,11 +12,12 @@ import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { JobCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
 import { checkedHandling, type Handling } from './handle-arguments.ts';
 import { HandleLoop } from './handle-loop.ts';
-import { type JobParts, type OwnRun, unlessChanged } from './job-attempt.ts';
+import type { JobParts, OwnRun } from './job-attempt.ts';
 import { jobStatusOf, recordIn, type StoredJob, unreadable } from './job-record.ts';
 import { answerJobsMax } from './job-view.ts';
+import { unlessChanged } from './run-hold.ts';
 
-/** The limit for the sum of `concurrency` in one process. Each run holds a lock, and each kind has an open query. */
+/** The limit for the sum of `concurrency` in one process. Beside a member of 0.5, each run holds a lock, and each kind has an open query. */
 const placesMax = 8_192;
 
 /** Returns the calls for the jobs of a member or a client. */

@@ -33,6 +33,7 @@ export class JobIndex {
 
   constructor(context: MemberContext, wallClock: () => number, problems: JobProblems) {
     this.#problems = problems;
+    problems.addToHealth(() => this.#catchUp());
     this.#context = context;
     this.#wallClock = wallClock;
   }
@@ -69,9 +70,12 @@ export class JobIndex {
   #follow(maps: MapContent): void {
     if (this.#maps !== undefined) this.#maps.onJobChange = undefined;
     this.#maps = maps;
+    const { clock, host } = this.#context;
     this.#pending.length = 0;
     maps.onJobChange = (change) => {
-      if (this.#pending.push(change) === 1) void Promise.resolve().then(() => this.#catchUp());
+      if (this.#pending.push(change) > 1) return;
+      // Unless a process waits for news, the answer to the entry leaves first, so that its process works meanwhile.
+      void (this.#waits.size > 0 ? Promise.resolve() : pause(clock, 0, host.signal)).then(() => this.#catchUp());
     };
     void this.#reload(maps);
   }

@@ -13,7 +13,7 @@ export interface JobRecord extends JobPlan {
   readonly run?: ClaimedRun | undefined;
   /** True if the run goes on after a new plan. */
   readonly finishes?: true | undefined;
-  readonly last?: ClaimedRun & RunEnd;
+  readonly last?: (ClaimedRun & RunEnd) | undefined;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number | undefined;
 }
@@ -45,12 +45,23 @@ export const dueAtOf = ({ at, notBefore }: JobRecord): number | undefined => not
 export function claimedJob(
   record: JobRecord,
   plan: number,
-  claim: Pick<ClaimedRun, 'startedAt' | 'node' | 'token' | 'overdueAt'>,
+  { startedAt, node, token, overdueAt }: Pick<ClaimedRun, 'startedAt' | 'node' | 'token' | 'overdueAt'>,
   replaced?: HandleOptions['replaced'],
 ): JobRecord & { readonly run: ClaimedRun } {
-  const { at = claim.startedAt, last } = record;
-  const run = { scheduledAt: at, attempt: (last?.attempt ?? 0) + 1, isTriggered: false, lane: 0, ...claim };
-  return { ...record, at, plan, run, finishes: replaced === 'finish' || undefined };
+  const { at = startedAt, last } = record;
+  const attempt = (last?.attempt ?? 0) + 1;
+  const run = {
+    scheduledAt: at,
+    attempt,
+    isTriggered: false,
+    lane: 0,
+    startedAt,
+    node,
+    token,
+    overdueAt,
+  } as ClaimedRun;
+  // A spread with further properties would take ten times as long.
+  return Object.assign({}, record, { at, plan, run, finishes: replaced === 'finish' || undefined });
 }
 
 /** Returns the record after a run that has not succeeded. */

@@ -1,4 +1,6 @@
 import { type ClientAccess, type ClientService, checkRequest, type QueryWait } from '@paxakos/coordination';
+import { runsVersion } from '@paxakos/coordination/jobs';
+import type { Format } from '@paxakos/core/contracts';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { concurrencyMax } from './handle-arguments.ts';
 import type { JobIndex } from './job-index.ts';
@@ -19,7 +21,7 @@ const handling = ['handle', 'plan'] as const;
 const listing = ['listJobs'] as const;
 
 /** Returns the services with which processes find and list jobs. */
-export function jobServices(index: JobIndex): Record<string, ClientService> {
+export function jobServices(index: JobIndex, format: Format): Record<string, ClientService> {
   function service<Request extends { readonly kind: string }>(
     operations: readonly ClientAccess['operation'][],
     fits: (request: Request) => boolean,
@@ -43,7 +45,7 @@ export function jobServices(index: JobIndex): Record<string, ClientService> {
     };
   }
   return {
-    offers: service(handling, isDemand, (view, demand) => view.offer(demand)),
+    offers: service(handling, isDemand, (view, demand) => view.offer(demand, format.readByAll >= runsVersion)),
     // It offers nothing, so a process can withdraw it at any time.
     news: service<Demand & Outlook>(handling, isDemand, (view, known) => view.hasNews(known) || undefined),
     job: service<{ kind: string; key: string }>(

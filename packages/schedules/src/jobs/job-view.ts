@@ -9,7 +9,7 @@ import type { StoredJob } from './job-record.ts';
 /** An answer has at most this many jobs, which is about 1 MiB. */
 export const answerJobsMax = 64;
 /** For this many milliseconds, a member offers a job to no second process. */
-const offerMs = 1_000;
+export const offerMs = 1_000;
 const kindsMax = 1_000;
 
 /** The request of a process that handles a kind. */
@@ -32,6 +32,8 @@ export interface Outlook {
 
 export interface Supply<Job = StoredJob> extends Outlook {
   readonly offers: readonly Job[];
+  /** True if the runs of a process may share one lock. A member of 0.5 omits it. */
+  readonly sharesLocks?: boolean;
   /** Those of the own keys that have another plan by now, and the token of the run that has made it. 0 stands for none. */
   readonly changed: readonly (readonly [key: string, plan: number, by: number])[];
 }
@@ -62,10 +64,12 @@ export class JobView {
     this.#time = time;
   }
 
-  offer(demand: Demand): Supply {
+  /** `isReadByAll` tells whether all members read the format in which runs share a lock. */
+  offer(demand: Demand, isReadByAll: boolean): Supply {
     const supply = this.#supplyFor(demand);
     for (const job of supply.offers) job.offeredAt = this.#time.monotonic;
-    return { ...supply, offers: supply.offers.map((job) => this.#stored(demand.kind, job)) };
+    const sharesLocks = isReadByAll || mapsIn(this.#state).runs !== undefined;
+    return { ...supply, sharesLocks, offers: supply.offers.map((job) => this.#stored(demand.kind, job)) };
   }
 
   /** Returns true if a process with this outlook should ask again now. */
@@ -146,9 +150,10 @@ export class JobView {
     return { ...counts, nextAt: null, isOverdue: false };
   }
 
-  /** Returns the token of the job's lock. Its holder may still run a former plan. */
+  /** Returns the token of the key's living run, which may belong to a former plan. */
   #holderOf(kind: string, { key }: LinedJob): number | undefined {
-    return leasesIn(this.#state).holderOf(jobLockOf(`${kind}\n${key}`))?.token;
+    const id = `${kind}\n${key}`;
+    return mapsIn(this.#state).runs?.tokenOf(id) ?? leasesIn(this.#state).holderOf(jobLockOf(id))?.token;
   }
 
   #stateOf(kind: string, job: LinedJob): JobStatus['state'] {

@@ -36,8 +36,15 @@ export class JobProblems {
 
   constructor(context: MemberContext) {
     this.#context = context;
-    context.host.problems?.add(() => this.#failedProblem());
-    context.host.problems?.add(() => this.#replacedProblem());
+  }
+
+  /** Calls `catchUp` before each look at the problems. */
+  addToHealth(catchUp: () => void): void {
+    for (const find of [() => this.#failedProblem(), () => this.#replacedProblem()])
+      this.#context.host.problems?.add(() => {
+        catchUp();
+        return find();
+      });
   }
 
   clear(): void {

@@ -1,5 +1,5 @@
 import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
-import { runPlannedJob } from '@paxakos/coordination/jobs';
+import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/jobs';
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
@@ -17,6 +17,9 @@ export interface CallParts extends Pick<RecipeContext, 'record'> {
 /** The interval at which a call looks at the clock, in milliseconds. A gap of twice this time counts as a block of the event loop. */
 const beatMs = 250;
 
+/** The runs under one lock share the error, because its stack would cost as much as an empty job. */
+const releasedErrors = new WeakMap<Lock, Error>();
+
 /** One call of a job. It aborts the job after `timeoutMs`, and gives up a job that does not end although it must. */
 export class JobCall {
   /** Resolves when the job has ended or is given up. */
@@ -28,6 +31,7 @@ export class JobCall {
   readonly #run: ClaimedRun;
   readonly #lock: Lock;
   readonly #aborting = new AbortController();
+  readonly #unwatchLock: () => void;
   readonly #startedAt: number;
   readonly #timers = new Map<'beat' | 'timeout' | 'grace', () => void>();
   #settle: ((end: RunEnd) => void) | undefined;
@@ -50,7 +54,7 @@ export class JobCall {
       this.#settle = resolve;
     }).finally(unwatch);
     const { signal } = lock;
-    whenAborted(signal, () => this.#onLockEnd(signal.reason));
+    this.#unwatchLock = whenAborted(signal, () => this.#onLockEnd(signal.reason));
     this.#after('beat', beatMs, () => this.#beat());
     if (Number.isFinite(task.timeoutMs)) this.#after('timeout', task.timeoutMs, () => this.#timeOut());
     this.end = this.#call();
@@ -59,6 +63,15 @@ export class JobCall {
   /** Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. */
   interrupt(reason: Error): void {
     this.#aborting.abort(reason);
+  }
+
+  /** Aborts the signal of a run that is over, as the release of a lock of its own would. */
+  release(): void {
+    this.#unwatchLock();
+    const { name, token } = this.#lock;
+    const error = releasedErrors.get(this.#lock) ?? new LeaseLostError(name, token, 'its run is over', {}, 'released');
+    releasedErrors.set(this.#lock, error);
+    this.#aborting.abort(error);
   }
 
   get #elapsedMs(): number {

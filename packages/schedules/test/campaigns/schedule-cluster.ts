@@ -153,6 +153,13 @@ export class ScheduleCluster extends RunningCluster<
     return node;
   }
 
+  /** Stops a member, and starts it with other options. */
+  async restartAs(id: string, given: Given): Promise<void> {
+    await this.clock.run(this.worker(id).stop());
+    await this.start(id, given);
+    await this.clock.pass(2_000);
+  }
+
   /** Starts a member or a client. */
   async boot(id: string): Promise<Worker> {
     if (this.ids.includes(id)) await this.start(id);

@@ -41,7 +41,7 @@ export interface WorkloadRun<Apis extends object = object> {
 
 /** What a workload may know about its run. */
 export interface RunFacts {
-  /** True if a member reads only the formats up to version 3 or 4, or once did. Calls that need a later one may then fail with `PAXAKOS_UPGRADE`. */
+  /** True if a member reads only the formats up to version 3, 4 or 7, or once did. Calls that need a later one may then fail with `PAXAKOS_UPGRADE`. */
   readonly isMixed: boolean;
 }
 

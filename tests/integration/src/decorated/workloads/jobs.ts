@@ -12,13 +12,15 @@ type Apis = { readonly schedules: SchedulesWithJobs };
 
 const refusal = new Error('the function changes its mind');
 
-/** Returns the id of the order of each stored job, by its key. */
-function jobsIn(state: DecoratedState): Map<string, number> {
+/** Returns the stored jobs by their keys. */
+function recordsIn(state: DecoratedState): (readonly [string, { data: number; run?: { token: number } }])[] {
   const items = tablesOf(state).maps.select({ map: 'paxakos/jobs', key: '', isPrefix: true });
-  return new Map(
-    items.map(({ key, value }) => [key.slice(jobKind.length + 1), JSON.parse(new TextDecoder().decode(value)).data]),
-  );
+  return items.map(({ key, value }) => [key.slice(jobKind.length + 1), JSON.parse(new TextDecoder().decode(value))]);
 }
+
+/** Returns the id of the order of each stored job, by its key. */
+const jobsIn = (state: DecoratedState): Map<string, number> =>
+  new Map(recordsIn(state).map(([key, { data }]) => [key, data]));
 
 class Jobs implements WorkloadRun<Apis> {
   readonly #facts: RunFacts;
@@ -29,6 +31,9 @@ class Jobs implements WorkloadRun<Apis> {
   readonly #returned = new Set<number>();
   /** For each order whose job is gone, the last token of a lock at that entry. A paused process may still begin a run that it has claimed. */
   readonly #fences = new Map<number, number>();
+  /** The token of the last claim of each key that the log has, and the key of each token with which a handler was called. */
+  readonly #claimed = new Map<string, number>();
+  readonly #called = new Map<number, string>();
   #handledRound = 0;
   #lastJobVersion = 0;
   #hasJobFormat = false;
@@ -63,6 +68,11 @@ class Jobs implements WorkloadRun<Apis> {
     for (const { id, key, cancels } of isHandled ? [lastOrder] : transacted) {
       close(key);
       if (!cancels) this.#open.set(key, id);
+    }
+    for (const [key, { run }] of recordsIn(state)) {
+      const last = this.#claimed.get(key) ?? 0;
+      assert((run?.token ?? last) >= last, `jobs: ${key} is claimed with the token ${run?.token} after ${last}`);
+      this.#claimed.set(key, run?.token ?? last);
     }
     const stored = jobsIn(state);
     this.#hasJobFormat ||= stored.size > 0;
@@ -140,6 +150,8 @@ class Jobs implements WorkloadRun<Apis> {
     const id = data as number;
     if (this.#open.get(key) !== id && token > (this.#fences.get(id) ?? 0))
       reportViolation(`jobs: order ${id} runs, although it has ${this.#fences.has(id) ? 'ended' : 'not committed'}`);
+    if (this.#called.has(token)) reportViolation(`jobs: ${key} runs with the token of ${this.#called.get(token)}`);
+    this.#called.set(token, key);
     count(attempt > 1 ? 'a job runs again' : 'a job runs');
     await pass(participant, random.between(0, 500));
     if (!isHealed() && random.chance(0.2)) throw new Error('the job fails');

@@ -1,0 +1,47 @@
+import type { Clock } from '@paxakos/core/contracts';
+import type { StoredJob } from './job-record.ts';
+import { offerMs } from './job-view.ts';
+
+/** A process keeps a reserve after this many runs in a row have each taken less than `shortMs`. */
+const streakMin = 32;
+const shortMs = 10;
+
+/**
+ * Offers for the places that are about to become free, so that short jobs need not wait for a query. An offer is no claim: if the runs
+ * take long after all, the member offers these jobs to the others a second later.
+ */
+export class JobReserve {
+  readonly #clock: Clock;
+  #offers: { readonly job: StoredJob; readonly until: number }[] = [];
+  #streak = 0;
+  #endedAt = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** False during a long run. Otherwise, the process would get the same offers again and again, and keep them from the others. */
+  get isWanted(): boolean {
+    return this.#streak >= streakMin && this.#clock.now() < this.#endedAt + shortMs;
+  }
+
+  get size(): number {
+    const now = this.#clock.now();
+    if ((this.#offers[0]?.until ?? now) < now) this.#offers = this.#offers.filter(({ until }) => until >= now);
+    return this.#offers.length;
+  }
+
+  noteRun(durationMs: number): void {
+    this.#endedAt = this.#clock.now();
+    this.#streak = durationMs < shortMs ? this.#streak + 1 : 0;
+  }
+
+  add(jobs: readonly StoredJob[]): void {
+    const until = this.#clock.now() + offerMs;
+    for (const job of jobs) this.#offers.push({ job, until });
+  }
+
+  take(count: number): readonly StoredJob[] {
+    return this.size === 0 ? [] : this.#offers.splice(0, count).map(({ job }) => job);
+  }
+}

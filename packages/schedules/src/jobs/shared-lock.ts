@@ -1,0 +1,128 @@
+import type { Lock, VersionedMap } from '@paxakos/coordination';
+import { type RunCalls, recipeCodec, recipeTextOf } from '@paxakos/coordination/jobs';
+import type { Clock } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import type { JobRecord } from './job-record.ts';
+import { type Begun, type Closing, closeIn, type RunHold } from './run-hold.ts';
+
+/** A lock without runs is released after this many milliseconds, so that an idle process writes nothing. */
+const idleMs = 1_000;
+const [encoder, placeholder] = [new TextEncoder(), '"token":-1'];
+
+/** Returns the JSON of a claimed job before and after its token, which only the log knows. The run follows the data, which may have any text. */
+function around(recordOf: (token: number) => JobRecord): { readonly head: Uint8Array; readonly tail: Uint8Array } {
+  const text = recipeTextOf(recordOf(-1));
+  const end = text.lastIndexOf(placeholder) + placeholder.length;
+  return { head: encoder.encode(text.slice(0, end - 2)), tail: encoder.encode(text.slice(end)) };
+}
+
+/** What the runs of one kind share. */
+export interface SharingParts {
+  readonly clock: Clock;
+  readonly jobs: VersionedMap;
+  readonly runs: RunCalls;
+  /** Resolves in the turn in which the next runs begin, so that an end shares their entry. */
+  nextBatch(this: void): Promise<void>;
+  /** Repeats a write through an outage. */
+  persist(this: void, write: () => Promise<unknown>): Promise<void>;
+}
+
+/** The lock under which one process runs the jobs of a kind. It only shows that the process lives: the log keeps the runs of a key apart. */
+export class SharedLock {
+  readonly lock: Lock;
+  readonly parts: SharingParts;
+  #holds = 0;
+  #isRetired = false;
+  #cancelIdle: (() => void) | undefined;
+  #released: Promise<void> | undefined;
+
+  constructor(parts: SharingParts, lock: Lock) {
+    this.parts = parts;
+    this.lock = lock;
+    whenAborted(lock.signal, () => void this.retire());
+    this.#rest();
+  }
+
+  get isOpen(): boolean {
+    return !this.#isRetired && !this.lock.signal.aborted;
+  }
+
+  hold(id: string): RunHold {
+    this.#holds += 1;
+    this.#cancelIdle?.();
+    return new SharedHold(this, id);
+  }
+
+  /** Admits no further run, and releases the lock after the last one. */
+  retire(): Promise<void> | undefined {
+    this.#isRetired = true;
+    this.#cancelIdle?.();
+    if (this.#holds === 0) this.#released ??= this.lock.release();
+    return this.#released;
+  }
+
+  leave(): Promise<void> | undefined {
+    this.#holds -= 1;
+    if (this.#isRetired) return this.retire();
+    if (this.#holds === 0) this.#rest();
+    return undefined;
+  }
+
+  #rest(): void {
+    this.#cancelIdle = this.parts.clock.after(idleMs, () => void this.retire());
+  }
+}
+
+class SharedHold implements RunHold {
+  readonly lock: Lock;
+  readonly #shared: SharedLock;
+  readonly #key: string;
+  /** Exists while the log may have the run. It is 0 if the result of the start is unknown. */
+  #token: number | undefined;
+
+  constructor(shared: SharedLock, key: string) {
+    this.lock = shared.lock;
+    this.#shared = shared;
+    this.#key = key;
+  }
+
+  async begin(recordOf: (token: number) => JobRecord, version: number): Promise<Begun | undefined> {
+    const { name: lock, token: holder } = this.lock;
+    const { head, tail } = around(recordOf);
+    try {
+      const begun = await this.#shared.parts.runs.start({ key: this.#key, lock, holder, version, head, tail });
+      this.#token = begun?.token;
+      return begun;
+    } catch (error) {
+      if (Object(error).effect !== 'unknown') throw error;
+      // The end of this run names no token. So it must never meet a later run under the same lock.
+      this.#token = 0;
+      void this.#shared.retire();
+      throw error;
+    }
+  }
+
+  async close(closing: Closing): Promise<boolean> {
+    const { jobs, nextBatch } = this.#shared.parts;
+    if (this.#token === undefined) return closeIn(jobs, this.#key, closing);
+    await nextBatch();
+    return this.#end(closing);
+  }
+
+  async #end(closing?: Closing): Promise<boolean> {
+    const end = { key: this.#key, holder: this.lock.token, token: this.#token ?? 0 };
+    const value = closing?.record && recipeCodec.encode(closing.record);
+    const isRecorded = await this.#shared.parts.runs.end(
+      end,
+      closing && { version: closing.version, ...(value && { value }) },
+    );
+    this.#token = undefined;
+    return isRecorded;
+  }
+
+  async release(): Promise<void> {
+    // The loss or the release of the lock ends the run too.
+    if (this.#token !== undefined && this.lock.isHeld) await this.#shared.parts.persist(() => this.#end());
+    await this.#shared.leave();
+  }
+}

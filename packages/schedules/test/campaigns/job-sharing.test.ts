@@ -1,0 +1,94 @@
+// Goal: the runs of a process share a lock and their entries, and keep every guarantee, also beside a member of 0.5 (H121). Method: a
+// cluster on a virtual clock.
+import test from 'ava';
+import { JobCluster, jobCluster } from './job-cluster.ts';
+import { kinds, range } from './schedule-cluster.ts';
+
+const planAll = (cluster: JobCluster, count: number) =>
+  cluster.clock.run(Promise.all(range(1, count).map((key) => cluster.api.plan('mail', `${key}`))));
+
+for (const kind of kinds)
+  for (const concurrency of [1, 16])
+    test(`H121 on ${kind}: with concurrency ${concurrency}, one entry ends the last runs and begins the next`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const [count, node] = [100 * concurrency, cluster.node('a')];
+      cluster.network.setAll({ delayMs: 1 });
+      await planAll(cluster, count);
+      const before = node.round;
+      let [running, most] = [0, 0];
+      const job = async (): Promise<void> => {
+        most = Math.max(most, ++running);
+        for (const _ of range(1, 3)) await undefined;
+        running -= 1;
+      };
+      void cluster.handle(cluster.workers[1], { concurrency, job });
+      await cluster.started(count);
+      t.true(node.round - before < 110, `${node.round - before} entries`);
+      await cluster.clock.pass(2_000);
+      t.deepEqual(
+        [most, cluster.runs.map(({ key }) => Number(key)), await cluster.jobs()],
+        [concurrency, range(1, count), []],
+      );
+      t.true(cluster.runs.every(({ signal }) => signal.aborted));
+      const idle = node.round;
+      await cluster.clock.pass(20_000);
+      t.deepEqual([node.round, await cluster.clock.run(node.locks.list())], [idle, []]);
+    });
+
+test('H121: if short jobs are followed by a long one, another process gets the rest, and the first claims none of them', async (t) => {
+  const cluster = await jobCluster('clients');
+  await planAll(cluster, 100);
+  const job = ({ key }: { key: string }) => key === '80' && new Promise(() => {});
+  void cluster.handle('x', { concurrency: 1, job });
+  await cluster.started(80);
+  await cluster.clock.pass(100);
+  t.like(await cluster.clock.run(cluster.api.jobKinds()), [{ running: 1, waiting: 20 }]);
+  void cluster.handle('y');
+  await cluster.clock.pass(2_000);
+  t.is(cluster.runs.length, 100);
+});
+
+test('H121: the status of a job has the token of its run, even if its data looks like a token', async (t) => {
+  const cluster = await jobCluster('clients');
+  void cluster.handle('x', { jobMs: 1_000 });
+  await cluster.plan('a', undefined, { token: -1, text: 'é"token":-1' });
+  const { token } = await cluster.started(1);
+  t.like(await cluster.jobs(), [{ running: { token }, data: { token: -1, text: 'é"token":-1' } }]);
+});
+
+test('H121: a claim whose answer is lost does not block its job while the lock stays', async (t) => {
+  const cluster = await jobCluster('clients');
+  const job = ({ key }: { key: string }) => key === 'long' && new Promise(() => {});
+  void cluster.handle('x', { job, durationMs: 300_000 });
+  await cluster.plan('long');
+  await cluster.started(1);
+  const hear = (isCut: boolean): void => {
+    for (const id of cluster.ids) cluster.network.link(id, 'x').set({ isCut });
+  };
+  cluster.network.setAll({ delayMs: 5 });
+  await cluster.plan('lost');
+  const stop = cluster.node('a').on('apply', ({ entry }) => entry?.type === ('map/batch' as string) && hear(true));
+  await cluster.clock.pass(40_000);
+  stop();
+  hear(false);
+  await cluster.clock.pass(20_000);
+  t.deepEqual([cluster.trace, cluster.runs[0]?.signal.aborted], ['long#1 lost#2', false]);
+});
+
+for (const kind of kinds)
+  test(`H121 on ${kind}: across the upgrade of the last member, the runs of a key stay apart, and their tokens rise`, async (t) => {
+    const cluster = await new JobCluster(kind).begin(0, { formatVersionMax: 7 });
+    const [one, other] = cluster.workers;
+    const locks = async () => (await cluster.clock.run(cluster.node('a').locks.list())).map(({ name }) => name);
+    await cluster.restartAs('a', {});
+    await cluster.restartAs('b', {});
+    for (const id of [one, other]) void cluster.handle(id, { jobMs: 20_000 });
+    await cluster.plan('a');
+    const first = await cluster.started(1);
+    t.deepEqual(await locks(), ['paxakos/schedule/job/mail\na']);
+    await cluster.plan('a');
+    await cluster.restartAs('c', {});
+    const second = await cluster.started(2);
+    t.true(second.startedAt >= first.startedAt + 20 && second.token > first.token);
+    t.notDeepEqual(await locks(), ['paxakos/schedule/job/mail\na']);
+  });

@@ -1,0 +1,124 @@
+// Goal: jobs and large maps upgrade from 0.5 under load. No job runs twice at once beside a member or a handler of 0.5, and its tokens rise
+// (H121). Method: real processes of that release and of the working tree, which log the start and the end of each run to one file.
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { until } from '@paxakos/testing';
+import test from 'ava';
+import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installWorkingTree } from './install-working-tree.mjs';
+
+const scratch = mkdtempSync(join(tmpdir(), 'paxakos-jobs-'));
+const [present, former] = ['present', '3ff7b0b6'].map((name) => join(scratch, name));
+const bulkCount = 600;
+
+/** Plans five keys again and again, and runs them. The jobs ignore their signals. */
+const worker = `import { appendFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import * as paxakos from 'paxakos';
+const { call, file, ...options } = JSON.parse(process.argv[2]);
+const it = await paxakos[call]({ ...options, maps: { bulk: true }, schedules: true, logger: false, stopOnSignals: true });
+const job = async ({ key, token }) => {
+  appendFileSync(file, \`start \${key} \${token} \${process.pid}\\n\`);
+  await sleep(20);
+  appendFileSync(file, \`end \${key} \${token} \${process.pid}\\n\`);
+};
+it.schedules.handle('work', job, { durationMs: 120_000, graceMs: 60_000 });
+const textOf = (at) => String(at).padEnd(30_000, 'x');
+process.on('message', async (message) => {
+  if (message === 'fill') for (let at = 0; at < ${bulkCount}; at += 1) await it.maps.bulk.set(String(at), textOf(at));
+  const intact = (await it.maps.bulk.entries()).filter(({ key, value }) => value === textOf(key)).length;
+  process.send({ intact, isShared: (await it.locks.list()).some(({ name }) => name.includes('work\\n\\n')) });
+});
+process.send('ready');
+for (let at = 0; ; at += 1) await Promise.all([it.schedules.plan('work', String(at % 5)).catch(() => {}), sleep(15)]);`;
+
+test.before('the release and the working tree can be installed', async () => {
+  await installWorkingTree(present);
+  installRelease(releasesWith('packages.tar.br').find(({ name }) => name === '3ff7b0b6').path, former);
+  for (const folder of [present, former]) writeFileSync(join(folder, 'worker.mjs'), worker);
+});
+test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
+
+function world(t) {
+  const folder = mkdtempSync(join(scratch, 'w'));
+  const file = join(folder, 'runs');
+  writeFileSync(file, '');
+  const events = () =>
+    readFileSync(file, 'utf8')
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => line.split(' '));
+  const start = async (release, call, options) => {
+    const child = fork(join(release, 'worker.mjs'), [JSON.stringify({ call, file, ...options })], { execArgv: [] });
+    const exited = once(child, 'exit');
+    t.teardown(() => child.kill('SIGKILL') && exited);
+    await once(child, 'message');
+    const ask = async (message = 'ask') => child.send(message) && (await once(child, 'message'))[0];
+    return { pid: `${child.pid}`, ask, stop: () => child.kill('SIGTERM') && exited };
+  };
+  /** Waits until each of these processes has run further jobs. */
+  const work = async (...processes) => {
+    const from = events().length;
+    const countOf = ({ pid }) =>
+      events()
+        .slice(from)
+        .filter((event) => event[3] === pid).length;
+    await until('further runs', () => processes.every((each) => countOf(each) >= 20));
+  };
+  const check = () => {
+    const last = new Map();
+    const flaws = events().filter(([what, key, token]) => {
+      const before = last.get(key) ?? { what: 'end', token: 0 };
+      last.set(key, { what, token: Number(token) });
+      return what === before.what || (what === 'start' && Number(token) <= before.token);
+    });
+    t.deepEqual(flaws, []);
+  };
+  return { folder, start, work, check };
+}
+
+test.serial('H121: a machine upgrades from 0.5 with running jobs and large maps', async (t) => {
+  const { folder, start, work, check } = world(t);
+  const storage = join(folder, 'data');
+  const old = await start(former, 'startReplica', { storage });
+  await old.ask('fill');
+  const upgraded = await start(present, 'startReplica', { storage });
+  await work(old, upgraded);
+  t.deepEqual(await upgraded.ask(), { intact: bulkCount, isShared: false });
+  await old.stop();
+  const script = await start(former, 'startReplica', { storage, canHost: false });
+  while (!(await upgraded.ask()).isShared) await work(upgraded);
+  await work(script, upgraded);
+  await script.stop();
+  await upgraded.stop();
+  const sizes = readdirSync(storage)
+    .filter((name) => name.startsWith('snapshot'))
+    .map((name) => statSync(join(storage, name)).size);
+  // The last 4 MiB of changes are a part of it.
+  t.true(Math.min(...sizes) < bulkCount * 30_000 + 6e6, `${sizes}`);
+  t.like(await (await start(present, 'startReplica', { storage })).ask(), { intact: bulkCount });
+  check();
+});
+
+test.serial('H121: a cluster upgrades from 0.5 member by member, beside a client of 0.5', async (t) => {
+  const { folder, start, work, check } = world(t);
+  const ids = ['a', 'b', 'c'];
+  const shared = { members: ids.map((id) => ({ id })), transport: `tcp+unix://${folder}` };
+  const member = (release, id) => start(release, 'startNode', { ...shared, id, storage: join(folder, id) });
+  const members = await Promise.all(ids.map((id) => member(former, id)));
+  const client = await start(former, 'connect', shared);
+  await client.ask('fill');
+  for (const [at, id] of ids.entries()) {
+    t.like(await client.ask(), { isShared: false });
+    await members[at].stop();
+    members[at] = await member(present, id);
+    await work(members[at]);
+  }
+  while (!(await client.ask()).isShared) await work(members[0]);
+  await work(client, members[0]);
+  for (const each of [client, ...members]) t.like(await each.ask(), { intact: bulkCount });
+  check();
+});
