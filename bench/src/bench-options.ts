@@ -27,6 +27,12 @@ export interface BenchOptions {
   readonly overlap: boolean;
   /** If true, measures maps of 100,000 and 1,000,000 keys. */
   readonly maps: boolean;
+  /** If set, measures the start of a large state beside Redis. `'all'` adds the corners of the limits. */
+  readonly starts: 'compared' | 'all' | undefined;
+  /** For `starts`: a project whose installed `paxakos` is measured. The unbundled modules of the repository take longer to load. */
+  readonly project: string | undefined;
+  /** If true, measures empty jobs beside BullMQ. */
+  readonly jobs: boolean;
   /** If true, measures linearizable reads while the leader appends. */
   readonly reads: boolean;
   /** If true, measures what metrics cost. */
@@ -41,7 +47,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine, --overlap, --replicas, --takeover, --maps, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine, --overlap, --replicas, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 const flags = {
   bus: { type: 'string' },
@@ -53,6 +59,9 @@ const flags = {
   overlap: { type: 'boolean', default: false },
   replicas: { type: 'boolean', default: false },
   maps: { type: 'boolean', default: false },
+  starts: { type: 'boolean', default: false },
+  project: { type: 'string' },
+  jobs: { type: 'boolean', default: false },
   takeover: { type: 'boolean', default: false },
   raw: { type: 'boolean', default: false },
   all: { type: 'boolean', default: false },
@@ -74,8 +83,11 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    for (const kind of ['one-machine', 'overlap', 'replicas', 'takeover', 'maps'] as const)
-      if (values[kind] && given.some((name) => name !== kind && name !== 'scale'))
+    for (const kind of ['one-machine', 'overlap', 'replicas', 'takeover', 'maps', 'starts', 'jobs'] as const)
+      if (
+        values[kind] &&
+        given.some((name) => name !== kind && name !== 'scale' && !(values.starts && ['all', 'project'].includes(name)))
+      )
         throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
     const peers = compareOptionsOf(values, given);
     const { bus = 'tcp', all, idle, raw, reads, authenticated: isAuthenticated } = values;
@@ -114,6 +126,9 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       replicas: values.replicas,
       takeover: values.takeover,
       maps: values.maps,
+      starts: values.starts ? (all ? 'all' : 'compared') : undefined,
+      project: values.project,
+      jobs: values.jobs,
       reads,
       editGuard: values['edit-guard'],
       metrics: values.metrics,

@@ -3,6 +3,8 @@ import type { BusName } from './bench-bus.ts';
 import { measure, measureIdle, measureInTurns } from './bench-cluster.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { compare } from './compare/compare.ts';
+import { printJobs } from './large/print-jobs.ts';
+import { printStarts } from './large/print-starts.ts';
 import { printEditGuardCost } from './print-edit-guard-cost.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
@@ -91,6 +93,8 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.overlap) await printOverlap(options);
   else if (options.replicas) await printReplicas(options);
   else if (options.maps) await printMaps(options);
+  else if (options.starts) await printStarts(options);
+  else if (options.jobs) await printJobs(options);
   else if (options.takeover) await printTakeover(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));

@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { startReplica } from 'paxakos';
 import type { BenchOptions } from './bench-options.ts';
-import type { StartFigures } from './full-maps-process.ts';
 import { callAll, keyOf } from './maps-load.ts';
 import type { MapsFigures } from './maps-process.ts';
 import { ask, megabytes, pauseMs, start } from './print-replicas.ts';
@@ -33,42 +32,6 @@ export async function printMaps({ scale }: BenchOptions): Promise<void> {
       `${longestMs.toFixed(0)} ms`,
       megabytes(bytes),
       ...takeover,
-    ];
-    console.log(`| ${cells.join(' | ')} |`);
-  }
-  await printStarts(scale);
-}
-
-/** The keys and the length of each value, at the default limits and at the highest ones. A key counts with 50 further bytes. */
-const fullMaps = [
-  [65_536, 970],
-  [4_000_000, 1],
-  [65_536, 32_700],
-  [4_000_000, 485],
-] as const;
-
-/** Prints what the start costs after a SIGKILL that directly follows the filling of the maps. */
-async function printStarts(scale: number): Promise<void> {
-  console.log('\n| keys | value | memory while filling | start | processor time | memory |\n|---|---|---|---|---|---|');
-  for (const [count, valueLength] of fullMaps) {
-    await using scope = new Scope();
-    const args = [scope.newDirectory(), `${Math.ceil(count * scale)}`, `${valueLength}`];
-    const live = async (): Promise<StartFigures> => {
-      const child = fork(new URL('./full-maps-process.js', import.meta.url), args);
-      const end = ended(child);
-      const [figures] = (await Promise.race([once(child, 'message'), end])) as [StartFigures];
-      child.kill('SIGKILL');
-      await end.catch(() => {});
-      return figures;
-    };
-    const [filled, { startMs, processorMs, bytes }] = [await live(), await live()];
-    const cells = [
-      args[1],
-      valueLength,
-      megabytes(filled.bytes),
-      seconds(startMs),
-      seconds(processorMs),
-      megabytes(bytes),
     ];
     console.log(`| ${cells.join(' | ')} |`);
   }
