@@ -14,6 +14,7 @@ import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { jobMutants } from './job-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
+import { listMutants } from './list-mutants.mjs';
 import { livenessMutants } from './liveness-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
@@ -53,6 +54,7 @@ export const allMutants = [
   ...revocationMutants,
   ...mapMutants,
   ...transactionMutants,
+  ...listMutants,
   ...counterMutants,
   ...clientMutants,
   ...presenceMutants,

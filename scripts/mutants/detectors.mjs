@@ -115,6 +115,7 @@ const ofSessions = [
 const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
 const ofSchedules = [seeded('simulator with schedules', campaign, 'simulator', 40, 'ticks')];
 const ofTransactions = [seeded('simulator with transactions', campaign, 'simulator', 10, 'transactions')];
+const ofLists = [seeded('simulator with lists', campaign, 'simulator', 10, 'lists')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
   tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'threads'),
@@ -141,6 +142,7 @@ export function detectorsOf(mutant) {
   if (mutant.file.startsWith('packages/decorations/delegation/')) return ofDelegation;
   if (mutant.file.startsWith('packages/schedules/')) return ofSchedules;
   if (/\/(call-chain|shared-view)\.ts$/.test(mutant.file)) return ofTransactions;
+  if (mutant.file.endsWith('/range-condition.ts')) return ofLists;
   if (mutant.file.endsWith('/append-call.ts')) return [tests('core', 'node/routes'), ...ofDelegation];
   if (/^H5[12] /.test(mutant.title)) return ofSessions;
   // The simulator comes first, because the table of results must show which parts of the read rule it checks.

@@ -198,6 +198,8 @@ export interface MapsAnswer {
 export interface MapSummary {
   readonly name: string;
   readonly keyCount: number;
+  /** Exists if the map has limits of its own. */
+  readonly limits?: MapLimitsAnswer;
   /** The first five keys, or none without the token. A value of more than 256 bytes is left out. */
   readonly first: readonly { readonly key: string; readonly valueBytes: number; readonly value?: unknown }[];
 }
@@ -223,6 +225,8 @@ export interface MapLimitsAnswer {
   /** The rooms of schedules, and of jobs and finished dates, once they are in use. */
   readonly schedules?: MapLimitsAnswer;
   readonly jobs?: MapLimitsAnswer;
+  /** The maps that have limits of their own, by name. */
+  readonly maps?: Readonly<Record<string, MapLimitsAnswer>>;
 }
 
 export interface MapSetAnswer {

@@ -53,12 +53,15 @@ export type {
   ClusterMap,
   DeleteOptions,
   IncrementOptions,
+  KeyBounds,
   KeyChange,
   KeyValue,
+  MapListCalls,
   MapReadOptions,
   RangeOptions,
   SetOptions,
   VersionedMap,
+  WatchEntriesOptions,
   WatchOptions,
 } from './maps/calls/versioned-map.ts';
 export type { FakeableMap, FakeableMaps } from './maps/fakeable-maps.ts';
@@ -73,7 +76,7 @@ export {
 } from './maps/maps.ts';
 export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';
 export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
-export type { TransactionMap } from './maps/transactions/map-transaction.ts';
+export type { TransactionLists, TransactionMap } from './maps/transactions/map-transaction.ts';
 export type {
   PlanningFunction,
   TransactionFunction,

@@ -18,13 +18,19 @@ export class MapConflictError extends PaxakosError {
 
 /** The maps of the cluster have no room for this change, and nothing has changed. Code: `PAXAKOS_MAP_FULL`. */
 export class MapFullError extends PaxakosError {
-  constructor(hasJobs = false) {
+  /** The name of the map, if it has reached a limit of its own. */
+  declare readonly map?: string;
+
+  constructor(hasJobs = false, map?: string) {
     const jobs = hasJobs ? ', or jobs and finished dates have reached theirs, by default 262,144 and 256 MiB' : '';
     const remedy = `delete some keys${hasJobs ? ' or jobs' : ''}, or raise the limits with maps.setLimits() or "paxakos map limits"`;
     super(
       'PAXAKOS_MAP_FULL',
-      `all maps together have reached their limit, by default 65,536 keys and 64 MiB${jobs}: ${remedy}`,
+      map === undefined
+        ? `all maps together have reached their limit, by default 65,536 keys and 64 MiB${jobs}: ${remedy}`
+        : `the map ${JSON.stringify(map)} has reached a limit of its own: delete some of its keys, or raise it with maps.setLimits({ map }) or "paxakos map limits --map"`,
     );
+    if (map !== undefined) this.map = map;
   }
 }
 

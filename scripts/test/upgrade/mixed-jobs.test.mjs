@@ -98,7 +98,7 @@ test.serial('H121: a machine upgrades from 0.5 with running jobs and large maps'
     .filter((name) => name.startsWith('snapshot'))
     .map((name) => statSync(join(storage, name)).size);
   // The last 4 MiB of changes are a part of it.
-  t.true(Math.min(...sizes) < bulkCount * 30_000 + 6e6, `${sizes}`);
+  t.true(Math.min(...sizes) < bulkCount * 30_000 + 6e6, sizes.join());
   t.like(await (await start(present, 'startReplica', { storage })).ask(), { intact: bulkCount });
   check();
 });

@@ -177,7 +177,12 @@ const jobRow = (kind) => [
 ];
 const groupRow = ({ entries, name }) => [name, entries.length, some(entries, entries.length, ({ node, value }) => [node, valueOf(value)])];
 const mapItem = ({ key, value, valueBytes }) => [key, valueOf(value) || soft(' ' + number(valueBytes) + '\u00a0bytes')];
-const mapRow = ({ first, keyCount, name }, at, part, { takesToken }) => [name, number(keyCount), keyCount > 0 && first.length === 0 ? h('span.none', takesToken ? 'needs the token' : 'not shown') : some(first, keyCount, mapItem)];
+const ownLimit = ({ bytes, bytesMax, keyCount, keysMax }) => {
+  const share = Math.max(keyCount / keysMax, bytes / bytesMax);
+  const text = keyCount / keysMax === share ? ' of ' + number(keysMax) : ' · ' + number(bytes) + ' of ' + number(bytesMax) + '\u00a0bytes';
+  return [soft(text), share >= 0.8 && [' ', chip(share < 1 ? 'nearly full' : 'full', 'bad')]];
+};
+const mapRow = ({ first, keyCount, limits, name }, at, part, { takesToken }) => [name, [number(keyCount), limits && ownLimit(limits)], keyCount > 0 && first.length === 0 ? h('span.none', takesToken ? 'needs the token' : 'not shown') : some(first, keyCount, mapItem)];
 const parts = {
   locks: ['locks', ['Lock', 'Holders', 'Waiters'], lockRow, 'No lock is held.'],
   elections: ['elections', ['Election', 'Elected', 'Candidates'], lockRow, 'No election has a candidate.'],

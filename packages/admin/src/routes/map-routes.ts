@@ -68,9 +68,21 @@ async function limits({ node, signal }: Call): Promise<MapLimitsAnswer> {
   return (node.use('maps') as MapLimitCalls).getLimits({ signal });
 }
 
-async function setLimits({ fields, node, signal }: Call): Promise<MapLimitsAnswer> {
+async function setLimits(call: Call): Promise<MapLimitsAnswer> {
+  const { fields, node, signal } = call;
+  const maps = node.use('maps') as MapLimitCalls;
+  const given = Object.entries(fields.some('map', 'keysMax', 'bytesMax'));
   await node.demandMajority(signal);
-  return (node.use('maps') as MapLimitCalls).setLimits(fields.some('keysMax', 'bytesMax'), { signal });
+  // A mistyped name would limit nothing. But the limits of a map that is out of use can still be removed.
+  if (fields.any('map') !== undefined) {
+    const { maps: limited = {} } = await maps.getLimits({ signal });
+    if (!Object.hasOwn(limited, fields.text('map'))) mapIn(call);
+  }
+  // JSON has no infinity.
+  const limits = Object.fromEntries(
+    given.map(([name, value]) => [name, name !== 'map' && value === 'none' ? Number.POSITIVE_INFINITY : value]),
+  );
+  return maps.setLimits(limits, { signal });
 }
 
 export const mapRoutes: readonly Route[] = [
@@ -94,5 +106,11 @@ export const mapRoutes: readonly Route[] = [
   },
   { method: 'POST', path: '/api/map/delete', access: 'token', fields: ['map', 'key', 'if'], answer: remove },
   { method: 'GET', path: '/api/maps/limits', access: 'local', answer: limits },
-  { method: 'POST', path: '/api/maps/set-limits', access: 'token', fields: ['keysMax', 'bytesMax'], answer: setLimits },
+  {
+    method: 'POST',
+    path: '/api/maps/set-limits',
+    access: 'token',
+    fields: ['map', 'keysMax', 'bytesMax'],
+    answer: setLimits,
+  },
 ];

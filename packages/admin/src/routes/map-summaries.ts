@@ -28,14 +28,14 @@ function decoded(decode: (() => unknown) | undefined): unknown {
   }
 }
 
-async function withValues(call: Call, { first, keyCount, name }: MapOutline): Promise<MapSummary> {
+async function withValues(call: Call, { first, ...outline }: MapOutline): Promise<MapSummary> {
   const options = { limit: keysMax, consistency: 'stale', signal: call.signal } as const;
-  const items = first.length === 0 ? [] : await deferredMap(mapNamed(call, name)).entries(options);
+  const items = first.length === 0 ? [] : await deferredMap(mapNamed(call, outline.name)).entries(options);
   const shown = first.map(({ key, valueBytes, version }) => {
     const item = valueBytes <= valueBytesMax ? items.find((each) => each.version === version) : undefined;
     return { key, valueBytes, value: decoded(item?.value) };
   });
-  return { name, keyCount, first: shown };
+  return { ...outline, first: shown };
 }
 
 function* namesIn(call: Call, state: unknown): Iterable<string> {

@@ -44,4 +44,5 @@ const settings = {
   on: true,
   zone: 'eu',
 };
+node.maps.config.setLimits({ keysMax: 100 }).catch(ignore);
 for (const [key, value] of Object.entries(settings)) node.maps.config.set(key, value).catch(ignore);

@@ -56,7 +56,7 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#presence tr', 'api3abc');
   await see(page, 'h1', 'Cluster <b>shop</b>');
   t.regex(await page.title(), /a · <b>shop<\/b>$/);
-  await see(page, '#maps tr', /^config6needs the token$/);
+  await see(page, '#maps tr', /^config6 of 100needs the token$/);
   t.true(
     await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
     'a narrow page does not scroll sideways',

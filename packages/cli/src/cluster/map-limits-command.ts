@@ -1,47 +1,65 @@
 import type { MapLimitsAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
-import { addText } from '../cli/options.ts';
+import { addName, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { print, say, tableOf } from '../terminal/output.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
 
 interface LimitsArguments extends ConnectionArguments {
+  readonly map?: string;
   readonly keys?: string;
   readonly bytes?: string;
 }
 
 const mebibyte = 2 ** 20;
-const units: Readonly<Record<string, number>> = { '': 1, mb: 1e6, gb: 1e9, mib: mebibyte, gib: 2 ** 30 };
+const units: Readonly<Record<string, number>> = {
+  '': 1,
+  kb: 1e3,
+  kib: 1_024,
+  mb: 1e6,
+  gb: 1e9,
+  mib: mebibyte,
+  gib: 2 ** 30,
+};
 
 /** Adds `paxakos map limits`. */
 export function addLimitsCommand(map: Command): void {
   const limits = addClusterCommand(map, 'limits', 'Shows how full the maps are, or sets their limits').action(run);
   addText(limits, '--keys <1000000>', 'Set the number of keys that all maps together can hold');
   addText(limits, '--bytes <1GiB>', 'Set the size that all maps together can have');
+  addName(limits, '--map <MAP>', 'Show or set the limits of this map alone; none removes a limit');
 }
 
 async function run(given: LimitsArguments): Promise<void> {
-  const keys = given.keys?.replace(/[,_](?=\d{3}(?!\d))/g, '');
+  const { map } = given;
+  const isOwn = map !== undefined;
+  const limitOf = (text: string, parse: (text: string, isOwn: boolean) => number): number | string =>
+    isOwn && text.toLowerCase() === 'none' ? 'none' : parse(text, isOwn);
   const fields = {
-    ...(keys !== undefined && { keysMax: integerOf({ name: '--keys', text: keys }, 65_536, 4_000_000) }),
-    ...(given.bytes !== undefined && { bytesMax: bytesOf(given.bytes) }),
+    ...(given.keys !== undefined && { keysMax: limitOf(given.keys, keysOf) }),
+    ...(given.bytes !== undefined && { bytesMax: limitOf(given.bytes, bytesOf) }),
   };
   const client = await connect(given);
   const answer = await (Object.keys(fields).length === 0
     ? client.get<MapLimitsAnswer>('/api/maps/limits')
-    : client.post<MapLimitsAnswer>('/api/maps/set-limits', fields));
-  const { schedules, jobs } = answer;
+    : client.post<MapLimitsAnswer>('/api/maps/set-limits', { ...fields, map }));
+  const { schedules, jobs, maps = {} } = answer;
+  const own = Object.entries(maps).filter(([name]) => !isOwn || name === map);
+  if (isOwn && own.length === 0) say(`the map ${showText(map)} has no limits of its own`);
   const rows = [
     ...rowsOf('', answer),
     ...rowsOf(' of schedules', schedules),
     ...rowsOf(' of jobs and finished dates', jobs),
+    ...own.flatMap(([name, room]) => rowsOf(` of map ${showText(name)}`, room)),
   ];
   print(given, answer, tableOf([['LIMIT', 'USED', 'MAX', 'SHARE'], ...rows]));
   if (isFull(answer)) say('warning: the maps are full: delete keys, or raise the limit');
   if (isFull(schedules)) say('warning: the room of schedules is full: remove some, or raise the limit');
   if (isFull(jobs)) say('warning: the room of jobs is full: handle or cancel some, or raise the limit');
+  for (const [name, room] of own)
+    if (isFull(room)) say(`warning: the map ${showText(name)} is full: delete keys, or raise its limit with --map`);
 }
 
 const isFull = (room: MapLimitsAnswer | undefined): boolean =>
@@ -52,20 +70,24 @@ function rowsOf(suffix: string, room: MapLimitsAnswer | undefined): string[][] {
   const { keyCount, keysMax, bytes, bytesMax } = room;
   const count = (number: number): string => Math.round(number).toLocaleString('en');
   const share = (used: number, max: number): string => `${Math.floor((100 * used) / max)} %`;
+  const sizes =
+    bytesMax < 16 * mebibyte
+      ? [count(bytes), count(bytesMax)]
+      : [`${(bytes / mebibyte).toFixed(1)} MiB`, `${count(bytesMax / mebibyte)} MiB`];
   return [
     [`keys${suffix}`, count(keyCount), count(keysMax), share(keyCount, keysMax)],
-    [
-      `bytes${suffix}`,
-      `${(bytes / mebibyte).toFixed(1)} MiB`,
-      `${count(bytesMax / mebibyte)} MiB`,
-      share(bytes, bytesMax),
-    ],
+    [`bytes${suffix}`, ...sizes, share(bytes, bytesMax)],
   ];
 }
 
-function bytesOf(text: string): number {
+const keysOf = (text: string, isOwn: boolean): number =>
+  integerOf({ name: '--keys', text: text.replace(/[,_](?=\d{3}(?!\d))/g, '') }, isOwn ? 1 : 65_536, 4_000_000);
+
+function bytesOf(text: string, isOwn: boolean): number {
   const [, count, unit = ''] = /^(\d+(?:\.\d+)?) ?([a-z]*)$/.exec(text.toLowerCase()) ?? [];
   const bytes = Math.round(Number(count) * (units[unit] ?? Number.NaN));
-  if (bytes >= 64 * mebibyte && bytes <= 2_048 * mebibyte) return bytes;
-  throw new UsageError(`--bytes is ${showText(text)}: use a size in MiB, GiB, MB or GB, from 64MiB to 2GiB`);
+  if (bytes >= (isOwn ? 1 : 64 * mebibyte) && bytes <= 2_048 * mebibyte) return bytes;
+  throw new UsageError(
+    `--bytes is ${showText(text)}: use a size in MiB, GiB, MB or GB, from ${isOwn ? '1 byte' : '64MiB'} to 2GiB`,
+  );
 }

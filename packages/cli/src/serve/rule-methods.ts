@@ -5,8 +5,8 @@ import { spelled, wordLike } from './rule-spelling.ts';
 /** The operations for which `authorize` is asked, by API and method. */
 const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Operation[]>>>> = {
   maps: {
-    'get entries read getLimits': ['read'],
-    watch: ['watch'],
+    'get getMany entries read getLimits': ['read'],
+    'watch watchEntries': ['watch'],
     'set increment setLimits': ['set'],
     delete: ['delete'],
     'transaction update write': ['set', 'delete'],

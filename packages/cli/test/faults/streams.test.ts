@@ -163,7 +163,14 @@ test.serial('map limits shows and raises the limits, and map set keeps a deadlin
   t.regex((await sh('paxakos map limits')).out, /keys of jobs and finished dates +1 +262,144 /);
   t.regex((await sh('paxakos map limits --keys 1,000,000 --bytes 1GiB')).out, /1,000,000.*\n.* 1,024 MiB/);
   t.like(await node.maps.getLimits(), { keysMax: 1_000_000, bytesMax: 2 ** 30 });
+  const full = await sh('paxakos map limits --map m --keys 1 --bytes 2KiB');
+  t.regex(full.out, /keys of map "m" +1 +1 +100 %\nbytes of map "m" +\d+ +2,048 /);
+  t.regex(full.err, /the map "m" is full/);
+  t.regex((await sh('paxakos map set m other 1')).err, /"m" has reached a limit of its own/);
+  t.regex((await sh('paxakos map limits --map m --keys none --bytes none')).err, /"m" has no limits of its own/);
+  t.like(await sh('paxakos map limits --map typo --keys 5'), { code: 5 });
   for (const [flags, message] of [
+    ['--keys none', /--keys is "none"/],
     ['--bytes 1024', /--bytes is "1024": use a size .* 64MiB to 2GiB/],
     ['--keys 5', /--keys is "5": use a whole number from 65536 to 4000000/],
   ] as const) {

@@ -7,8 +7,20 @@ import type { MapUsage } from '../state/map-room.ts';
 export interface ItemSource {
   /** With `isPeek`, a key that the caller may not read counts as absent. */
   get(map: string, key: string, isPeek?: boolean): MapItem | undefined;
+  range(range: KeyRange): Iterable<MapItem>;
   /** Returns true if `get` was called for a key that a client has yet to fetch. */
   isPartial?(): boolean;
+}
+
+/** A key, or a range whose prefix is `key`. */
+export interface Read extends KeyAddress {
+  readonly range?: KeyRange | undefined;
+}
+
+/** The items of a range, and the version that the table had with them. */
+export interface RangeContent {
+  readonly version: number;
+  readonly items: readonly MapItem[];
 }
 
 export interface StoreReadOptions {
@@ -18,8 +30,10 @@ export interface StoreReadOptions {
 
 /** What a client should know before it fetches the keys of a function. */
 export interface LookUpHints {
+  /** The name of the call in an error, unless it is a transaction. */
+  readonly call?: string;
   /** The keys that the function will probably read. */
-  readonly expected?: readonly KeyAddress[];
+  readonly expected?: readonly Read[];
   /** True if the function serves several callers. It then rejects with `PAXAKOS_FORBIDDEN` also if `authorize` is slow for one key. */
   readonly isShared?: boolean;
 }
@@ -50,8 +64,10 @@ export interface MapStore {
   lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions, hints?: LookUpHints): Promise<Result>;
   /** Resolves to all items of a map, in the order of their versions. */
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]>;
-  /** Resolves to the items that a range had at one moment, in the order of their keys. */
+  /** Resolves to the items that a range had at one moment, in its order. */
   range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]>;
+  /** The same for a watch, which outlasts an outage. The result has all changes up to `since`, or without it all committed ones. */
+  watchedRange(range: KeyRange, since: number | undefined, signal: AbortSignal): Promise<RangeContent>;
   /** Resolves to the limits of the maps and their use, after all committed changes. */
   usage(signal: AbortSignal | undefined): Promise<MapUsage>;
   /** Emits a `trouble` event of this process. */

@@ -200,6 +200,10 @@ const refuse = disabledCall('maps');
 /** The stand-in for a map while the decoration is off. */
 const inertMap: ClusterMap<never> = {
   get: refuse,
+  getMany: refuse,
+  getLimits: refuse,
+  setLimits: refuse,
+  watchEntries: disabledWatch('maps'),
   entries: refuse,
   set: refuse,
   increment: refuse,

@@ -51,6 +51,12 @@ export class KeyPage {
     return searchKey(this.#bytes, this.#starts, key);
   }
 
+  /** Returns the number of keys that are less than this one. */
+  countBefore(key: string): number {
+    const place = this.search(key);
+    return place < 0 ? ~place : place;
+  }
+
   keyAt(place: number): string {
     return keyAt(this.#bytes, this.#startOf(place));
   }

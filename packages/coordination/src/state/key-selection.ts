@@ -9,12 +9,14 @@ export interface KeySelection extends KeyAddress {
   readonly isPrefix: boolean;
 }
 
-/** The first `limit` keys of a map that begin with `prefix` and are greater than `after`. */
+/** The first `limit` keys of a map that begin with `prefix`, and lie between `after` and `before`. With `reverse`, the greatest comes first. */
 export interface KeyRange {
   readonly map: string;
   readonly prefix: string;
   readonly after: string;
   readonly limit: number;
+  readonly before?: string | undefined;
+  readonly reverse?: boolean | undefined;
 }
 
 export function isSelected(address: KeyAddress, { map, key, isPrefix }: KeySelection): boolean {

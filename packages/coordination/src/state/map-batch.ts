@@ -40,10 +40,21 @@ const jobRoomStep = 12;
 /** These kinds exist from version 8 on. Their keys belong to the map of jobs. */
 const startStep = 13;
 const endStep = 14;
+/** These kinds exist from version 8 on too. */
+const rangeStep = 15;
+const mapLimitsStep = 16;
 /** The kinds that are the first step of their call. */
 const firstSteps: readonly number[] = [turnStep, endStep];
 /** The kinds that are the only step of their call. */
-const soleSteps: readonly number[] = [incrementStep, prefixStep, keptIncrementStep, limitsStep, jobRoomStep, startStep];
+const soleSteps: readonly number[] = [
+  incrementStep,
+  prefixStep,
+  keptIncrementStep,
+  limitsStep,
+  jobRoomStep,
+  startStep,
+  mapLimitsStep,
+];
 /** The last kind of each version. */
 const lastSteps: Readonly<Record<number, number>> = {
   2: refusedStep,
@@ -51,7 +62,7 @@ const lastSteps: Readonly<Record<number, number>> = {
   4: limitsStep,
   5: followStep,
   6: jobRoomStep,
-  8: endStep,
+  8: mapLimitsStep,
 };
 
 /** Each type and each wish is encoded as its index. `count` and `turn` precede the outcome whose fields they hold. */
@@ -128,6 +139,7 @@ export function versionOf(call: BatchCall): number {
   if (call === 'refused') return batchVersion;
   const { step, operations } = call;
   if (step?.kind === 'start' || step?.kind === 'end') return runsVersion;
+  if (step?.kind === 'limits' ? step.map !== undefined : call.conditions.some(({ range }) => range)) return runsVersion;
   if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
   if (call.conditions.some(({ follows }) => follows !== undefined)) return chainVersion;
   const keepsTtl = step?.kind === 'increment' ? step.keepTtl : operations.some(({ keepTtl }) => keepTtl);
@@ -146,16 +158,33 @@ export function encodeBatch(calls: readonly BatchCall[]): Uint8Array {
     }
     writer.varint(call.conditions.length + call.operations.length + Number(call.step !== undefined));
     if (call.step !== undefined) writeStep(writer, call.step);
-    for (const condition of call.conditions) {
-      writer.u8(condition.follows === undefined ? conditionStep : followStep);
-      writer.key(condition);
-      writer.varint(condition.version);
-      if (condition.follows !== undefined) writer.varint(condition.follows);
-    }
+    for (const condition of call.conditions) writeCondition(writer, condition);
     for (const operation of call.operations) writeOperation(writer, operation);
   }
   return writer.view();
 }
+
+function writeCondition(writer: KeyWriter, condition: CallCondition): void {
+  const { follows, range } = condition;
+  writer.u8(range !== undefined ? rangeStep : follows === undefined ? conditionStep : followStep);
+  writer.key(condition);
+  writer.varint(condition.version);
+  if (range !== undefined) {
+    writer.varint(range.count);
+    writeBounds(writer, range.from, range.to);
+  } else if (follows !== undefined) writer.varint(follows);
+}
+
+export function writeBounds(writer: ByteWriter, lower: string, upper: string | undefined): void {
+  writeCodeUnits(writer, lower);
+  writer.u8(Number(upper !== undefined));
+  if (upper !== undefined) writeCodeUnits(writer, upper);
+}
+
+export const readBounds = (reader: ByteReader): readonly [lower: string, upper: string | undefined] => [
+  readCodeUnits(reader),
+  reader.boolean() ? readCodeUnits(reader) : undefined,
+];
 
 function writeOperation(writer: KeyWriter, operation: CallOperation): void {
   const { value, ttlMs, keepTtl } = operation;
@@ -184,7 +213,8 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
     return writer.block(step.tail);
   }
   if (step.kind === 'limits') {
-    writer.u8(step.addsJobRoom ? jobRoomStep : limitsStep);
+    writer.u8(step.map !== undefined ? mapLimitsStep : step.addsJobRoom ? jobRoomStep : limitsStep);
+    if (step.map !== undefined) writeCodeUnits(writer, step.map);
     writer.varint(step.keysMax);
     return writer.varint(step.bytesMax);
   }
@@ -206,6 +236,8 @@ function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']>
   }
   if (kind === jobRoomStep)
     return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint(), addsJobRoom: true };
+  if (kind === mapLimitsStep)
+    return { kind: 'limits', map: readCodeUnits(reader), keysMax: reader.varint(), bytesMax: reader.varint() };
   if (kind === limitsStep) return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint() };
   const { map, key } = reader.key();
   if (kind === prefixStep) return { kind: 'prefix', map, key, upTo: reader.varint() };
@@ -216,6 +248,10 @@ function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']>
 function readCondition(reader: KeyReader, kind: number): CallCondition {
   const { map, key } = reader.key();
   const version = reader.varint();
+  if (kind === rangeStep) {
+    const [count, [from, to]] = [reader.varint(), readBounds(reader)];
+    return { map, key, version, range: { from, to, count } };
+  }
   return kind === conditionStep ? { map, key, version } : { map, key, version, follows: reader.varint() };
 }
 
@@ -262,7 +298,8 @@ function readCall(reader: KeyReader, version: number): BatchCall {
     const isMisplaced = kind === refusedStep || (isSole && count > 1) || (firstSteps.includes(kind) && at > 0);
     if (isMisplaced || kind > (lastSteps[version] as number)) throw new MalformedError('an unknown step');
     if (isSole || firstSteps.includes(kind)) step = readStep(reader, kind);
-    else if (kind === conditionStep || kind === followStep) conditions.push(readCondition(reader, kind));
+    else if (kind === conditionStep || kind === followStep || kind === rangeStep)
+      conditions.push(readCondition(reader, kind));
     else operations.push(readOperation(reader, kind));
   }
   return step === undefined ? { conditions, operations } : { conditions, operations, step };
@@ -274,10 +311,11 @@ export function encodeOutcomes(outcomes: readonly CallOutcome[]): Uint8Array {
     if (outcome.count !== undefined) {
       writer.u8(outcomeTypes.indexOf('count'));
       writeCodeUnits(writer, String(outcome.count));
-    } else if (outcome.place !== undefined) {
+    } else if ((outcome.place ?? outcome.limited) !== undefined) {
+      // A client of 0.5 skips these fields if the maps are full, but would not know another type.
       writer.u8(outcomeTypes.indexOf('turn'));
-      writer.varint(outcome.place);
-      writer.varint(outcome.ahead ?? 0);
+      writer.varint(outcome.place ?? 0);
+      writer.varint(outcome.limited ?? outcome.ahead ?? 0);
     }
     writer.u8(outcomeTypes.indexOf(outcome.type));
     if (outcome.type === 'conflict') writer.varint(outcome.condition);
@@ -291,7 +329,10 @@ export function decodeOutcomes(bytes: unknown): readonly CallOutcome[] {
   const readOutcome = (reader: ByteReader): CallOutcome => {
     const type = outcomeTypes[reader.u8()] ?? 'void';
     if (type === 'count') return { count: Number(readCodeUnits(reader)), ...readOutcome(reader) };
-    if (type === 'turn') return { place: reader.varint(), ahead: reader.varint(), ...readOutcome(reader) };
+    if (type === 'turn') {
+      const [place, ahead, outcome] = [reader.varint(), reader.varint(), readOutcome(reader)];
+      return outcome.type === 'full' ? { ...outcome, limited: ahead } : { place, ahead, ...outcome };
+    }
     if (type === 'conflict') return { type, condition: reader.varint(), version: reader.varint() };
     return type === 'committed' ? { type, version: reader.varint() } : { type };
   };

@@ -1,4 +1,5 @@
 import type { LogEntry } from '@paxakos/core/contracts';
+import type { KeySpan } from './key-span.ts';
 
 /** Requires a key to have this version. Version 0 means that the map does not contain the key. */
 export interface MapCondition {
@@ -79,7 +80,7 @@ export const chainVersion = 5;
 /** Version 6 adds `jobsMap`, and gives jobs and finished dates room of their own. */
 export const jobsVersion = 6;
 /**
- * Version 8 adds `RunStart` and `RunEnd`, and stores pages as bytes. There is no version 7, because `formatVersionMax: 7` keeps the way
+ * Version 8 adds `RunStart`, `RunEnd`, conditions on ranges and the limits of single maps, and stores pages as bytes. There is no version 7, because `formatVersionMax: 7` keeps the way
  * back to 0.5 open in all formats.
  */
 export const runsVersion = 8;
@@ -93,6 +94,8 @@ export const jobsMap = 'paxakos/jobs';
 export interface CallCondition extends MapCondition {
   /** The key must be as the call so many places earlier has left it. `version` is then 1 if that call sets it, and 0 if it deletes it. */
   readonly follows?: number;
+  /** This span of the keys with the prefix `key` must have `count` keys, none with a greater version than `version`. */
+  readonly range?: KeySpan & { readonly count: number };
 }
 
 /** An operation of a batch. With `keepTtl`, a key that has a time to live keeps its deadline, and `ttlMs` applies only to any other. */
@@ -117,6 +120,8 @@ export interface LimitsChange {
   readonly bytesMax: number;
   /** Also gives jobs and finished dates their room. */
   readonly addsJobRoom?: boolean;
+  /** Sets the limits of this map alone. */
+  readonly map?: string;
 }
 
 /** Deletes the first 1,024 keys that begin with `key`. Unless `upTo` is 0, keys with a greater version remain. */
@@ -172,6 +177,8 @@ export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' 
   readonly place?: number;
   /** The place for which a transaction must wait. Its conflict then only names the first condition. */
   readonly ahead?: number;
+  /** The number, from 1, of an operation whose map has reached a limit of its own. */
+  readonly limited?: number;
 };
 
 /** Carries out several transactions in order, each with its own outcome. `map-batch.ts` defines the bytes. */

@@ -3,6 +3,7 @@ import { countWhile } from './count-while.ts';
 import type { KeyLifetimes } from './key-lifetimes.ts';
 import { KeyPage } from './key-page.ts';
 import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
+import type { KeySpan } from './key-span.ts';
 import type { MapItem } from './map-entry.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
@@ -95,17 +96,27 @@ export class MapItems {
     return former;
   }
 
-  /** Yields the records whose keys begin with `prefix` and are greater than `after`, in order. The map must not change meanwhile. */
-  *spans(prefix: string, after = ''): IterableIterator<Span> {
-    // No string lies between `after` and this one.
-    const first = after < prefix ? prefix : `${after}\0`;
-    let page = this.#pageOf(first);
-    const place = page?.search(first) ?? 0;
-    for (let from = place < 0 ? ~place : place; page !== undefined; page = page.next, from = 0) {
+  /** Yields the records whose keys begin with `prefix`, in order. The map must not change meanwhile. */
+  *spans(prefix: string): IterableIterator<Span> {
+    let page = this.#pageOf(prefix);
+    for (let from = page?.countBefore(prefix) ?? 0; page !== undefined; page = page.next, from = 0) {
       let to = page.next?.firstKey.startsWith(prefix) ? page.count : from;
       while (to < page.count && page.keyAt(to).startsWith(prefix)) to += 1;
       yield [page, from, to];
       if (!page.next?.firstKey.startsWith(prefix)) return;
+    }
+  }
+
+  /** Yields the places of the keys in a span, in their order or in its reverse. The map must not change meanwhile. */
+  *places({ from, to }: KeySpan, reverse = false): IterableIterator<readonly [page: KeyPage, place: number]> {
+    const start = reverse ? to : from;
+    let page = start === undefined ? this.#pages.last : this.#pageOf(start);
+    for (; page !== undefined; page = reverse ? page.previous : page.next) {
+      const { next } = page;
+      const first = page.firstKey >= from ? 0 : page.countBefore(from);
+      const end = to === undefined || (next !== undefined && next.firstKey <= to) ? page.count : page.countBefore(to);
+      for (let step = first; step < end; step += 1) yield [page, reverse ? first + end - 1 - step : step];
+      if (reverse ? page.firstKey <= from : to !== undefined && (next?.firstKey ?? to) >= to) return;
     }
   }
 

@@ -21,6 +21,8 @@ export interface MapUsage extends RoomUsage {
   readonly schedules?: RoomUsage;
   /** Exists if jobs and finished dates use room of their own. */
   readonly jobs?: RoomUsage;
+  /** The maps that have limits of their own, by name. Exists if there is one. */
+  readonly maps?: Readonly<Record<string, RoomUsage>>;
 }
 
 /** The limits of a new cluster, and the lowest ones. */

@@ -7,10 +7,12 @@ import { applyChain } from './call-chain.ts';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
+import { isAddress, isTransaction } from './is-transaction.ts';
 import { type FrozenRun, JobRuns } from './job-runs.ts';
 import { KeyLifetimes } from './key-lifetimes.ts';
 import type { KeyRecord } from './key-record.ts';
-import { idOf, isSelected, type KeyAddress, type KeyRange, type KeySelection } from './key-selection.ts';
+import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from './key-selection.ts';
+import { spanOf } from './key-span.ts';
 import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes } from './map-batch.ts';
 import {
   type BatchEntry,
@@ -37,16 +39,12 @@ import {
   schedulesMap,
   stepVersion,
   type TickEntry,
-  type Transaction,
 } from './map-entry.ts';
 import { MapItems } from './map-items.ts';
-import { defaultLimits, type Growth, type MapLimits, MapRoom, roomOf } from './map-room.ts';
+import { defaultLimits, type Growth, type MapLimits, MapRoom, type MapUsage, roomOf } from './map-room.ts';
+import { type FrozenOwnLimit, OwnLimits } from './own-limits.ts';
+import { isRangeAsRead } from './range-condition.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
-
-/** The maximum length of a key or a map name, in characters. */
-export const keyLengthMax = 1_024;
-/** The maximum size of an encoded value, in bytes. */
-export const valueBytesMax: number = 1024 * 1024;
 
 /** The versions between these two were skipped after a restore. Only a lost cluster can have issued them. */
 type VersionGap = readonly [before: number, after: number];
@@ -71,8 +69,9 @@ export interface FrozenMaps {
   readonly pages?: readonly (readonly [map: string, pages: readonly Uint8Array[]])[];
   /** Exists from format 6 on. */
   readonly lastJobVersion?: number;
-  /** Exists from format 8 on. */
+  /** These exist from format 8 on. */
   readonly runs?: readonly FrozenRun[];
+  readonly ownLimits?: readonly FrozenOwnLimit[];
 }
 
 /** The rounds after this one would give jobs versions that are no safe integers. */
@@ -92,6 +91,7 @@ const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
 export class MapTable {
   readonly lifetimes: KeyLifetimes;
   readonly room: MapRoom;
+  readonly ownLimits: OwnLimits;
   /** Called amid an entry, so it must not throw. */
   onJobChange: ((change: MapChange) => void) | undefined;
   /** Exists from the first entry of format 8 on. */
@@ -127,6 +127,7 @@ export class MapTable {
     this.#forgotten = forgotten && new ForgottenKeys(forgotten);
     this.#queue = frozen.queue && this.#createQueue(frozen.queue);
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
+    this.ownLimits = new OwnLimits((map) => this.#maps.get(map), frozen.ownLimits);
     this.lifetimes = new KeyLifetimes(elapsedMs);
     this.room = new MapRoom(frozen.limits, frozen.format >= jobsVersion);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
@@ -181,6 +182,12 @@ export class MapTable {
     };
   }
 
+  get usage(): MapUsage {
+    const { usage } = this.room;
+    const maps = this.ownLimits.usageWithin(usage);
+    return maps === undefined ? usage : { ...usage, maps };
+  }
+
   names(): Iterable<string> {
     return this.#maps.keys();
   }
@@ -210,15 +217,13 @@ export class MapTable {
     return item !== undefined && item.version > after ? [item] : [];
   }
 
-  /** Yields the items of a range in the order of their keys. The table must not change meanwhile. */
-  *range({ map, prefix, after, limit }: KeyRange): IterableIterator<MapItem> {
-    let left = limit;
-    for (const [page, from, to] of this.#maps.get(map)?.spans(prefix, after) ?? [])
-      for (let place = from; place < to; place += 1) {
-        if (left === 0) return;
-        left -= 1;
-        yield page.itemAt(place);
-      }
+  /** Yields the items of a range in its order. The table must not change meanwhile. */
+  *range(range: KeyRange): IterableIterator<MapItem> {
+    let left = range.limit;
+    for (const [page, place] of this.#maps.get(range.map)?.places(spanOf(range), range.reverse) ?? []) {
+      if (left-- === 0) return;
+      yield page.itemAt(place);
+    }
   }
 
   /** Returns the changes after this version, or `undefined` if the table no longer remembers all of them. */
@@ -284,7 +289,7 @@ export class MapTable {
       ...(this.#queue && { queue: this.#queue.freeze() }),
       ...(limits && pages && { limits, pages }),
       ...(this.room.hasJobRoom && { lastJobVersion: this.#lastJobVersion }),
-      ...(this.runs && { runs: this.runs.freeze() }),
+      ...(this.runs && { runs: this.runs.freeze(), ownLimits: this.ownLimits.freeze() }),
     };
     const { base } = this.#history;
     return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
@@ -374,7 +379,9 @@ export class MapTable {
     if (step.kind === 'limits') return this.#setLimits(step);
     if (step.kind === 'start') return this.#startRun(step, this.runs as JobRuns);
     if (step.kind === 'end') return this.#endRun(call, step);
-    return this.#queue !== undefined && isTransaction(call) ? this.#queue.apply(call, step, rank) : { type: 'void' };
+    return this.#queue !== undefined && isTransaction(call, true)
+      ? this.#queue.apply(call, step, rank)
+      : { type: 'void' };
   }
 
   #startRun(start: RunStart, runs: JobRuns): CallOutcome {
@@ -403,6 +410,8 @@ export class MapTable {
   }
 
   #setLimits(change: LimitsChange): CallOutcome {
+    if (change.map !== undefined)
+      return this.ownLimits.set(change.map, change) ? { type: 'committed', version: this.#version } : { type: 'full' };
     const { limits = defaultLimits } = this.room;
     const [keysMax, bytesMax] = [change.keysMax || limits.keysMax, change.bytesMax || limits.bytesMax];
     if (keysMax < defaultLimits.keysMax || bytesMax < defaultLimits.bytesMax) return { type: 'void' };
@@ -417,7 +426,8 @@ export class MapTable {
     if (typeof count === 'string') return { type: count };
     const ttlMs = newTtlMs ?? item?.ttlMs;
     const operation = { map, key, value: bytesOfNumber(count), keepTtl, ...(ttlMs !== undefined && { ttlMs }) };
-    return { ...this.#transact({ conditions: [], operations: [operation] }), count };
+    const outcome = this.#transact({ conditions: [], operations: [operation] });
+    return outcome.limited === undefined ? { ...outcome, count } : outcome;
   }
 
   #deletePrefix({ map, key: prefix, upTo }: PrefixDeletion): CallOutcome {
@@ -428,14 +438,18 @@ export class MapTable {
     return { type: 'committed', version: this.#version, count: keys.length };
   }
 
-  /** An entry of format 1 may have any property. Older releases ignore `keepTtl` there, so only a batch may use it. */
-  #transact(transaction: Omit<MapCall, 'step'>, isBatch = true): MapOutcome {
-    if (!isTransaction(transaction)) return { type: 'void' };
+  /** An entry of format 1 may have any property. Older releases ignore `keepTtl` and `range` there, so only a batch may use them. */
+  #transact(transaction: Omit<MapCall, 'step'>, isBatch = true): MapOutcome & Pick<CallOutcome, 'limited'> {
+    if (!isTransaction(transaction, isBatch)) return { type: 'void' };
     const { conditions, operations } = transaction;
-    for (const [condition, { map, key, version }] of conditions.entries()) {
-      const current = this.#recordOf({ map, key })?.version ?? 0;
-      if (current !== version) return { type: 'conflict', condition, version: current };
+    for (const [condition, each] of conditions.entries()) {
+      const isRange = isBatch && each.range !== undefined;
+      const version = isRange ? 0 : (this.#recordOf(each)?.version ?? 0);
+      if (isRange ? !isRangeAsRead(this.#maps.get(each.map), each) : version !== each.version)
+        return { type: 'conflict', condition, version };
     }
+    const limited = this.ownLimits.firstExcess(operations);
+    if (limited !== undefined) return { type: 'full', limited };
     if (!this.#hasRoomFor(operations)) return { type: 'full' };
     for (const operation of operations) this.#change(operation, isBatch && operation.keepTtl === true);
     const hasOnlyJobs = operations.length > 0 && operations.every(({ map }) => this.#isJob(map));
@@ -530,33 +544,4 @@ export function known<Entry extends { readonly type: string; readonly version?: 
   throw new UnknownEntryError(`${type}, version ${typeof version === 'number' ? version : 'unknown'}`, [
     `${type}, version ${expected}`,
   ]);
-}
-
-/** Returns true if a transaction is well-formed. */
-export function isTransaction({ conditions, operations }: Transaction): boolean {
-  return (
-    Array.isArray(conditions) &&
-    conditions.every((each) => isAddress(each) && isCount(each.version)) &&
-    Array.isArray(operations) &&
-    operations.every(
-      (each) =>
-        isAddress(each) &&
-        (each.value === undefined || (each.value instanceof Uint8Array && each.value.length <= valueBytesMax)) &&
-        (each.ttlMs === undefined || (typeof each.ttlMs === 'number' && each.ttlMs > 0)),
-    ) &&
-    excessOf(operations) === undefined &&
-    (operations.length < 2 || new Set(operations.map(idOf)).size === operations.length)
-  );
-}
-
-function isAddress(each: Partial<MapOperation> | null | undefined): boolean {
-  return isKey(each?.map) && isKey(each?.key);
-}
-
-function isCount(value: unknown): boolean {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
-}
-
-function isKey(value: unknown): boolean {
-  return typeof value === 'string' && value !== '' && value.length <= keyLengthMax;
 }

@@ -17,6 +17,10 @@ export class SortedKeys<Item = string> {
     return this.#blocks[0]?.[0];
   }
 
+  get last(): Item | undefined {
+    return this.#blocks.at(-1)?.at(-1);
+  }
+
   /** Returns the last item whose key is not greater than this one. */
   atOrBefore(key: string): Item | undefined {
     const block = this.#blocks[this.#blockOf(key)];

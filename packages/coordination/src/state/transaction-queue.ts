@@ -1,5 +1,5 @@
 import { idOf } from './key-selection.ts';
-import type { CallOutcome, MapCondition, MapOutcome, Transaction, Turn } from './map-entry.ts';
+import type { CallOutcome, MapCall, MapCondition, MapOutcome, Transaction, Turn } from './map-entry.ts';
 
 /** The number of places, beyond which the oldest one is removed, and the number of keys for which one place waits. */
 const placesMax = 1_024;
@@ -42,12 +42,13 @@ export class TransactionQueue {
   }
 
   /** A transaction that follows another one has the `rank` of that one, so that both commit in one turn. Else it is infinite. */
-  apply(transaction: Transaction, { place: claimed, skip, wish }: Turn, rank: number): CallOutcome {
+  apply(transaction: Omit<MapCall, 'step'>, { place: claimed, skip, wish }: Turn, rank: number): CallOutcome {
     if (this.#places.size === 0 && wish === 'none') return this.#table.transact(transaction);
     this.#remove(skip);
     const place = this.placeOf(claimed);
     const read = transaction.conditions.map(idOf);
-    const written = transaction.operations.map(idOf);
+    // The transactions that read one prefix conflict although they change different keys, so they take turns at that prefix.
+    const written = [...transaction.operations, ...transaction.conditions.filter(({ range }) => range)].map(idOf);
     const awaited = read.length === 0 ? [] : written.filter((key) => this.#firstOf(key) < Math.min(place, rank));
     const outcome = awaited.length === 0 ? this.#table.transact(transaction) : this.#refusal(transaction);
     if (outcome.type !== 'conflict') {

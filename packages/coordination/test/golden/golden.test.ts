@@ -175,6 +175,11 @@ test('golden: the formats of version 8', async (t) => {
       operations: [job],
       step: { kind: 'end', key: job.key, holder: 2, token: 9 },
     },
+    { conditions: [], operations: [], step: { kind: 'limits', map: 'own', keysMax: 5, bytesMax: 1 } },
+    {
+      conditions: [{ map: 'own', key: 'p', version: 0, range: { from: 'p', to: 'q', count: 0 } }],
+      operations: [{ map: 'own', key: 'p1', value }],
+    },
   ]);
   const { frozen, outcomes } = stateAfter([take, { type: 'map/batch', bytes }, ...first]);
   const operations = Array.from({ length: 900 }, (_, at) => ({

@@ -18,7 +18,7 @@ for (const kind of kinds)
       let [running, most] = [0, 0];
       const job = async (): Promise<void> => {
         most = Math.max(most, ++running);
-        for (const _ of range(1, 3)) await undefined;
+        for (const _ of range(1, 3)) await Promise.resolve();
         running -= 1;
       };
       void cluster.handle(cluster.workers[1], { concurrency, job });

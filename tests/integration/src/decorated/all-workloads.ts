@@ -7,6 +7,7 @@ import { graces } from './workloads/graces.ts';
 import { jobs } from './workloads/jobs.ts';
 import { keyExpiry } from './workloads/key-expiry.ts';
 import { leases } from './workloads/leases.ts';
+import { lists } from './workloads/lists.ts';
 import { mapChanges } from './workloads/map-changes.ts';
 import { mapLimits } from './workloads/map-limits.ts';
 import { mapWatches } from './workloads/map-watches.ts';
@@ -37,6 +38,7 @@ export const allWorkloads: readonly Workload[] = [
   mapLimits,
   queries,
   jobs,
+  lists,
 ];
 
 /** Returns the workloads of one run. In a crowd, they disturb one another. A few alone leave the quiet in which timers and gaps show. */

@@ -13,10 +13,12 @@ import {
 } from '../../state/map-entry.ts';
 import type { ChangeContent, MapStore } from '../map-store.ts';
 import { isFollower, linked } from './call-links.ts';
-import { errorOf, excessiveChanges } from './outcome-errors.ts';
+import { errorOf, excessiveChanges, tooNew } from './outcome-errors.ts';
 
 /** A batch has at most this many bytes, unless it consists of one call. Larger entries would gain nothing. */
 export const batchBytesMax: number = 256 * 1024;
+/** Each key in the range of a condition counts with this many bytes, because the members look at it. */
+export const rangeKeyBytes = 16;
 /** The limits on waiting calls: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
@@ -182,6 +184,7 @@ export class ChangeWriter {
       }
       const { conditions, operations } = call.transaction;
       changes += Math.max(1, changesOf(call.transaction));
+      for (const { range } of conditions) bytes += (range?.count ?? 0) * rangeKeyBytes;
       if (isBatch) for (const part of [conditions, operations]) for (const each of part) bytes += bytesOf(each);
       if (calls.length > 0 && (changes > entryChangesMax || bytes > batchBytesMax)) break;
       calls.push(call);
@@ -283,12 +286,6 @@ function settle(call: ChangeCall, outcome: CallOutcome): void {
 function isReadable({ conditions, operations, step }: MapCall, format: number): boolean {
   const needed = versionOf({ conditions, operations, ...(step !== undefined && step.kind !== 'turn' && { step }) });
   return needed <= Math.max(format, batchVersion);
-}
-
-function tooNew(): AppendError {
-  const remedy =
-    'upgrade paxakos on all members and in each process that paxakos status lists, leave formatVersionMax unset, and start or remove those that are down';
-  return new AppendError('PAXAKOS_UPGRADE', 'none', `a member is too old for this change, or may be: ${remedy}`);
 }
 
 function overloaded(): AppendError {

@@ -1,4 +1,4 @@
-import { InvalidError } from '@paxakos/core/contracts';
+import { AppendError, InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError, MapConflictError, MapFullError } from '@paxakos/errors';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import { type CallOutcome, jobsMap, type MapCall, type MapCondition } from '../../state/map-entry.ts';
@@ -11,6 +11,14 @@ export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'co
       return new MapConflictError(map, key, outcome.version === 0 ? undefined : outcome.version);
     }
     case 'full':
+      if (call.step?.kind === 'limits')
+        return new InvalidError(
+          'setLimits.map',
+          call.step.map,
+          'up to 1,024 maps can have limits: remove those of another one with Infinity',
+        );
+      if (outcome.limited !== undefined)
+        return new MapFullError(false, (call.operations[outcome.limited - 1] ?? (call.step as KeyAddress)).map);
       return new MapFullError(call.operations.some(({ map, value }) => map === jobsMap && value !== undefined));
     case 'void':
       return new InvalidError('transaction', undefined, 'use a codec that preserves byte arrays', 'arrived malformed');
@@ -24,6 +32,12 @@ export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'co
 
 export function excessiveChanges(problem: string): InvalidError {
   return new InvalidError('transaction', undefined, 'it can change up to 1,024 keys and 2 MiB', problem);
+}
+
+export function tooNew(): AppendError {
+  const remedy =
+    'upgrade paxakos on all members and in each process that paxakos status lists, leave formatVersionMax unset, and start or remove those that are down';
+  return new AppendError('PAXAKOS_UPGRADE', 'none', `a member is too old for this change, or may be: ${remedy}`);
 }
 
 export function uncountable({ map, key }: KeyAddress, reason: 'noNumber' | 'overflow'): InvalidError {

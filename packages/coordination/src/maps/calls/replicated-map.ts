@@ -3,15 +3,17 @@ import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import { isCountable } from '../../state/counter-bytes.ts';
-import type { MapOperation, Transaction } from '../../state/map-entry.ts';
-import { isLibraryMap } from '../../state/map-room.ts';
-import { keyLengthMax } from '../../state/map-table.ts';
+import type { MapItem, MapOperation, Transaction } from '../../state/map-entry.ts';
+import { isLibraryMap, type MapLimits, type RoomUsage } from '../../state/map-room.ts';
 import type { MapParts } from '../map-parts.ts';
-import type { StoreReadOptions } from '../map-store.ts';
+import type { ItemSource, StoreReadOptions } from '../map-store.ts';
 import { MapWatch } from '../watches/map-watch.ts';
+import { watchRange } from '../watches/range-watch.ts';
 import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';
 import type { MapFormat } from './map-format.ts';
+import { limitCalls, type MapLimitsOptions } from './map-limits.ts';
+import { checkedKeys, checkedRange, checkedText, rangeNames } from './range-options.ts';
 import type {
   ClusterMap,
   DeleteOptions,
@@ -21,12 +23,12 @@ import type {
   MapReadOptions,
   RangeOptions,
   SetOptions,
+  WatchEntriesOptions,
   WatchOptions,
 } from './versioned-map.ts';
 
 const linearizable: StoreReadOptions = { consistency: 'linearizable' };
 const readNames = ['consistency', 'signal'];
-const rangeNames = ['prefix', 'after', 'limit'];
 
 /** Returns a view of a map whose values are functions that decode them, so that a plugin can spread that work. */
 export function deferredMap(map: ClusterMap): Pick<ClusterMap<() => unknown>, 'get' | 'entries' | 'watch'> {
@@ -57,16 +59,43 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     return item && (this.#format.read(item) as KeyValue<Value> | Promise<KeyValue<Value>>);
   }
 
+  async getMany(keys: readonly string[], options?: MapReadOptions): Promise<(KeyValue<Value> | undefined)[]> {
+    this.#note('getMany');
+    const map = this.#format.name;
+    const expected = checkedKeys(this.#format, keys).map((key) => ({ map, key }));
+    const look = (table: ItemSource): (MapItem | undefined)[] => expected.map(({ key }) => table.get(map, key));
+    const items = await this.#parts.store.lookUp(look, readOptionsOf('getMany', options), {
+      expected,
+      call: 'getMany',
+    });
+    const found = (await this.#format.readAll(items.filter((item) => item !== undefined))).values();
+    return items.map((item) => item && found.next().value);
+  }
+
+  watchEntries(options: WatchEntriesOptions = {}): AsyncIterableIterator<readonly KeyValue<Value>[]> {
+    this.#note('watchEntries');
+    checkNames('watchEntries', options, [...rangeNames, 'signal']);
+    const range = checkedRange('watchEntries', this.#format.name, options);
+    const isByKey = rangeNames.some((name) => name in options);
+    const read = (items: readonly MapItem[]): Promise<readonly KeyValue<Value>[]> =>
+      this.#format.readAll(isByKey ? items : items.toSorted((one, other) => one.version - other.version));
+    return watchRange(this.#parts.store, range, read, checkedSignal('watchEntries', options.signal));
+  }
+
+  async getLimits(options?: MapLimitsOptions): Promise<RoomUsage | undefined> {
+    const { maps = {} } = await limitCalls(this.#parts).getLimits(options);
+    return Object.hasOwn(maps, this.#format.name) ? maps[this.#format.name] : undefined;
+  }
+
+  async setLimits(limits: Partial<MapLimits>, options?: MapLimitsOptions): Promise<void> {
+    checkNames('setLimits', limits, ['keysMax', 'bytesMax']);
+    await limitCalls(this.#parts).setLimits({ ...limits, map: this.#format.name }, options);
+  }
+
   async entries(options: RangeOptions = {}): Promise<readonly KeyValue<Value>[]> {
     this.#note('entries');
     const readOptions = readOptionsOf('entries', options, [...readNames, ...rangeNames]);
-    const { prefix = '', after = '', limit = Number.MAX_SAFE_INTEGER } = options;
-    const range = {
-      map: this.#format.name,
-      prefix: checkedText('entries.prefix', prefix),
-      after: checkedText('entries.after', after),
-      limit: checkedInteger('entries.limit', limit, 1, Number.MAX_SAFE_INTEGER),
-    };
+    const range = checkedRange('entries', this.#format.name, options);
     const { store } = this.#parts;
     const isRange = rangeNames.some((name) => name in options);
     const items = await (isRange ? store.range(range, readOptions) : store.items(range.map, readOptions));
@@ -162,11 +191,6 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     const selection = { map: this.#format.name, key: isPrefix ? keys.prefix : keys, isPrefix };
     return new MapWatch(this.#parts.store, this.#format, selection, options).changes;
   }
-}
-
-function checkedText(option: string, text: unknown): string {
-  if (typeof text === 'string' && text.length <= keyLengthMax) return text;
-  throw new InvalidError(option, text, `pass a string of up to ${keyLengthMax} characters`);
 }
 
 function readOptionsOf(call: string, options: MapReadOptions | undefined, names = readNames): StoreReadOptions {

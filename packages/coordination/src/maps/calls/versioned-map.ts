@@ -1,4 +1,6 @@
 import type { Consistency } from '@paxakos/core/contracts';
+import type { MapLimits, RoomUsage } from '../../state/map-room.ts';
+import type { Omissible } from './omissible.ts';
 
 /** A key-value pair in a map. */
 export interface KeyValue<Value> {
@@ -58,17 +60,33 @@ export interface DeleteOptions {
   readonly signal?: AbortSignal;
 }
 
-/** The options of `entries`. With `prefix`, `after` or `limit`, the keys come in the order of their UTF-16 code units, as with `<`. */
-export interface RangeOptions extends MapReadOptions {
+/** Selects keys. With any of these options, they come in the order of their UTF-16 code units, as with `<`. */
+export interface KeyBounds {
   /** Returns only keys that begin with this text. */
   readonly prefix?: string | undefined;
   /** Returns only keys that are greater than this one. For the next page, pass the last key of a page. */
   readonly after?: string | undefined;
+  /** Returns only keys that are less than this one. With `reverse`, pass the last key of a page here for the next one. */
+  readonly before?: string | undefined;
+  /**
+   * Begins with the greatest key.
+   * @defaultValue `false`
+   */
+  readonly reverse?: boolean | undefined;
   /**
    * The maximum number of keys, 1 or more.
    * @defaultValue no limit
    */
   readonly limit?: number | undefined;
+}
+
+/** The options of `entries`. */
+export interface RangeOptions extends MapReadOptions, KeyBounds {}
+
+/** The options of `watchEntries`. */
+export interface WatchEntriesOptions extends KeyBounds {
+  /** Ends the watch. */
+  readonly signal?: AbortSignal;
 }
 
 /** The options of `increment`. */
@@ -142,11 +160,40 @@ export interface VersionedMap<Value = unknown, Input = Value> {
   ): AsyncIterableIterator<KeyChange<Value>>;
 }
 
-/** A map of a node or a client. It adds counters and ranges to `VersionedMap`, so that a stand-in for that interface needs neither. */
-export interface ClusterMap<Value = unknown, Input = Value> extends VersionedMap<Value, Input> {
+/** The calls of a map for several keys at once, and for its limits. A fake may leave them out. */
+export interface MapListCalls<Value = unknown> {
   /**
-   * Resolves to keys with their values, as they were at one moment. If the options name `prefix`, `after` or `limit`, the keys come in
-   * ascending order. Otherwise, the most recently changed key comes last.
+   * Resolves to the result of `get` for each of up to 4,096 keys, as they were at one moment.
+   *
+   * @example
+   * ```ts
+   * const [first, second] = await replica.maps.orders.getMany(['ada/1', 'ada/2']);
+   * ```
+   */
+  getMany(keys: readonly string[], options?: MapReadOptions): Promise<(KeyValue<Value> | undefined)[]>;
+  /**
+   * Yields what `entries` would return, and again after each commit that changes it. A list never has half a transaction, and a slow reader
+   * gets only the latest one. The watch outlasts an outage, and ends when the process stops.
+   *
+   * @example
+   * ```ts
+   * for await (const newest of replica.maps.orders.watchEntries({ prefix: 'ada/', reverse: true, limit: 10 })) console.log(newest);
+   * ```
+   */
+  watchEntries(options?: WatchEntriesOptions): AsyncIterableIterator<readonly KeyValue<Value>[]>;
+  /** Resolves to the limits of this map and their use, or to `undefined` if it has none of its own. */
+  getLimits(options?: Pick<MapReadOptions, 'signal'>): Promise<RoomUsage | undefined>;
+  /** Limits this map, as `maps.setLimits` does with its name. */
+  setLimits(limits: Partial<MapLimits>, options?: Pick<MapReadOptions, 'signal'>): Promise<void>;
+}
+
+/** A map of a node or a client. It adds counters and ranges to `VersionedMap`, so that a stand-in for that interface needs neither. */
+export interface ClusterMap<Value = unknown, Input = Value>
+  extends VersionedMap<Value, Input>,
+    Omissible<MapListCalls<Value>> {
+  /**
+   * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are
+   * sorted. Otherwise, the most recently changed key comes last.
    */
   entries(options?: RangeOptions): Promise<readonly KeyValue<Value>[]>;
   /**

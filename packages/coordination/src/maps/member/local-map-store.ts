@@ -15,7 +15,14 @@ import { batchVersion, type MapItem, mapsVersion } from '../../state/map-entry.t
 import type { MapUsage } from '../../state/map-room.ts';
 import type { MapTable } from '../../state/map-table.ts';
 import { type RestoreGate, restoreGateOf } from '../../state/restore-gate.ts';
-import type { ChangeContent, MapStore, StoreReadOptions, WatchReceiver, WatchStart } from '../map-store.ts';
+import type {
+  ChangeContent,
+  MapStore,
+  RangeContent,
+  StoreReadOptions,
+  WatchReceiver,
+  WatchStart,
+} from '../map-store.ts';
 import { ChangeFeed } from '../watches/change-feed.ts';
 
 /** The retry interval and the time limit for a transaction with an unknown result, in milliseconds. */
@@ -70,12 +77,33 @@ export class LocalMapStore implements MapStore {
     return this.lookUp((table) => [...table.range(range)], options);
   }
 
+  async watchedRange(range: KeyRange, since: number | undefined, signal: AbortSignal): Promise<RangeContent> {
+    const look = (table: MapTable): RangeContent => ({ version: table.version, items: [...table.range(range)] });
+    for (let isLatest = since === undefined; ; isLatest = true) {
+      const content = await this.#patiently(
+        this.lookUp(look, { consistency: isLatest ? 'linearizable' : 'stale', signal }),
+      );
+      // After an ejection, the state passes through earlier versions again.
+      if (content !== undefined && (isLatest || content.version >= (since ?? 0))) return content;
+      signal.throwIfAborted();
+    }
+  }
+
+  /** Resolves to `undefined` after a pause if a watch outlasts the error of this read. */
+  #patiently<Result>(read: Promise<Result>): Promise<Result | undefined> {
+    return read.catch(async (error: unknown) => {
+      if (!isPaxakosError(error) || watchEndCodes.includes(error.code)) throw error;
+      await this.#pauses.pause(repeatMs);
+      return undefined;
+    });
+  }
+
   warn(reason: string): void {
     this.#host.reportTrouble({ type: 'warning', reason });
   }
 
   usage(signal: AbortSignal | undefined): Promise<MapUsage> {
-    return this.lookUp((table) => table.room.usage, { consistency: 'linearizable', ...(signal && { signal }) });
+    return this.lookUp((table) => table.usage, { consistency: 'linearizable', ...(signal && { signal }) });
   }
 
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void {
@@ -98,10 +126,7 @@ export class LocalMapStore implements MapStore {
     };
     const run = async (): Promise<void> => {
       while (unsubscribe === undefined && !isOver && !this.signal.aborted)
-        await this.lookUp(begin, { consistency: isLatest ? 'linearizable' : 'stale' }).catch((error: unknown) => {
-          if (!isPaxakosError(error) || watchEndCodes.includes(error.code)) throw error;
-          return this.#pauses.pause(repeatMs);
-        });
+        await this.#patiently(this.lookUp(begin, { consistency: isLatest ? 'linearizable' : 'stale' }));
     };
     run().catch((error: unknown) => isOver || receiver.fail(error));
     return () => {

@@ -1,6 +1,7 @@
 import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { type ClientAccess, type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../../shared/guard-entries.ts';
+import { isTransaction } from '../../state/is-transaction.ts';
 import { idOf } from '../../state/key-selection.ts';
 import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../state/map-batch.ts';
 import {
@@ -11,13 +12,13 @@ import {
   type MapCall,
   type MapEntry,
   mapsVersion,
-  type Transaction,
 } from '../../state/map-entry.ts';
-import { isTransaction } from '../../state/map-table.ts';
+import { batchBytesMax, rangeKeyBytes } from '../calls/change-writer.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 import { ChangeVerdicts } from './change-verdicts.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { runsSchedules } from './room-watch.ts';
+import { accessTo } from './screen-maps.ts';
 
 /** Checks every entry of maps that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
@@ -32,7 +33,7 @@ export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store
     if (entry.type === 'map/batch') return checkedBatch(store, entry, caller, patience);
     if (entry.type !== 'map/transact') throw onlyMembers(entry);
     checkRequest(entry, isTransaction(entry));
-    if (caller.isRestricted) await demandChange(caller, entry);
+    if (caller.isRestricted) await demandChange(caller, entry, false);
     return ofFirstVersion(entry);
   };
   guardEntries(host, (type) => !type.startsWith('lease/'), check);
@@ -46,8 +47,8 @@ function changesJobs({ bytes }: BatchEntry): boolean {
   return decodeBatch(bytes)?.some(ofJob) === true;
 }
 
-async function demandChange(caller: ClientCaller, transaction: Transaction): Promise<void> {
-  checkRequest(transaction, isTransaction(transaction));
+async function demandChange(caller: ClientCaller, transaction: Omit<MapCall, 'step'>, isBatch = true): Promise<void> {
+  checkRequest(transaction, isTransaction(transaction, isBatch));
   const { conditions, operations } = transaction;
   const changed = new Set(operations.map(idOf));
   await caller.demand([
@@ -56,8 +57,8 @@ async function demandChange(caller: ClientCaller, transaction: Transaction): Pro
     ),
     // The outcome of a condition reveals the version of its key.
     ...conditions
-      .filter((each) => !changed.has(idOf(each)))
-      .map(({ map, key }): ClientAccess => ({ operation: 'read', name: map, key })),
+      .filter((each) => (isBatch && each.range) || !changed.has(idOf(each)))
+      .map(({ map, key, range }) => accessTo({ map, key, isPrefix: isBatch && range !== undefined })),
   ]);
 }
 
@@ -110,12 +111,16 @@ async function checkedBatch(
   }
   const calls = decodeBatch(entry.bytes) ?? [];
   checkRequest(entry, calls.length > 0 && !calls.includes('refused'));
+  checkRequest(entry, rangeKeysOf(calls as readonly MapCall[]) <= batchBytesMax / rangeKeyBytes);
   const checked = withOneWish(
     caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, patience) : calls,
   );
   if (checked.every((call, at) => call === calls[at])) return entry;
   return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;
 }
+
+const rangeKeysOf = (calls: readonly MapCall[]): number =>
+  calls.reduce((sum, { conditions }) => conditions.reduce((all, { range }) => all + (range?.count ?? 0), sum), 0);
 
 /** A place in the queue delays other writers. A process needs only one, and only for a transaction that changes something. */
 export function withOneWish(calls: readonly BatchCall[]): readonly BatchCall[] {

@@ -1,9 +1,12 @@
 import { combinedState } from '../../state/coordinated.ts';
+import type { RoomUsage } from '../../state/map-room.ts';
 
 /** The size of a map, and its first keys in their order. */
 export interface MapOutline {
   readonly name: string;
   readonly keyCount: number;
+  /** Exists if the map has limits of its own. */
+  readonly limits?: RoomUsage;
   readonly first: readonly { readonly key: string; readonly version: number; readonly valueBytes: number }[];
 }
 
@@ -15,5 +18,6 @@ export function mapOutlineIn(state: unknown, name: string, limit: number): MapOu
   const { maps } = combinedState(state);
   const items = [...maps.range({ map: name, prefix: '', after: '', limit })];
   const first = items.map(({ key, value, version }) => ({ key, version, valueBytes: value.length }));
-  return { name, keyCount: maps.sizeOf(name), first };
+  const limits = maps.ownLimits.usageOf(name, maps.room.usage);
+  return { name, keyCount: maps.sizeOf(name), ...(limits && { limits }), first };
 }

@@ -20,13 +20,17 @@ const ways = {
   library: 'remove schedules',
   jobs: 'handle or cancel jobs',
 };
-const remedyOf = ({ room }: Tightest): string =>
-  `${ways[room]}, or raise the limits with maps.setLimits() or "paxakos map limits"`;
+const remedyOf = ({ room, map }: Tightest): string =>
+  map === undefined
+    ? `${ways[room]}, or raise the limits with maps.setLimits() or "paxakos map limits"`
+    : 'delete keys, or raise the limit with maps.setLimits({ map }) or "paxakos map limits --map"';
 
 /** The limit of which the greatest share is in use. */
 interface Tightest extends LimitUse {
   readonly unit: 'keys' | 'bytes';
   readonly room: RoomName;
+  /** Exists if the limit is that of one map. */
+  readonly map?: string;
 }
 
 /** By `members`, which is the same object in all layers of a node. */
@@ -42,11 +46,12 @@ export const runsSchedules = ({ node }: DecorationHost): boolean => furtherCheck
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
 export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
   const pack = packingOf(host, store);
-  let warned = 0;
+  /** By the name of a map with limits of its own, because one full map must not hide the warning of another. */
+  const warned = new Map<string | undefined, number>();
   host.problems?.add((): DecorationProblem | undefined => {
     const table = currentState(host)?.maps;
-    const use = table && tightestOf(table);
-    if (use === undefined || levelOf(shareOf(use)) === 0) return undefined;
+    const use = table && usesOf(table).find((each) => levelOf(shareOf(each)) > 0);
+    if (use === undefined) return undefined;
     // Every client can read this text, so only the warning names maps.
     return { code: 'mapsNearlyFull', message: textOf(use), remedy: remedyOf(use), isTolerated: true };
   });
@@ -67,14 +72,13 @@ export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
     if (table === undefined) return checkMs;
     furtherChecks.get(host.node.members)?.(table);
     pack(table);
-    const use = tightestOf(table);
-    const level = levelOf(shareOf(use));
-    if (level > warned)
-      host.reportTrouble({
-        type: 'warning',
-        reason: `${textOf(use)}; the largest are ${largestOf(table, use)}: ${remedyOf(use)}`,
-      });
-    warned = Math.max(level, Math.min(warned, levelOf(shareOf(use) + calmShare)));
+    for (const use of usesOf(table)) {
+      const [level, former = 0] = [levelOf(shareOf(use)), warned.get(use.map)];
+      if (level > former) host.reportTrouble({ type: 'warning', reason: warningOf(table, use) });
+      const kept = Math.max(level, Math.min(former, levelOf(shareOf(use) + calmShare)));
+      if (kept === 0) warned.delete(use.map);
+      else warned.set(use.map, kept);
+    }
     return checkMs;
   });
 }
@@ -82,19 +86,39 @@ export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
 const shareOf = ({ used, max }: LimitUse): number => used / max;
 const levelOf = (share: number): number => warnedShares.filter((each) => share >= each).length;
 
-function tightestOf({ room }: MapTable): Tightest {
-  const all = room.names.flatMap((name) =>
-    (['keys', 'bytes'] as const).map((unit) => ({ ...room.useOf(name)[unit], unit, room: name })),
+const tighter = (one: Tightest, other: Tightest): Tightest => (shareOf(other) > shareOf(one) ? other : one);
+
+/** Returns the tightest limit of all rooms, and then that of each map which has its own. */
+function usesOf({ room, ownLimits }: MapTable): readonly Tightest[] {
+  const shared = room.names.flatMap((name) =>
+    (['keys', 'bytes'] as const).map((unit): Tightest => ({ ...room.useOf(name)[unit], unit, room: name })),
   );
-  return all.reduce((tightest, use) => (shareOf(use) > shareOf(tightest) ? use : tightest));
+  const own = Object.entries(ownLimits.usageWithin(room.usage) ?? {}).map(([map, use]) =>
+    tighter(
+      { used: use.keyCount, max: use.keysMax, unit: 'keys', room: 'application', map },
+      { used: use.bytes, max: use.bytesMax, unit: 'bytes', room: 'application', map },
+    ),
+  );
+  return [shared.reduce(tighter), ...own];
 }
 
 function amountOf(count: number, unit: Tightest['unit']): string {
-  return unit === 'keys' ? `${count.toLocaleString('en')} keys` : `${(count / 2 ** 20).toFixed(1)} MiB`;
+  return unit === 'keys' || count < 2 ** 20
+    ? `${count.toLocaleString('en')} ${unit}`
+    : `${(count / 2 ** 20).toFixed(1)} MiB`;
 }
 
-function textOf(use: Tightest): string {
-  return `${subjects[use.room]} use ${Math.floor(100 * shareOf(use))} % of their limit of ${amountOf(use.max, use.unit)}`;
+function textOf(use: Tightest, name = 'a map'): string {
+  const [share, limit] = [Math.floor(100 * shareOf(use)), amountOf(use.max, use.unit)];
+  return use.map === undefined
+    ? `${subjects[use.room]} use ${share} % of their limit of ${limit}`
+    : `${name} uses ${share} % of its own limit of ${limit}`;
+}
+
+function warningOf(table: MapTable, use: Tightest): string {
+  return use.map === undefined
+    ? `${textOf(use)}; the largest are ${largestOf(table, use)}: ${remedyOf(use)}`
+    : `${textOf(use, `the map ${showText(use.map)}`)}: ${remedyOf(use)}`;
 }
 
 function largestOf(table: MapTable, { unit, room }: Tightest): string {

@@ -2,6 +2,7 @@
 // page would hold it up for ever. The member therefore skips such a page itself.
 import type { AnswerScreen, ClientAccess } from '@paxakos/link';
 import type { KeyAddress, KeySelection } from '../../state/key-selection.ts';
+import { beyond } from '../../state/key-span.ts';
 import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../remote/map-pages.ts';
 import type { ChangeBatch } from '../watches/waiting-watches.ts';
 
@@ -42,7 +43,7 @@ export async function screenRange(page: RangePage, request: RangeRequest, screen
   if (items.length > 0 || page.isLast || last === undefined)
     return { ...page, items, changes: page.changes && (await shownOf(listing, page.changes, screen)) };
   const since = request.since || page.version;
-  const next = { ...request, after: last.key, since, limit: Math.max(request.limit, skipMin) };
+  const next = { ...beyond(request, last.key), since, limit: Math.max(request.limit, skipMin) };
   return screenRange((await screen.ask(next)) as RangePage, next, screen);
 }
 

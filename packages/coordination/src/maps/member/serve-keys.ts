@@ -1,19 +1,31 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
-import { type ClientService, type ClientServices, checkRequest } from '@paxakos/link';
+import { ForbiddenError } from '@paxakos/errors';
+import {
+  type AnswerScreen,
+  type ClientAccess,
+  type ClientService,
+  type ClientServices,
+  checkRequest,
+} from '@paxakos/link';
 import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
 import { bytesOf } from '../../state/change-history.ts';
 import { combinedState } from '../../state/coordinated.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
+import type { KeyAddress, KeyRange } from '../../state/key-selection.ts';
+import { isInSpan, spanOf } from '../../state/key-span.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { MapTable } from '../../state/map-table.ts';
+import type { Read } from '../map-store.ts';
 import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../remote/key-query.ts';
 import { pageBytes } from '../remote/map-pages.ts';
 import {
   aheadBytesOf,
   decodeView,
+  decodeViewAnswer,
   encodeViewAnswer,
+  type RangeResult,
   type Refusal,
   readBytesMax,
+  type ViewAnswer,
   type ViewRequest,
   type ViewResult,
 } from '../remote/view-query.ts';
@@ -60,7 +72,7 @@ const viewService = (clock: Clock): ClientService => ({
   isAffectedBy: () => false,
   async authorize(bytes, caller): Promise<JudgedView> {
     const request = checkedView(bytes);
-    const demand = (key: KeyAddress): Promise<void> => caller.demand([accessTo(key)]);
+    const demand = (read: Read): Promise<void> => caller.demand([accessOf(read)]);
     const verdicts = await verdictsOn(request.keys, demand, clock, readVerdictsMs, request.awaited);
     const withheld = verdicts.map((each) =>
       each === 'allowed' ? undefined : each === 'late' ? each : { refusal: each.message },
@@ -68,13 +80,45 @@ const viewService = (clock: Clock): ClientService => ({
     return { ...request, withheld, aheadBytes: 0 };
   },
   prepare(given) {
-    const request = given instanceof Uint8Array ? checkedView(given) : (given as JudgedView);
+    const request = requestIn(given);
     return (state) => {
       const { maps } = combinedState(state);
       return encodeViewAnswer({ version: maps.version, results: viewOf(maps, request), ahead: aheadOf(maps, request) });
     };
   },
+  screen: (bytes, given, screen) => screenView(bytes as Uint8Array, requestIn(given), screen),
 });
+
+const requestIn = (given: unknown): JudgedView =>
+  given instanceof Uint8Array ? checkedView(given) : (given as JudgedView);
+const accessOf = ({ map, key, range }: Read): ClientAccess => accessTo({ map, key, isPrefix: range !== undefined });
+
+/** Refuses each range that has a denied key. Without that key, a function would decide on a wrong count. */
+async function screenView(bytes: Uint8Array, { keys }: ViewRequest, screen: AnswerScreen): Promise<Uint8Array> {
+  if (!keys.some(({ range }) => range)) return bytes;
+  const answer = decodeViewAnswer(bytes) as ViewAnswer;
+  const results = answer.results.map(async (result, at): Promise<ViewResult> => {
+    if (typeof result === 'string' || !('items' in result)) return result;
+    const read = keys[at] as Read;
+    const shown = await screen.shown(accessOf(read), result.items, (item) => [accessTo(item)]);
+    if (shown.length === result.items.length) return result;
+    return { refusal: new ForbiddenError(`read all keys of a range of map ${read.map} in a transaction`).message };
+  });
+  return encodeViewAnswer({ ...answer, results: await Promise.all(results) });
+}
+
+/** Ends after the item that exceeds a limit, so that a run which reads this range fails, whatever else it reads. */
+function rangeOf(table: MapTable, range: KeyRange, since: number): RangeResult {
+  const items: MapItem[] = [];
+  let bytes = 0;
+  for (const item of table.range(range)) {
+    bytes += bytesOf(item);
+    if (items.push(item) > readKeysMax || bytes > readBytesMax) break;
+  }
+  const span = spanOf(range);
+  const changes = since === 0 ? undefined : table.changesAfter(since);
+  return { items, isSteady: changes?.some(({ map, key }) => map === range.map && isInSpan(key, span)) === false };
+}
 
 /** Ends after the key that exceeds the limit, so that the client can tell which run reads too much. */
 function viewOf(table: MapTable, { keys, since, withheld }: JudgedView): readonly ViewResult[] {
@@ -84,9 +128,11 @@ function viewOf(table: MapTable, { keys, since, withheld }: JudgedView): readonl
     if (bytes > readBytesMax) break;
     const result =
       withheld?.[at] ??
+      (address.range && rangeOf(table, address.range, since)) ??
       table.get(address.map, address.key) ??
       (table.isUnchangedSince(address, since) ? 'longAbsent' : 'absent');
     if (typeof result !== 'string' && 'value' in result) bytes += bytesOf({ ...address, ...result });
+    if (typeof result !== 'string' && 'items' in result) for (const item of result.items) bytes += bytesOf(item);
     results.push(result);
   }
   return results;

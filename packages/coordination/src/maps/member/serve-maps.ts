@@ -9,7 +9,9 @@ import {
   pageBytes,
   type RangePage,
   type RangeRequest,
+  rangeServices,
   type SelectionRequest,
+  sliceServices,
 } from '../remote/map-pages.ts';
 import { WaitingWatches } from '../watches/waiting-watches.ts';
 import type { LocalMapStore } from './local-map-store.ts';
@@ -43,11 +45,11 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
   const reading = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, request.isWatch)];
   const watching = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, true)];
   serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request), screenPage);
-  for (const isWatch of [false, true])
+  for (const [kind, name] of [rangeServices, sliceServices].flatMap((services) => Object.entries(services)))
     serve(
-      isWatch ? 'maps/watchedRange' : 'maps/range',
-      (request) => ({ ...checkedRange(request), isWatch }),
-      ({ map, prefix }) => [accessTo({ map, key: prefix, isPrefix: true }, isWatch)],
+      name,
+      (request) => ({ ...checkedRange(request), isWatch: kind === 'watch' }),
+      ({ map, prefix, isWatch }) => [accessTo({ map, key: prefix, isPrefix: true }, isWatch)],
       (request) => (table) => rangePageOf(table, request),
       screenRange,
     );
@@ -69,7 +71,7 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     'maps/usage',
     () => {},
     () => [accessTo(limitsKey)],
-    () => (table) => table.room.usage,
+    () => (table) => table.usage,
   );
   serveKeys(clients, store.clock);
 }
@@ -84,10 +86,10 @@ function checkedSelection(request: unknown): SelectionRequest {
 }
 
 function checkedRange(request: unknown): RangeRequest {
-  const { map, prefix, after, limit, since } = (request ?? {}) as RangeRequest;
-  const isTexts = [map, prefix, after].every((each) => typeof each === 'string');
+  const { map, prefix, after, before, limit, reverse, since } = (request ?? {}) as RangeRequest;
+  const isTexts = [map, prefix, after, before ?? ''].every((each) => typeof each === 'string');
   checkRequest(request, isTexts && [limit, since].every(Number.isSafeInteger) && limit > 0);
-  return { map, prefix, after, limit, since };
+  return { map, prefix, after, limit, since, ...(typeof before === 'string' && { before }), reverse: reverse === true };
 }
 
 function pageOf(table: MapTable, request: SelectionRequest): ItemPage {
@@ -108,11 +110,12 @@ function pageOf(table: MapTable, request: SelectionRequest): ItemPage {
 
 function rangePageOf(table: MapTable, request: RangeRequest): RangePage {
   const { version } = table;
-  const { map, prefix, after, limit, since } = request;
+  const { map, prefix, after, before, limit, reverse, since } = request;
+  const isEarlier = (key: string): boolean => (reverse ? before !== undefined && key >= before : key <= after);
   const selection = { map, key: prefix, isPrefix: true };
   if (since > 0 && table.refusalOf(selection, since) !== undefined)
     return { version, items: [], changes: null, isLast: true };
-  const changes = since === 0 ? [] : table.changesIn(selection, since).filter(({ key }) => key <= after);
+  const changes = since === 0 ? [] : table.changesIn(selection, since).filter(({ key }) => isEarlier(key));
   const items: MapItem[] = [];
   let bytes = 0;
   for (const item of table.range(request)) {

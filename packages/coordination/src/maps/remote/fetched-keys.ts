@@ -1,7 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError } from '@paxakos/errors';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import type { ItemSource } from '../map-store.ts';
+import type { ItemSource, Read } from '../map-store.ts';
 import { readKeysMax } from './key-query.ts';
 import { KeySlots, type Moment, type Slot } from './key-slots.ts';
 import { TrialRun } from './trial-run.ts';
@@ -39,11 +38,17 @@ export class FetchedKeys {
   }
 
   /** Settles as the last run of `fn` does. */
-  async lookUp<Result>(fn: (items: ItemSource) => Result, expected: readonly KeyAddress[] = []): Promise<Result> {
-    const first = new Set(expected.map(({ map, key }) => this.#slots.at(map, key)));
+  async lookUp<Result>(
+    fn: (items: ItemSource) => Result,
+    expected: readonly Read[] = [],
+    call = 'transaction',
+  ): Promise<Result> {
+    const first = new Set(
+      expected.map(({ map, key, range }) => (range ? this.#slots.ofRange(range) : this.#slots.at(map, key))),
+    );
     if (first.size > 0) await this.#fetch([...first].slice(0, readKeysMax), 0);
     for (; this.#runs < runsMax; this.#runs += 1) {
-      const run = new TrialRun(this.#slots, fn);
+      const run = new TrialRun(this.#slots, fn, call);
       if (run.isExact || (await this.#confirms(run))) return run.end();
       this.#slots.trimTo(run.slots);
     }
@@ -55,10 +60,10 @@ export class FetchedKeys {
     const { slots, assumed } = run;
     if (slots.length > refetchedMax && assumed.length > 0 && assumed.length < slots.length) {
       await this.#fetch(assumed, 1, undefined, (slots.length - assumed.length) * aheadBytesPerKey);
-      if (assumed[0]?.withheld === undefined && assumed.some(({ item }) => item !== undefined)) return false;
+      if (assumed[0]?.withheld === undefined && slots.some((_, at) => !run.agreesAt(at))) return false;
     }
     const now = await this.#fetch(slots, run.realCount, run.moment);
-    const flaw = slots.findIndex((slot, at) => slot.moment !== now || (slot.item?.version ?? 0) !== run.versions[at]);
+    const flaw = slots.findIndex((slot, at) => slot.moment !== now || !run.agreesAt(at));
     if (flaw < 0) return true;
     // Only a key to which real data leads can be refused: the data of this moment, or that of the run.
     const withheld = slots[flaw]?.withheld ?? (run.moment && assumed[0]?.withheld);
@@ -69,7 +74,9 @@ export class FetchedKeys {
     }
     if (withheld === 'late') throw new ForbiddenError('read a key for which authorize is slow');
     if (withheld !== undefined) throw Object.assign(new ForbiddenError(''), { message: withheld.refusal });
-    if (run.moment === undefined || !assumed.every((slot) => slot.moment === now && slot.isLongAbsent)) return false;
+    const wasAsAssumed = (slot: Slot): boolean =>
+      slot.moment === now && slot.isSteady && (slot.range === undefined || run.agreesAt(slots.indexOf(slot)));
+    if (run.moment === undefined || !assumed.every(wasAsAssumed)) return false;
     // The run was true at its own moment. A run on the present data is better, but if each run has a new key, a busy key overtakes them all.
     if (this.#wasOvertaken) return true;
     this.#wasOvertaken = true;

@@ -1,24 +1,30 @@
 import { bytesOf } from '../../state/change-history.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
+import { idOf, type KeyAddress, type KeyRange } from '../../state/key-selection.ts';
+import { selectRange } from '../../state/key-span.ts';
 import type { MapItem } from '../../state/map-entry.ts';
+import type { Read } from '../map-store.ts';
 import type { Refusal, ViewResult } from './view-query.ts';
 
 /** These limits leave room for what a run may read, and for all that is fetched ahead. */
 const slotsMax = 131_072;
 const slotBytesMax = 48 * 1024 * 1024;
 
+const none: readonly MapItem[] = [];
+
 /** One answer of a member, with the version that its table had. */
 export interface Moment {
   readonly version: number;
 }
 
-/** What a client knows about a key. */
-export interface Slot extends KeyAddress {
+/** What a client knows about a key or a range. */
+export interface Slot extends Read {
   /** `undefined` until the member has sent the key. */
   moment: Moment | undefined;
   item: MapItem | undefined;
-  /** True if the key has been absent since the moment that the request has named. */
-  isLongAbsent: boolean;
+  /** The items of a range. Until the member has sent them, they are a guess. */
+  items: readonly MapItem[];
+  /** True if the key has been absent, or the range unchanged, since the moment that the request has named. */
+  isSteady: boolean;
   /** The reason why the last answer lacks the key. */
   withheld: Refusal | 'late' | undefined;
   /** True if the member has refused the key, even if the function does not need it. */
@@ -33,23 +39,22 @@ export interface Slot extends KeyAddress {
 export class KeySlots {
   /** By map and key. Thousands of runs may look a key up, and a joint id would have to be built and hashed each time. */
   #maps = new Map<string, Map<string, Slot>>();
+  #ranges = new Map<string, Slot>();
+  /** The items that the member has sent last for a prefix. */
+  readonly #latest = new Map<string, readonly MapItem[]>();
   #count = 0;
   #bytes = 0;
 
   at(map: string, key: string): Slot {
+    return this.#maps.get(map)?.get(key) ?? this.#add(newSlot(map, key, undefined, none));
+  }
+
+  /** A bound may differ in each run, as the time does. So a new range begins with the items that the last one of its prefix had. */
+  ofRange(range: KeyRange): Slot {
+    const { map, prefix: key } = range;
+    const known = this.#ranges.get(idOfRange(range));
     return (
-      this.#maps.get(map)?.get(key) ??
-      this.#add({
-        map,
-        key,
-        moment: undefined,
-        item: undefined,
-        isLongAbsent: false,
-        withheld: undefined,
-        isRefused: false,
-        isNeeded: true,
-        reader: undefined,
-      })
+      known ?? this.#add(newSlot(map, key, range, selectRange(this.#latest.get(idOf({ map, key })) ?? none, range)))
     );
   }
 
@@ -62,23 +67,29 @@ export class KeySlots {
     const isWithheld = result === 'late' || (slot.isRefused && slot.isNeeded);
     if (isWithheld) slot.withheld = result as Refusal | 'late';
     slot.moment = isWithheld ? undefined : moment;
-    slot.isLongAbsent = result === 'longAbsent' || slot.isRefused;
+    const range = typeof result === 'object' && 'items' in result ? result : undefined;
+    slot.isSteady = result === 'longAbsent' || slot.isRefused || range?.isSteady === true;
+    slot.items = range?.items ?? none;
+    if (range !== undefined) this.#latest.set(idOf(slot), range.items);
     slot.item = typeof result === 'object' && 'value' in result ? itemOf(slot, result) : undefined;
-    if (slot.item !== undefined) this.#bytes += bytesOf(slot.item);
+    this.#bytes += bytesIn(slot);
   }
 
   /** Forgets all other keys, once the slots are full. */
   trimTo(kept: readonly Slot[]): void {
     if (this.#count <= slotsMax && this.#bytes <= slotBytesMax) return;
     this.#maps = new Map();
+    this.#ranges = new Map();
+    this.#latest.clear();
     this.#count = this.#bytes = 0;
     for (const slot of kept) this.#add(slot);
   }
 
   #add(slot: Slot): Slot {
-    this.#maps.set(slot.map, (this.#maps.get(slot.map) ?? new Map()).set(slot.key, slot));
+    if (slot.range !== undefined) this.#ranges.set(idOfRange(slot.range), slot);
+    else this.#maps.set(slot.map, (this.#maps.get(slot.map) ?? new Map()).set(slot.key, slot));
     this.#count += 1;
-    if (slot.item !== undefined) this.#bytes += bytesOf(slot.item);
+    this.#bytes += bytesIn(slot);
     return slot;
   }
 }
@@ -87,3 +98,25 @@ export class KeySlots {
 function itemOf({ map, key }: KeyAddress, { version, value, ttlMs }: Omit<MapItem, keyof KeyAddress>): MapItem {
   return ttlMs === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs };
 }
+
+function newSlot(map: string, key: string, range: KeyRange | undefined, items: readonly MapItem[]): Slot {
+  return {
+    map,
+    key,
+    range,
+    moment: undefined,
+    item: undefined,
+    items,
+    isSteady: false,
+    withheld: undefined,
+    isRefused: false,
+    isNeeded: true,
+    reader: undefined,
+  };
+}
+
+const idOfRange = ({ map, prefix, after, before, limit, reverse }: KeyRange): string =>
+  JSON.stringify([map, prefix, after, before, limit, reverse === true]);
+
+export const bytesIn = ({ item, items }: Slot): number =>
+  items.reduce((sum, each) => sum + bytesOf(each), item === undefined ? 0 : bytesOf(item));

@@ -5,6 +5,10 @@ import type { MapChange, MapItem } from '../../state/map-entry.ts';
 /** A page ends once it has reached this size, in bytes. */
 export const pageBytes: number = 1024 * 1024;
 
+/** The services that answer a `RangeRequest`. In the first ones, a member of 0.5 would ignore `before` and `reverse`. */
+export const rangeServices = { read: 'maps/range', watch: 'maps/watchedRange' } as const;
+export const sliceServices = { read: 'maps/slice', watch: 'maps/watchedSlice' } as const;
+
 /** Asks for the selected items or changes with a version greater than `after`. */
 export interface SelectionRequest extends KeySelection {
   readonly after: number;
@@ -32,8 +36,8 @@ export interface RangeRequest extends KeyRange {
   readonly isWatch?: boolean;
 }
 
-/** The first items of a range, in the order of their keys. */
+/** The first items of a range, in its order. */
 export interface RangePage extends Omit<ItemPage, 'outdated'> {
-  /** The changes to the keys up to `after` since the previous page; `null` if the table no longer remembers them. */
+  /** The changes to the keys of the earlier pages since the previous page; `null` if the table no longer remembers them. */
   readonly changes: readonly MapChange[] | null;
 }

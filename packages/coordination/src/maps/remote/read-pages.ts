@@ -4,8 +4,9 @@ import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';
 import type { KeyRange } from '../../state/key-selection.ts';
+import { beyond, isInSpan, selectRange, spanOf } from '../../state/key-span.ts';
 import type { MapItem } from '../../state/map-entry.ts';
-import type { ItemPage, RangePage, SelectionRequest } from './map-pages.ts';
+import { type ItemPage, type RangePage, rangeServices, type SelectionRequest, sliceServices } from './map-pages.ts';
 
 /** The maximum number of pages that one call reads. The largest maps fill about 3,000 pages, unless they change meanwhile. */
 const pagesMax = 8_192;
@@ -18,20 +19,22 @@ interface Content {
   readonly items: MapItem[];
 }
 
-/** Resolves to the items of a range, in the order of their keys. */
-export async function readRange(link: Link, range: KeyRange, options: QueryOptions): Promise<readonly MapItem[]> {
-  const { items } =
-    (await byKey(link, 'maps/range', range, options).catch(ignoreOlderMember)) ??
-    (await byVersion(link, { map: range.map, key: range.prefix, isPrefix: true }, options));
-  const inOrder = items.filter(({ key }) => key > range.after).sort((one, other) => (one.key < other.key ? -1 : 1));
-  return inOrder.slice(0, range.limit);
+/** Resolves to the items of a range, in its order. An older member reads all keys with its prefix. */
+export async function readRange(link: Link, range: KeyRange, options: QueryOptions, isWatch = false): Promise<Content> {
+  const { map, prefix } = range;
+  const isPlain = range.before === undefined && !range.reverse;
+  const service = (isPlain ? rangeServices : sliceServices)[isWatch ? 'watch' : 'read'];
+  const { version, items } =
+    (await byKey(link, service, range, options).catch(ignoreOlderMember)) ??
+    (await readSelection(link, { map, key: prefix, isPrefix: true, isWatch }, options));
+  return { version, items: selectRange(items, range) };
 }
 
 /** Resolves to the selected items, in the order of their versions. The client sorts them: a member would search all keys for each page. */
 export async function readSelection(link: Link, selection: Selection, options: QueryOptions): Promise<Content> {
   const { map, key: prefix, isPrefix, isWatch } = selection;
   const range = { map, prefix, after: '', limit: Number.MAX_SAFE_INTEGER };
-  const service = isWatch ? 'maps/watchedRange' : 'maps/range';
+  const service = rangeServices[isWatch ? 'watch' : 'read'];
   const content = isPrefix ? await byKey(link, service, range, options).catch(ignoreOlderMember) : undefined;
   content?.items.sort((one, other) => one.version - other.version);
   return content ?? byVersion(link, selection, options);
@@ -45,20 +48,22 @@ function ignoreOlderMember(error: unknown): undefined {
 /** Resolves to at least the items of a range, in any order. */
 async function byKey(link: Link, service: string, range: KeyRange, options: QueryOptions): Promise<Content> {
   const items = new Map<string, MapItem>();
-  let position = { after: range.after, since: 0 };
+  const span = spanOf(range);
+  let position = { ...range, since: 0 };
   for (let pages = 0; pages < pagesMax; pages += 1) {
-    const request = { ...range, ...position, limit: range.limit - items.size };
+    const request = { ...position, limit: range.limit - items.size };
     const { value: page } = await link.query<RangePage>(service, request, options);
     if (page.changes === null) {
       items.clear();
-      position = { after: range.after, since: 0 };
+      position = { ...range, since: 0 };
       continue;
     }
     for (const change of [...page.changes, ...page.items])
       if (change.value === undefined) items.delete(change.key);
-      else if (change.key > range.after) items.set(change.key, change as MapItem);
+      else if (isInSpan(change.key, span)) items.set(change.key, change as MapItem);
     if (page.isLast || items.size >= range.limit) return { version: page.version, items: [...items.values()] };
-    position = { after: page.items.at(-1)?.key ?? position.after, since: page.version };
+    const last = page.items.at(-1);
+    position = { ...(last === undefined ? position : beyond(position, last.key)), since: page.version };
   }
   throw new MapCompactedError(range.map, position.since);
 }

@@ -11,6 +11,7 @@ import type {
   ItemSource,
   LookUpHints,
   MapStore,
+  RangeContent,
   StoreReadOptions,
   WatchReceiver,
   WatchStart,
@@ -54,10 +55,10 @@ export class RemoteMapStore implements MapStore {
   async lookUp<Result>(
     fn: (items: ItemSource) => Result,
     { consistency, signal }: StoreReadOptions,
-    { isShared = false, expected }: LookUpHints = {},
+    { call, isShared = false, expected }: LookUpHints = {},
   ): Promise<Result> {
     const fetcher = new ViewFetcher(this.#link, { mode: modeOf(consistency), signal });
-    return await new FetchedKeys(fetcher, isShared).lookUp(fn, expected);
+    return await new FetchedKeys(fetcher, isShared).lookUp(fn, expected, call);
   }
 
   async items(map: string, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
@@ -66,7 +67,12 @@ export class RemoteMapStore implements MapStore {
   }
 
   async range(range: KeyRange, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
-    return readRange(this.#link, range, { mode: modeOf(consistency), signal });
+    return (await readRange(this.#link, range, { mode: modeOf(consistency), signal })).items;
+  }
+
+  watchedRange(range: KeyRange, _since: number | undefined, signal: AbortSignal): Promise<RangeContent> {
+    // Another member may answer, which lags.
+    return readRange(this.#link, range, { mode: 'waiting', isLinearizable: true, isShared: true, signal }, true);
   }
 
   warn(reason: string): void {

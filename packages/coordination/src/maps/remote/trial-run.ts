@@ -1,26 +1,30 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { bytesOf } from '../../state/change-history.ts';
+import type { KeyRange } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { ItemSource } from '../map-store.ts';
 import { readKeysMax } from './key-query.ts';
-import type { KeySlots, Moment, Slot } from './key-slots.ts';
+import { bytesIn, type KeySlots, type Moment, type Slot } from './key-slots.ts';
 import { readBytesMax } from './view-query.ts';
 
 /** One run of a function over the keys that a client has fetched so far. It takes all other keys as absent. */
 export class TrialRun<Result> implements ItemSource {
-  /** The keys that the function has read, in their order, and the versions that it has seen. */
+  /** The keys and ranges that the function has read, in their order. */
   readonly slots: Slot[] = [];
-  readonly versions: number[] = [];
   /** Those of the keys that were not fetched. */
   readonly assumed: Slot[] = [];
   readonly #all: KeySlots;
+  readonly #call: string;
+  /** For each slot, the version of its key, or the items of its range. */
+  readonly #seen: (number | readonly MapItem[])[] = [];
   readonly #moments = new Set<Moment>();
   readonly #outcome: { readonly result: Result } | { readonly error: unknown };
+  #keys = 0;
   #bytes = 0;
   #excess: InvalidError | undefined;
   #isOver = false;
 
-  constructor(all: KeySlots, fn: (items: ItemSource) => Result) {
+  constructor(all: KeySlots, fn: (items: ItemSource) => Result, call: string) {
+    this.#call = call;
     this.#all = all;
     try {
       this.#outcome = { result: fn(this) };
@@ -48,8 +52,22 @@ export class TrialRun<Result> implements ItemSource {
     return this.assumed.length > 0;
   }
 
+  /** Returns true if the slot at this place still has what the function has seen. */
+  agreesAt(at: number): boolean {
+    const [{ item, items }, seen = 0] = [this.slots[at] as Slot, this.#seen[at]];
+    if (typeof seen === 'number') return seen === (item?.version ?? 0);
+    return seen.length === items.length && seen.every(({ version }, place) => version === items[place]?.version);
+  }
+
   get(map: string, key: string, isPeek = false): MapItem | undefined {
-    const slot = this.#all.at(map, key);
+    return this.#read(this.#all.at(map, key), isPeek).item;
+  }
+
+  range(range: KeyRange): readonly MapItem[] {
+    return this.#read(this.#all.ofRange(range), false).items;
+  }
+
+  #read(slot: Slot, isPeek: boolean): Slot {
     const isNew = slot.reader !== this;
     if (this.#isOver && (isNew || slot.moment === undefined))
       throw new InvalidError('the function of the transaction', undefined, 'read the key before that', 'has returned');
@@ -59,7 +77,7 @@ export class TrialRun<Result> implements ItemSource {
       if (!isNew) this.assumed.push(slot);
     }
     if (isNew) this.#add(slot);
-    return slot.item;
+    return slot;
   }
 
   /** Returns or throws as the function has. It cannot catch its way past a limit. */
@@ -71,21 +89,22 @@ export class TrialRun<Result> implements ItemSource {
 
   #add(slot: Slot): void {
     // The error also ends a loop that searches for a key, and that would never find one among the unknown keys.
-    if (this.slots.length >= readKeysMax) this.#exceed('reads too many keys');
+    this.#keys += Math.max(1, slot.items.length);
+    if (this.#keys > readKeysMax) this.#exceed('reads too many keys');
     if (this.#excess !== undefined) throw this.#excess;
-    const { item, moment } = slot;
+    const { item, items, moment, range } = slot;
     slot.reader = this;
     this.slots.push(slot);
-    this.versions.push(item?.version ?? 0);
+    this.#seen.push(range === undefined ? (item?.version ?? 0) : items);
     if (moment === undefined) this.assumed.push(slot);
     else this.#moments.add(moment);
-    this.#bytes += item === undefined ? 0 : bytesOf(item);
+    this.#bytes += bytesIn(slot);
     if (this.#bytes > readBytesMax) this.#exceed(`reads ${this.#bytes} bytes`);
   }
 
   #exceed(problem: string): never {
     const remedy = 'on a client or a replica, it can read up to 4,096 keys and 8 MiB';
-    this.#excess ??= new InvalidError('transaction', undefined, remedy, problem);
+    this.#excess ??= new InvalidError(this.#call, undefined, remedy, problem);
     throw this.#excess;
   }
 }

@@ -2,12 +2,14 @@ import { isPaxakosError } from '@paxakos/core/contracts';
 import { type ClusterLink, checkRequest, lacksService, type QueryOptions } from '@paxakos/link';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
+import { tooNew } from '../calls/outcome-errors.ts';
+import type { Read } from '../map-store.ts';
 import { decodeViewAnswer, encodeView, type ViewAnswer, type ViewRequest, type ViewResult } from './view-query.ts';
 
 /** The version of the format `clients` from which on members have the service `maps/view`. */
 const viewClientsVersion = 8;
 
-interface WantedKey extends KeyAddress {
+interface WantedKey extends Read {
   readonly isNeeded: boolean;
 }
 
@@ -52,6 +54,7 @@ export class ViewFetcher {
 
   /** Such a member does not say which key is forbidden, or makes the answer too long. So this halves the request. */
   async #fromOlder(keys: readonly WantedKey[], sure: number): Promise<readonly ViewResult[]> {
+    if (keys.some(({ range }) => range)) throw tooNew();
     try {
       return (await this.#demand(keys)).map((item) => item ?? 'absent');
     } catch (error) {

@@ -1,12 +1,12 @@
 // The bytes of the service `maps/view`, from which a client's transaction reads many keys at one moment. A request is the version of this
-// format, `since`, `awaited`, `aheadBytes`, and the keys. An answer is the version of the table, the number of further
+// format, `since`, `awaited`, `aheadBytes`, and the keys, each with its range if it is a prefix. An answer is the version of the table, the number of further
 // items, these with their keys, and a result for each of the first keys: a tag, for a
-// refusal its message, and for an item its version, its `ttlMs` or 0, and its value.
+// refusal its message, for an item its version, its `ttlMs` or 0, and its value, and for a range its items with their keys.
 import { readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
 import { bytesOf } from '../../state/change-history.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { type KeyReader, KeyWriter, readItems } from '../../state/map-batch.ts';
+import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/map-batch.ts';
 import type { MapItem } from '../../state/map-entry.ts';
+import type { Read } from '../map-store.ts';
 import { readKeysMax } from './key-query.ts';
 
 /** The maximum size of the items that one transaction of a client can read, in bytes. */
@@ -17,11 +17,11 @@ export const aheadBytesOf = (item: MapItem): number => bytesOf(item) + 200;
 
 const viewVersion = 1;
 
-/** Each tag is encoded as its index. A key is `longAbsent` if it has been absent since the version `since`. */
-const tags = ['absent', 'longAbsent', 'item', 'refused', 'late'] as const;
+/** Each tag is encoded as its index. A key is `longAbsent` if it has been absent since the version `since`, and a range is steady if it has not changed since. */
+const tags = ['absent', 'longAbsent', 'item', 'refused', 'late', 'range', 'steadyRange'] as const;
 
 export interface ViewRequest {
-  readonly keys: readonly KeyAddress[];
+  readonly keys: readonly Read[];
   /** The version of the table at an earlier answer. */
   readonly since: number;
   /** The member waits for `authorize` on this many of the first keys. It leaves out any other key for which that is slow. */
@@ -37,7 +37,12 @@ export interface Refusal {
 
 type Content = Pick<MapItem, 'version' | 'value' | 'ttlMs'>;
 
-export type ViewResult = Content | Refusal | 'absent' | 'longAbsent' | 'late';
+export interface RangeResult {
+  readonly items: readonly MapItem[];
+  readonly isSteady: boolean;
+}
+
+export type ViewResult = Content | Refusal | RangeResult | 'absent' | 'longAbsent' | 'late';
 
 export interface ViewAnswer {
   readonly version: number;
@@ -51,16 +56,30 @@ export function encodeView({ keys, since, awaited, aheadBytes }: ViewRequest): U
   writer.varint(since);
   writer.varint(awaited);
   writer.varint(aheadBytes);
-  for (const key of keys) writer.key(key);
+  for (const read of keys) {
+    const { range } = read;
+    writer.key(read);
+    writer.varint(range?.limit ?? 0);
+    if (range === undefined) continue;
+    writer.u8(Number(range.reverse === true));
+    writeBounds(writer, range.after, range.before);
+  }
   return writer.view();
+}
+
+function readRead(reader: KeyReader): Read {
+  const [{ map, key }, limit] = [reader.key(), reader.varint()];
+  if (limit === 0) return { map, key };
+  const [reverse, [after, before]] = [reader.boolean(), readBounds(reader)];
+  return { map, key, range: { map, prefix: key, after, before, limit, reverse } };
 }
 
 /** Returns `undefined` if the bytes are malformed. */
 export function decodeView(bytes: unknown): ViewRequest | undefined {
   const readRequest = (reader: KeyReader): ViewRequest | undefined => {
     const [version, since, awaited, aheadBytes] = [reader.u8(), reader.varint(), reader.varint(), reader.varint()];
-    const keys: KeyAddress[] = [];
-    while (reader.remaining > 0 && keys.length < readKeysMax) keys.push(reader.key());
+    const keys: Read[] = [];
+    while (reader.remaining > 0 && keys.length < readKeysMax) keys.push(readRead(reader));
     return version === viewVersion && keys.length > 0 ? { keys, since, awaited, aheadBytes } : undefined;
   };
   return readItems(bytes, 0, 1, readRequest)?.[0];
@@ -69,15 +88,12 @@ export function decodeView(bytes: unknown): ViewRequest | undefined {
 export function encodeViewAnswer({ version, results, ahead }: ViewAnswer): Uint8Array {
   const writer = new KeyWriter();
   writer.varint(version);
-  writer.varint(ahead.length);
-  for (const item of ahead) {
-    writer.key(item);
-    writeContent(writer, item);
-  }
+  writeList(writer, ahead);
   for (const result of results) {
-    writer.u8(tags.indexOf(typeof result === 'string' ? result : 'refusal' in result ? 'refused' : 'item'));
+    writer.u8(tags.indexOf(tagOf(result)));
     if (typeof result === 'string') continue;
     if ('refusal' in result) writeCodeUnits(writer, result.refusal);
+    else if ('items' in result) writeList(writer, result.items);
     else writeContent(writer, result);
   }
   return writer.view();
@@ -88,17 +104,34 @@ export function decodeViewAnswer(bytes: unknown): ViewAnswer | undefined {
   const readResult = (reader: KeyReader): ViewResult => {
     const tag = tags[reader.u8()] ?? 'late';
     if (tag === 'refused') return { refusal: readCodeUnits(reader) };
+    if (tag === 'range' || tag === 'steadyRange') return { items: readList(reader), isSteady: tag === 'steadyRange' };
     return tag === 'item' ? readContent(reader) : tag;
   };
   const readAnswer = (reader: KeyReader): ViewAnswer => {
     const version = reader.varint();
-    const ahead = Array.from({ length: reader.count(1) }, () => ({ ...reader.key(), ...readContent(reader) }));
+    const ahead = readList(reader);
     const results: ViewResult[] = [];
     while (reader.remaining > 0 && results.length < readKeysMax) results.push(readResult(reader));
     return { version, results, ahead };
   };
   return readItems(bytes, 0, 1, readAnswer)?.[0];
 }
+
+function tagOf(result: ViewResult): (typeof tags)[number] {
+  if (typeof result === 'string') return result;
+  return 'refusal' in result ? 'refused' : 'items' in result ? (result.isSteady ? 'steadyRange' : 'range') : 'item';
+}
+
+function writeList(writer: KeyWriter, items: readonly MapItem[]): void {
+  writer.varint(items.length);
+  for (const item of items) {
+    writer.key(item);
+    writeContent(writer, item);
+  }
+}
+
+const readList = (reader: KeyReader): readonly MapItem[] =>
+  Array.from({ length: reader.count(1) }, () => Object.assign(reader.key(), readContent(reader)));
 
 function writeContent(writer: KeyWriter, { version, ttlMs = 0, value }: Content): void {
   writer.varint(version);

@@ -1,6 +1,6 @@
 import { exceedsAsJson } from '@paxakos/core/plugin-kit';
 import { contentOf } from '../../shared/plain-values.ts';
-import { valueBytesMax } from '../../state/map-table.ts';
+import { valueBytesMax } from '../../state/is-transaction.ts';
 import { type MissingField, missingFields, valuesAt } from './missing-fields.ts';
 
 /**

@@ -4,15 +4,37 @@ import { MapConflictError } from '@paxakos/errors';
 import { inTransaction } from '../../shared/running-transaction.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
 import { bytesOf, excessAt } from '../../state/change-history.ts';
-import { idOf } from '../../state/key-selection.ts';
-import type { CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
+import { idOf, type KeyRange } from '../../state/key-selection.ts';
+import { isInSpan, selectRange, spanOf, spanRead } from '../../state/key-span.ts';
+import type { CallCondition, CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
+import { rangeCondition } from '../../state/range-condition.ts';
 import type { MapFormat } from '../calls/map-format.ts';
+import type { Omissible } from '../calls/omissible.ts';
 import { excessiveChanges } from '../calls/outcome-errors.ts';
-import type { DeleteOptions, SetOptions } from '../calls/versioned-map.ts';
+import { checkedKeys, checkedRange, rangeNames } from '../calls/range-options.ts';
+import type { DeleteOptions, KeyBounds, SetOptions } from '../calls/versioned-map.ts';
 import type { DraftView } from './shared-view.ts';
 
+/** The reads of several keys inside a transaction. They take its own changes into account. A fake may leave them out. */
+export interface TransactionLists<Value = unknown> {
+  /** Returns the value of each key, or `undefined` for an absent one. */
+  getMany(keys: readonly string[]): (Value | undefined)[];
+  /**
+   * Returns keys with their values, sorted by key. If a key of this range appears, changes or disappears before the commit, the function
+   * runs again. Under `limit`, the range ends with its last key.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction(({ sessions }) => {
+   *   if (sessions.entries({ prefix: 'ada/' }).length < 3) sessions.set(`ada/${id}`, true);
+   * });
+   * ```
+   */
+  entries(options?: KeyBounds): { readonly key: string; readonly value: Value }[];
+}
+
 /** A map inside a transaction. */
-export interface TransactionMap<Value = unknown, Input = Value> {
+export interface TransactionMap<Value = unknown, Input = Value> extends Omissible<TransactionLists<Value>> {
   /** Returns the value of a key, taking this transaction's own changes into account. */
   get(key: string): Value | undefined;
   /**
@@ -33,6 +55,7 @@ const lateRemedy =
 export class MapTransaction {
   /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
   readonly #conditions = new Map<string, Map<string, MapCondition>>();
+  readonly #ranges: CallCondition[] = [];
   readonly #operations = new Map<string, CallOperation>();
   readonly #table: DraftView;
   readonly #warn: WarnOnce;
@@ -59,8 +82,8 @@ export class MapTransaction {
     }
   }
 
-  get conditions(): readonly MapCondition[] {
-    return [...this.#conditions.values()].flatMap((ofMap) => [...ofMap.values()]);
+  get conditions(): readonly CallCondition[] {
+    return [...this.#conditions.values()].flatMap((ofMap): CallCondition[] => [...ofMap.values()]).concat(this.#ranges);
   }
 
   get operations(): readonly MapOperation[] {
@@ -86,16 +109,23 @@ export class MapTransaction {
 
   map<Value>(format: MapFormat<Value>): TransactionMap<Value> {
     const map = format.name;
+    const get = (key: string): Value | undefined => {
+      format.checkKey(key);
+      this.#noteRead(map, 'get');
+      const item = this.#table.get(map, key);
+      const changed = this.#operations.size === 0 ? undefined : this.#operations.get(idOf({ map, key }));
+      if (changed === undefined) this.#demand({ map, key, version: item?.version ?? 0 });
+      const bytes = (changed ?? item)?.value;
+      return bytes && format.readAtOnce(bytes);
+    };
     return {
-      get: (key) => {
-        format.checkKey(key);
-        if (this.#hasReturned)
-          this.#warn('late read', `${map}.get() ${lateProblem}, so it is no part of it: ${lateRemedy}`);
-        const item = this.#table.get(map, key);
-        const changed = this.#operations.size === 0 ? undefined : this.#operations.get(idOf({ map, key }));
-        if (changed === undefined) this.#demand({ map, key, version: item?.version ?? 0 });
-        const bytes = (changed ?? item)?.value;
-        return bytes && format.readAtOnce(bytes);
+      get,
+      getMany: (keys) => checkedKeys(format, keys).map(get),
+      entries: (options = {}) => {
+        checkNames('transaction: entries', options, rangeNames);
+        const range = checkedRange('entries', map, options);
+        this.#noteRead(map, 'entries');
+        return this.#range(range).map(({ key, value }) => ({ key, value: format.readAtOnce(value as Uint8Array) }));
       },
       set: (key, value, options = {}) => {
         this.#checkOpen(map, 'set');
@@ -129,6 +159,34 @@ export class MapTransaction {
     }
     this.#change(operation, undefined);
   };
+
+  #noteRead(map: string, call: string): void {
+    if (this.#hasReturned)
+      this.#warn('late read', `${map}.${call}() ${lateProblem}, so it is no part of it: ${lateRemedy}`);
+  }
+
+  /** Returns the items of a range with the own changes, and notes what they depend on. */
+  #range(range: KeyRange): readonly MapOperation[] {
+    const whole = spanOf(range);
+    const own = this.operations.filter(({ map, key }) => map === range.map && isInSpan(key, whole));
+    // Each own deletion may make room for a further key.
+    const deletions = own.filter(({ value }) => value === undefined).length;
+    const stored = this.#table.range({ ...range, limit: Math.min(range.limit + deletions, Number.MAX_SAFE_INTEGER) });
+    const merged = new Map<string, MapOperation>([...stored, ...own].map((item) => [item.key, item]));
+    const items = selectRange(
+      [...merged.values()].filter(({ value }) => value !== undefined),
+      range,
+    );
+    const span = spanRead(range, items);
+    this.#ranges.push(
+      rangeCondition(
+        range,
+        span,
+        stored.filter(({ key }) => isInSpan(key, span)),
+      ),
+    );
+    return items;
+  }
 
   #demand(condition: MapCondition): void {
     const ofMap = this.#conditions.get(condition.map);

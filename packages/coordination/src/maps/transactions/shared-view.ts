@@ -1,9 +1,10 @@
 import { bytesOf, entryChangesMax } from '../../state/change-history.ts';
-import { idOf, type KeyAddress } from '../../state/key-selection.ts';
-import type { CallOperation, MapCondition, MapItem, Transaction } from '../../state/map-entry.ts';
+import { idOf, type KeyAddress, type KeyRange } from '../../state/key-selection.ts';
+import { isInSpan, spanRead } from '../../state/key-span.ts';
+import type { CallCondition, CallOperation, MapItem, Transaction } from '../../state/map-entry.ts';
 import type { PendingCondition } from '../calls/call-links.ts';
 import { batchBytesMax } from '../calls/change-writer.ts';
-import type { ItemSource } from '../map-store.ts';
+import type { ItemSource, Read } from '../map-store.ts';
 
 /** What one attempt at a transaction reads. */
 export interface DraftView {
@@ -11,6 +12,8 @@ export interface DraftView {
   get(map: string, key: string): (MapItem & CallOperation) | undefined;
   /** For an attempt that needs what only a commit decides, such as a version. If the key has a pending change, the attempt waits for it. */
   committed(map: string, key: string): MapItem | undefined;
+  /** If a key of the range has a pending change, the attempt waits for it: a condition can name only versions that exist. */
+  range(range: KeyRange): readonly MapItem[];
   /** Returns a value on which the attempt does not depend. It needs no right to read the key. */
   peek(map: string, key: string): Uint8Array | undefined;
 }
@@ -27,7 +30,7 @@ export type Attempt = Draft<unknown> | { readonly transaction: undefined; readon
 interface Drafter {
   draft(view: DraftView): Attempt;
   /** The keys that its last attempt has read. */
-  reads: readonly KeyAddress[];
+  reads: readonly Read[];
 }
 
 /** The maps at one moment, with the changes of the transactions that have run over this view so far. */
@@ -37,7 +40,7 @@ export class SharedView implements DraftView {
   #changes = 0;
   #bytes = 0;
   /** These describe the present attempt. */
-  #reads: KeyAddress[] = [];
+  #reads: Read[] = [];
   #hasSeenPending = false;
   #mustWait = false;
 
@@ -64,6 +67,14 @@ export class SharedView implements DraftView {
     return this.#read(map, key);
   }
 
+  range(range: KeyRange): readonly MapItem[] {
+    const items = this.#readRange(range);
+    const span = spanRead(range, items);
+    for (const { map, key } of this.#pending.values())
+      if (map === range.map && isInSpan(key, span)) this.#hasSeenPending = this.#mustWait = true;
+    return items;
+  }
+
   peek(map: string, key: string): Uint8Array | undefined {
     const item = this.#read(map, key, true);
     return (this.#pendingAt({ map, key }) ?? item)?.value;
@@ -80,7 +91,12 @@ export class SharedView implements DraftView {
     if (!this.#hasSeenPending) return attempt;
     // No commit would check what this attempt has seen (H110). But it may count as the first of all, if it changes nothing there.
     const get = (map: string, key: string): MapItem | undefined => this.#read(map, key);
-    const first = drafter.draft({ get, committed: get, peek: (map, key) => this.#read(map, key, true)?.value });
+    const first = drafter.draft({
+      get,
+      committed: get,
+      range: (range) => this.#readRange(range),
+      peek: (map, key) => this.#read(map, key, true)?.value,
+    });
     return first.transaction === undefined ? first : undefined;
   }
 
@@ -94,14 +110,19 @@ export class SharedView implements DraftView {
     return { conditions: all, operations };
   }
 
-  #conditionFor(condition: MapCondition): PendingCondition {
+  #conditionFor(condition: CallCondition): PendingCondition {
     const { map, key, version } = condition;
-    const change = this.#pendingAt(condition);
+    const change = condition.range === undefined ? this.#pendingAt(condition) : undefined;
     return change === undefined ? condition : { map, key, version, change };
   }
 
   #pendingAt(address: KeyAddress): CallOperation | undefined {
     return this.#pending.size === 0 ? undefined : this.#pending.get(idOf(address));
+  }
+
+  #readRange(range: KeyRange): readonly MapItem[] {
+    this.#reads.push({ map: range.map, key: range.prefix, range });
+    return [...this.#table.range(range)];
   }
 
   #read(map: string, key: string, isPeek = false): MapItem | undefined {

@@ -1,7 +1,7 @@
 import { AbortedError } from '@paxakos/core/contracts';
 import { type AsyncScope, loadAsyncHooks } from '../../shared/async-hooks.ts';
 import { SharedCall } from '../../shared/shared-call.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
+import type { Read } from '../map-store.ts';
 import type { Attempt, Draft, DraftView } from './shared-view.ts';
 
 export interface Plan<Result> {
@@ -22,7 +22,7 @@ export class TransactionCall extends SharedCall<unknown> {
   readonly isInLoop: boolean;
   /** The attempts that count towards its limit. */
   failures = 0;
-  reads: readonly KeyAddress[] = [];
+  reads: readonly Read[] = [];
   onEnd: ((call: TransactionCall) => void) | undefined;
   /** While the writer has its changes, only the writer knows the effect of an abort. */
   isWriting = false;

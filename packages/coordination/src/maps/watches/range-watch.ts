@@ -1,0 +1,106 @@
+import { isPaxakosError } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import { endOfCall } from '../../shared/end-of-call.ts';
+import { interruptible } from '../../shared/interruptible.ts';
+import type { KeyRange } from '../../state/key-selection.ts';
+import { isInSpan, type KeySpan, spanOf, spanRead } from '../../state/key-span.ts';
+import type { MapChange, MapItem } from '../../state/map-entry.ts';
+import type { MapStore, WatchReceiver } from '../map-store.ts';
+
+const isSame = (one: readonly MapItem[], other: readonly MapItem[]): boolean =>
+  one.length === other.length && one.every(({ version }, at) => version === other[at]?.version);
+
+/** Notes whether the changes of a prefix have outdated a list. It keeps none of them, so a slow reader costs no memory. */
+class ListChanges implements WatchReceiver {
+  /** The keys on which the list depends. During a read, these are all keys of the range. */
+  span: KeySpan;
+  /** The version of the last change in the span. */
+  version = 0;
+  failure: { readonly error: unknown } | undefined;
+  wake: (() => void) | undefined;
+
+  constructor(span: KeySpan) {
+    this.span = span;
+  }
+
+  begin(changes: readonly MapChange[]): void {
+    for (const change of changes) this.add(change);
+  }
+
+  add({ key, version }: MapChange): void {
+    if (!isInSpan(key, this.span)) return;
+    this.version = version;
+    this.wake?.();
+  }
+
+  fail(error: unknown): void {
+    this.failure ??= { error };
+    this.wake?.();
+  }
+}
+
+/**
+ * Yields the list of a range, and again whenever it has changed. A change only causes a new read. That read sees one moment, so the list
+ * never has half a transaction, and one that waits for a slow reader has the latest items.
+ */
+export function watchRange<List>(
+  store: MapStore,
+  range: KeyRange,
+  read: (items: readonly MapItem[]) => Promise<List>,
+  given: AbortSignal | undefined,
+): AsyncIterableIterator<List> {
+  const ending = new AbortController();
+  const { signal } = ending;
+  const signals = [given, endOfCall(store)];
+  async function* lists(): AsyncGenerator<List, void, void> {
+    const unwatchers = signals.map((each) => whenAborted(each, () => ending.abort()));
+    if (signals.some((each) => each?.aborted)) ending.abort();
+    const shown: { items?: readonly MapItem[] } = {};
+    try {
+      while (!signal.aborted) for await (const items of follow(store, range, signal, shown)) yield await read(items);
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      ending.abort();
+      for (const unwatch of unwatchers) unwatch();
+    }
+  }
+  return interruptible(lists(), () => ending.abort());
+}
+
+/** Ends if the member no longer knows the changes since the list. */
+async function* follow(
+  store: MapStore,
+  range: KeyRange,
+  signal: AbortSignal,
+  shown: { items?: readonly MapItem[] },
+): AsyncGenerator<readonly MapItem[], void, void> {
+  let { version, items } = await store.watchedRange(range, undefined, signal);
+  const changes = new ListChanges(spanOf(range));
+  const unfollow = store.follow({ map: range.map, key: range.prefix, isPrefix: true }, version, changes);
+  // The reader may never ask again.
+  const unwatch = whenAborted(signal, () => {
+    unfollow();
+    changes.wake?.();
+  });
+  try {
+    while (!signal.aborted) {
+      changes.span = spanRead(range, items);
+      if (shown.items === undefined || !isSame(shown.items, items)) {
+        shown.items = items;
+        yield items;
+      }
+      while (changes.version <= version && changes.failure === undefined && !signal.aborted)
+        await new Promise<void>((resolve) => {
+          changes.wake = resolve;
+        });
+      if (signal.aborted || isPaxakosError(changes.failure?.error, 'PAXAKOS_MAP_COMPACTED')) return;
+      if (changes.failure !== undefined) throw changes.failure.error;
+      changes.span = spanOf(range);
+      ({ version, items } = await store.watchedRange(range, changes.version, signal));
+    }
+  } finally {
+    unwatch();
+    unfollow();
+  }
+}

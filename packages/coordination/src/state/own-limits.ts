@@ -1,0 +1,76 @@
+import { bytesOf } from './change-history.ts';
+import type { MapOperation } from './map-entry.ts';
+import type { MapItems } from './map-items.ts';
+import { isLibraryMap, type MapLimits, type RoomUsage } from './map-room.ts';
+
+/** The number of maps that can have limits of their own. */
+const limitedMapsMax = 1_024;
+/** Stands for no limit, because neither a batch nor JSON has an infinity. */
+export const unlimited: number = Number.MAX_SAFE_INTEGER;
+
+export type FrozenOwnLimit = readonly [map: string, keysMax: number, bytesMax: number];
+
+/** The limits of single maps. The limits of all maps together apply too. */
+export class OwnLimits {
+  readonly #itemsOf: (map: string) => MapItems | undefined;
+  readonly #limits: Map<string, MapLimits>;
+
+  constructor(itemsOf: (map: string) => MapItems | undefined, frozen: readonly FrozenOwnLimit[] = []) {
+    this.#itemsOf = itemsOf;
+    this.#limits = new Map(frozen.map(([map, keysMax, bytesMax]) => [map, { keysMax, bytesMax }]));
+  }
+
+  /** A limit of 0 stays as it is. Returns false if the map cannot have limits. */
+  set(map: string, change: MapLimits): boolean {
+    const former = this.#limits.get(map);
+    const keysMax = change.keysMax || (former?.keysMax ?? unlimited);
+    const bytesMax = change.bytesMax || (former?.bytesMax ?? unlimited);
+    // The default codec could not send an object with this key.
+    if (isLibraryMap(map) || map === '__proto__' || map.length > 255) return false;
+    if (keysMax === unlimited && bytesMax === unlimited) this.#limits.delete(map);
+    else if (former === undefined && this.#limits.size >= limitedMapsMax) return false;
+    else this.#limits.set(map, { keysMax, bytesMax });
+    return true;
+  }
+
+  /** Returns the number, from 1, of the first operation whose map would grow beyond a limit. */
+  firstExcess(operations: readonly MapOperation[]): number | undefined {
+    if (this.#limits.size === 0) return undefined;
+    const growths = new Map<string, { keys: number; bytes: number; readonly first: number }>();
+    for (const [at, operation] of operations.entries()) {
+      const { map, key, value } = operation;
+      if (!this.#limits.has(map)) continue;
+      const growth = growths.get(map) ?? { keys: 0, bytes: 0, first: at + 1 };
+      const former = this.#itemsOf(map)?.recordOf(key);
+      growth.keys += Number(value !== undefined) - Number(former !== undefined);
+      if (value !== undefined) growth.bytes += bytesOf(operation);
+      if (former !== undefined) growth.bytes -= bytesOf({ map, key }) + former.valueBytes;
+      growths.set(map, growth);
+    }
+    for (const [map, { keys, bytes, first }] of growths) {
+      const [limits, items] = [this.#limits.get(map) as MapLimits, this.#itemsOf(map)];
+      if (keys > 0 && (items?.size ?? 0) + keys > limits.keysMax) return first;
+      if (bytes > 0 && (items?.bytes ?? 0) + bytes > limits.bytesMax) return first;
+    }
+    return undefined;
+  }
+
+  /** Returns the use of a map that has limits. A limit that it lacks is that of all maps. */
+  usageOf(map: string, all: MapLimits): RoomUsage | undefined {
+    const own = this.#limits.get(map);
+    if (own === undefined) return undefined;
+    const { size: keyCount = 0, bytes = 0 } = this.#itemsOf(map) ?? {};
+    const limitOf = (name: keyof MapLimits): number => (own[name] === unlimited ? all : own)[name];
+    return { keysMax: limitOf('keysMax'), bytesMax: limitOf('bytesMax'), keyCount, bytes };
+  }
+
+  /** Returns the use of each map that has limits, if any has. */
+  usageWithin(all: MapLimits): Readonly<Record<string, RoomUsage>> | undefined {
+    if (this.#limits.size === 0) return undefined;
+    return Object.fromEntries(Array.from(this.#limits.keys(), (map) => [map, this.usageOf(map, all) as RoomUsage]));
+  }
+
+  freeze(): readonly FrozenOwnLimit[] {
+    return Array.from(this.#limits, ([map, { keysMax, bytesMax }]) => [map, keysMax, bytesMax]);
+  }
+}
