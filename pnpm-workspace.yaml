@@ -18,3 +18,7 @@ allowBuilds:
 # AVA does not use this optional peer. Without the override, the Rollup of the site would become a part of AVA in each package.
 overrides:
   "@rollup/pluginutils>rollup": "-"
+  # The suite of Keyv imports none of these. It gets its test functions from its caller.
+  "@keyv/test-suite>sqlite3": "-"
+  "@keyv/test-suite>vitest": "-"
+  "@keyv/test-suite>@vitest/coverage-v8": "-"

@@ -50,6 +50,13 @@ test('seats sample: the first run books 60 seats, and a second one is refused', 
   t.deepEqual(await folder.run('book'), ['booked: false, free: 40']);
 });
 
+test('lists sample: limits the open orders, and shows pages, an index and a live list', async (t) => {
+  t.deepEqual(await (await folderWith(t, 'shop-lists')).run('shop-lists'), [
+    ...['ada/000000001', 'ada/000000002', 'ada/000000003', 'undefined'],
+    ...['newest: rye, jam', 'older: tea', 'open: jam, rye', 'live: rye, jam', 'live: oil, rye'],
+  ]);
+});
+
 test('sell sample: the first process sells 60 seats and sends a mail, and a second one is refused', async (t) => {
   const folder = await folderWith(t, 'sell');
   const first = folder.start('sell');

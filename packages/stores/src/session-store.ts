@@ -1,0 +1,161 @@
+import { DatedMap, fittingKey, lifetimeMsMax, type StoreMap } from './dated-map.ts';
+import { generationOf, recordOf, type SessionRecord, sessionOf, touched } from './session-record.ts';
+import { checkedMs, checkNames, invalid, type StoreOptions } from './store-options.ts';
+
+/** The options of `sessionStore`. */
+export interface SessionStoreOptions extends StoreOptions {
+  /**
+   * A session whose cookie has no date ends this many milliseconds after its last request.
+   * @defaultValue one day
+   */
+  readonly idleMs?: number;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: each library has its own type of session, which the application extends
+type Callback<Result = any> = (error: any, result?: Result) => void;
+
+/** The store of `express-session` and of `@fastify/session`. */
+export interface SessionStore {
+  get(id: string, callback: Callback): void;
+  set(id: string, session: object, callback?: Callback<never>): void;
+  /** Only moves the end of a session that exists. */
+  touch(id: string, session: object, callback?: Callback<never>): void;
+  /** For `@fastify/session`. Fails with the code `ENOENT` if the session has ended or was regenerated. */
+  compareAndSet(id: string, generation: string, session: object, callback?: Callback<never>): void;
+  destroy(id: string, callback?: Callback<never>): void;
+  /** Passes an object with the sessions by their ids. */
+  all(callback: Callback): void;
+  length(callback: Callback<number>): void;
+  clear(callback?: Callback<never>): void;
+}
+
+interface ExpressStore {
+  createSession(request: object, stored: object): object;
+}
+
+const prefix = 'session:';
+const keyOf = (id: string): string => fittingKey(`${prefix}${id}`);
+
+/** The callback runs outside the promise, so that an error of the application does not call it twice. Without one, a failure is a warning. */
+function answer<Result>(call: Promise<Result>, callback: Callback<Result> | undefined): void {
+  call.then(
+    (result) => callback && process.nextTick(callback, null, result),
+    (error: Error) => (callback ? process.nextTick(callback, error) : process.emitWarning(error)),
+  );
+}
+
+class Sessions {
+  /** For each session object of a request, what that request has last read or written. */
+  readonly loaded = new WeakMap<object, { readonly id: string; readonly record: SessionRecord }>();
+  readonly map: DatedMap<SessionRecord>;
+  readonly #idleMs: number;
+
+  constructor(map: StoreMap, { idleMs = 86_400_000, ...options }: SessionStoreOptions) {
+    this.map = new DatedMap('sessionStore', map, options);
+    this.#idleMs = checkedMs('sessionStore.idleMs', idleMs, lifetimeMsMax);
+  }
+
+  async get(id: string): Promise<object | null> {
+    const record = (await this.map.call((signal) => this.map.get(keyOf(id), signal)))?.value;
+    if (record === undefined) return null;
+    const session = sessionOf(record);
+    this.loaded.set(session, { id, record });
+    return session;
+  }
+
+  /** A request that has read a session cannot create it again: it may be slower than a logout. */
+  async save(id: string, session: object, isTouch: boolean): Promise<undefined> {
+    const given = recordOf(session, this.#idleMs);
+    const known = this.loaded.get(session);
+    const loaded = known?.id === id ? known.record : undefined;
+    const change = (stored: SessionRecord | undefined): SessionRecord | undefined =>
+      stored && (isTouch || given.data === loaded?.data ? touched(stored, given, loaded) : given);
+    await this.map.call<unknown>((signal) =>
+      isTouch || loaded ? this.map.update(keyOf(id), change, signal) : this.map.set(keyOf(id), given, signal),
+    );
+    if (!isTouch) this.loaded.set(session, { id, record: given });
+  }
+
+  async compareAndSet(id: string, generation: string, session: { isModified?(): boolean }): Promise<undefined> {
+    const given = recordOf(session, this.#idleMs);
+    // With `rolling`, the library saves each session that it has read. That must not undo the change of another request.
+    const isTouch = session.isModified?.() === false && generationOf(given, id) === generation;
+    const isExpected = (stored?: SessionRecord): stored is SessionRecord =>
+      stored !== undefined && generationOf(stored, id) === generation;
+    const change = (stored: SessionRecord | undefined): SessionRecord | undefined =>
+      isExpected(stored) ? (isTouch ? touched(stored, given, stored) : given) : stored;
+    const { former } = await this.map.call((signal) => this.map.update(keyOf(id), change, signal));
+    if (!isExpected(former))
+      throw Object.assign(new Error('the session has ended, or was regenerated'), { code: 'ENOENT' });
+  }
+
+  async all(): Promise<[id: string, record: SessionRecord][]> {
+    const all: [string, SessionRecord][] = [];
+    for await (const { key, value } of this.map.entries(prefix)) all.push([key.slice(prefix.length), value]);
+    return all;
+  }
+}
+
+function callsOf(map: StoreMap, sessions: Sessions): SessionStore {
+  const destroy = (id: string): Promise<void> => sessions.map.call((signal) => map.delete(keyOf(id), { signal }));
+  const byId = (all: [string, SessionRecord][]): object =>
+    Object.fromEntries(all.map(([id, record]) => [id, sessionOf(record)]));
+  return {
+    get: (id, callback) => answer(sessions.get(id), callback),
+    set: (id, session, callback) => answer(sessions.save(id, session, false), callback as Callback),
+    touch: (id, session, callback) => answer(sessions.save(id, session, true), callback as Callback),
+    compareAndSet: (id, generation, session, callback) =>
+      answer(sessions.compareAndSet(id, generation, session), callback as Callback),
+    destroy: (id, callback) => answer(destroy(id), callback as Callback),
+    all: (callback) => answer(sessions.all().then(byId), callback),
+    length: (callback) =>
+      answer(
+        sessions.all().then(({ length }) => length),
+        callback,
+      ),
+    clear: (callback) => answer(sessions.map.clear(prefix), callback as Callback),
+  };
+}
+
+/**
+ * Returns a store for `express-session`, whose module is the option `session`. A session ends at the date of its cookie, also if the cluster
+ * is down then.
+ *
+ * @example
+ * ```ts
+ * app.use(session({ secret, resave: false, saveUninitialized: false, store: sessionStore(replica.maps.sessions, { session }) }));
+ * ```
+ */
+export function sessionStore<Base extends object>(
+  map: StoreMap,
+  options: SessionStoreOptions & { readonly session: { readonly Store: abstract new () => Base } },
+): Base & SessionStore;
+/** Returns a store for `@fastify/session`. */
+export function sessionStore(map: StoreMap, options?: SessionStoreOptions): SessionStore;
+export function sessionStore(
+  map: StoreMap,
+  options: SessionStoreOptions & { readonly session?: { readonly Store: abstract new () => object } } = {},
+): SessionStore {
+  checkNames('sessionStore', options, ['session', 'idleMs', 'timeoutMs']);
+  const sessions = new Sessions(map, options);
+  const calls = callsOf(map, sessions);
+  if (!('session' in options)) return Object.assign(calls, { on: lacksModule });
+  const Store = options.session?.Store as (new () => ExpressStore) | undefined;
+  if (typeof Store !== 'function') throw invalid('sessionStore.session', options.session, remedy);
+  const store = new Store();
+  const inflate = store.createSession?.bind(store);
+  // The library copies the result of `get` into the object that it later saves.
+  store.createSession = (request, stored) => {
+    const [session, known] = [inflate(request, stored), sessions.loaded.get(stored)];
+    if (known !== undefined) sessions.loaded.set(session, known);
+    return session;
+  };
+  return Object.assign(store, calls);
+}
+
+const remedy = "for express-session, pass its default export: import session from 'express-session'";
+
+/** Only `express-session` listens to its store. */
+function lacksModule(): never {
+  throw invalid('sessionStore.session', undefined, remedy);
+}

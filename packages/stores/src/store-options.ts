@@ -1,0 +1,28 @@
+import { inspect } from 'node:util';
+
+/** The options of each store. */
+export interface StoreOptions {
+  /**
+   * A call that has no answer after this many milliseconds fails with `PAXAKOS_ABORTED`.
+   * @defaultValue 5,000, which outlasts a change of the leader
+   */
+  readonly timeoutMs?: number;
+}
+
+/** This package cannot import `InvalidError`, so its errors only have the same fields. */
+export function invalid(option: string, value: unknown, remedy: string): TypeError {
+  const shown = inspect(value, { depth: 0, maxStringLength: 80, breakLength: Number.POSITIVE_INFINITY }).slice(0, 120);
+  return Object.assign(new TypeError(`${option} is ${shown}: ${remedy}`), { code: 'PAXAKOS_INVALID', option });
+}
+
+export function checkNames(store: string, options: unknown, names: readonly string[]): void {
+  const remedy = `pass an object with ${names.join(', ')}`;
+  if (typeof options !== 'object' || options === null) throw invalid(`${store}: options`, options, remedy);
+  for (const [name, value] of Object.entries(options))
+    if (!names.includes(name)) throw invalid(`${store}.${name}`, value, `there is no such option, so ${remedy}`);
+}
+
+export function checkedMs(option: string, ms: unknown, max: number): number {
+  if (typeof ms === 'number' && ms >= 1 && ms <= max) return Math.ceil(ms);
+  throw invalid(option, ms, `pass a number of milliseconds from 1 to ${max}`);
+}

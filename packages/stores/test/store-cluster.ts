@@ -1,0 +1,69 @@
+import { once } from 'node:events';
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { coordinated, maps } from '@paxakos/coordination';
+import { createNode } from '@paxakos/core';
+import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
+import type { ExecutionContext } from 'ava';
+
+/** No test depends on the speed of the machine. */
+export const patient = { timeoutMs: 600_000 };
+
+/** Starts members in this process. */
+export async function startMaps(t: ExecutionContext, ids = ['a'], options = {}) {
+  const network = memoryNetwork();
+  const members = ids.map((id) => ({ id }));
+  const start = (id: string) =>
+    createNode({
+      id,
+      members,
+      state: coordinated(),
+      transport: network.transport(id),
+      storage: volatileStorage(),
+      ...options,
+    })
+      .with(maps({ one: true, other: true }))
+      .start();
+  const nodes = await Promise.all(ids.map(start));
+  t.teardown(() => Promise.all(nodes.map((node) => node.stop())));
+  const { one, other } = (nodes[0] as (typeof nodes)[number]).maps;
+  return { map: one, other, network };
+}
+
+/** Moves the wall clock, and no timer. Tests that call it must be serial. */
+export function wallClock(t: ExecutionContext): { ms: number } {
+  const { now } = Date;
+  const clock = { ms: 1_800_000_000_000 };
+  Date.now = () => clock.ms;
+  t.teardown(() => {
+    Date.now = now;
+  });
+  return clock;
+}
+
+/** A browser with one cookie. A call resolves to the status and the text. */
+export async function visit(t: ExecutionContext, server: Server) {
+  if (!server.listening) await once(server, 'listening');
+  t.teardown(() => void server.close().closeAllConnections());
+  const browser = {
+    cookie: '',
+    async get(path: string): Promise<string> {
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
+      const response = await fetch(url, { headers: { cookie: browser.cookie } });
+      browser.cookie = response.headers.get('set-cookie')?.split(';')[0] ?? browser.cookie;
+      return `${response.status} ${await response.text()}`;
+    },
+  };
+  return browser;
+}
+
+/** Lets a request wait inside its handler. */
+export function gate() {
+  const [arrival, departure] = [new AbortController(), new AbortController()];
+  const [arrived, left] = [once(arrival.signal, 'abort'), once(departure.signal, 'abort')];
+  const wait = (): Promise<unknown> => {
+    arrival.abort();
+    return left;
+  };
+  return { arrived, wait, open: () => departure.abort() };
+}
