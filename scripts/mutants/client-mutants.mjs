@@ -101,8 +101,8 @@ const ofCalls = [
     [
       [
         'P14 the transaction of a client reads any number of keys',
-        "this.slots.length >= readKeysMax) this.#exceed('reads too many keys');",
-        'this.slots.length >= 2 * readKeysMax) throw new Error();',
+        "this.#keys > readKeysMax) this.#exceed('reads too many keys');",
+        'this.#keys > 2 * readKeysMax) throw new Error();',
       ],
     ],
     ['coordination', 'client-maps'],

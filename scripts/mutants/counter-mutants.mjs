@@ -65,10 +65,10 @@ const ofCounters = [
 
 const ofRanges = [
   [
-    'packages/coordination/src/state/map-items.ts',
+    'packages/coordination/src/state/key-span.ts',
     'P12 a range repeats the last key of the previous page',
-    'const first = after < prefix ? prefix : ',
-    'const first = after < prefix ? prefix : after || ',
+    '{after}\\0',
+    '{after}',
   ],
   [
     'packages/coordination/src/state/map-table.ts',

@@ -4,6 +4,29 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, tests, ...changes) => mutantsOf(`packages/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
 
 export const jobMutants = [
+  ...mutantsOf(
+    'packages/schedules/src/jobs/handle-loop.ts',
+    [
+      [
+        'H121 an answer about an earlier attempt ends a later one',
+        'asked.get(key)?.',
+        '(asked && this.#attempts).get(key)?.',
+        'again and again',
+      ],
+      [
+        'H121 a run from the reserve misses its cancellation',
+        'else this.#whenBusy(this.wake);',
+        '',
+        'from the reserve',
+      ],
+    ],
+    ['schedules', 'campaigns/job-sharing'],
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/jobs/job-index.ts',
+    [['H120 a new plan hides a cancellation', 'this.#deleted.set(id, plan);', 'void plan;', 'at once']],
+    ['schedules', 'campaigns/job-problems'],
+  ),
   ...of(
     'schedules/src/jobs/job-attempt',
     'jobs',
@@ -59,7 +82,7 @@ export const jobMutants = [
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/transactions/with-jobs.ts',
-    [['H120 a transaction revives a cancelled job', "write(operation, run?.state === 'planned')", 'write(operation)']],
+    [['H120 a transaction revives a cancelled job', 'write(operation, isOwn)', 'write(operation)']],
     ['schedules', 'campaigns/job-problems'],
   ),
   ...mutantsOf(

@@ -197,7 +197,13 @@ export const lockMutants = [
   ),
   ...mutantsOf(
     'packages/decorations/leaser/src/session/session-stall.ts',
-    [['H119 a caller that gives up and asks again escapes the stall', 'this.#since = lag.since;', '']],
+    [
+      [
+        'H119 a caller that gives up and asks again escapes the stall',
+        'if (lag.isOn) this.#since = clock.now() - (lag.waitedMs ?? 0);',
+        '',
+      ],
+    ],
     ['paxakos', 'campaigns/laggards'],
   ),
 ];

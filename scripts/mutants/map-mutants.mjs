@@ -27,8 +27,8 @@ const ofChanges = [
     [
       [
         'P12 a change takes effect although its condition is not met',
-        'if (current !== version) return',
-        'if (current < version) return',
+        'version !== each.version',
+        'version < each.version',
       ],
       [
         'P12 a deletion gets no version of its own',

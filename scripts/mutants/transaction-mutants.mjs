@@ -24,7 +24,7 @@ export const transactionMutants = [
   ...tested(
     'transaction-reads',
     'maps/remote/fetched-keys',
-    ['H117 a key that was deleted meanwhile counts as absent at an earlier moment', ' && slot.isLongAbsent', ''],
+    ['H117 a key that was deleted meanwhile counts as absent at an earlier moment', ' && slot.isSteady', ''],
     [
       'H117 a key is refused to which only an assumption leads',
       'slots[flaw]?.withheld ??',
@@ -90,8 +90,8 @@ export const transactionMutants = [
     ],
     [
       'H110 the if option overlooks a pending change',
-      'this.#hasSeenPending = this.#mustWait = true;',
-      'this.#hasSeenPending = true;',
+      'this.#hasSeenPending = this.#mustWait = true;\n    return this.#read(',
+      'this.#hasSeenPending = true;\n    return this.#read(',
     ],
   ),
   ...of(

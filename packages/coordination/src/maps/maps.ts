@@ -36,7 +36,7 @@ import {
   type TransactionOptions,
   TransactionRunner,
 } from './transactions/transaction-runner.ts';
-import { withJobs } from './transactions/with-jobs.ts';
+import { runWithJobs } from './transactions/with-jobs.ts';
 
 /** A node's maps, by name. Each has a schema that validates and types its values, or `true` to allow any value. */
 export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };
@@ -161,7 +161,7 @@ export function mapsOver(
     ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, parts)])),
     transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) => {
       if (!isOfLibrary) warnInTransaction('maps', 'transaction');
-      return transactions.run(withJobs(fn, hasJobs, warnOfPlan), options);
+      return runWithJobs(fn, { hasSchedules: hasJobs, warn: warnOfPlan }, (body) => transactions.run(body, options));
     },
   };
   const opener: MapOpener = {

@@ -88,3 +88,19 @@ test('H119: a member that hears late keeps nobody from an election, a schedule o
   await clock.pass(3 * durationMs);
   t.deepEqual([runs.election > 0, runs.schedule > 0, runs.job], [true, true, 1]);
 });
+
+test('the time without a call counts as no lag', async (t) => {
+  const { cluster, clock, hear, warnings } = await started();
+  const late = await cluster.connect(undefined, 'late');
+  hear('late', { delayMs: 900 });
+  const abort = new AbortController();
+  const taking = late.locks.take('shared', { signal: abort.signal });
+  taking.catch(() => {});
+  await clock.pass(700);
+  abort.abort();
+  await clock.failure(taking);
+  hear('late', { delayMs: 1 });
+  await clock.pass(3 * durationMs);
+  await clock.run(late.locks.using('shared', () => {}));
+  t.deepEqual(warnings(), []);
+});

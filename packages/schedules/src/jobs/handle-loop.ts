@@ -95,16 +95,18 @@ export class HandleLoop extends WorkLoop {
     this.#stopListening();
     const now = await this.#now();
     const demand = this.#demandAt(now);
+    // The answer says nothing about a later attempt with the same key, which may start from the reserve meanwhile.
+    const asked = new Map(this.#attempts);
     const { offers, changed, nextAt, isShared, sharesLocks = false } = await this.#ask(demand);
     if (this.isEnding) return 0;
     this.#holds.isSharing = sharesLocks;
     this.#isFull = offers.length === demand.count;
-    for (const [key, plan, by] of changed) this.#attempts.get(key)?.replace(plan, by);
+    for (const [key, plan, by] of changed) asked.get(key)?.replace(plan, by);
     this.#reserve.add(offers);
     await this.#fill();
     if (this.alarm.hasRung || offers.length === answerJobsMax) return 0;
     const listen = (): void => this.#listen({ nextAt, isShared, ...this.#demandAt(now) });
-    if (this.#isFull) this.#cancelBusy = this.#parts.clock.after(busyMs, listen);
+    if (this.#isFull) this.#whenBusy(listen);
     else listen();
     this.idleUntil = nextAt ?? Number.POSITIVE_INFINITY;
     const leftMs = this.idleUntil - this.#parts.clusterClock.estimate().reached;
@@ -124,6 +126,19 @@ export class HandleLoop extends WorkLoop {
     await Promise.resolve();
     for (const offer of this.isEnding ? [] : this.#reserve.take(Math.max(0, this.#freePlaces)))
       if (!this.#attempts.has(offer.key)) this.#start(offer);
+  }
+
+  async #fillFromReserve(): Promise<void> {
+    await this.#fill();
+    if (this.isEnding) return;
+    if (this.#reserve.size <= this.handling.concurrency) this.wake();
+    // The open query does not name the new runs, so they would not hear of a cancellation.
+    else this.#whenBusy(this.wake);
+  }
+
+  #whenBusy(ask: () => void): void {
+    this.#stopListening();
+    this.#cancelBusy = this.#parts.clock.after(busyMs, ask);
   }
 
   /** A member takes only so many keys, with those whose ends are not recorded yet. */
@@ -149,10 +164,7 @@ export class HandleLoop extends WorkLoop {
     if (this.isEnding) return Promise.resolve();
     if (this.#batch !== undefined) return this.#batch.begun;
     // The other runs of this turn end within the next microtasks.
-    if (this.#reserve.size > 0)
-      void afterMicrotasks()
-        .then(() => this.#fill())
-        .then(() => this.#reserve.size < this.handling.concurrency + 1 && this.wake());
+    if (this.#reserve.size > 0) void afterMicrotasks().then(() => this.#fillFromReserve());
     else this.wake();
     let begin = (): void => {};
     const begun = new Promise<void>((resolve) => {

@@ -44,16 +44,22 @@ export function jobCalls(parts: JobParts): JobCalls {
       checkedSignal('cancel', given, ['state']);
       const { state, ...options } = given;
       checkState('cancel', state);
-      const run = enclosingRuns()(id);
-      if (run?.state === 'planned') run.state = 'over';
+      const enclosing = enclosingRuns()(id);
+      const run = enclosing?.state === 'planned' ? enclosing : undefined;
       if (state !== undefined) {
         const job = await find('cancel', kind, key, options);
         if (job?.state !== state) return false;
-        return (await unlessChanged(jobs.delete(id, { if: job.version, ...options }).then(() => true))) ?? false;
+        const isRemoved = await unlessChanged(jobs.delete(id, { if: job.version, ...options }).then(() => true));
+        if (isRemoved && run !== undefined) run.state = 'over';
+        return isRemoved ?? false;
       }
+      // A plan of this run may follow at once.
+      if (run !== undefined) run.state = 'over';
       // The first change only tells whether the job exists: version 0 means absent. With a read, a later `plan` could overtake this call.
       const isAbsent = unlessChanged(jobs.delete(id, { if: 0, ...options }).then(() => true));
-      return !(await Promise.all([isAbsent, jobs.delete(id, options)]))[0];
+      const [wasAbsent] = await Promise.all([isAbsent, jobs.delete(id, options)]);
+      if (wasAbsent && run !== undefined) run.state = 'cancelled';
+      return !wasAbsent;
     }),
     handle: async (kind, handler, options = {}) =>
       handle(parts, loops, checkedHandling(kind, handler as Handling['handler'], options)),

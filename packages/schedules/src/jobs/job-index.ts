@@ -3,7 +3,7 @@ import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@p
 import { pause } from '@paxakos/core/plugin-kit';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
-import { JobLine } from './job-line.ts';
+import { JobLine, type LinedJob } from './job-line.ts';
 import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
 
@@ -12,6 +12,8 @@ const sliceBytes = 1024 * 1024;
 const jobBytes = 500;
 /** The time that processes get to take a kind that is new to this member, in milliseconds. */
 const noticeMs = 5_000;
+/** A process asks within milliseconds, so a member remembers only this many deletions. */
+const deletedMax = 4_096;
 
 /**
  * Sorts the jobs in the state of a member, so that no process reads those that wait. It decides nothing: a claim is checked in the log.
@@ -25,6 +27,8 @@ export class JobIndex {
   #kinds = new SortedKeys();
   /** The open queries by their kind. */
   readonly #waits = new Map<string, Set<QueryWait>>();
+  /** The plans of running jobs that were deleted, by id. A new plan that follows at once must not hide a cancellation (H120). */
+  readonly #deleted = new Map<string, number>();
   #maps: MapContent | undefined;
   /** The changes that the lines do not have yet. */
   readonly #pending: StoredKey[] = [];
@@ -44,10 +48,14 @@ export class JobIndex {
     if (maps !== this.#maps) this.#follow(maps);
     this.#catchUp();
     if (this.#load !== undefined) return undefined;
-    return new JobView(state, this.#lines, this.#kinds, {
-      wall: this.#wallClock(),
-      monotonic: this.#context.clock.now(),
-    });
+    return new JobView(
+      state,
+      { lines: this.#lines, kinds: this.#kinds, deleted: this.#deleted },
+      {
+        wall: this.#wallClock(),
+        monotonic: this.#context.clock.now(),
+      },
+    );
   }
 
   /** Resolves to `undefined` while the node has no state, or loads its jobs. It needs no majority. */
@@ -126,8 +134,16 @@ export class JobIndex {
     line.delete(key);
     if (change.value !== undefined) line.add(key, change.version, recordIn(change), this.#wallClock());
     else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);
+    if (change.value === undefined && (before?.token ?? before?.by) !== undefined)
+      this.#noteDeleted(change.key, before as LinedJob);
     this.#problems.note(kind, line, before, line.byKey.get(key));
     return kind;
+  }
+
+  #noteDeleted(id: string, { plan }: LinedJob): void {
+    this.#deleted.delete(id);
+    this.#deleted.set(id, plan);
+    if (this.#deleted.size > deletedMax) this.#deleted.delete(this.#deleted.keys().next().value as string);
   }
 
   #open(kind: string): JobLine {

@@ -45,6 +45,12 @@ export interface JobRange {
   readonly count: number;
 }
 
+interface IndexContent {
+  readonly lines: ReadonlyMap<string, JobLine>;
+  readonly kinds: SortedKeys;
+  readonly deleted: ReadonlyMap<string, number>;
+}
+
 interface MemberTime {
   readonly wall: number;
   readonly monotonic: number;
@@ -55,9 +61,11 @@ export class JobView {
   readonly #state: unknown;
   readonly #lines: ReadonlyMap<string, JobLine>;
   readonly #kinds: SortedKeys;
+  readonly #deleted: ReadonlyMap<string, number>;
   readonly #time: MemberTime;
 
-  constructor(state: unknown, lines: ReadonlyMap<string, JobLine>, kinds: SortedKeys, time: MemberTime) {
+  constructor(state: unknown, { lines, kinds, deleted }: IndexContent, time: MemberTime) {
+    this.#deleted = deleted;
     this.#state = state;
     this.#lines = lines;
     this.#kinds = kinds;
@@ -83,7 +91,8 @@ export class JobView {
     const line = this.#lines.get(kind);
     const changed = own.flatMap(([key, seen]) => {
       const { plan = 0, by = 0 } = line?.byKey.get(key) ?? {};
-      return plan === seen ? [] : [[key, plan, by] as const];
+      if (plan === seen) return [];
+      return [this.#deleted.get(`${kind}\n${key}`) === seen ? ([key, 0, 0] as const) : ([key, plan, by] as const)];
     });
     const running = new Map(own);
     const offers: LinedJob[] = [];

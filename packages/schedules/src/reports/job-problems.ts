@@ -62,7 +62,12 @@ export class JobProblems {
     const isReplaced =
       before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
     if (isReplaced) this.#noteReplaced(kind, before.key);
-    else if (after === undefined && this.#replaced.size > 0) this.#replaced.delete(`${kind}\n${before.key}`);
+    // A run has got to its end: it has deleted its job, recorded a failure, or planned the next one.
+    else if (
+      this.#replaced.size > 0 &&
+      (after === undefined || (before.token !== undefined && after.token === undefined))
+    )
+      this.#replaced.delete(`${kind}\n${before.key}`);
   }
 
   #noteReplaced(kind: string, key: string): void {

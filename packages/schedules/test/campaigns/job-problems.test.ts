@@ -14,12 +14,23 @@ async function problemOf(cluster: JobCluster, wanted: string): Promise<string | 
 const planners: Record<string, (worker: Worker, data?: unknown) => Promise<unknown>> = {
   plan: ({ schedules }, data) => schedules.plan('mail', 'poll', { data }),
   transaction: ({ maps }, data) => maps.transaction((_, jobs) => jobs?.plan('mail', 'poll', { data })),
+  // The first draft of a client sees no key.
+  'transaction that could cancel': ({ maps }, data) =>
+    maps.transaction(({ holds }, jobs) =>
+      holds.get('wanted') ? jobs?.plan('mail', 'poll', { data }) : jobs?.cancel('mail', 'poll'),
+    ),
 };
+
+async function pollingCluster(kind: (typeof kinds)[number]): Promise<JobCluster> {
+  const cluster = await jobCluster(kind);
+  await cluster.clock.run(cluster.worker(cluster.workers[0]).maps.holds.set('wanted', 1));
+  return cluster;
+}
 
 for (const kind of kinds)
   for (const [way, plan] of Object.entries(planners)) {
     test(`H120 ${kind}: a ${way} from a cancelled run has no effect, whenever the cancellation comes`, async (t) => {
-      const cluster = await jobCluster(kind);
+      const cluster = await pollingCluster(kind);
       const [id] = cluster.workers;
       cluster.network.setAll({ delayMs: 5 });
       void cluster.handle(id, { jobMs: 100, job: () => plan(cluster.worker(id)) });
@@ -33,13 +44,32 @@ for (const kind of kinds)
       }
     });
 
+    test(`H120 ${kind}: a ${way} from a cancelled run does not replace a plan that has followed the cancellation at once`, async (t) => {
+      const cluster = await pollingCluster(kind);
+      const [id] = cluster.workers;
+      const { clock } = cluster.worker(id);
+      const job = ({ data }: { data: unknown }) =>
+        data === 'old' &&
+        new Promise<void>((resolve) => clock.after(500, resolve)).then(() => plan(cluster.worker(id), data));
+      void cluster.handle(id, { job, replaced: 'finish' });
+      await cluster.plan('poll', undefined, 'old');
+      await cluster.started(1);
+      await cluster.clock.run(
+        Promise.all([cluster.api.cancel('mail', 'poll'), cluster.api.plan('mail', 'poll', { data: 'new' })]),
+      );
+      await cluster.clock.pass(3_000);
+      t.deepEqual([cluster.runs.map(({ data }) => data), await cluster.jobs()], [['old', 'new'], []]);
+    });
+
     test(`H120 ${kind}: the last ${way} of a run counts, also after its own cancel, and if it is not awaited`, async (t) => {
-      const cluster = await jobCluster(kind);
+      const cluster = await pollingCluster(kind);
       const [id] = cluster.workers;
       const worker = cluster.worker(id);
       const steps = [
         () => Promise.all(['early', 'middle', 'several'].map((data) => plan(worker, data))),
         () => worker.schedules.cancel('mail', 'poll').then(() => plan(worker, 'after cancel')),
+        () =>
+          worker.maps.transaction((_, jobs) => jobs?.cancel('mail', 'poll')).then(() => plan(worker, 'after another')),
         () => void plan(worker, 'not awaited'),
       ];
       void cluster.handle(id, { job: () => steps.shift()?.() });
@@ -47,7 +77,7 @@ for (const kind of kinds)
       await cluster.clock.pass(5_000);
       t.deepEqual(
         cluster.runs.map(({ data }) => data),
-        ['first', 'several', 'after cancel', 'not awaited'],
+        ['first', 'several', 'after cancel', 'after another', 'not awaited'],
       );
     });
   }
@@ -88,12 +118,12 @@ for (const kind of kinds) {
   });
 }
 
-test('a job that plans its own key is no problem', async (t) => {
+test('a job that plans its own key is no problem, although others move it now and then', async (t) => {
   const cluster = await jobCluster('members');
   void cluster.handle('a', { jobMs: 50, job: () => cluster.worker('a').schedules.plan('mail', 'poll') });
   await cluster.plan('poll');
-  await cluster.started(20);
-  t.is(await problemOf(cluster, 'jobsReplaced'), undefined);
+  for (const _ of range(1, 10)) await cluster.started(cluster.runs.length + 3).then(() => cluster.plan('poll'));
+  t.deepEqual([await problemOf(cluster, 'jobsReplaced'), cluster.warnings], [undefined, []]);
 });
 
 test('health counts the jobs that have failed for good, and cancel can spare all others', async (t) => {

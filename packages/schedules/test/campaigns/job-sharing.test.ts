@@ -48,6 +48,44 @@ test('H121: if short jobs are followed by a long one, another process gets the r
   t.is(cluster.runs.length, 100);
 });
 
+test('H121: a run that has started from the reserve hears of its cancellation, also after a failed one', async (t) => {
+  for (const failing of range(34, 44)) {
+    const cluster = await jobCluster('clients');
+    const { clock } = cluster.worker('x');
+    await planAll(cluster, 100);
+    const fail = () => new Promise((_, reject) => clock.after(60, () => reject(new Error('late'))));
+    const job = ({ key }: { key: string }) =>
+      key === `${failing}` ? fail() : key === `${failing + 1}` && new Promise(() => {});
+    void cluster.handle('x', { concurrency: 1, job });
+    const { signal } = await cluster.started(failing + 1);
+    await cluster.clock.run(cluster.api.cancel('mail', `${failing + 1}`));
+    await cluster.clock.pass(100);
+    t.true(signal.aborted, `after ${failing}`);
+  }
+});
+
+test('H121: keys that are planned again and again never count as interrupted', async (t) => {
+  const cluster = await jobCluster('clients');
+  cluster.network.setAll({ delayMs: 1, jitterMs: 3 });
+  void cluster.handle('x', { interrupted: 'skip' });
+  for (const round of range(1, 400))
+    await cluster.clock.run(
+      Promise.all(range(1, 20).map((at) => cluster.api.plan('mail', `${(round * round * 7 + at * 13) % 100}`))),
+    );
+  await cluster.clock.pass(5_000);
+  t.deepEqual([await cluster.jobs(), cluster.warnings.filter((text) => !text.includes('in a row'))], [[], []]);
+});
+
+test('a member says that there is no way back if it is limited after the first shared lock', async (t) => {
+  const cluster = await jobCluster('clients');
+  void cluster.handle('x');
+  await cluster.plan('a');
+  await cluster.started(1);
+  await cluster.restartAs('c', { formatVersionMax: 7 });
+  await cluster.clock.pass(5_000);
+  t.is(cluster.warnings.filter((text) => text.includes('already have format 8')).length, 1);
+});
+
 test('H121: the status of a job has the token of its run, even if its data looks like a token', async (t) => {
   const cluster = await jobCluster('clients');
   void cluster.handle('x', { jobMs: 1_000 });

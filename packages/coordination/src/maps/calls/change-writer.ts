@@ -182,8 +182,9 @@ export class ChangeWriter {
         call.reject(this.#overdue(call));
         continue;
       }
-      const { conditions, operations } = call.transaction;
+      const { conditions, operations, step } = call.transaction;
       changes += Math.max(1, changesOf(call.transaction));
+      if (step?.kind === 'start') bytes += step.head.length + step.tail.length;
       for (const { range } of conditions) bytes += (range?.count ?? 0) * rangeKeyBytes;
       if (isBatch) for (const part of [conditions, operations]) for (const each of part) bytes += bytesOf(each);
       if (calls.length > 0 && (changes > entryChangesMax || bytes > batchBytesMax)) break;

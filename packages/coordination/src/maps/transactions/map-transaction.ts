@@ -149,15 +149,16 @@ export class MapTransaction {
   }
 
   /** Adds the plan or the cancellation of a job. */
-  readonly write = (operation: MapOperation, ifPresent = false): void => {
+  readonly write = (operation: MapOperation, ifPresent = false): boolean => {
     this.#checkOpen('', operation.value === undefined ? 'cancel' : 'plan');
     if (ifPresent && !this.#operations.has(idOf(operation))) {
       const { map, key } = operation;
       const version = this.#table.get(map, key)?.version ?? 0;
       this.#demand({ map, key, version });
-      if (version === 0) return;
+      if (version === 0) return false;
     }
     this.#change(operation, undefined);
+    return true;
   };
 
   #noteRead(map: string, call: string): void {

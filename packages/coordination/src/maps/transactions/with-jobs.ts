@@ -4,8 +4,8 @@ import type { WarnOnce } from '../../shared/warn-once.ts';
 import { type JobPlanner, jobPlanner } from '../../state/job-plans.ts';
 import type { MapOperation } from '../../state/map-entry.ts';
 
-/** Adds a change of a job. With `ifPresent`, it reads the job, and changes it only if it exists. */
-export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => void;
+/** Adds a change of a job. With `ifPresent`, it reads the job, and changes it only if it exists. Returns false if it changes nothing. */
+export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => boolean;
 
 /** A transaction's function, as the runner calls it. */
 export type TransactionBody<Result> = (maps: never, write: WriteJob) => Result;
@@ -16,24 +16,33 @@ export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
   return (id) => enclosing.find(({ run }) => run?.id === id)?.run;
 }
 
-/** Gives a transaction's function `plan` and `cancel`. */
-export function withJobs<Result>(
+/** Runs a transaction whose function gets `plan` and `cancel`. */
+export function runWithJobs<Result>(
   fn: (maps: never, jobs: JobPlanner) => Result,
-  hasSchedules: boolean,
-  warn: WarnOnce,
-): TransactionBody<Result> {
+  { hasSchedules, warn }: { readonly hasSchedules: boolean; readonly warn: WarnOnce },
+  transact: (body: TransactionBody<Result>) => Promise<Result>,
+): Promise<Result> {
   // The runner refuses it.
-  if (typeof fn !== 'function') return fn;
+  if (typeof fn !== 'function') return transact(fn);
   const runOf = enclosingRuns();
-  return (maps, write) => {
+  /** The runs that have ended their own jobs in the last draft, which is the one that commits. */
+  let ended: EnclosingRun[] = [];
+  const body: TransactionBody<Result> = (maps, write) => {
+    ended = [];
     const change = (operation: MapOperation): void => {
       const run = runOf(operation.key);
-      if (operation.value === undefined && run?.state === 'planned') run.state = 'over';
       // A plan from a run that was cancelled has no effect, even if the run has not heard of that yet (H120).
-      if (operation.value === undefined || run?.state !== 'cancelled') write(operation, run?.state === 'planned');
+      if (operation.value !== undefined && run?.state === 'cancelled') return;
+      const isOwn = run?.state === 'planned';
+      if (write(operation, isOwn) && isOwn && operation.value === undefined) ended.push(run);
     };
     return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { warn, tokenOf: (id) => runOf(id)?.token }));
   };
+  if (!hasSchedules) return transact(body);
+  return transact(body).then((result) => {
+    for (const run of ended) run.state = 'over';
+    return result;
+  });
 }
 
 /** Nothing would run the job. */

@@ -3,8 +3,10 @@ import { lockList } from './lease-end.ts';
 
 /** What the sessions of one process know about its lag. Without it, a caller that gives up and asks again would escape each stall. */
 export interface Lag {
-  /** The time since which this process has had no answer in time. */
-  since?: number | undefined;
+  /** True while this process has had no answer in time. */
+  isOn?: boolean;
+  /** For how many milliseconds its earlier sessions have waited for one. The time between sessions is no lag. */
+  waitedMs?: number;
   isReported?: boolean;
 }
 
@@ -26,7 +28,7 @@ export class SessionStall {
   constructor(clock: Clock, lag: Lag) {
     this.#clock = clock;
     this.#lag = lag;
-    this.#since = lag.since;
+    if (lag.isOn) this.#since = clock.now() - (lag.waitedMs ?? 0);
   }
 
   get isOn(): boolean {
@@ -45,7 +47,7 @@ export class SessionStall {
   /** Called when a renewal is due, and the session is not valid. */
   suspect(): void {
     this.#since ??= this.#open?.since;
-    this.#lag.since ??= this.#since;
+    this.#lag.isOn ||= this.isOn;
   }
 
   /** Called for an answer that came in time. Returns true if it ends a stall. */
@@ -53,7 +55,8 @@ export class SessionStall {
     const wasOn = this.isOn;
     this.#open = undefined;
     this.#since = undefined;
-    this.#lag.since = undefined;
+    this.#lag.isOn = false;
+    this.#lag.waitedMs = 0;
     if (wasOn) this.#lag.isReported = false;
     return wasOn;
   }
@@ -61,6 +64,7 @@ export class SessionStall {
   /** Called when the session has no claim left. */
   end(): void {
     if (this.#open !== undefined && this.#clock.now() - this.#open.since >= lagMsMin) this.suspect();
+    if (this.#since !== undefined) this.#lag.waitedMs = this.#clock.now() - this.#since;
   }
 
   /** Returns a warning once in each lag, when it has lasted for a duration. */
