@@ -23,6 +23,7 @@ const variants = {
   },
   ticks: () => ofWorkload('ticks'),
   transactions: () => ofWorkload('transactions'),
+  lists: () => ofWorkload('lists'),
 };
 
 const { campaign } = await load('.');

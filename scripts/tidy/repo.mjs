@@ -40,7 +40,8 @@ function* manifestProblems(_path, text) {
     if (entryPoint.includes('*')) yield `: exports a pattern, ${entryPoint}`;
   }
   const isPlugin =
-    name.startsWith('@paxakos/') && !['@paxakos/core', '@paxakos/simulator', '@paxakos/cli'].includes(name);
+    name.startsWith('@paxakos/') &&
+    !['@paxakos/core', '@paxakos/simulator', '@paxakos/cli', '@paxakos/stores'].includes(name);
   if (manifest.version.startsWith('0.0.')) yield ': the first version is 0.1.0';
   if (isPlugin && manifest.peerDependencies?.['@paxakos/core'] === undefined) yield ': core is not a peer dependency';
   // Below 1.0, a new minor version is outside the range `^0.1.0`. With that range, changesets would give each plugin a new major version.

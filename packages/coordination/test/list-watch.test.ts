@@ -1,6 +1,6 @@
 // Goal: `watchEntries` yields what `entries` would return, never half a transaction, and only the latest list to a slow reader.
 import test from 'ava';
-import { collect, mapUsers, startedCluster } from './client-cluster.ts';
+import { ClientCluster, collect, mapUsers, startedCluster } from './client-cluster.ts';
 
 type List = readonly { readonly key: string; readonly value: number }[];
 const textOf = (list: List): string => list.map(({ key, value }) => `${key}=${value}`).join(' ');
@@ -30,20 +30,6 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
       await clock.pass(100);
     }
     t.deepEqual(items.map(textOf), ['', 'u/2=1', 'u/4=1 u/2=1', 'u/4=1 u/3=1', 'u/4=2 u/3=1', 'u/4=2 u/2=1', '']);
-  });
-
-  test(`watchEntries: on a ${user}, a change that overtakes the answer to a read is not lost`, async (t) => {
-    const { clock, maps, own } = await setUp();
-    const { items } = collect(maps.stock.watchEntries({ limit: 1 }));
-    for (let ms = 0; ms < 40; ms += 1) {
-      await clock.run(Promise.all([own.stock.set('a', 0), own.stock.set('b', 0)]));
-      await clock.pass(100);
-      void own.stock.delete('a');
-      await clock.pass(ms);
-      await clock.run(own.stock.set('b', 1));
-      await clock.pass(100);
-      t.is(textOf(items.at(-1) ?? []), 'b=1');
-    }
   });
 
   test(`watchEntries: on a ${user}, no list has half a transfer, also across a change of the leader`, async (t) => {
@@ -100,3 +86,27 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.like(await clock.run(maps.stock.watchEntries({ signal: abort.signal }).next()), { done: true });
   });
 }
+
+test('watchEntries: a change behind the former end of a list is not lost if it overtakes the answer to a read', async (t) => {
+  const cluster = new ClientCluster();
+  const { clock } = cluster;
+  let isArmed = false;
+  // The member asks about each item of a list that it has read, and holds the answer back meanwhile.
+  const authorize = async ({ key }: { key?: string }): Promise<boolean> => {
+    if (key !== 'b' || !isArmed) return true;
+    isArmed = false;
+    await own.set('b', 1);
+    await new Promise<void>((resolve) => clock.view().after(50, resolve));
+    return true;
+  };
+  cluster.clientsOptions = { authorize };
+  await cluster.startLed();
+  const own = cluster.node('a').maps.stock;
+  await clock.run(Promise.all([own.set('a', 0), own.set('b', 0)]));
+  const { items } = collect((await cluster.connect('w')).maps.stock.watchEntries({ limit: 1 }));
+  await clock.pass(500);
+  isArmed = true;
+  await clock.run(own.delete('a'));
+  await clock.pass(500);
+  t.deepEqual(items.map(textOf), ['a=0', 'b=0', 'b=1']);
+});

@@ -29,6 +29,8 @@ export class MemberCluster {
   #common(id: string) {
     const warn = (_: object, line: string): void => void this.warnings.push(line);
     const [clock, random, transport] = [this.clock.view(), seeded(++this.#lives), this.network.transport(id)];
+    // Otherwise, the ticks of a schedule would follow the real time.
+    Object.assign(clock, { wallNow: () => 1_800_000_000_000 + clock.now() });
     return { id, members: this.#ids, clock, random, transport, logger: { warn, error: warn } };
   }
 

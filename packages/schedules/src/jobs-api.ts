@@ -97,9 +97,20 @@ export interface JobCalls {
    * Stores a job, which one of the processes that handle its kind runs at least once. It replaces the job with the same kind and key.
    *
    * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room, and `AppendError` (`PAXAKOS_UPGRADE`) while a member is too old.
+   * @example
+   * ```ts
+   * await replica.schedules.plan('mail', 'order-1', { at: new Date(Date.now() + 60_000), data: { to: 'ada' } });
+   * ```
    */
   plan<Data = unknown>(kind: string, key: string, options?: PlanOptions<Data> & SignalOptions): Promise<void>;
-  /** Removes a job in any state, and aborts the signal of its run, whose later plans of that key have no effect. Resolves to false if it does not exist. */
+  /**
+   * Removes a job in any state, and aborts the signal of its run, whose later plans of that key have no effect. Resolves to false if it does not exist.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.cancel('mail', 'order-1'); // true
+   * ```
+   */
   cancel(kind: string, key: string, options?: CancelJobOptions): Promise<boolean>;
   /**
    * Runs the due jobs of a kind, whichever process has planned them. An error of `handler` causes a `trouble` event, and an outage only
@@ -107,19 +118,51 @@ export interface JobCalls {
    *
    * @throws `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members refuse this client, and the error with which the process has left its
    * cluster for good.
+   * @example
+   * ```ts
+   * replica.schedules.handle('mail', ({ key, data }) => sendMail(key, data), { failed: 'retry' }).catch(console.error);
+   * ```
    */
   handle<Data = unknown>(
     kind: string,
     handler: (run: JobRun<Data>) => unknown,
     options?: HandleOptions<Data>,
   ): Promise<void>;
-  /** Lets a job that has failed for good begin again with its first attempt. Resolves to false for any other job. */
+  /**
+   * Lets a job that has failed for good begin again with its first attempt. Resolves to false for any other job.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.retry('mail', 'order-1');
+   * ```
+   */
   retry(kind: string, key: string, options?: SignalOptions): Promise<boolean>;
-  /** Resolves to `undefined` if the job has succeeded, was cancelled, or was never planned. */
+  /**
+   * Resolves to `undefined` if the job has succeeded, was cancelled, or was never planned.
+   *
+   * @example
+   * ```ts
+   * (await replica.schedules.job('mail', 'order-1'))?.state; // 'waiting'
+   * ```
+   */
   job(kind: string, key: string, options?: SignalOptions): Promise<JobStatus | undefined>;
-  /** Resolves to jobs of a kind, sorted by key. A list of more than 64 is no snapshot. */
+  /**
+   * Resolves to jobs of a kind, sorted by key. A list of more than 64 is no snapshot.
+   *
+   * @example
+   * ```ts
+   * const failed = await replica.schedules.jobs('mail', { state: 'failed' });
+   * ```
+   */
   jobs(kind: string, options?: ListJobsOptions): Promise<readonly JobStatus[]>;
-  /** Resolves to the first 1,000 kinds that have jobs, sorted by name. */
+  /**
+   * Resolves to the first 1,000 kinds that have jobs, sorted by name.
+   *
+   * @example
+   * ```ts
+   * for (const { kind, waiting } of await replica.schedules.jobKinds()) console.log(kind, waiting);
+   * ```
+   */
   jobKinds(options?: SignalOptions): Promise<readonly JobKindStatus[]>;
 }
 

@@ -156,13 +156,29 @@ export interface Schedules {
    *
    * @throws `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members refuse this client, `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no
    * room for a new schedule, and the error with which the process has left its cluster for good.
+   * @example
+   * ```ts
+   * replica.schedules.run('report', '0 3 * * *', writeReport, { timeZone: 'Europe/Berlin' }).catch(console.error);
+   * ```
    */
   run(name: string, expression: string | number, job: ScheduledJob, options?: ScheduleOptions): Promise<void>;
-  /** Resolves to the schedules of all processes, sorted by name. Rejects with the errors of `node.read`. */
+  /**
+   * Resolves to the schedules of all processes, sorted by name. Rejects with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * for (const { name, nextAt } of await replica.schedules.list()) console.log(name, nextAt);
+   * ```
+   */
   list(options?: SignalOptions): Promise<readonly ScheduleStatus[]>;
   /**
    * Requests an additional run, which starts as soon as `overlap` permits. Any process can call it. Resolves once the request is in the
    * log. Requests that wait for the same run count as one. Rejects with the errors of `node.append`, and if the schedule does not exist.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.trigger('report');
+   * ```
    */
   trigger(name: string, options?: SignalOptions): Promise<void>;
   /**
@@ -170,6 +186,10 @@ export interface Schedules {
    * A schedule with a date is cancelled at once, also if processes run it.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if a process still runs the schedule, and the errors of `node.append`.
+   * @example
+   * ```ts
+   * await replica.schedules.remove('report'); // true
+   * ```
    */
   remove(name: string, options?: SignalOptions): Promise<boolean>;
 }
@@ -185,18 +205,40 @@ export interface ManagedSchedules extends Schedules {
    *
    * With a date, it also resolves once the tick has succeeded, had its last attempt or was missed, in any process, and after `remove`. The
    * cluster remembers that for 8 days, so that a call after a restart resolves without a run.
+   *
+   * @example
+   * ```ts
+   * replica.schedules.run('report', '0 3 * * *', writeReport, { timeZone: 'Europe/Berlin' }).catch(console.error);
+   * ```
    */
   run(name: string, expression: string | number | Date, job: ScheduledJob, options?: ScheduleOptions): Promise<void>;
   /**
    * Stops the ticks and their retries in all processes, until `resume`. A run in progress goes on, and `trigger` still works.
    * Rejects with the errors of `node.append`.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.pause('report');
+   * ```
    */
   pause(name: string, options?: SignalOptions): Promise<void>;
-  /** Continues with the next tick. The ticks of the pause never run, whatever `missed` says. Rejects with the errors of `node.append`. */
+  /**
+   * Continues with the next tick. The ticks of the pause never run, whatever `missed` says. Rejects with the errors of `node.append`.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.resume('report');
+   * ```
+   */
   resume(name: string, options?: SignalOptions): Promise<void>;
   /**
    * Resolves to up to 20 runs that have ended, the latest first. With more than 500 schedules in the cluster, there may be fewer. Rejects
    * with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * const [last] = await replica.schedules.history('report');
+   * ```
    */
   history(name: string, options?: SignalOptions): Promise<readonly RunResult[]>;
 }

@@ -62,13 +62,29 @@ export interface Elections {
    *
    * @throws Any error from `node.locks.take`, and the error of `job` if a majority confirms that the term still lasts. Any other error of
    * `job` causes a `trouble` event, and the node takes part again.
+   * @example
+   * ```ts
+   * await replica.elections.run('consumer', ({ token, signal }) => consume({ token, signal }));
+   * ```
    */
   run(name: string, job: (term: Term) => unknown, options?: ElectionOptions): Promise<void>;
-  /** Resolves to the elected node, or to `undefined` if no node is elected. Rejects with the errors of `node.read`. */
+  /**
+   * Resolves to the elected node, or to `undefined` if no node is elected. Rejects with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * const url = (await replica.elections.leaderOf('api'))?.value;
+   * ```
+   */
   leaderOf(name: string, options?: SignalOptions): Promise<LockHolder | undefined>;
   /**
    * Yields the elected node, or `undefined` if no node is elected, and yields again after each change. If several changes happen at once,
    * yields only the latest result. Ends when `signal` is aborted or the node stops.
+   *
+   * @example
+   * ```ts
+   * for await (const leader of replica.elections.watch('api')) console.log(leader?.node);
+   * ```
    */
   watch(name: string, options?: { readonly signal?: AbortSignal }): AsyncIterableIterator<LockHolder | undefined>;
 }

@@ -21,6 +21,10 @@ export interface Locks {
    *
    * @returns The result of `fn`.
    * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, and any error from `fn` or `take`.
+   * @example
+   * ```ts
+   * await replica.locks.using('report', ({ token, signal }) => writeReport({ token, signal }), { waitMs: 5_000 });
+   * ```
    */
   using<Result>(
     name: string | readonly string[],
@@ -33,9 +37,21 @@ export interface Locks {
    *
    * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lock was not free within `waitMs`, or if the cluster did not answer. Its
    * `reason` tells the two apart. Also throws any other error from `takeLease` in `@paxakos/leaser`.
+   * @example
+   * ```ts
+   * await using lock = await replica.locks.take('report');
+   * await writeReport({ token: lock.token });
+   * ```
    */
   take(name: string | readonly string[], options?: TakeLockOptions): Promise<Lock>;
-  /** Resolves to the current holders of a lock. Rejects with the errors of `node.read`. */
+  /**
+   * Resolves to the current holders of a lock. Rejects with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * const isFree = (await replica.locks.holdersOf('report')).length === 0;
+   * ```
+   */
   holdersOf(name: string, options?: SignalOptions): Promise<readonly LockHolder[]>;
 }
 
@@ -95,11 +111,21 @@ export interface ManagedLocks extends Locks {
   /**
    * Resolves to the locks that have a holder or a waiter, in the order of their names. The result reflects every earlier change. It is read
    * in pages of about 1,000 holders and waiters, so a longer list is no snapshot. Rejects with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * for (const { name, holders } of await replica.locks.list({ prefix: 'import/' })) console.log(name, holders);
+   * ```
    */
   list(options?: ListLocksOptions): Promise<readonly LockStatus[]>;
   /**
    * Yields the status of a lock, and yields again after each change. If several changes happen at once, yields only the latest result. Ends
    * when `signal` is aborted or the process stops.
+   *
+   * @example
+   * ```ts
+   * for await (const { holders } of replica.locks.watch('report')) console.log(holders);
+   * ```
    */
   watch(name: string, options?: SignalOptions): AsyncIterableIterator<LockStatus>;
   /**
@@ -109,6 +135,10 @@ export interface ManagedLocks extends Locks {
    *
    * @throws `UpgradeError` (`PAXAKOS_UPGRADE`) while a member is too old, `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members do not let this
    * client revoke the lock, `AbortedError` (`PAXAKOS_ABORTED`), and the errors of `node.read` and `node.append`.
+   * @example
+   * ```ts
+   * await replica.locks.revoke('report', { token });
+   * ```
    */
   revoke(name: string, options?: RevokeOptions): Promise<readonly HoldingClaim[]>;
 }

@@ -34,6 +34,10 @@ export interface QueryCalls<Q = UnknownQueries> {
    *
    * @throws `QueryError` (`PAXAKOS_QUERY`) if the query fails, and `InvalidError` (`PAXAKOS_INVALID`) if the member lacks it.
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no majority answers within 30 s.
+   * @example
+   * ```ts
+   * const cents = await replica.query('balance', 'ada');
+   * ```
    */
   query<Name extends keyof Q & string>(
     name: Name,
@@ -42,6 +46,11 @@ export interface QueryCalls<Q = UnknownQueries> {
   /**
    * Yields the linearizable result of a query, and then each different one. It skips results, above all for a slow reader, but never goes
    * back to an earlier state. It outlasts an outage, ends with `stop()`, and throws if the query fails.
+   *
+   * @example
+   * ```ts
+   * for await (const cents of replica.watch('balance', 'ada')) console.log(cents);
+   * ```
    */
   watch<Name extends keyof Q & string>(
     name: Name,

@@ -33,13 +33,29 @@ export interface Presence {
    *
    * @param value - Plain data of at most 1,000 characters as JSON.
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid, and the errors of `node.locks.take`.
+   * @example
+   * ```ts
+   * const entry = await replica.presence.join('api', { url: 'http://10.0.0.1' });
+   * ```
    */
   join<Value = unknown>(group: string, value?: Value, options?: SignalOptions): Promise<OwnPresence<Value>>;
-  /** Resolves to the current entries of a group, in the order of their ids. Rejects with the errors of `node.read`. */
+  /**
+   * Resolves to the current entries of a group, in the order of their ids. Rejects with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * const servers = await replica.presence.list<{ url: string }>('api');
+   * ```
+   */
   list<Value = unknown>(group: string, options?: SignalOptions): Promise<readonly PresenceEntry<Value>[]>;
   /**
    * Yields the entries of a group, and yields them again after each change. If several changes happen at once, yields only the latest
    * result. Waits during an outage. Ends when `signal` is aborted or the process stops.
+   *
+   * @example
+   * ```ts
+   * for await (const servers of replica.presence.watch('api')) console.log(servers.length);
+   * ```
    */
   watch<Value = unknown>(
     group: string,

@@ -18,9 +18,23 @@ export interface PlanOptions<Data = unknown> {
 
 /** Plans jobs as a part of a change. Both calls throw `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
 export interface JobPlanner {
-  /** Stores a job for `schedules.handle`. It replaces the job with the same kind and key. */
+  /**
+   * Stores a job for `schedules.handle`. It replaces the job with the same kind and key.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction((_, { plan }) => plan('mail', 'order-1', { data: { to: 'ada' } }));
+   * ```
+   */
   plan<Data = unknown>(this: void, kind: string, key: string, options?: PlanOptions<Data>): void;
-  /** Removes a job if it exists, and aborts the signal of its run. */
+  /**
+   * Removes a job if it exists, and aborts the signal of its run.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction((_, { cancel }) => cancel('mail', 'order-1'));
+   * ```
+   */
   cancel(this: void, kind: string, key: string): void;
 }
 

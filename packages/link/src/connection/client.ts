@@ -29,6 +29,11 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
    * so `applied()` does not wait.
    *
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no member completes the append within 30 s, and the other errors of `node.append`.
+   * @example
+   * ```ts
+   * const commit = await replica.append({ id: crypto.randomUUID(), type: 'pay', to: 'ada', cents: 5 });
+   * const outcome = await commit.applied();
+   * ```
    */
   append<const A extends E>(
     entry: A,
@@ -37,6 +42,11 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
   /**
    * Ends all watches, hands over all locks and terms, and closes the bus. Calls that are still open reject with `PAXAKOS_SHUT_DOWN` or
    * `PAXAKOS_STOPPED`. Further calls return the same promise.
+   *
+   * @example
+   * ```ts
+   * await replica.stop();
+   * ```
    */
   stop(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
@@ -55,6 +65,10 @@ export interface LinkedClient<E extends AnyLogEntry = AnyLogEntry> extends Clien
    * Calls `listener` for each event of the given type. If the listener throws, the client emits a `hookError` event.
    *
    * @returns A function that removes the listener.
+   * @example
+   * ```ts
+   * const unlisten = replica.on('statusChange', ({ to }) => console.log(to));
+   * ```
    */
   on<Type extends ClientEvent['type']>(
     type: Type,

@@ -28,6 +28,14 @@ export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
   readonly admin: { readonly url: string | undefined };
+  /**
+   * Resolves to the condition of this process and its cluster, also during an outage.
+   *
+   * @example
+   * ```ts
+   * const { isHealthy, problems } = await replica.health();
+   * ```
+   */
   health(options?: Parameters<ManagedClient['health']>[0]): Promise<ReplicaHealth>;
 }
 

@@ -15,7 +15,14 @@ export interface MapLimitsOptions {
 
 /** The part of `node.maps` that reads and changes the limits of all maps. */
 export interface MapLimitCalls {
-  /** Resolves to the limits and their use. It sees every earlier change. */
+  /**
+   * Resolves to the limits and their use. It sees every earlier change.
+   *
+   * @example
+   * ```ts
+   * const { keyCount, keysMax } = await replica.maps.getLimits();
+   * ```
+   */
   getLimits(options?: MapLimitsOptions): Promise<MapUsage>;
   /**
    * Sets the limits for the whole cluster, and resolves to them. They are part of the state, so they outlast restarts and are in backups. A

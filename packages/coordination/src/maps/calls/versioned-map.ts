@@ -129,9 +129,23 @@ export interface WatchOptions<Value = unknown> {
  * and changes with those of `node.append`.
  */
 export interface VersionedMap<Value = unknown, Input = Value> {
-  /** Resolves to the value and the version of a key, or to `undefined` if the map does not contain the key. */
+  /**
+   * Resolves to the value and the version of a key, or to `undefined` if the map does not contain the key.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.config.get('limit'); // { key: 'limit', value: 10, version: 1 }
+   * ```
+   */
   get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined>;
-  /** Resolves to all keys with their values. The most recently changed key comes last. */
+  /**
+   * Resolves to all keys with their values. The most recently changed key comes last.
+   *
+   * @example
+   * ```ts
+   * for (const { key, value } of await replica.maps.config.entries()) console.log(key, value);
+   * ```
+   */
   entries(options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
   /**
    * Sets the value of a key, and resolves to the new version. The change takes effect exactly once, even if the leader fails
@@ -139,12 +153,20 @@ export interface VersionedMap<Value = unknown, Input = Value> {
    *
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the `if` condition is not met.
    * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room for the value.
+   * @example
+   * ```ts
+   * await replica.maps.config.set('limit', 10, { if: 'absent', ttlMs: 60_000 }); // { version: 1 }
+   * ```
    */
   set(key: string, value: Input, options?: SetOptions): Promise<{ readonly version: number }>;
   /**
    * Deletes a key. Has no effect if the map does not contain it.
    *
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has a different version.
+   * @example
+   * ```ts
+   * await replica.maps.config.delete('limit');
+   * ```
    */
   delete(key: string, options?: DeleteOptions): Promise<void>;
   /**
@@ -153,6 +175,10 @@ export interface VersionedMap<Value = unknown, Input = Value> {
    *
    * @throws `MapCompactedError` (`PAXAKOS_MAP_COMPACTED`) if the reader is behind by more than 4,096 selected changes or 4 MiB, or if
    * `after` is too old or has never existed in this cluster.
+   * @example
+   * ```ts
+   * for await (const { value } of replica.maps.config.watch('limit')) console.log(value);
+   * ```
    */
   watch(
     keys?: string | { readonly prefix: string },
@@ -181,9 +207,23 @@ export interface MapListCalls<Value = unknown> {
    * ```
    */
   watchEntries(options?: WatchEntriesOptions): AsyncIterableIterator<readonly KeyValue<Value>[]>;
-  /** Resolves to the limits of this map and their use, or to `undefined` if it has none of its own. */
+  /**
+   * Resolves to the limits of this map and their use, or to `undefined` if it has none of its own.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.sessions.getLimits(); // { keysMax, bytesMax, keyCount, bytes }
+   * ```
+   */
   getLimits(options?: Pick<MapReadOptions, 'signal'>): Promise<RoomUsage | undefined>;
-  /** Limits this map, as `maps.setLimits` does with its name. */
+  /**
+   * Limits this map, as `maps.setLimits` does with its name.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.sessions.setLimits({ keysMax: 50_000 });
+   * ```
+   */
   setLimits(limits: Partial<MapLimits>, options?: Pick<MapReadOptions, 'signal'>): Promise<void>;
 }
 
@@ -194,6 +234,11 @@ export interface ClusterMap<Value = unknown, Input = Value>
   /**
    * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are
    * sorted. Otherwise, the most recently changed key comes last.
+   *
+   * @example
+   * ```ts
+   * const newest = await replica.maps.orders.entries({ prefix: 'ada/', reverse: true, limit: 10 });
+   * ```
    */
   entries(options?: RangeOptions): Promise<readonly KeyValue<Value>[]>;
   /**
@@ -203,17 +248,30 @@ export interface ClusterMap<Value = unknown, Input = Value>
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is not a number, if the sum is beyond ±`Number.MAX_SAFE_INTEGER`, or if the
    * schema refuses the sum. Nothing has changed.
    * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room for the key.
+   * @example
+   * ```ts
+   * await replica.maps.visits.increment('/docs'); // 1
+   * ```
    */
   increment(key: string, by?: number, options?: IncrementOptions): Promise<number>;
   /**
    * Deletes all keys that begin with `prefix`, and resolves to their number. Up to 1,024 keys disappear at once. More keys take several
    * steps, and a key that changes after the first step remains.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.visits.delete({ prefix: '/docs/' }); // 3
+   * ```
    */
   delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
   /**
    * Deletes a key. Has no effect if the map does not contain it.
    *
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has a different version.
+   * @example
+   * ```ts
+   * await replica.maps.config.delete('limit');
+   * ```
    */
   delete(key: string, options?: DeleteOptions): Promise<void>;
 }

@@ -17,7 +17,14 @@ import type { DraftView } from './shared-view.ts';
 
 /** The reads of several keys inside a transaction. They take its own changes into account. A fake may leave them out. */
 export interface TransactionLists<Value = unknown> {
-  /** Returns the value of each key, or `undefined` for an absent one. */
+  /**
+   * Returns the value of each key, or `undefined` for an absent one.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction(({ stock }) => stock.getMany(['tea', 'jam'])); // [2, undefined]
+   * ```
+   */
   getMany(keys: readonly string[]): (Value | undefined)[];
   /**
    * Returns keys with their values, sorted by key. If a key of this range appears, changes or disappears before the commit, the function
@@ -35,15 +42,33 @@ export interface TransactionLists<Value = unknown> {
 
 /** A map inside a transaction. */
 export interface TransactionMap<Value = unknown, Input = Value> extends Omissible<TransactionLists<Value>> {
-  /** Returns the value of a key, taking this transaction's own changes into account. */
+  /**
+   * Returns the value of a key, taking this transaction's own changes into account.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction(({ stock }) => stock.get('tea')); // 2
+   * ```
+   */
   get(key: string): Value | undefined;
   /**
    * Sets a key. `if` refers to the version before the transaction.
    *
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the `if` condition is not met.
+   * @example
+   * ```ts
+   * await replica.maps.transaction(({ stock }) => stock.set('tea', (stock.get('tea') ?? 0) + 1));
+   * ```
    */
   set(key: string, value: Input, options?: Omit<SetOptions, 'signal'>): void;
-  /** Deletes a key. `if` works as in `set`. */
+  /**
+   * Deletes a key. `if` works as in `set`.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.transaction(({ stock }) => stock.delete('tea'));
+   * ```
+   */
   delete(key: string, options?: Omit<DeleteOptions, 'signal'>): void;
 }
 
