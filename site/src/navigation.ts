@@ -68,7 +68,7 @@ export function navigationOf(repository: Repository): Pick<DefaultTheme.Config, 
     nav: [
       { text: 'Tutorial', link: pageUrlOf('docs/tutorial.md') },
       { text: 'Guides', link: pageUrlOf(index) },
-      { text: 'Reference', link: pageUrlOf('packages/paxakos/README.md') },
+      { text: 'Reference', link: pageUrlOf('docs/reference/replica.md') },
       { text: 'API', link: '/api/paxakos.html' },
       // With a target, the router leaves the link to the browser.
       { text: 'Playground', link: playgroundUrl, target: '_self' },

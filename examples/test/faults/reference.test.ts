@@ -1,0 +1,51 @@
+// Goal: each example of the reference runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
+// of a user. A comment behind a statement, or directly below it, is its result.
+import { readdirSync, readFileSync } from 'node:fs';
+import test from 'ava';
+import { fewAtOnce } from './few-at-once.ts';
+import { UserFolder } from './user-folder.ts';
+
+fewAtOnce(3);
+
+const pages = new URL('../../../../docs/reference/', import.meta.url);
+const checker = new URL('./shown-results.js', import.meta.url).href;
+const shownResult = /^( *)(\S.*);(?: \/\/ (.*)|((?:\n\1\/\/ .*)+))$/gm;
+
+/** `…` stands for any value, and at the end of an object for its other fields. */
+const valuesIn = (text: string): string =>
+  text.replaceAll(', then ', ', ').replaceAll(', … }', ', [shown.more]: true }').replaceAll('…', 'shown.any');
+
+function checked(code: string): string {
+  return code.replace(shownResult, (_, indent: string, statement: string, behind?: string, below?: string) => {
+    const result = behind ?? (below as string).replaceAll(/\n *\/\//g, '');
+    const expression = /^console\.log\((.*)\)$/.exec(statement)?.[1] ?? statement;
+    const code = /^(?:rejects with|throws) (PAXAKOS_\w+)$/.exec(result)?.[1];
+    const name = JSON.stringify(statement);
+    if (code !== undefined) return `${indent}await shown.fails(${name}, async () => ${expression}, '${code}');`;
+    return `${indent}shown.is(${name}, ${expression}, [${valuesIn(result)}], ${results++});`;
+  });
+}
+let results = 0;
+
+for (const page of readdirSync(pages).filter((name) => name !== 'limits.md'))
+  test(`reference: the examples of ${page} have the results that they show`, async (t) => {
+    const folder = new UserFolder(t);
+    const blocks = [...readFileSync(new URL(page, pages), 'utf8').matchAll(/^```js\n(.*?)^```/gms)].map(
+      ([, code = '']) => code,
+    );
+    const imports = new Set([`import * as shown from '${checker}';`]);
+    const steps: string[] = [];
+    for (const block of blocks) {
+      const file = /^\/\/ (\w+\.js)\n/.exec(block)?.[1];
+      if (file !== undefined) folder.write(file, block);
+      else {
+        for (const line of block.match(/^import .*/gm) ?? []) imports.add(line);
+        const code = checked(block.replace(/^import .*/gm, ''));
+        // The first example declares the replica. Each later one has its own variables.
+        steps.push(steps.length === 0 ? code : `{\n${code}}`);
+      }
+    }
+    folder.write('page.js', [...imports, ...steps, 'await replica.stop();', 'shown.report();'].join('\n'));
+    const count = steps.join().match(/shown\.(is|fails)\(/g)?.length;
+    t.is((await folder.run('page')).at(-1), `${count} results are as shown`);
+  });
