@@ -1,33 +1,10 @@
 // The time of a `ttlMs` stands still while the cluster is down. So each value also has the date of its end, by the wall clock, and the
 // `ttlMs` only frees its room.
 import { createHash } from 'node:crypto';
+import { KeyOrder } from './key-order.ts';
+import { MapRoom, pageKeys } from './map-room.ts';
+import { codeOf, type Item, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
-
-interface Item {
-  readonly key: string;
-  readonly value: unknown;
-  readonly version: number;
-}
-
-interface Abortable {
-  readonly signal: AbortSignal;
-}
-
-/** The calls that a store needs. Each map of a replica, a node or a client has them. */
-export interface StoreMap {
-  get(key: string, options: Abortable): Promise<Item | undefined>;
-  entries(options: Abortable & { prefix: string; after: string; limit: number }): Promise<readonly Item[]>;
-  set(
-    key: string,
-    value: unknown,
-    options: Abortable & { if?: number | undefined; ttlMs?: number },
-  ): Promise<{ version: number }>;
-  increment(key: string, by: number, options: Abortable & { ttlMs: number; keepTtl: boolean }): Promise<number>;
-  delete(keys: { readonly prefix: string }, options: Abortable): Promise<number>;
-  delete(key: string, options: Abortable & { if?: number | undefined }): Promise<void>;
-  getLimits?(options: Abortable): Promise<object | undefined>;
-  setLimits?(limits: { keysMax: number; bytesMax: number }, options: Abortable): Promise<void>;
-}
 
 /** A stored value. It is absent from `expiresAt` on, in Unix milliseconds. */
 export interface Dated {
@@ -43,15 +20,10 @@ export interface Found<Value> {
 const dayMs = 86_400_000;
 /** A key that ends later gets no `ttlMs`. */
 export const lifetimeMsMax: number = 3_650 * dayMs;
-/** A quarter of the room of a new cluster, so that three stores leave a quarter to the application. */
-const limits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
-/** A restore can remove the limit, and an upgrade can make it possible. */
-const limitCheckMs = 60_000;
-const pageKeys = 256;
 const keyLengthMax = 512;
 
-const codeOf = (error: unknown): unknown => (error as { code?: unknown } | null)?.code;
-const isOver = ({ expiresAt }: Dated): boolean => expiresAt !== undefined && expiresAt <= Date.now();
+const isOver = ({ value }: Item): boolean =>
+  ((value as Dated | null)?.expiresAt ?? Number.POSITIVE_INFINITY) <= Date.now();
 
 /** A visitor may choose a key, so it can have any length. Only the shortened ones have the greatest length. */
 export function fittingKey(text: string): string {
@@ -63,14 +35,13 @@ export function fittingKey(text: string): string {
 export const ttlFor = (ms: number): number =>
   ms > 19 * dayMs ? Math.ceil(ms / dayMs) * dayMs : Math.max(1, Math.ceil(ms));
 
-/** A map whose values end at a date, whose calls have a time limit, and which has a limit of its own before the first write. */
+/** A map whose values end at a date, and whose calls have a time limit. */
 export class DatedMap<Value extends Dated> {
+  readonly order: KeyOrder = new KeyOrder();
+  readonly room: MapRoom;
   readonly #store: string;
   readonly #map: StoreMap;
   readonly #timeoutMs: number;
-  #limiting: Promise<void> | undefined;
-  #limitedAt = 0;
-  #hasWarned = false;
 
   constructor(store: string, map: StoreMap, { timeoutMs = 5_000 }: StoreOptions) {
     if (typeof map?.increment !== 'function')
@@ -81,6 +52,7 @@ export class DatedMap<Value extends Dated> {
       );
     this.#store = store;
     this.#map = map;
+    this.room = new MapRoom(store, map, isOver);
     this.#timeoutMs = checkedMs(`${store}.timeoutMs`, timeoutMs, 2 ** 31 - 1);
   }
 
@@ -91,7 +63,7 @@ export class DatedMap<Value extends Dated> {
     try {
       return await steps(abort.signal);
     } catch (error) {
-      if (!(error instanceof Error) || codeOf(error) === 'PAXAKOS_INVALID') throw error;
+      if (!(error instanceof Error) || ['PAXAKOS_INVALID', 'ENOENT'].includes(codeOf(error) as string)) throw error;
       if (codeOf(error) === 'PAXAKOS_ABORTED') {
         const message = `${this.#store} has no answer after ${this.#timeoutMs} ms: check that a majority of the members runs, or raise timeoutMs`;
         Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
@@ -103,6 +75,7 @@ export class DatedMap<Value extends Dated> {
   }
 
   async get(key: string, signal: AbortSignal): Promise<Found<Value> | undefined> {
+    await this.order.after(key);
     return this.#live(await this.#map.get(key, { signal }));
   }
 
@@ -115,9 +88,8 @@ export class DatedMap<Value extends Dated> {
   ): Promise<number> {
     const leftMs = (value.expiresAt ?? Number.POSITIVE_INFINITY) - Date.now();
     if (leftMs <= 0) return this.#map.delete(key, { ...condition, signal }).then(() => 0);
-    await this.#limit();
     const ttl = leftMs <= lifetimeMsMax && { ttlMs: ttlFor(leftMs) };
-    return (await this.#map.set(key, value, { ...condition, ...ttl, signal })).version;
+    return (await this.room.take(() => this.#map.set(key, value, { ...condition, ...ttl, signal }), signal)).version;
   }
 
   /** Stores what `change` returns, unless that is its argument. It runs again if another change comes first. */
@@ -153,8 +125,12 @@ export class DatedMap<Value extends Dated> {
     }
   }
 
+  delete(key: string): Promise<void> {
+    return this.call((signal) => this.order.alone(key, () => this.#map.delete(key, { signal })));
+  }
+
   async clear(prefix: string): Promise<void> {
-    await this.call((signal) => this.#map.delete({ prefix }, { signal }));
+    await this.call((signal) => this.order.all(() => this.#map.delete({ prefix }, { signal })));
   }
 
   #live(item: Item | undefined): Found<Value> | undefined {
@@ -165,27 +141,6 @@ export class DatedMap<Value extends Dated> {
         item.value,
         'give the store a map of its own, without a schema',
       );
-    return isOver(item.value) ? undefined : (item as Found<Value>);
-  }
-
-  /** It waits for the first write, so that a limit which the program sets at its start is not replaced. */
-  #limit(): Promise<void> {
-    if (this.#limiting !== undefined && performance.now() - this.#limitedAt < limitCheckMs) return this.#limiting;
-    const limit = async (signal: AbortSignal): Promise<void> => {
-      if ((await this.#map.getLimits?.({ signal })) === undefined) await this.#map.setLimits?.(limits, { signal });
-    };
-    this.#limitedAt = performance.now();
-    this.#limiting = this.call(limit).catch((error: Error) => {
-      if (!['PAXAKOS_UPGRADE', 'PAXAKOS_FORBIDDEN', 'PAXAKOS_INVALID'].includes(codeOf(error) as string)) {
-        this.#limiting = undefined;
-        throw error;
-      }
-      if (!this.#hasWarned)
-        process.emitWarning(
-          `${this.#store} cannot limit its map, which may take the room of all maps: ${error.message}`,
-        );
-      this.#hasWarned = true;
-    });
-    return this.#limiting;
+    return isOver(item) ? undefined : (item as Found<Value>);
   }
 }

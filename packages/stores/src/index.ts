@@ -1,5 +1,5 @@
-export type { StoreMap } from './dated-map.ts';
 export { type KeyvStore, keyvStore } from './keyv-store.ts';
 export { type RateLimitStore, type RateLimitStoreOptions, rateLimitStore } from './rate-limit-store.ts';
 export { type SessionStore, type SessionStoreOptions, sessionStore } from './session-store.ts';
+export type { StoreMap } from './store-map.ts';
 export type { StoreOptions } from './store-options.ts';

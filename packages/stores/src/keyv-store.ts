@@ -1,4 +1,5 @@
-import { type Dated, DatedMap, fittingKey, type StoreMap } from './dated-map.ts';
+import { type Dated, DatedMap, fittingKey } from './dated-map.ts';
+import type { StoreMap } from './store-map.ts';
 import { checkNames, invalid, type StoreOptions } from './store-options.ts';
 
 /** The storage adapter of Keyv. */
@@ -57,20 +58,22 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
-    try {
-      return (await this.#map.call((signal) => this.#map.get(this.#placeOf(key).mapKey, signal)))?.value.value as Value;
-    } catch (error) {
-      // Keyv would take a failed `get` for a miss, and tell nobody.
-      for (const listener of this.#listeners) listener(error as Error);
-      throw error;
-    }
+    return (await this.getMany<Value>([key]))[0];
   }
 
   async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
     const values: (Value | undefined)[] = [];
-    for (let from = 0; from < keys.length; from += 1_024)
-      values.push(...(await Promise.all(keys.slice(from, from + 1_024).map((key) => this.get<Value>(key)))));
-    return values;
+    const get = async (key: string): Promise<Value | undefined> =>
+      (await this.#map.call((signal) => this.#map.get(this.#placeOf(key).mapKey, signal)))?.value.value as Value;
+    try {
+      for (let from = 0; from < keys.length; from += 1_024)
+        values.push(...(await Promise.all(keys.slice(from, from + 1_024).map(get))));
+      return values;
+    } catch (error) {
+      // Keyv would take a failed read for a miss, and tell nobody.
+      for (const listener of this.#listeners) listener(error as Error);
+      throw error;
+    }
   }
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
@@ -80,13 +83,14 @@ class PaxakosKeyvStore implements KeyvStore {
       ...(!isPlain && { key }),
       ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }),
     };
-    await this.#map.call((signal) => this.#map.set(mapKey, entry, signal));
+    await this.#map.call((signal) => this.#map.order.put(mapKey, () => this.#map.set(mapKey, entry, signal)));
     return true;
   }
 
   async delete(key: string): Promise<boolean> {
+    const { mapKey } = this.#placeOf(key);
     const { former } = await this.#map.call((signal) =>
-      this.#map.update(this.#placeOf(key).mapKey, () => undefined, signal),
+      this.#map.order.alone(mapKey, () => this.#map.update(mapKey, () => undefined, signal)),
     );
     return former !== undefined;
   }

@@ -1,6 +1,7 @@
 // The first request of a visitor stores the end of its window, and counts as one. The later ones increment a second key, which is named
 // after the version of the first. So requests never conflict inside a window, and a late one cannot count in the next window.
-import { type Dated, DatedMap, fittingKey, lifetimeMsMax, type StoreMap, ttlFor } from './dated-map.ts';
+import { type Dated, DatedMap, type Found, fittingKey, lifetimeMsMax, ttlFor } from './dated-map.ts';
+import type { StoreMap } from './store-map.ts';
 import { checkedMs, checkNames, invalid, type StoreOptions } from './store-options.ts';
 
 /** The options of `rateLimitStore`. */
@@ -24,6 +25,9 @@ export interface RateLimitStore {
 }
 
 type Window = Required<Dated>;
+
+/** A counter outlasts its window by this much, so that a process whose clock is late does not count from 0 again. */
+const lateMs = 5_000;
 
 /** The library warns if two stores with one prefix count a request, so the prefix that it sees includes the number of the map. */
 const mapNumbers = new WeakMap<object, number>();
@@ -67,10 +71,11 @@ class PaxakosRateLimitStore implements RateLimitStore {
   increment(key: string): ReturnType<RateLimitStore['increment']> {
     return this.#windows.call(async (signal) => {
       const open = (window?: Window): Window => window ?? { expiresAt: Date.now() + this.#checkedWindowMs() };
+      await this.#windows.order.after(this.#keyOf(key));
       const { former, found } = await this.#windows.update(this.#keyOf(key), open, signal);
-      const { value, version } = found as NonNullable<typeof found>;
-      const later = former === undefined ? 0 : await this.#add(version, 1, signal);
-      return { totalHits: Math.max(1, 1 + later), resetTime: new Date(value.expiresAt) };
+      const window = found as Found<Window>;
+      const later = former === undefined ? 0 : await this.#add(window, 1, signal);
+      return { totalHits: Math.max(1, 1 + later), resetTime: new Date(window.value.expiresAt) };
     });
   }
 
@@ -78,22 +83,21 @@ class PaxakosRateLimitStore implements RateLimitStore {
     return this.#windows.call(async (signal) => {
       const window = await this.#windows.get(this.#keyOf(key), signal);
       // The count must not fall below 0, for example after `resetKey`.
-      if (window !== undefined && (await this.#add(window.version, -1, signal)) < -1)
-        await this.#add(window.version, 1, signal);
+      if (window !== undefined && (await this.#add(window, -1, signal)) < -1) await this.#add(window, 1, signal);
     });
   }
 
   resetKey(key: string): Promise<void> {
-    return this.#windows.call((signal) => this.#map.delete(this.#keyOf(key), { signal }));
+    return this.#windows.delete(this.#keyOf(key));
   }
 
   async resetAll(): Promise<void> {
     await this.#windows.clear(this.#base());
   }
 
-  #add(version: number, by: number, signal: AbortSignal): Promise<number> {
-    const ttlMs = ttlFor(this.#checkedWindowMs());
-    return this.#map.increment(this.#counterOf(version), by, { ttlMs, keepTtl: true, signal });
+  #add({ value, version }: Found<Window>, by: number, signal: AbortSignal): Promise<number> {
+    const options = { ttlMs: ttlFor(value.expiresAt - Date.now() + lateMs), keepTtl: true, signal };
+    return this.#windows.room.take(() => this.#map.increment(this.#counterOf(version), by, options), signal);
   }
 
   #checkedWindowMs(): number {

@@ -2,6 +2,8 @@ import type { Dated } from './dated-map.ts';
 
 interface Cookie {
   readonly expires?: string | null;
+  /** Only `@fastify/session` has it: the date that the request has read. */
+  readonly originalExpires?: string;
   readonly originalMaxAge?: number | null;
 }
 
@@ -38,6 +40,13 @@ export function touched(stored: SessionRecord, given: SessionRecord, loaded: Ses
   const gainMsMin = Math.min(1_000, (given.expiresAt - Date.now()) / 100);
   return given.expiresAt - stored.expiresAt > Math.max(0, gainMsMin) ? withCookie : stored;
 }
+
+/**
+ * `@fastify/session` copies what it reads, so the store knows only the date that a request has read. If the stored date is another one, a
+ * second request has written since, and a different lifetime counts as the change of that one.
+ */
+export const presumedRead = (stored: SessionRecord, given: SessionRecord): SessionRecord =>
+  (given.cookie.originalExpires ?? null) === (stored.cookie.expires ?? null) ? stored : given;
 
 /** `@fastify/session` keeps the key of a session when it regenerates it, and changes this text. */
 export function generationOf({ data }: SessionRecord, id: string): string {

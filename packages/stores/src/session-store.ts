@@ -1,5 +1,6 @@
-import { DatedMap, fittingKey, lifetimeMsMax, type StoreMap } from './dated-map.ts';
-import { generationOf, recordOf, type SessionRecord, sessionOf, touched } from './session-record.ts';
+import { DatedMap, fittingKey, lifetimeMsMax } from './dated-map.ts';
+import { generationOf, presumedRead, recordOf, type SessionRecord, sessionOf, touched } from './session-record.ts';
+import type { StoreMap } from './store-map.ts';
 import { checkedMs, checkNames, invalid, type StoreOptions } from './store-options.ts';
 
 /** The options of `sessionStore`. */
@@ -66,14 +67,13 @@ class Sessions {
   /** A request that has read a session cannot create it again: it may be slower than a logout. */
   async save(id: string, session: object, isTouch: boolean): Promise<undefined> {
     const given = recordOf(session, this.#idleMs);
-    const known = this.loaded.get(session);
-    const loaded = known?.id === id ? known.record : undefined;
-    const change = (stored: SessionRecord | undefined): SessionRecord | undefined =>
-      stored && (isTouch || given.data === loaded?.data ? touched(stored, given, loaded) : given);
-    await this.map.call<unknown>((signal) =>
-      isTouch || loaded ? this.map.update(keyOf(id), change, signal) : this.map.set(keyOf(id), given, signal),
-    );
-    if (!isTouch) this.loaded.set(session, { id, record: given });
+    await this.#change(id, isTouch, async (signal) => {
+      const loaded = this.#loadedOf(id, session);
+      const change = (stored: SessionRecord | undefined): SessionRecord | undefined =>
+        stored && (isTouch || given.data === loaded?.data ? touched(stored, given, loaded) : given);
+      await (isTouch || loaded ? this.map.update(keyOf(id), change, signal) : this.map.set(keyOf(id), given, signal));
+      if (!isTouch) this.loaded.set(session, { id, record: given });
+    });
   }
 
   async compareAndSet(id: string, generation: string, session: { isModified?(): boolean }): Promise<undefined> {
@@ -82,11 +82,30 @@ class Sessions {
     const isTouch = session.isModified?.() === false && generationOf(given, id) === generation;
     const isExpected = (stored?: SessionRecord): stored is SessionRecord =>
       stored !== undefined && generationOf(stored, id) === generation;
-    const change = (stored: SessionRecord | undefined): SessionRecord | undefined =>
-      isExpected(stored) ? (isTouch ? touched(stored, given, stored) : given) : stored;
-    const { former } = await this.map.call((signal) => this.map.update(keyOf(id), change, signal));
-    if (!isExpected(former))
-      throw Object.assign(new Error('the session has ended, or was regenerated'), { code: 'ENOENT' });
+    const change = (stored: SessionRecord | undefined): SessionRecord | undefined => {
+      if (!isExpected(stored)) return stored;
+      return isTouch ? touched(stored, given, this.#loadedOf(id, session) ?? presumedRead(stored, given)) : given;
+    };
+    await this.#change(id, isTouch, async (signal) => {
+      if (!isExpected((await this.map.update(keyOf(id), change, signal)).former))
+        throw Object.assign(new Error('the session has ended, or was regenerated'), { code: 'ENOENT' });
+      this.loaded.set(session, { id, record: given });
+    });
+  }
+
+  #loadedOf(id: string, session: object): SessionRecord | undefined {
+    const known = this.loaded.get(session);
+    return known?.id === id ? known.record : undefined;
+  }
+
+  /** A touch undoes nothing, so later calls need not wait for it, and the requests of one page do not take turns. */
+  #change(id: string, isTouch: boolean, steps: (signal: AbortSignal) => Promise<void>): Promise<void> {
+    const { order } = this.map;
+    return this.map.call(async (signal) => {
+      if (!isTouch) return order.alone(keyOf(id), () => steps(signal));
+      await order.after(keyOf(id));
+      return steps(signal);
+    });
   }
 
   async all(): Promise<[id: string, record: SessionRecord][]> {
@@ -96,8 +115,7 @@ class Sessions {
   }
 }
 
-function callsOf(map: StoreMap, sessions: Sessions): SessionStore {
-  const destroy = (id: string): Promise<void> => sessions.map.call((signal) => map.delete(keyOf(id), { signal }));
+function callsOf(sessions: Sessions): SessionStore {
   const byId = (all: [string, SessionRecord][]): object =>
     Object.fromEntries(all.map(([id, record]) => [id, sessionOf(record)]));
   return {
@@ -106,7 +124,7 @@ function callsOf(map: StoreMap, sessions: Sessions): SessionStore {
     touch: (id, session, callback) => answer(sessions.save(id, session, true), callback as Callback),
     compareAndSet: (id, generation, session, callback) =>
       answer(sessions.compareAndSet(id, generation, session), callback as Callback),
-    destroy: (id, callback) => answer(destroy(id), callback as Callback),
+    destroy: (id, callback) => answer(sessions.map.delete(keyOf(id)), callback as Callback),
     all: (callback) => answer(sessions.all().then(byId), callback),
     length: (callback) =>
       answer(
@@ -138,7 +156,7 @@ export function sessionStore(
 ): SessionStore {
   checkNames('sessionStore', options, ['session', 'idleMs', 'timeoutMs']);
   const sessions = new Sessions(map, options);
-  const calls = callsOf(map, sessions);
+  const calls = callsOf(sessions);
   if (!('session' in options)) return Object.assign(calls, { on: lacksModule });
   const Store = options.session?.Store as (new () => ExpressStore) | undefined;
   if (typeof Store !== 'function') throw invalid('sessionStore.session', options.session, remedy);

@@ -7,7 +7,7 @@ import { rateLimit } from 'express-rate-limit';
 import session from 'express-session';
 import { Keyv } from 'keyv';
 import { keyvStore, rateLimitStore, sessionStore } from '../src/index.ts';
-import { patient, startMaps, visit } from './store-cluster.ts';
+import { patient, startMaps, visit, wallClock } from './store-cluster.ts';
 
 test.serial('a store gives its map a limit before its first write, unless the map has one', async (t) => {
   const { map, other } = await startMaps(t);
@@ -26,6 +26,19 @@ test.serial('a store gives its map a limit before its first write, unless the ma
     .set('env', 'test')
     .use(rateLimit({ store: rateLimitStore(other, patient) }));
   t.regex(await (await visit(t, app.listen(0, '127.0.0.1'))).get('/'), /^503 .*has reached a limit of its own/s);
+});
+
+test.serial('after a downtime, values that have ended make room, and the others stay', async (t) => {
+  const [{ map }, clock] = [await startMaps(t), wallClock(t)];
+  await map.setLimits({ keysMax: 600 });
+  const store = keyvStore(map, patient);
+  const fill = (name: string, ttl?: number) =>
+    Promise.all(Array.from({ length: 300 }, (_, at) => store.set(`${name}${at}`, at, ttl)));
+  await Promise.all([fill('a'), fill('b', 3_600_000)]);
+  clock.ms += 3_600_000;
+  await fill('c');
+  t.deepEqual(await store.getMany(['a0', 'a299', 'c0', 'c299']), [0, 299, 0, 299]);
+  await t.throwsAsync(store.set('d', 1), { code: 'PAXAKOS_MAP_FULL' });
 });
 
 test.serial('a store works beside a member that is too old for a limit, and warns', async (t) => {
@@ -51,9 +64,10 @@ test.serial('without a majority, each store fails after its timeoutMs, and works
   network.cut('a');
   for (const path of ['/', '/limited']) t.regex(await browser.get(path), /^503 .*Store has no answer after 300 ms/s);
   t.deepEqual([await keyv.get('k'), await keyv.set('k', 1)], [undefined, false]);
+  await keyv.getMany(['k', 'l', 'm']).catch(() => {});
   t.deepEqual(
     errors.map((error) => isPaxakosError(error, 'PAXAKOS_ABORTED')),
-    [true, true],
+    [true, true, true],
   );
   network.heal();
   while (!(await keyv.set('k', 1)));

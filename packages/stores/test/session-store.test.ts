@@ -123,17 +123,16 @@ for (const [library, start] of Object.entries(servers)) {
     t.is(await browser.get('/read'), '200 bob');
   });
 
-  if (library !== 'fastify')
-    for (const [path, laterMs, user] of [
-      ['/remember', 2 * hourMs, 'ada'],
-      ['/hurry', 120_000, 'nobody'],
-    ] as const)
-      test.serial(`${library}: a slow request does not undo ${path}`, async (t) => {
-        const { browser, overtake, clock } = await setUp(t);
-        await overtake('/slowRead', path);
-        clock.ms += laterMs;
-        t.is(await browser.get('/read'), `200 ${user}`);
-      });
+  for (const [path, laterMs, user] of [
+    ['/remember', 2 * hourMs, 'ada'],
+    ['/hurry', 120_000, 'nobody'],
+  ] as const)
+    test.serial(`${library}: a slow request does not undo ${path}`, async (t) => {
+      const { browser, overtake, clock } = await setUp(t);
+      await overtake('/slowRead', path);
+      clock.ms += laterMs;
+      t.is(await browser.get('/read'), `200 ${user}`);
+    });
 
   test.serial(`${library}: the requests of one page write once`, async (t) => {
     const { map, clock, browser } = await setUp(t);

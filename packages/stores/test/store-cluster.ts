@@ -44,7 +44,7 @@ export function wallClock(t: ExecutionContext): { ms: number } {
 /** A browser with one cookie. A call resolves to the status and the text. */
 export async function visit(t: ExecutionContext, server: Server) {
   if (!server.listening) await once(server, 'listening');
-  t.teardown(() => void server.close().closeAllConnections());
+  t.teardown(() => server.close().closeAllConnections());
   const browser = {
     cookie: '',
     async get(path: string): Promise<string> {

@@ -1,0 +1,57 @@
+// A Redis store sends one command for each call, so programs rely on the order of calls that they do not await. Here, a change may read
+// before it writes, and a later call must not overtake it: a `destroy` after a `set` would leave the session alive.
+
+interface Turn {
+  readonly result: Promise<unknown>;
+  /** Never rejects. */
+  readonly ended: Promise<unknown>;
+}
+
+const ignore = (): void => {};
+
+/** Runs the changes of each key in the order of their calls. */
+export class KeyOrder {
+  readonly #last = new Map<string, Turn>();
+  /** The last turn of a key, if it only writes and has not begun. */
+  readonly #waiting = new Map<string, { steps: () => Promise<unknown> }>();
+  #cleared: Promise<unknown> | undefined;
+
+  /** Resolves once the changes that were called so far have ended. */
+  after(key: string): Promise<unknown> | undefined {
+    return this.#last.get(key)?.ended ?? this.#cleared;
+  }
+
+  alone<Result>(key: string, steps: () => Promise<Result>): Promise<Result> {
+    const result = Promise.resolve(this.after(key)).then(steps);
+    const turn = { result, ended: result.then(ignore, ignore) };
+    this.#waiting.delete(key);
+    this.#last.set(key, turn);
+    void turn.ended.then(() => this.#last.get(key) === turn && this.#last.delete(key));
+    return result;
+  }
+
+  /** For a write that does not read. It replaces one that still waits, so a thousand misses of a cache cost two writes. */
+  put(key: string, steps: () => Promise<unknown>): Promise<unknown> {
+    const earlier = this.#waiting.get(key);
+    if (earlier !== undefined) {
+      earlier.steps = steps;
+      return (this.#last.get(key) as Turn).result;
+    }
+    const write = { steps };
+    const result = this.alone(key, () => {
+      if (this.#waiting.get(key) === write) this.#waiting.delete(key);
+      return write.steps();
+    });
+    this.#waiting.set(key, write);
+    return result;
+  }
+
+  /** For a change of all keys. */
+  all(steps: () => Promise<unknown>): Promise<unknown> {
+    const result = Promise.all([this.#cleared, ...[...this.#last.values()].map(({ ended }) => ended)]).then(steps);
+    this.#last.clear();
+    this.#waiting.clear();
+    this.#cleared = result.catch(ignore);
+    return result;
+  }
+}
