@@ -25,8 +25,13 @@ export const listMutants = [
   ),
   ...tested('map-lists', 'maps/transactions/map-transaction', [
     'H122 an own deletion shortens a limited range',
-    'range.limit + deletions',
-    'range.limit + 0 * deletions',
+    'widened(range.limit, deletions)',
+    'widened(range.limit, 0 * deletions)',
+  ]),
+  ...tested('map-lists', 'maps/member/screen-maps', [
+    'H122 a bound among denied keys tells their names',
+    'bounds.length === 0 || ',
+    'bounds.length >= 0 || ',
   ]),
   ...tested('map-lists', 'maps/member/serve-keys', [
     'H122 a transaction counts a range without its denied key',

@@ -19,14 +19,15 @@ async function open(store: Store, place: string, library: string): Promise<Opene
   }
   const { startNode, startReplica } = (await import(library)) as typeof import('paxakos');
   const options = { storage: place, maps: { m: true }, logger: false } as const;
-  const { maps, stop } =
+  const started =
     store === 'replica'
       ? await startReplica<{ m: string }>(options)
       : await startNode({ ...options, id: 'a', members: ['a'], transport: 'memory:' });
+  const { maps } = started;
   return {
     set: (key, value) => maps.m.set(key, value),
     count: async () => (await maps.setLimits({ keysMax: 4_000_000, bytesMax: 2 ** 31 })).keyCount,
-    stop,
+    stop: () => started.stop(),
   };
 }
 

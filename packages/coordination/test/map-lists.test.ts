@@ -40,10 +40,12 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
       const first = select(keys, range).slice(0, own.length % 3);
       const all = [...own, ...first.map((key) => [key, false] as const)];
       const seen = maps.transaction(({ config }) => {
-        for (const [key, isSet] of all) isSet ? config.set(key, key.padEnd(300)) : config.delete(key);
+        for (const [key, isSet] of all)
+          if (isSet) config.set(key, key.padEnd(300));
+          else config.delete(key);
         return config.entries(range);
       });
-      for (const [key, isSet] of all) isSet ? keys.add(key) : keys.delete(key);
+      for (const [key, isSet] of all) keys[isSet ? 'add' : 'delete'](key);
       t.deepEqual(
         await clock.run(seen),
         select(keys, range).map((key) => ({ key, value: key.padEnd(300) })),
@@ -70,7 +72,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
       return all.stock.getMany(['a', 'b', 'x']);
     });
     t.deepEqual(await clock.run(inside), [undefined, 0, undefined]);
-    for (const keys of ['ab', [''], [1], new Array(2), new Set(['a']), [...many, 'a']])
+    for (const keys of ['ab', [''], [1], Object.assign([], { length: 2 }), new Set(['a']), [...many, 'a']])
       await t.throwsAsync(stock.getMany(keys as never), { code: 'PAXAKOS_INVALID' });
     for (const options of [{ reverse: 'yes' }, { before: 1 }, { limit: 0 }, { end: 'a' }]) {
       await t.throwsAsync(stock.entries(options as never), { code: 'PAXAKOS_INVALID' });
@@ -102,7 +104,9 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
       await cluster.level();
       const interfere = () =>
         other.transaction(({ stock }) => {
-          for (const [key, value] of Object.entries(keys)) value ? stock.set(key, value) : stock.delete(key);
+          for (const [key, value] of Object.entries(keys))
+            if (value) stock.set(key, value);
+            else stock.delete(key);
         });
       const runs: string[] = [];
       const running = maps.transaction(({ stock, config }) => {
@@ -144,6 +148,25 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
       });
     const numbers = await cluster.clock.run(Promise.all(Array.from({ length: 300 }, (_, at) => order(at))));
     t.is(new Set(numbers).size, 300);
+  });
+
+  test(`transaction: on a ${user}, loops over ranges that overlap commit after few runs`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    const maps = await mapsOf(cluster);
+    await clock.run(Promise.all(Array.from({ length: 500 }, (_, at) => maps.stock.set(`q/${1_000 + at}`, 1))));
+    let runs = 0;
+    const taking = maps.transaction(({ stock }) => {
+      runs += 1;
+      for (let taken = 0; ; taken += 1) {
+        const [first] = stock.entries({ prefix: 'q/', limit: 1 });
+        if (first === undefined) return taken;
+        stock.delete(first.key);
+      }
+    });
+    t.is(await clock.run(taking), 500);
+    t.true(runs <= 13, `${runs} runs`);
+    t.deepEqual(await clock.run(maps.stock.entries()), []);
   });
 
   test(`transaction: on a ${user}, a range with a change is refused while a member is too old, and reads stay right`, async (t) => {
@@ -205,6 +228,29 @@ test('authorize: a list leaves out a denied key, and a transaction rejects rathe
   ])
     t.like(await clock.failure(call()), { code: 'PAXAKOS_FORBIDDEN' }, String(call));
   t.like(await clock.run(maps.stock.get('own/a')), { value: 2 });
+});
+
+test('H122: bounds among denied keys are refused whether a key lies between them or not', async (t) => {
+  const cluster = new ClientCluster();
+  let isDenied = true;
+  cluster.clientsOptions = { authorize: ({ key = '' }) => !(isDenied && key.startsWith('secret/')) };
+  await cluster.startLed();
+  const { clock } = cluster;
+  const { stock, config } = cluster.node('a').maps;
+  await clock.run(Promise.all([stock.set('secret/m', 1), config.set('fetched', true)]));
+  const { maps } = await cluster.connect('w');
+  for (const bounds of [{ before: 'secret/a' }, { before: 'secret/z' }, { after: 'secret/z' }]) {
+    isDenied = true;
+    t.like(await clock.failure(maps.transaction(({ stock }) => stock.entries(bounds))), { code: 'PAXAKOS_FORBIDDEN' });
+    // Here, the read passes, so the condition of the commit has to be refused.
+    isDenied = false;
+    const writing = maps.transaction(({ stock, config }) => {
+      config.set('count', stock.entries(bounds).length);
+      isDenied = config.get('fetched') === true;
+    });
+    t.like(await clock.failure(writing), { code: 'PAXAKOS_FORBIDDEN' });
+  }
+  t.deepEqual(await clock.run(maps.transaction(({ stock }) => stock.entries({ before: 'r' }))), []);
 });
 
 test('transaction: on a client, the keys of its ranges count towards the limits of its reads', async (t) => {

@@ -45,3 +45,15 @@ export function selectRange<Item extends { readonly key: string }>(items: Iterab
 /** Returns the part of a range that follows a key in its order. */
 export const beyond = <Range extends KeyRange>(range: Range, key: string): Range =>
   range.reverse ? { ...range, before: key } : { ...range, after: key };
+
+/** Returns spans with the same keys that do not overlap, in ascending order. */
+export function joined(spans: readonly KeySpan[]): readonly KeySpan[] {
+  const all: KeySpan[] = [];
+  for (const span of [...spans].sort((one, other) => Number(one.from > other.from) - Number(one.from < other.from))) {
+    const last = all.at(-1);
+    if (last === undefined || (last.to !== undefined && last.to < span.from)) all.push(span);
+    else if (last.to !== undefined && (span.to === undefined || span.to > last.to))
+      all[all.length - 1] = { from: last.from, to: span.to };
+  }
+  return all;
+}

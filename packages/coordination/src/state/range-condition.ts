@@ -2,14 +2,39 @@
 // is enough: a key that has appeared or changed has a greater version than all before, and otherwise a deletion lowers the number (H122).
 
 import type { KeyRange } from './key-selection.ts';
-import { type KeySpan, within } from './key-span.ts';
+import { isInSpan, joined, type KeySpan, within } from './key-span.ts';
 import type { CallCondition, MapItem } from './map-entry.ts';
 import type { MapItems } from './map-items.ts';
 
-/** `items` are all items of the span. */
-export function rangeCondition({ map, prefix }: KeyRange, span: KeySpan, items: readonly MapItem[]): CallCondition {
-  const version = items.reduce((greatest, item) => Math.max(greatest, item.version), 0);
-  return { map, key: prefix, version, range: { ...span, count: items.length } };
+/** The spans that a transaction has read under one prefix, at one moment. */
+export class ReadSpans {
+  readonly #map: string;
+  readonly #prefix: string;
+  readonly #spans: KeySpan[] = [];
+  readonly #versions = new Map<string, number>();
+
+  constructor({ map, prefix }: KeyRange) {
+    this.#map = map;
+    this.#prefix = prefix;
+  }
+
+  /** `items` include all items of the span. */
+  add(span: KeySpan, items: readonly MapItem[]): void {
+    this.#spans.push(span);
+    for (const { key, version } of items) if (isInSpan(key, span)) this.#versions.set(key, version);
+  }
+
+  /** Spans that overlap share a condition, so a function that reads a range in a loop costs each member one check. */
+  get conditions(): readonly CallCondition[] {
+    const keys = [...this.#versions.keys()].sort();
+    let at = 0;
+    return joined(this.#spans).map((span) => {
+      let [count, version] = [0, 0];
+      for (; at < keys.length && isInSpan(keys[at] as string, span); at += 1, count += 1)
+        version = Math.max(version, this.#versions.get(keys[at] as string) as number);
+      return { map: this.#map, key: this.#prefix, version, range: { ...span, count } };
+    });
+  }
 }
 
 export function isRangeAsRead(items: MapItems | undefined, { key: prefix, range, version }: CallCondition): boolean {

@@ -72,6 +72,8 @@ export interface ClientCaller {
   readonly description?: EntryDescription;
   /** Rejects with a `ForbiddenError` unless the member allows all of these accesses. */
   demand(accesses: readonly ClientAccess[]): Promise<void>;
+  /** Tells a guard which items of a listing the client may see. A fake may leave it out. */
+  readonly shown?: AnswerScreen['shown'];
 }
 
 /** Controls when one query reads the state again, regardless of how many other queries wait. */

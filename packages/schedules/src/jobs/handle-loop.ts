@@ -26,7 +26,7 @@ const timeMs = 100;
 const reserveMin = 32;
 
 async function afterMicrotasks(): Promise<void> {
-  for (let turns = 0; turns < 8; turns += 1) await undefined;
+  for (let turns = 0; turns < 8; turns += 1) await Promise.resolve();
 }
 
 /** Handles one kind of job with one timer and one open query. Each turn asks a member for as many due jobs as the process can start. */

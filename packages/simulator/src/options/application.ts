@@ -21,8 +21,8 @@ export interface DriveContext extends NodeContext {
   readonly signal: AbortSignal;
   /** Returns true once the faults have ended. */
   isHealed(this: void): boolean;
-  /** With `heals: 'majority'`, returns true while this node belongs to the majority that has healed. */
-  isInMajority(this: void): boolean;
+  /** With `heals: 'majority'`, returns true while this node belongs to the majority that has healed. A fake may leave it out. */
+  isInMajority?(this: void): boolean;
   /** Reports that a property of the application does not hold. The run fails. */
   reportViolation(this: void, problem: string): void;
   /** @deprecated Use `reportViolation`. */

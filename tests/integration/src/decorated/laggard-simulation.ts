@@ -27,7 +27,7 @@ class Turns {
     // Some laggards give up and ask again at once, so each of their calls has a new session.
     const laggardsWaitMs = random.pick([0, 700, 5_000, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
     while (!signal.aborted) {
-      const waitMs = isInMajority() ? Number.POSITIVE_INFINITY : laggardsWaitMs;
+      const waitMs = isInMajority?.() ? Number.POSITIVE_INFINITY : laggardsWaitMs;
       const hold = (): Promise<void> => {
         if (this.#judgedFrom !== undefined) {
           this.#judgedFrom = worldMs();
@@ -46,7 +46,7 @@ class Turns {
     while (!signal.aborted) {
       await this.#sleep(500);
       // A removed node may be needed for its votes, but it cannot append.
-      if (!isInMajority() || !node.members.all.some(({ id }) => id === node.id)) this.#judgedFrom = undefined;
+      if (!isInMajority?.() || !node.members.all.some(({ id }) => id === node.id)) this.#judgedFrom = undefined;
       else if (this.#judgedFrom === undefined)
         this.#judgedFrom = await node.read(worldMs, { consistency: 'linearizable' }).catch(() => undefined);
       else if (worldMs() - this.#judgedFrom > node.members.all.length * turnMsMax)

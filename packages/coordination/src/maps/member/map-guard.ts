@@ -18,7 +18,10 @@ import { limitsKey } from '../calls/map-limits.ts';
 import { ChangeVerdicts } from './change-verdicts.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { runsSchedules } from './room-watch.ts';
-import { accessTo } from './screen-maps.ts';
+import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
+
+/** Each member walks through the keys of each range. */
+const rangeKeysMax = batchBytesMax / rangeKeyBytes;
 
 /** Checks every entry of maps that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
@@ -60,6 +63,8 @@ async function demandChange(caller: ClientCaller, transaction: Omit<MapCall, 'st
       .filter((each) => (isBatch && each.range) || !changed.has(idOf(each)))
       .map(({ map, key, range }) => accessTo({ map, key, isPrefix: isBatch && range !== undefined })),
   ]);
+  for (const each of isBatch ? conditions : [])
+    if (each.range && (await hasHiddenBound(each, each.range, caller.shown))) throw hiddenInRange(each.map);
 }
 
 async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
@@ -111,7 +116,11 @@ async function checkedBatch(
   }
   const calls = decodeBatch(entry.bytes) ?? [];
   checkRequest(entry, calls.length > 0 && !calls.includes('refused'));
-  checkRequest(entry, rangeKeysOf(calls as readonly MapCall[]) <= batchBytesMax / rangeKeyBytes);
+  const rangeKeys = rangeKeysOf(calls as readonly MapCall[]);
+  if (rangeKeys > rangeKeysMax) {
+    const remedy = `on a client or a replica, they can have ${rangeKeysMax}: read the same keys under one prefix`;
+    throw new InvalidError('transaction', undefined, remedy, `has ranges with ${rangeKeys} keys in all`);
+  }
   const checked = withOneWish(
     caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, patience) : calls,
   );

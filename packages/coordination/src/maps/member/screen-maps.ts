@@ -1,8 +1,9 @@
 // Removes the keys that `authorize` denies from the answers for a prefix. A client continues after the last item that it gets, so an empty
 // page would hold it up for ever. The member therefore skips such a page itself.
+import { ForbiddenError } from '@paxakos/errors';
 import type { AnswerScreen, ClientAccess } from '@paxakos/link';
 import type { KeyAddress, KeySelection } from '../../state/key-selection.ts';
-import { beyond } from '../../state/key-span.ts';
+import { beyond, type KeySpan } from '../../state/key-span.ts';
 import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../remote/map-pages.ts';
 import type { ChangeBatch } from '../watches/waiting-watches.ts';
 
@@ -24,6 +25,26 @@ async function shownOf<Item extends { readonly key: string } | string>(
   const { operation, name, isPrefix } = listing;
   if (isPrefix !== true) return items;
   return screen.shown(listing, items, (item) => [{ operation, name, key: typeof item === 'string' ? item : item.key }]);
+}
+
+export const hiddenInRange = (map: string): ForbiddenError =>
+  new ForbiddenError(`read all keys of a range of map ${map} in a transaction`);
+
+/**
+ * The fate of a transaction tells whether its range has a denied key. With bounds among such keys, a client could find their names by
+ * halving, so these bounds are refused whatever the range has.
+ */
+export async function hasHiddenBound(
+  { map, key: prefix }: KeyAddress,
+  { from, to = '' }: KeySpan,
+  shown: AnswerScreen['shown'] | undefined,
+): Promise<boolean> {
+  const bounds = [from, to]
+    .map((bound) => (bound.endsWith('\0') ? bound.slice(0, -1) : bound))
+    .filter((key) => key !== prefix && key.startsWith(prefix));
+  if (bounds.length === 0 || shown === undefined) return false;
+  const listing = accessTo({ map, key: prefix, isPrefix: true });
+  return (await shown(listing, bounds, (key) => [accessTo({ map, key })])).length < bounds.length;
 }
 
 export async function screenPage(page: ItemPage, request: SelectionRequest, screen: AnswerScreen): Promise<ItemPage> {

@@ -1,5 +1,4 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
-import { ForbiddenError } from '@paxakos/errors';
 import {
   type AnswerScreen,
   type ClientAccess,
@@ -29,7 +28,7 @@ import {
   type ViewRequest,
   type ViewResult,
 } from '../remote/view-query.ts';
-import { accessTo } from './screen-maps.ts';
+import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
 
 /** Takes the place of a key that is not allowed so far. No map has this name. */
 const withheldKey: KeyAddress = { map: '', key: '' };
@@ -101,8 +100,8 @@ async function screenView(bytes: Uint8Array, { keys }: ViewRequest, screen: Answ
     if (typeof result === 'string' || !('items' in result)) return result;
     const read = keys[at] as Read;
     const shown = await screen.shown(accessOf(read), result.items, (item) => [accessTo(item)]);
-    if (shown.length === result.items.length) return result;
-    return { refusal: new ForbiddenError(`read all keys of a range of map ${read.map} in a transaction`).message };
+    const isHidden = await hasHiddenBound(read, spanOf(read.range as KeyRange), screen.shown);
+    return !isHidden && shown.length === result.items.length ? result : { refusal: hiddenInRange(read.map).message };
   });
   return encodeViewAnswer({ ...answer, results: await Promise.all(results) });
 }

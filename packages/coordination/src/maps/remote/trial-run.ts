@@ -1,5 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import type { KeyRange } from '../../state/key-selection.ts';
+import { idOf, type KeyRange } from '../../state/key-selection.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { ItemSource } from '../map-store.ts';
 import { readKeysMax } from './key-query.ts';
@@ -18,6 +18,8 @@ export class TrialRun<Result> implements ItemSource {
   readonly #seen: (number | readonly MapItem[])[] = [];
   readonly #moments = new Set<Moment>();
   readonly #outcome: { readonly result: Result } | { readonly error: unknown };
+  /** A key counts once, however many ranges have it. */
+  readonly #rangeKeys = new Set<string>();
   #keys = 0;
   #bytes = 0;
   #excess: InvalidError | undefined;
@@ -89,7 +91,9 @@ export class TrialRun<Result> implements ItemSource {
 
   #add(slot: Slot): void {
     // The error also ends a loop that searches for a key, and that would never find one among the unknown keys.
-    this.#keys += Math.max(1, slot.items.length);
+    const known = this.#rangeKeys.size;
+    for (const item of slot.items) this.#rangeKeys.add(idOf(item));
+    this.#keys += Math.max(1, this.#rangeKeys.size - known);
     if (this.#keys > readKeysMax) this.#exceed('reads too many keys');
     if (this.#excess !== undefined) throw this.#excess;
     const { item, items, moment, range } = slot;

@@ -7,12 +7,13 @@ import { bytesOf, excessAt } from '../../state/change-history.ts';
 import { idOf, type KeyRange } from '../../state/key-selection.ts';
 import { isInSpan, selectRange, spanOf, spanRead } from '../../state/key-span.ts';
 import type { CallCondition, CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
-import { rangeCondition } from '../../state/range-condition.ts';
+import { ReadSpans } from '../../state/range-condition.ts';
 import type { MapFormat } from '../calls/map-format.ts';
 import type { Omissible } from '../calls/omissible.ts';
 import { excessiveChanges } from '../calls/outcome-errors.ts';
 import { checkedKeys, checkedRange, rangeNames } from '../calls/range-options.ts';
 import type { DeleteOptions, KeyBounds, SetOptions } from '../calls/versioned-map.ts';
+import { readKeysMax } from '../remote/key-query.ts';
 import type { DraftView } from './shared-view.ts';
 
 /** The reads of several keys inside a transaction. They take its own changes into account. A fake may leave them out. */
@@ -80,7 +81,7 @@ const lateRemedy =
 export class MapTransaction {
   /** The versions that the function has read, and its changes. Both are indexed by map name and key. */
   readonly #conditions = new Map<string, Map<string, MapCondition>>();
-  readonly #ranges: CallCondition[] = [];
+  readonly #ranges = new Map<string, ReadSpans>();
   readonly #operations = new Map<string, CallOperation>();
   readonly #table: DraftView;
   readonly #warn: WarnOnce;
@@ -108,7 +109,10 @@ export class MapTransaction {
   }
 
   get conditions(): readonly CallCondition[] {
-    return [...this.#conditions.values()].flatMap((ofMap): CallCondition[] => [...ofMap.values()]).concat(this.#ranges);
+    const ofKeys = [...this.#conditions.values()].flatMap((ofMap): CallCondition[] => [...ofMap.values()]);
+    return this.#ranges.size === 0
+      ? ofKeys
+      : ofKeys.concat([...this.#ranges.values()].flatMap((each) => each.conditions));
   }
 
   get operations(): readonly MapOperation[] {
@@ -195,22 +199,17 @@ export class MapTransaction {
   #range(range: KeyRange): readonly MapOperation[] {
     const whole = spanOf(range);
     const own = this.operations.filter(({ map, key }) => map === range.map && isInSpan(key, whole));
-    // Each own deletion may make room for a further key.
     const deletions = own.filter(({ value }) => value === undefined).length;
-    const stored = this.#table.range({ ...range, limit: Math.min(range.limit + deletions, Number.MAX_SAFE_INTEGER) });
+    const stored = this.#table.range({ ...range, limit: widened(range.limit, deletions) });
     const merged = new Map<string, MapOperation>([...stored, ...own].map((item) => [item.key, item]));
     const items = selectRange(
       [...merged.values()].filter(({ value }) => value !== undefined),
       range,
     );
-    const span = spanRead(range, items);
-    this.#ranges.push(
-      rangeCondition(
-        range,
-        span,
-        stored.filter(({ key }) => isInSpan(key, span)),
-      ),
-    );
+    const id = idOf({ map: range.map, key: range.prefix });
+    const spans = this.#ranges.get(id) ?? new ReadSpans(range);
+    this.#ranges.set(id, spans);
+    spans.add(spanRead(range, items), stored);
     return items;
   }
 
@@ -245,6 +244,15 @@ export class MapTransaction {
     this.#excess = excessiveChanges(excess);
     throw this.#excess;
   }
+}
+
+/**
+ * Each own deletion may make room for a further key. A client fetches each different range, so a loop that takes and deletes the first
+ * key must not ask for a new limit each time.
+ */
+function widened(limit: number, deletions: number): number {
+  const needed = Math.min(limit + deletions, Number.MAX_SAFE_INTEGER);
+  return Math.max(needed, Math.min(limit + 2 ** Math.ceil(Math.log2(deletions)), readKeysMax));
 }
 
 /** The state sees only one change for each key. So `keepTtl` must keep the lifetime that the earlier change would have left. */

@@ -44,13 +44,13 @@ class Lists implements WorkloadRun {
   async #transact(participant: Participant): Promise<boolean> {
     const { count, random } = participant.context;
     const history = this.#history;
-    const range = {
+    const ranges = Array.from({ length: random.pick([1, 1, 2]) }, () => ({
       prefix: random.pick(['', 'a/', 'b/']),
       after: random.pick(['', '', 'a/1']),
       before: random.pick([mark, mark, 'b/3']),
       reverse: random.chance(0.5),
       limit: random.pick([1, 2, 9]),
-    };
+    }));
     const [id, isRead, since] = [history.nextId(), random.chance(0.2), this.#acknowledged];
     const changes = [random.pick(keys), random.pick(keys)].map((key) => ({
       key,
@@ -59,7 +59,7 @@ class Lists implements WorkloadRun {
     const maps = participant.apis.maps as unknown as Maps<{ lists: Unique }>;
     const running = maps.transaction(
       ({ lists }) => {
-        const list = lists.entries(range);
+        const list = ranges.map((range) => textOf(lists.entries(range))).join(' | ');
         if (isRead) return list;
         lists.set(mark, { id });
         for (const { key, value } of changes) value === undefined ? lists.delete(key) : lists.set(key, value);
@@ -72,8 +72,8 @@ class Lists implements WorkloadRun {
     const version = history.changeOf(id)?.version;
     const moments = version === undefined ? this.#momentsFrom(since) : [version - 1];
     assert(
-      moments.some((moment) => this.#textAt(moment, range) === textOf(outcome.value)),
-      `lists: a transaction has read [${textOf(outcome.value)}], which ${JSON.stringify(range)} lacks at ${moments.join()}`,
+      moments.some((moment) => ranges.map((range) => this.#textAt(moment, range)).join(' | ') === outcome.value),
+      `lists: a transaction has read [${outcome.value}], which ${JSON.stringify(ranges)} lack at ${moments.join()}`,
     );
     if (version === undefined) return true;
     this.#acknowledged = Math.max(this.#acknowledged, version);
