@@ -66,7 +66,7 @@ function showSummary({ canLose, clusterId, hasMajority, leader, members, node, p
   const [tone, title, detail] =
     clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not founded or joined a cluster yet.']
     : !hasMajority ? ['bad', 'No majority', 'Node ' + node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
-    : isWhole && stuck ? ['warn', stuck.code === 'jobsFailed' ? 'Jobs have failed' : 'Work is stuck', 'All members run, but ' + stuck.message + '.']
+    : isWhole && stuck ? ['warn', stuck.code === 'jobsFailed' ? 'Jobs have failed' : 'Work is stuck', 'All members run, but ' + stuck.message + '.' + (members.length > 1 ? ' ' + margin + '.' : '')]
     : isWhole && members.length === 1 ? ['good', 'Running on one machine', 'Its only member is up. Take backups, because no other machine has its data.']
     : [isWhole ? 'good' : 'warn', margin, isWhole ? 'All members run and have caught up.' : 'The cluster works, but not all members are ready.'];
   const verdict = h('div.' + tone, h('div', h('h2', title), h('p.soft', detail)));
