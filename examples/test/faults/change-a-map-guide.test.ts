@@ -1,4 +1,5 @@
 // Goal: the steps of docs/guides/change-a-map.md lose no field. Method: the processes of two releases share a directory at each step.
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import { type Terminal, UserFolder } from './user-folder.ts';
 
@@ -30,9 +31,13 @@ test('H118: a map gets a field, is rolled back, and renames a field, with old an
   t.deepEqual(await ask(first, 'pay 2'), bob);
 
   await second.end('SIGINT');
-  await folder.shell(`npx paxakos map set orders held '${JSON.stringify(ada)}' --ttl 1h --data order-data`);
+  await folder.shell(`npx paxakos map set orders held '${JSON.stringify(ada)}' --ttl 5s --data order-data`);
   await ask(first, 'backfill');
-  t.regex(await folder.shell('npx paxakos map get orders held --json --data order-data'), /"ttlMs": ?3600000/);
+  const from = first.lines.length;
+  await until('the end of an order that the backfill has written', () => {
+    first.type('show held');
+    return first.lines.slice(from).includes('show held: undefined');
+  });
   t.deepEqual([await stored('1'), await stored('2')], [ada, bob]);
 
   const third = await deploy(3);

@@ -157,6 +157,7 @@ test.serial('no command succeeds with another server that says 200 to any reques
 
 test.serial('map limits shows and raises the limits, and map set keeps a deadline', async (t) => {
   const { sh, node } = await startShell(t);
+  await node.maps.m.delete('long');
   t.like(await sh('paxakos map set m k 1 --ttl 1h --keep-ttl'), { code: 0 });
   t.regex((await sh('paxakos map limits')).out, /keys +\d+ +65,536 +0 %\nbytes +\d+\.\d MiB +64 MiB/);
   await node.schedules.plan('mail', 'a');

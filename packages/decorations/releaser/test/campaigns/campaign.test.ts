@@ -103,7 +103,7 @@ test('H24 H26: under faults, a lease never has two holders while clocks are with
   let seed = Number(process.env.FROM ?? 1);
   const table = ({ leases }: LeasingState): LeasingState['leases'] => leases;
   const { failures } = await campaign<LeasingState, { leaser: LeaserApi; releaser: ReleaserApi }>({
-    seeds: seedCount(10, 2),
+    seeds: seedCount(10, 4),
     from: seed,
     // Every other run uses batches.
     state: () => (seed % 2 === 0 ? { ...leasingStates, formats: leaseFormats } : leasingStates),
