@@ -80,7 +80,6 @@ export class MajorityPhase {
   async #judge(majority: readonly Host[]): Promise<number | undefined> {
     const world = this.#world;
     this.#hardship.begin(majority);
-    world.majority = majority.map(({ id }) => id);
     this.#startProcesses();
     const setting = `the majority is ${majority.map(({ id }) => id).join(', ')}; ${this.#hardship.description}`;
     world.note(`from now on, ${setting}`);
@@ -88,6 +87,8 @@ export class MajorityPhase {
     world.onObservation = (observation) => watch.see(observation);
     for (let checks = 1; (await this.#pass()) && world.incarnations.canCommit(majority); checks += 1) {
       const problem = watch.look();
+      // Until then, a voter may be catching up, and the others commit only through a node outside, or not at all.
+      if (watch.levelAfterMs !== undefined) world.majority = majority.map(({ id }) => id);
       if (problem !== undefined) world.reportViolation('liveness', `${problem} (${setting})`);
       else if (watch.isOver) return watch.levelAfterMs;
       // The other nodes append too, because an append can cause a bid. By chance alone, a node could stay idle beyond its limit.
