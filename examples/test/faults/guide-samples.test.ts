@@ -52,8 +52,15 @@ test('seats sample: the first run books 60 seats, and a second one is refused', 
 
 test('lists sample: limits the open orders, and shows pages, an index and a live list', async (t) => {
   t.deepEqual(await (await folderWith(t, 'shop-lists')).run('shop-lists'), [
-    ...['ada/000000001', 'ada/000000002', 'ada/000000003', 'undefined'],
-    ...['newest: rye, jam', 'older: tea', 'open: jam, rye', 'live: rye, jam', 'live: oil, rye'],
+    'ada/000000001',
+    'ada/000000002',
+    'ada/000000003',
+    'undefined',
+    'newest: rye, jam',
+    'older: tea',
+    'open: jam, rye',
+    'live: rye, jam',
+    'live: oil, rye',
   ]);
 });
 

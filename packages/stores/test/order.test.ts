@@ -34,7 +34,8 @@ test('keyvStore: many writes of one key do not queue up', async (t) => {
 
 test('sessionStore: a destroy ends the session of an earlier set, and a second set follows the first', async (t) => {
   const store = sessionStore((await startMaps(t)).map, { session, ...patient });
-  const [get, set, destroy] = [promisify(store.get), promisify(store.set), promisify(store.destroy)];
+  const [get, destroy] = [promisify(store.get), promisify(store.destroy)];
+  const set = promisify<string, object, unknown>(store.set);
   await Promise.all([set('a', { user: 'ada' }), destroy('a')]);
   t.is(await get('a'), null);
   await set('a', { user: 'ada' });

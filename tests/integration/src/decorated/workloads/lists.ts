@@ -62,7 +62,9 @@ class Lists implements WorkloadRun {
         const list = ranges.map((range) => textOf(lists.entries(range))).join(' | ');
         if (isRead) return list;
         lists.set(mark, { id });
-        for (const { key, value } of changes) value === undefined ? lists.delete(key) : lists.set(key, value);
+        for (const { key, value } of changes)
+          if (value === undefined) lists.delete(key);
+          else lists.set(key, value);
         return list;
       },
       impatience(participant, 1_000),
