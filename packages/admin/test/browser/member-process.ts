@@ -33,7 +33,9 @@ node.schedules
     key === 'slow' ? new Promise(ignore) : Promise.reject(new Error('<b>no paper</b>')),
   )
   .catch(ignore);
-for (const key of ['slow', `<i>banner ${id}</i>`]) node.schedules.plan('<b>mail</b>', key).catch(ignore);
+// A second plan would wait for the run that never ends.
+if (id === 'a') node.schedules.plan('<b>mail</b>', 'slow').catch(ignore);
+node.schedules.plan('<b>mail</b>', `<i>banner ${id}</i>`).catch(ignore);
 node.schedules.plan('expire', id, { at: new Date(0) }).catch(ignore);
 node.presence.join('api', '<i>a value</i>').catch(ignore);
 const settings = {
