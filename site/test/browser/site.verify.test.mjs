@@ -115,7 +115,7 @@ test.serial('"Guides" opens a page that links to every guide, and their part of 
   const page = await open(t, base);
   await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Guides' }).click();
   await page.locator('main h2#use').waitFor();
-  await page.locator('.VPSidebar').getByRole('link', { name: 'One leader for a job' }).waitFor();
+  await page.locator('.VPSidebar').getByRole('link', { name: 'One leader for endless work' }).waitFor();
   const linked = await page.locator('main a').evaluateAll((links) => links.map(({ pathname }) => pathname));
   t.deepEqual(
     [...files.keys()].filter((path) => path.startsWith(`${base}docs/guides/`) && !linked.includes(path)),
