@@ -15,10 +15,6 @@ const suite = join(own, 'build/core-suite');
 /** The tests that cannot pass with decorations, with the reasons. All others must pass. */
 const differences: ReadonlyMap<string, string> = new Map([
   [
-    'formats: a release without the exchange counts as reading version 1, even directly after a newer one',
-    'the decorations have asked for the formats before the test does',
-  ],
-  [
     'a restarted node stops asking for progress once the voters have answered, although most members are down',
     'the test counts timers, and five decorations have one each',
   ],
