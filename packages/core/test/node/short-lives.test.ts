@@ -111,12 +111,26 @@ test('H103: a sole member with a long log starts without a snapshot, unless its 
 
 test('H103: writes at full speed do not starve a snapshot', async (t) => {
   const { clock, disk, start } = machine(Array.from({ length: 1_000 }, () => 'x'.repeat(32_000)));
-  const node = await start();
+  const storage: Storage = disk.storage();
+  const save = storage.saveSnapshot.bind(storage);
+  // A pause lasts as long as its slice. If storing took no time, the snapshot would never give way to a write.
+  storage.saveSnapshot = (snapshot) =>
+    save({
+      round: snapshot.round,
+      async *[Symbol.asyncIterator]() {
+        for await (const chunk of snapshot) {
+          clock.stall((4 * chunk.length) / mebibyte);
+          yield chunk;
+        }
+      },
+    });
+  const node = await start({ storage });
   let written = 0;
   for (; disk.snapshot === undefined && written < 100; written += 0.5)
     await clock
       .run(node.append({ id: `${written}`, type: 'put', text: 'x'.repeat(mebibyte / 2) }))
-      .then(() => clock.pass(1));
+      // The longest pause of a snapshot lets one write through.
+      .then(() => clock.pass(8));
   t.true(written <= 2 + 4 + 32 / 8 + 1, `${written} MiB`);
 });
 
