@@ -72,6 +72,21 @@ for (const who of Object.keys(mapUsers)) {
     t.deepEqual([await stored(), await stored('a'), await stored('b')], [1, 1, 1]);
   });
 
+  test(`H110: on a ${who}, no transaction ends on a change that only the members refuse`, async (t) => {
+    const { cluster, clock, together, stored } = await setUp(who);
+    await clock.run(cluster.node('a').maps.setLimits({ map: 'config', keysMax: 1 }));
+    const results = await together(
+      (view) => view.config.set('more', addOne(view)),
+      ({ stock }) => stock.get('k') ?? 'absent',
+      ({ stock }) => {
+        if (stock.get('k') === 1) throw new Error('thrown');
+        stock.set('a', 1);
+      },
+    );
+    t.deepEqual(results, ['PAXAKOS_MAP_FULL', 'absent', undefined]);
+    t.deepEqual([await stored(), await stored('a')], [undefined, 1]);
+  });
+
   test(`transaction: on a ${who}, the if option meets only versions that exist`, async (t) => {
     const { clock, maps, together, stored } = await setUp(who);
     const create: Body = ({ stock }) => stock.set('k', 1, { if: 'absent' });
@@ -165,6 +180,17 @@ test('H110: authorize judges each transaction, also its reads of pending changes
     addOne,
   );
   t.deepEqual([...results, await stored('no read')], [undefined, forbidden, 3, 1]);
+});
+
+test('H110: authorize refuses no transaction for what it would write after a refused change', async (t) => {
+  const cluster = new ClientCluster();
+  cluster.clientsOptions = { authorize: (request) => !('key' in request && request.key === 'denied') };
+  const { together, stored } = await setUp('client', await cluster.startLed());
+  const results = await together(
+    (view) => view.stock.set('denied', addOne(view)),
+    ({ stock }) => stock.set(stock.get('k') === 1 ? 'denied' : 'allowed', 1),
+  );
+  t.deepEqual([...results, await stored('allowed')], ['PAXAKOS_FORBIDDEN', undefined, 1]);
 });
 
 test('increment: those with a schema share an entry, and renew the time to live that a neighbour has kept', async (t) => {
