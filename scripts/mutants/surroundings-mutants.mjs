@@ -40,6 +40,15 @@ export const surroundingsMutants = [
     inheritance,
   ),
   ...mutantsOf(
+    `${thread}/thread-settings.ts`,
+    [
+      ['H107 the thread lacks the flags of --config-file', '(?:experimental-(default-)?)?', 'experimental-(default-)?'],
+      ['H107 the thread has the flags for another version of Node.js', 'nodeVersion === major', 'nodeVersion > 0'],
+      ['H107 the thread guesses among several configuration files', 'paths.length <= 1', 'paths.length <= 9'],
+    ],
+    ['paxakos', 'thread-flags'],
+  ),
+  ...mutantsOf(
     'packages/storage-fs/src/files/share-file.ts',
     [['H107 each folder of a group passes for a volume', '(await isInGroupVolume(dirname(path)))', 'true']],
     ['storage-fs', 'share-file'],

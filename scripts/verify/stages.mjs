@@ -11,7 +11,9 @@ import { programTask } from './program-task.mjs';
 /** @import { Stage, Task } from './verification.mjs' */
 /** @import { Step } from '../test-steps.mjs' */
 
-const newestNode = '24.9.0';
+const newestNode = '24.23.0';
+/** Some tests of these slow files need flags that Node.js 20 lacks. */
+const needsNewestNode = ({ files }) => files[0].includes('/thread-inheritance.');
 
 /** The folders whose tests have compiled in this run. The next file of a slow tier need not compile them again. */
 const compiled = new Set();
@@ -54,13 +56,15 @@ export function stagesOf({ mutants, mergedFolder }) {
     })),
   ]);
   const slow = stepsOf(slowTiers, true).flatMap((step) =>
-    step.files.map((file) => {
+    step.files.flatMap((file) => {
       const single = { ...step, files: [file] };
       const args = isStrict(single) ? [file, '--serial'] : [file];
-      return testTask(`${step.folder}/${file}`, single, () => ({
-        workspace: isMerged(step) ? mergedFolder : root,
-        args,
-      }));
+      const options = { workspace: isMerged(step) ? mergedFolder : root, args };
+      const task = testTask(`${step.folder}/${file}`, single, () => options);
+      const withNewest = async () => ({ ...options, bins: [await ensureNode(newestNode)] });
+      return needsNewestNode(single)
+        ? [task, testTask(`${task.name} on node-${newestNode}`, single, withNewest)]
+        : task;
     }),
   );
   return [

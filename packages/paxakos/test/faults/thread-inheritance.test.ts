@@ -1,8 +1,9 @@
 // Goal: a member module computes in the thread what it computes in its process, or the process says why not. Method: real programs that
 // print what the module has seen in both places.
 import { execFile } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { dataFolder, livenessMs, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -106,14 +107,66 @@ test.serial(
   },
 );
 
-skipUnless(
-  Number.parseInt(process.versions.node, 10) >= 24,
-  'Node.js 24',
-  test.serial,
-)('H107 the thread has the flags of node.config.json', async (t) => {
-  const files = { ...fees, 'node.config.json': JSON.stringify({ nodeOptions: { conditions: ['paid'] } }) };
-  const program = { files, flags: ['--experimental-default-config-file'], seen: "(await import('#fee')).default" };
-  t.like(await run(t, program), { seen: 5, isMainThread: false });
+const major = Number.parseInt(process.versions.node, 10);
+const isNewNode = process.allowedNodeEnvironmentFlags.has('--experimental-package-map');
+// `npm run verify` also runs this file on such a version.
+const onNewNode = skipUnless(isNewNode, 'Node.js 24.23', test.serial);
+const fee = "(await import('#fee')).default";
+const paid = { nodeOptions: { conditions: ['paid'] } };
+
+onNewNode('H107 the thread has the flags of node.config.json', async (t) => {
+  const configs = [
+    { nodeVersion: major - 1, config: {} },
+    { nodeVersion: major, config: paid },
+  ];
+  for (const [flag, name, config] of [
+    ['--experimental-default-config-file', 'node.config.json', paid],
+    ['--experimental-config-file=paid.json', 'paid.json', paid],
+    ['--config-file', 'node.config.json', { configs }],
+    ['--config-file=paid.json', 'paid.json', paid],
+  ] as const) {
+    const files = { ...fees, [name]: JSON.stringify(config) };
+    t.like(await run(t, { files, flags: [flag], seen: fee }), { seen: 5, own: 5, isMainThread: false }, flag);
+  }
+});
+
+onNewNode('H107 with two configuration files, the member runs on the main thread, and the process warns', async (t) => {
+  const files = { ...fees, 'free.json': '{}', 'paid.json': JSON.stringify(paid) };
+  const result = await run(t, { files, flags: ['--config-file=free.json', '--config-file=paid.json'], seen: fee });
+  t.like(result, { seen: 5, own: 5, isMainThread: true });
+  t.regex(result.log, /free\.json, paid\.json/);
+});
+
+/** A package map replaces `node_modules`, so it must list the library and all that it imports. */
+function installedPackages(folder: string, packages: Record<string, object> = {}): Record<string, object> {
+  if (folder in packages) return packages;
+  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const found = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies })
+    .map((name) => [name, join(folder, 'node_modules', name)] as const)
+    .filter(([, path]) => existsSync(path))
+    .map(([name, path]) => [name, realpathSync(path)] as const);
+  packages[folder] = { url: pathToFileURL(folder).href, dependencies: Object.fromEntries(found) };
+  for (const [, path] of found) installedPackages(path, packages);
+  return packages;
+}
+
+onNewNode('H107 the thread has the package map and the experimental modules of its process', async (t) => {
+  const packages = {
+    app: { url: './', dependencies: { fee: 'fee' } },
+    fee: { url: './mapped' },
+    ...installedPackages(fileURLToPath(new URL('../../..', import.meta.url))),
+  };
+  const files = {
+    'map.json': JSON.stringify({ packages }),
+    'mapped/index.js': 'module.exports = 5',
+    'node_modules/fee/index.js': 'module.exports = 0',
+  };
+  const result = await run(t, {
+    files,
+    flags: ['--experimental-package-map=map.json', '--experimental-stream-iter'],
+    seen: "[(await import('fee')).default, await import('node:stream/iter').then(() => true, () => false)]",
+  });
+  t.like(result, { seen: [5, true], own: [5, true], isMainThread: false });
 });
 
 test.serial(
