@@ -40,11 +40,12 @@ export const surroundingsMutants = [
     inheritance,
   ),
   ...mutantsOf(
-    `${thread}/thread-settings.ts`,
+    `${thread}/process-flags.ts`,
     [
       ['H107 the thread lacks the flags of --config-file', '(?:experimental-(default-)?)?', 'experimental-(default-)?'],
-      ['H107 the thread has the flags for another version of Node.js', 'nodeVersion === major', 'nodeVersion > 0'],
-      ['H107 the thread guesses among several configuration files', 'paths.length <= 1', 'paths.length <= 9'],
+      ['H107 the thread guesses among several configuration files', 'paths.length > 1', 'paths.length > 9'],
+      ['H107 the thread has flags that NODE_OPTIONS overrides', 'options !== undefined', "options === '?'"],
+      ['H107 the thread has the flags of a later configuration', 'mtimeMs > startedAt', 'mtimeMs > startedAt * 2'],
     ],
     ['paxakos', 'thread-flags'],
   ),

@@ -107,7 +107,6 @@ test.serial(
   },
 );
 
-const major = Number.parseInt(process.versions.node, 10);
 const isNewNode = process.allowedNodeEnvironmentFlags.has('--experimental-package-map');
 // `npm run verify` also runs this file on such a version.
 const onNewNode = skipUnless(isNewNode, 'Node.js 24.23', test.serial);
@@ -115,26 +114,47 @@ const fee = "(await import('#fee')).default";
 const paid = { nodeOptions: { conditions: ['paid'] } };
 
 onNewNode('H107 the thread has the flags of node.config.json', async (t) => {
-  const configs = [
-    { nodeVersion: major - 1, config: {} },
-    { nodeVersion: major, config: paid },
-  ];
-  for (const [flag, name, config] of [
-    ['--experimental-default-config-file', 'node.config.json', paid],
-    ['--experimental-config-file=paid.json', 'paid.json', paid],
-    ['--config-file', 'node.config.json', { configs }],
-    ['--config-file=paid.json', 'paid.json', paid],
+  for (const [flag, name] of [
+    ['--experimental-default-config-file', 'node.config.json'],
+    ['--experimental-config-file=paid.json', 'paid.json'],
+    ['--config-file', 'node.config.json'],
+    ['--config-file=paid.json', 'paid.json'],
   ] as const) {
-    const files = { ...fees, [name]: JSON.stringify(config) };
+    const files = { ...fees, [name]: JSON.stringify(paid) };
     t.like(await run(t, { files, flags: [flag], seen: fee }), { seen: 5, own: 5, isMainThread: false }, flag);
   }
 });
 
-onNewNode('H107 with two configuration files, the member runs on the main thread, and the process warns', async (t) => {
-  const files = { ...fees, 'free.json': '{}', 'paid.json': JSON.stringify(paid) };
-  const result = await run(t, { files, flags: ['--config-file=free.json', '--config-file=paid.json'], seen: fee });
-  t.like(result, { seen: 5, own: 5, isMainThread: true });
-  t.regex(result.log, /free\.json, paid\.json/);
+onNewNode(
+  'H107 if Node.js may have ignored a configuration, the member runs on the main thread, with a warning',
+  async (t) => {
+    const files = { ...fees, 'free.json': '{}', 'paid.json': JSON.stringify(paid) };
+    for (const program of [
+      { flags: ['--config-file=paid.json', '--config-file=free.json'] },
+      { flags: ['--config-file=paid.json'], env: { NODE_OPTIONS: '--max-old-space-size=512' } },
+      { flags: ['--config-file=paid.json'], before: "fs.writeFileSync('paid.json', '{}')" },
+    ]) {
+      const { seen, own, isMainThread, log } = await run(t, { ...program, files, seen: fee });
+      t.deepEqual([seen, isMainThread], [own, true]);
+      t.regex(log, /paid\.json.*on the command line/);
+    }
+  },
+);
+
+skipUnless(
+  process.platform === 'linux',
+  'Linux',
+  test.serial,
+)('H107 the thread ignores a later change of NODE_OPTIONS, as its process does', async (t) => {
+  const program = { files: fees, seen: fee };
+  const added = await run(t, { ...program, before: "process.env.NODE_OPTIONS = '-C paid'" });
+  t.like(added, { seen: 0, own: 0, isMainThread: false });
+  const removed = await run(t, {
+    ...program,
+    env: { NODE_OPTIONS: '-C paid' },
+    before: 'delete process.env.NODE_OPTIONS',
+  });
+  t.like(removed, { seen: 5, own: 5, isMainThread: false });
 });
 
 /** A package map replaces `node_modules`, so it must list the library and all that it imports. */

@@ -1,7 +1,7 @@
 // What the member's thread must know to load a member module as its process did.
 import { isAbsolute, join } from 'node:path';
 import { moduleLoads, type Surroundings, surroundingsNow } from '../../member/surroundings.ts';
-import { processFlags } from './thread-settings.ts';
+import { configuredFlags, givenFlags, ownLaunch } from './process-flags.ts';
 
 export interface ThreadModule {
   readonly url: string;
@@ -16,7 +16,8 @@ export interface ThreadModule {
 
 /** `isLate`: the application already runs, as in a reserve, so a deployment may have replaced its files. */
 export function threadModule(url: string, isLate: boolean): ThreadModule {
-  const flags = /\.[cm]?tsx?$/.test(url) ? processFlags() : [];
+  const launch = ownLaunch();
+  const flags = /\.[cm]?tsx?$/.test(url) ? [...(configuredFlags(launch).flags ?? []), ...givenFlags(launch)] : [];
   const tsx = flags.map((flag) => flag.replace(/^--?[a-z-]+=/, '')).find((value) => /(^|\/)tsx(\/|$)/.test(value));
   const isFile = tsx !== undefined && (tsx.startsWith('file:') || isAbsolute(tsx));
   const load = moduleLoads.get(url);

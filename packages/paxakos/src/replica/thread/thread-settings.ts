@@ -1,8 +1,8 @@
 // What the member's thread keeps of the settings of its process. It gets no other flag, because the agents of the application must not run there.
 import dns from 'node:dns';
-import { readFileSync } from 'node:fs';
 import net from 'node:net';
 import tls from 'node:tls';
+import { configuredFlags, givenFlags, type Launch, ownLaunch } from './process-flags.ts';
 
 const words = (text: string): readonly string[] => text.split(/\s+/);
 
@@ -14,51 +14,22 @@ const switches =
   words(`use-system-ca use-env-proxy preserve-symlinks global-search-paths addons warnings deprecation strip-types
   transform-types detect-module require-module wasm-modules addon-modules vm-modules import-meta-resolve sqlite webstorage websocket
   eventsource fetch global-navigator global-webcrypto global-customevent enable-source-maps import-text strip-private-modules stream-iter
-  ffi vfs quic dtls bench web-worker`);
+  ffi vfs quic dtls bench web-worker async-context-frame`);
+/** These change only what a thread prints. */
+const cosmetic = /^--(no-)?(disable-warning|warnings|deprecation|enable-source-maps)\b/;
 
-/** Returns the flags from a configuration file, from `NODE_OPTIONS`, and from the command line. */
-export function processFlags(): string[] {
-  const options = process.env['NODE_OPTIONS']?.match(/(?:"[^"]*"|[^\s"])+/g) ?? [];
-  return [...configuredFlags(), ...options.map((word) => word.replaceAll('"', '')), ...process.execArgv];
-}
-
-interface NodeConfig {
-  readonly nodeOptions?: Readonly<Record<string, boolean | string | string[]>>;
-  /** One configuration for each major version of Node.js. */
-  readonly configs?: readonly { readonly nodeVersion: number; readonly config: NodeConfig }[];
-}
-
-/** A version of Node.js that has `--config-file` adds the default path to a bare flag itself. In older ones, the path is the next word. */
-function configFile(): string | undefined {
-  const named = process.execArgv.flatMap((word, at, all) => {
-    const [flag, isDefault, path = all[at + 1] ?? ''] =
-      /^--(?:experimental-(default-)?)?config-file(?:=(.*))?$/s.exec(word) ?? [];
-    if (flag === undefined) return [];
-    return isDefault ? 'node.config.json' : path;
-  });
-  const paths = [...new Set(named)];
-  if (paths.length <= 1) return paths[0];
-  // Node.js 22 reads the first file, and 24.23 the last.
-  const reason = `Node.js got several configuration files (${paths.join(', ')}), and its thread could get other flags; pass only one`;
+/** Returns the flags for the thread. Throws `UNLIKE_PROCESS` if they may differ from those of the process. */
+export function threadFlags(launch: Launch = ownLaunch()): string[] {
+  const { flags, doubt } = configuredFlags(launch);
+  const configured = flags && keptFlags(flags);
+  if (configured !== undefined && (doubt === undefined || configured.every((flag) => cosmetic.test(flag))))
+    return [...configured, ...keptFlags(givenFlags(launch))];
+  const remedy = `pass ${configured?.join(' ') ?? 'the flags of that file'} on the command line instead`;
+  const reason = `its thread could get other flags than the process, because ${doubt}; ${remedy}`;
   throw Object.assign(new Error(reason), { code: 'UNLIKE_PROCESS' });
 }
 
-function configuredFlags(): string[] {
-  const path = configFile();
-  if (path === undefined) return [];
-  const whole = JSON.parse(readFileSync(path, 'utf8')) as NodeConfig;
-  const major = Number.parseInt(process.versions.node, 10);
-  const { nodeOptions = {} } = whole.configs?.find(({ nodeVersion }) => nodeVersion === major)?.config ?? whole;
-  return Object.entries(nodeOptions).flatMap(([name, setting]) =>
-    typeof setting === 'boolean'
-      ? `--${setting ? '' : 'no-'}${name}`
-      : [setting].flat().map((each) => `--${name}=${each}`),
-  );
-}
-
-/** Returns the flags for the thread. */
-export function threadFlags(): string[] {
-  const all = processFlags();
+function keptFlags(all: readonly string[]): string[] {
   return all.flatMap((word, at) => {
     const [, typed = '', value = all[at + 1]] =
       /^--([^=]+)(?:=(.*))?$/s.exec(word === '-C' ? '--conditions' : word) ?? [];
