@@ -161,4 +161,9 @@ export const replicaMutants = [
     ],
     ['storage-fs', 'threads'],
   ),
+  ...mutantsOf(
+    'packages/storage-fs/src/files/pool-probe.ts',
+    [['H100 a blocked event loop makes a reserve start threads', '!bytes.some(Boolean)', 'bytes.length > 0']],
+    ['storage-fs', 'threads'],
+  ),
 ];

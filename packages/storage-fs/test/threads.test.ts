@@ -1,10 +1,12 @@
 // Goal: the storage never waits for libuv's pool, and still works if it has no thread. Method: block the pool or a thread with reads from
 // a named pipe, and replace `Worker`. The tests are serial, because both affect the whole process.
+import { randomFill } from 'node:crypto';
 import { once } from 'node:events';
 import { closeSync, fstatSync, readdirSync, writeSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import threads, { type Worker } from 'node:worker_threads';
 import { realTime } from '@paxakos/core/plugin-kit';
 import test, { type ExecutionContext } from 'ava';
@@ -147,6 +149,31 @@ test.serial('fsStorage: says how long it waits for the pool, if it has no thread
   });
   t.true((storage.poolWaitMs ?? 0) >= 200);
   await storage.close();
+});
+
+test.serial('H100 a blocked event loop does not pass for a full pool, and starts no thread', async (t) => {
+  t.timeout(60_000);
+  const files = new FileThreads(true);
+  t.is(await files.run(list, inPool), 'pool');
+  // The pool works while the loop is blocked, as by an `import()` of Node.js 24. It takes this task after that of the probe.
+  const later = new Uint8Array(8);
+  const told = promisify(randomFill)(later);
+  const block = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+  do block(400);
+  while (!later.some(Boolean));
+  await told;
+  t.is(await files.run(list, inPool), 'pool');
+});
+
+test.serial('H100 a process without a storage takes a thread once it has waited for a full pool', async (t) => {
+  t.timeout(60_000);
+  const files = new FileThreads(true);
+  const free = fillPool(await temporaryDirectory(t));
+  t.is(await files.run(list, inPool), 'pool');
+  while (files.pool.waitMs < 250) await sleep(10);
+  const listed = await files.run(list, inPool);
+  await free();
+  t.deepEqual(listed, readdirSync('/'));
 });
 
 test.serial('H101 in a worker, an open file outlasts the threads for files', async (t) => {
