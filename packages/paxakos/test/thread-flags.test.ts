@@ -46,7 +46,7 @@ test.serial('H107 no thread starts with flags that Node.js may not have applied'
     ['--config-file=versions.json', {}, /"configs"/],
     ['--experimental-config-file=off.json', { major: 22 }, /may ignore a false/],
     ['', { argv: ['node', 'app.js', '--experimental-config-file=own.json'] }, /after the script/],
-    ['--config-file=harmless.json', { startedAt: 1 }, /harmless\.json has changed/],
+    ['--config-file=harmless.json', { startedAt: Date.now() - 60_000 }, /harmless\.json has changed/],
     ['--config-file=gone.json', {}, /gone\.json cannot be read/],
   ] as const)
     t.throws(() => flagsFor(t, line, launch), { code: 'UNLIKE_PROCESS', message });
