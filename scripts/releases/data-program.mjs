@@ -9,13 +9,17 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
 import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, StateMap, startNode, startReplica } from 'paxakos';
+import { keyvStore, rateLimitStore, sessionStore } from 'paxakos/stores';
 
 const [, , mode] = process.argv;
 const isWriting = ['stop', 'kill'].includes(mode);
 const ids = ['a', 'b', 'c'];
 const linearizable = { consistency: 'linearizable' };
+/** The written locks expire soon after a restart. Those of a check are long, because a slow machine would lose short ones for ever. */
+const shortLocks = { durationMs: isWriting ? 1_000 : 3_600_000 };
 const textOf = (number) => `note ${number}: äö€`;
 const noteOf = (number) => ({ id: `note ${number}`, type: 'note', number, bytes: Uint8Array.of(number, 255) });
 
@@ -44,7 +48,12 @@ const drafts = defineRecipe({
     all: () => data.map.entries(linearizable),
   }),
 });
-const features = { maps: { config: true, visits: true }, presence: true, schedules: true, decorations: [drafts] };
+const features = {
+  maps: { config: true, visits: true, goods: true, pair: true, sessions: true, requests: true, cache: true },
+  presence: true,
+  schedules: true,
+  decorations: [drafts],
+};
 
 /** The member module of the replica in `shop`. */
 const seats = `import { applyWith, defineMember } from 'paxakos';
@@ -80,8 +89,8 @@ async function start(id) {
     storage: fsStorage({ directory: isRestoring ? `restored-${id}` : id, segmentBytes: 16_384 }),
     // Nodes a and b store snapshots while they run. Node c has at most an early one, unless it stops cleanly.
     ...(id !== 'c' && { snapshotEveryBytes: 2_048 }),
-    // The locks of a and b expire soon after a restart, and those of c stay.
-    locks: { durationMs: id === 'c' ? 3_600_000 : 1_000 },
+    // The locks of c stay after a restart.
+    locks: id === 'c' ? { durationMs: 3_600_000 } : shortLocks,
     ...features,
     ...(isRestoring && id !== 'a' && { starting: { as: 'founder', snapshot: await readFile('backup') } }),
   });
@@ -155,6 +164,60 @@ async function planJobs(node, part) {
   }
 }
 
+/** Starts a job that ignores its signal, and so still runs at a backup, a stop or a kill. Resolves to the token of that run. */
+async function startEndlessJob({ schedules }, part) {
+  const kind = `export ${part}`;
+  await schedules.plan(kind, 'all', { data: { part } });
+  const { token } = await new Promise((started, failed) => {
+    const handler = (run) => new Promise(() => started(run));
+    schedules.handle(kind, handler, { durationMs: 3_000, graceMs: 10 }).catch(failed);
+  });
+  return token;
+}
+
+/** Fills several pages of 4 KiB, which a snapshot stores as bytes. A transaction reads a range, and deletes its keys. */
+async function fillPages({ maps }, part) {
+  const set = (at) => maps.goods.set(`${part}/${at}/é€😀`, [at, textOf(at)], at % 5 === 0 ? { ttlMs: 86_400_000 } : {});
+  await Promise.all(Array.from({ length: 250 }, (_, at) => set(at)));
+  await maps.goods.set(`${part}/longer than a page`, 'é'.repeat(5_000));
+  await maps.transaction(({ goods }) => {
+    for (const { key } of goods.entries({ prefix: `${part}/1`, reverse: true, limit: 30 })) goods.delete(key);
+  });
+}
+
+/** Returns the three stores, set up as their libraries do it. Those are left out, because their versions change. */
+function storesOf({ maps }) {
+  const patient = { timeoutMs: 60_000 };
+  const sessions = sessionStore(maps.sessions, patient);
+  const limiters = [{}, { prefix: 'login' }].map((options) =>
+    rateLimitStore(maps.requests, { ...options, ...patient }),
+  );
+  for (const limiter of limiters) limiter.init({ windowMs: 3_650 * 86_400_000, limit: 5 });
+  const caches = ['prices', undefined].map((namespace) => Object.assign(keyvStore(maps.cache, patient), { namespace }));
+  const [getSession, setSession] = [sessions.get, sessions.set].map((call) => promisify(call.bind(sessions)));
+  return { getSession, setSession, limiters, caches };
+}
+
+const visitorsOf = (part) => [`visitor ${part}`, `visitor ${part} `.padEnd(600, 'é')];
+const sessionOf = (user) => ({ user, cookie: { originalMaxAge: 3_600_000, expires: '2200-01-01T00:00:00.000Z' } });
+const cacheKeyOf = ({ namespace }, key) => (namespace === undefined ? key : `${namespace}:${key}`);
+
+/** Uses each store with a short key, and with one that it must shorten. Resolves to the ends of the limiters' windows. */
+async function fillStores(node, part) {
+  const { setSession, limiters, caches } = storesOf(node);
+  const resetTimes = [];
+  for (const visitor of visitorsOf(part)) {
+    await setSession(visitor, sessionOf(visitor));
+    for (const limiter of limiters) {
+      await limiter.increment(visitor);
+      resetTimes.push(Number((await limiter.increment(visitor)).resetTime));
+    }
+    for (const cache of caches)
+      await cache.set(cacheKeyOf(cache, visitor), `{"value":${part}}`, cache.namespace && 50_000 * 86_400_000);
+  }
+  return resetTimes;
+}
+
 /** Adds ten notes, the last one with a ticket, and uses all features. Resolves to what a reader must find. */
 async function writePart(node, part) {
   const last = part * 10 + 10;
@@ -167,9 +230,11 @@ async function writePart(node, part) {
 /** Resolves to the data of all features. Whether a schedule is overdue depends on the day of the test. */
 async function contentsOf({ drafts, maps, schedules }) {
   const statuses = await schedules.list();
-  const { keysMax, bytesMax } = await maps.getLimits();
+  const limited = [maps, maps.pair, maps.sessions, maps.requests, maps.cache];
+  const limits = await Promise.all(limited.map((each) => each.getLimits()));
   return {
-    limits: { keysMax, bytesMax },
+    limits: limits.map(({ keysMax, bytesMax }) => ({ keysMax, bytesMax })),
+    goods: await maps.goods.entries(linearizable),
     keys: await maps.config.entries(linearizable),
     counters: await maps.visits.entries(linearizable),
     drafts: await drafts.all(),
@@ -179,7 +244,7 @@ async function contentsOf({ drafts, maps, schedules }) {
   };
 }
 
-/** Uses maps, a recipe, schedules, jobs and a lock, on a node or a replica. Resolves to what a reader must find. */
+/** Uses maps, stores, a recipe, schedules, jobs and a lock, on a node or a replica. Resolves to what a reader must find. */
 async function useFeatures(node, part) {
   const { config } = node.maps;
   await config.set(`deleted ${part}`, 0);
@@ -193,6 +258,10 @@ async function useFeatures(node, part) {
   await node.maps.setLimits({ keysMax: 200_000 + part });
   await node.maps.visits.increment('deleted/1');
   await node.maps.visits.delete({ prefix: 'deleted/' });
+  await node.maps.setLimits({ map: 'pair', keysMax: 2, bytesMax: 1_000 + part });
+  for (const key of ['left', 'right']) await node.maps.pair.set(key, part);
+  await fillPages(node, part);
+  const resetTimes = await fillStores(node, part);
   const runToken = await runOnce(node, `schedule ${part}`);
   for (const name of [`paused ${part}`, `resumed ${part}`, `removed ${part}`]) {
     await runOnce(node, name);
@@ -205,7 +274,8 @@ async function useFeatures(node, part) {
   await planJobs(node, part);
   await node.drafts.write(`draft ${part}`, 'é');
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
-  return { token, runToken, contents: await contentsOf(node) };
+  const jobToken = await startEndlessJob(node, part);
+  return { token, runToken, jobToken, resetTimes, contents: await contentsOf(node) };
 }
 
 async function write([a, b, c], [replica, shop, hall]) {
@@ -226,6 +296,12 @@ async function write([a, b, c], [replica, shop, hall]) {
   const tickets = await hall.schedules.jobs('ticket');
   const facts = { mode, clusterId: a.clusterId, held, present, parts: [early, late], machine, tickets };
   await writeFile('facts.json', JSON.stringify(facts));
+  for (const [node, kind] of [
+    [a, 'export 0'],
+    [b, 'export 1'],
+    [replica, 'export 0'],
+  ])
+    assertLike(await node.schedules.job(kind, 'all'), { state: 'running', attempt: 1 });
   if (mode === 'kill') process.kill(process.pid, 'SIGKILL');
 }
 
@@ -252,6 +328,38 @@ async function checkJobs(node) {
   }
 }
 
+/** The job that was running gets its second attempt. */
+async function checkEndlessJob(node, part, { jobToken }) {
+  const kind = `export ${part}`;
+  const runs = [];
+  const isGone = async () => (await node.schedules.job(kind, 'all')) === undefined;
+  await handleUntil(node, kind, (run) => runs.push(run), isGone);
+  assertLike(runs, [{ key: 'all', data: { part }, attempt: 2 }]);
+  assert.ok(runs[0].token > jobToken, 'the tokens of a job keep rising');
+}
+
+async function checkStores(node, part, { resetTimes }) {
+  const { getSession, limiters, caches } = storesOf(node);
+  const ends = resetTimes.values();
+  for (const visitor of visitorsOf(part)) {
+    assertLike(await getSession(visitor), sessionOf(visitor));
+    for (const limiter of limiters) {
+      const [end, { totalHits, resetTime }] = [ends.next().value, await limiter.increment(visitor)];
+      // A window lasts ten years at most.
+      if (Date.now() < end) assert.deepEqual([totalHits, Number(resetTime)], [3, end]);
+      else assert.equal(totalHits, 1);
+    }
+    for (const cache of caches) assert.equal(await cache.get(cacheKeyOf(cache, visitor)), `{"value":${part}}`);
+  }
+}
+
+/** Goes on with the features that `contentsOf` cannot show. */
+async function checkPart(node, part, facts) {
+  await assert.rejects(node.maps.pair.set('third', 0), { code: 'PAXAKOS_MAP_FULL', map: 'pair' });
+  await checkStores(node, part, facts);
+  await checkEndlessJob(node, part, facts);
+}
+
 async function checkShops(shop, hall, { tickets }) {
   assert.deepEqual([await shop.query('free'), await book(shop, 1)], [40, 39]);
   assert.equal(await shop.maps.visits.increment('together'), 4);
@@ -259,11 +367,12 @@ async function checkShops(shop, hall, { tickets }) {
   assert.deepEqual([await hall.query('free'), await book(hall, 1)], [30, 28], 'version 2 stays in force');
 }
 
-async function checkReplica(replica, { contents, runToken, token }) {
+async function checkReplica(replica, { contents, runToken, token, ...facts }) {
   assertLike(await contentsOf(replica), contents);
   assert.ok((await replica.locks.take('lock 0')).token > token, 'the tokens of a replica keep rising');
   assert.ok((await runOnce(replica, 'paused 0')) > runToken, 'the tokens of its runs keep rising');
   await checkJobs(replica);
+  await checkPart(replica, 0, facts);
 }
 
 async function check(nodes, [replica, shop, hall]) {
@@ -297,6 +406,7 @@ async function check(nodes, [replica, shop, hall]) {
   assert.equal(await nodes[1].maps.visits.increment('all'), last + 1, 'a counter goes on');
   assert.ok((await runOnce(nodes[2], 'schedule 0')) > parts[0].runToken, 'the tokens of runs keep rising');
   await checkJobs(nodes[1]);
+  for (const [part, recorded] of parts.entries()) await checkPart(nodes[part], part, recorded);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
   if (shop !== undefined) await checkShops(shop, hall, facts);
   console.log('all data is there');
@@ -311,7 +421,7 @@ async function startReplicas() {
     await first.stop();
   }
   return [
-    await startReplica({ ...features, storage: 'machine', locks: { durationMs: 1_000 } }),
+    await startReplica({ ...features, storage: 'machine', locks: shortLocks }),
     await startShop('shop', 'seats.mjs'),
     await startShop('hall', 'hall.mjs'),
   ];

@@ -13,7 +13,8 @@ import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-dir-'));
-const releases = releasesWith('packages.tar.br');
+const beforeVersion8 = ['e08190f3', 'a4d013c6', '9238eb6e', '9ab94b9a', '3ff7b0b6'];
+const releases = releasesWith('packages.tar.br').filter(({ name }) => beforeVersion8.includes(name));
 const [present, former] = ['present', '3ff7b0b6'].map((name) => join(scratch, name));
 const cli = (folder) => join(folder, 'node_modules/paxakos/bin/paxakos.js');
 
@@ -202,7 +203,7 @@ const count = async (t, folder, ...args) =>
 const filesOf = (directory) =>
   readdirSync(directory).map((name) => [name, readFileSync(join(directory, name)).subarray(0, 4_096)]);
 
-test.serial('H115: each release refuses a directory of version 8, and founds nothing there', async (t) => {
+test.serial('H115: each release up to 0.5 refuses a directory of version 8, and founds nothing there', async (t) => {
   const [young, old, restored, backup] = ['young', 'old', 'restored', 'a.backup'].map((name) => join(scratch, name));
   await count(t, present, young, '0', backup);
   await count(t, present, old, '20');

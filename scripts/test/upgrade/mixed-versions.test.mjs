@@ -27,6 +27,7 @@ const traits = {
   '9238eb6e': { formatMax: 3, env: withSchedules },
   '9ab94b9a': { formatMax: 4, env: withSchedules },
   '3ff7b0b6': { formatMax: 7, env: withSchedules },
+  aac1d530: { formatMax: 8, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,
