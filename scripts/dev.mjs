@@ -156,16 +156,15 @@ async function watch([name, ...args]) {
   return run(turboPath(), ['watch', 'test', `--filter={./${relative(root, folder)}}`, '--', ...args]);
 }
 
-/** Makes the tests accept the current public API and the current sizes of the packages, unless the API breaks that of a release. */
+/** Makes the tests accept the current public API, unless it breaks that of a release. */
 async function accept() {
-  const broken = await unit(['scripts', 'test/upgrade/released-api.test.mjs', '--match=release *']);
+  const broken =
+    (await unit(['scripts', 'test/released-api.test.mjs'])) ||
+    (await unit(['scripts', 'test/upgrade/older-apis.test.mjs', '--match=release *']));
   if (broken !== 0) return broken;
   updateRootManifest();
   process.env.PAXAKOS_ACCEPT = 'true';
-  return (
-    (await unit(['scripts', 'test/faults/api-reports.test.mjs'])) ||
-    unit(['scripts', 'test/faults/packed.test.mjs', '--match=size-*'])
-  );
+  return unit(['scripts', 'test/api-reports.test.mjs']);
 }
 
 /** oxlint and knip follow imports into the compiled packages. */

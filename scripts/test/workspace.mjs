@@ -5,9 +5,6 @@ import { environment, publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const publicPackages = publicPackagesOf(root);
 
-/** True during `npm run accept`. The tests then store the current API and sizes as the new reference. */
-export const isAccepting = process.env.PAXAKOS_ACCEPT === 'true';
-
 /** Runs a program without input. Resolves to `{ code, output }`; `output` holds stdout and stderr. */
 export function run(command, args, { cwd = root, env = {}, timeout } = {}) {
   return new Promise((done, fail) => {

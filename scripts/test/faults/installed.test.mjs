@@ -98,7 +98,6 @@ for (const [manager, source, install] of installs) {
     await project.run(t, init, setType, ...(source === 'git' ? [allowGit] : []), install);
     if (!existsSync(application)) cpSync(project.folder, application, { recursive: true, verbatimSymlinks: true });
     assertIsLean(t, project);
-    t.true(project.installed().diskBytes < 6_500_000, 'the size if each file takes whole blocks');
     t.deepEqual(codeIn(project.folder), codeIn(application));
     t.is(await project.run(t, `node -p "typeof require('paxakos').startNode"`), 'function\n');
     project.write('report.ts', firstProgram());

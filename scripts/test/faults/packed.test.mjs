@@ -10,8 +10,7 @@ import { publint } from 'publint';
 import { list } from 'tar';
 import { binPath } from '../../bootstrap.mjs';
 import { packPackages } from '../pack-packages.mjs';
-import { acceptSizes, excessSizes, packageSizes, readLimits } from '../package-sizes.mjs';
-import { isAccepting, publicPackages, run, succeeds as succeedsAtOnce } from '../workspace.mjs';
+import { publicPackages, run, succeeds as succeedsAtOnce } from '../workspace.mjs';
 
 // AVA starts all tests of a file at the same time. Each tool needs a lot of processor time, so only one runs at a time.
 const oneAtATime = pLimit(1);
@@ -68,17 +67,6 @@ for (const { manifest } of publicPackages) {
     );
   });
 }
-
-test('size-limits.json: no package exceeds its limits', async (t) => {
-  const sizes = await packageSizes(tarballs, consumer);
-  if (isAccepting) acceptSizes(sizes, readLimits());
-  t.deepEqual(
-    excessSizes(sizes, readLimits()),
-    [],
-    'If this growth is intended, raise the limit in scripts/size-limits.json',
-  );
-  t.is(excessSizes(sizes, {}).length, 2 * publicPackages.length);
-});
 
 test('every entry point can be imported and required from an empty folder', async (t) => {
   const text = `

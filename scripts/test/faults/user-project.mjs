@@ -1,7 +1,7 @@
 // A project of a user, outside the checkout. It runs the commands of the main README, without the tools and the settings of this clone.
 import { execFileSync } from 'node:child_process';
 import { cpSync, lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { binPath, extraCertificates, root } from '../../bootstrap.mjs';
 import { repositoryPaths } from '../../tidy/files.mjs';
@@ -88,11 +88,9 @@ export class UserProject {
     writeFileSync(join(this.folder, name), text);
   }
 
-  /** Returns the files in `node_modules`, and the bytes that they take on a disk with blocks of 4 KiB. */
+  /** Returns the files in `node_modules`, and the sum of their bytes. */
   installed() {
     const files = filesIn(join(this.folder, 'node_modules'));
-    const blocks = files.reduce((sum, path) => sum + Math.ceil(lstatSync(path).size / 4_096), 0);
-    const bytes = files.reduce((sum, path) => sum + lstatSync(path).size, 0);
-    return { files, bytes, diskBytes: 4_096 * (blocks + new Set(files.map(dirname)).size) };
+    return { files, bytes: files.reduce((sum, path) => sum + lstatSync(path).size, 0) };
   }
 }

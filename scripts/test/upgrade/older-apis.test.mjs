@@ -1,23 +1,19 @@
-// Goal: the working tree keeps the API of each release. Method: compare its declarations with the records in `tests/releases`. Small pairs
-// of declarations show that the comparison refuses breaks, and accepts additions.
+// Goal: the working tree keeps the API of each older release. Method: compare its declarations with the records in `tests/releases`. Small
+// pairs of declarations show that the comparison refuses breaks, and accepts additions.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
 import { apiBreaks, apiOf } from '../../releases/api-breaks.mjs';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
-import { publicPackages } from '../workspace.mjs';
+import { latestRelease, releasesWith } from '../../releases/releases.mjs';
+import { assertKeepsApi } from '../released-api.mjs';
 import { additions, breaks } from './api-changes.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-compatibility-'));
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 
-for (const { name, path } of releasesWith('packages.tar.br'))
-  test(`release ${name}: no part of its API is removed or narrowed`, (t) => {
-    const released = apiOf(installRelease(path, join(scratch, name)));
-    t.true(released.modules.has('paxakos'));
-    t.deepEqual(apiBreaks(released, apiOf(publicPackages)), [], 'Add and deprecate instead: see docs/compatibility.md');
-  });
+for (const { name, path } of releasesWith('packages.tar.br').filter((each) => each.name !== latestRelease))
+  test(`release ${name}: no part of its API is removed or narrowed`, (t) => assertKeepsApi(t, path));
 
 const changes = [...Object.entries(breaks), ...Object.entries(additions)];
 writeFileSync(join(scratch, 'moved.d.ts'), 'export class A { #private; a: 1 }');

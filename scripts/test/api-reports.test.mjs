@@ -3,11 +3,12 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { root } from '../../bootstrap.mjs';
-import { apiReports } from '../api-reports.mjs';
-import { isAccepting } from '../workspace.mjs';
+import { root } from '../bootstrap.mjs';
+import { apiReports } from './api-reports.mjs';
 
 const folder = join(root, 'docs/api');
+/** True during `npm run accept`. */
+const isAccepting = process.env.PAXAKOS_ACCEPT === 'true';
 
 function acceptReports(reports) {
   rmSync(folder, { recursive: true, force: true });
