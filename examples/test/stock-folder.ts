@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { freePort } from '@paxakos/servers';
+import { until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 
 const root = new URL('../../../', import.meta.url);
 const sample = fileURLToPath(new URL('../src/stock.js', import.meta.url));
 const modules = fileURLToPath(new URL('../../node_modules', import.meta.url));
-const livenessMs = 60_000;
 
 /** A command in a Markdown page. It is a line for a shell, or for the prompt of a node. */
 export interface PageCommand {
@@ -80,15 +80,12 @@ export class StockNode {
 
   /** Waits for the next prompt. Resolves to the text between the position `from` and the prompt. */
   async #prompt(from: number): Promise<string> {
-    const until = performance.now() + livenessMs;
-    for (;;) {
-      const end = this.#printed.indexOf(`${this.#id}> `, from);
-      if (end >= 0) return this.#printed.slice(from, end);
-      const hasEnded = this.#child.exitCode !== null || this.#child.signalCode !== null;
-      if (hasEnded || performance.now() > until)
-        throw new Error(`node ${this.#id} has shown no prompt, only: ${this.#printed.slice(from)}`);
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
+    const endOf = (): number => this.#printed.indexOf(`${this.#id}> `, from);
+    const hasEnded = (): boolean => this.#child.exitCode !== null || this.#child.signalCode !== null;
+    const problem = (): string => `node ${this.#id} has shown no prompt, only: ${this.#printed.slice(from)}`;
+    await until(problem, () => endOf() >= 0 || hasEnded());
+    if (endOf() < 0) throw new Error(problem());
+    return this.#printed.slice(from, endOf());
   }
 
   /** Types a line at the prompt. Resolves to the printed text; rejects if the line throws. */
@@ -109,14 +106,15 @@ export class StockNode {
 
   /** Waits until an append at the node succeeds. */
   async appends(): Promise<void> {
-    const until = performance.now() + livenessMs;
-    for (;;) {
-      try {
-        return void (await this.putApples(0));
-      } catch (error) {
-        if (performance.now() > until) throw error;
-      }
-    }
+    let last: unknown;
+    const hasFailed = (error: unknown): boolean => {
+      last = error;
+      return false;
+    };
+    await until(
+      () => `an append after ${String(last)}`,
+      () => this.putApples(0).then(() => true, hasFailed),
+    );
   }
 
   /** Waits until the node votes. */
@@ -126,22 +124,22 @@ export class StockNode {
 
   /** Waits until an expression has this value. */
   async reaches(expression: string, value: string): Promise<void> {
-    const until = performance.now() + livenessMs;
-    for (let seen = await this.type(expression); !seen.includes(`'${value}'`); seen = await this.type(expression)) {
-      if (performance.now() > until)
-        throw new Error(`${expression} of node ${this.#id} is not ${value} after ${livenessMs} ms: ${seen}`);
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+    let seen = '';
+    await until(
+      () => `${expression} of node ${this.#id} is ${value} instead of ${seen}`,
+      async () => {
+        seen = await this.type(expression);
+        return seen.includes(`'${value}'`);
+      },
+    );
   }
 
   /** Waits until the node has applied this round. */
   async applies(round: number): Promise<void> {
-    const until = performance.now() + livenessMs;
-    while (!(Number(/^\d+$/m.exec(await this.type('node.round'))?.[0]) >= round)) {
-      if (performance.now() > until)
-        throw new Error(`node ${this.#id} has not applied round ${round} within ${livenessMs} ms`);
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+    await until(
+      `node ${this.#id} applies round ${round}`,
+      async () => Number(/^\d+$/m.exec(await this.type('node.round'))?.[0]) >= round,
+    );
   }
 
   /** Ends the process as Ctrl-D does. Resolves to its exit code. */

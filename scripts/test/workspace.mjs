@@ -1,24 +1,23 @@
 // Functions that several tests share. They list the public packages, and run tools.
 import { spawn } from 'node:child_process';
-import { withoutSlowness } from '@paxakos/testing';
+import { once } from 'node:events';
+import { inTime, withoutSlowness } from '@paxakos/testing';
 import { environment, publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const publicPackages = publicPackagesOf(root);
 
-/** Runs a program without input. Resolves to `{ code, output }`; `output` holds stdout and stderr. */
-export function run(command, args, { cwd = root, env = {}, timeout } = {}) {
-  return new Promise((done, fail) => {
-    const child = spawn(command, args, {
-      cwd,
-      timeout,
-      env: { ...environment(), NO_COLOR: '1', ...env },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
-    child.on('error', fail);
-    child.on('close', (code) => done({ code, output }));
+/** Runs a program without input. Resolves to `{ code, output }`; `output` holds stdout and stderr. `limitMs` is that of `inTime`. */
+export async function run(command, args, { cwd = root, env = {}, limitMs = Number.POSITIVE_INFINITY } = {}) {
+  const child = spawn(command, args, {
+    cwd,
+    env: { ...environment(), NO_COLOR: '1', ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
+  const what = () => `${output}\nthe end of ${[command, ...args].join(' ')}`;
+  const [code] = await inTime(what, once(child, 'close'), limitMs).finally(() => child.kill('SIGKILL'));
+  return { code, output };
 }
 
 /** Runs a program and returns its output, without warnings of a slow machine. Fails the test if the exit code is not 0. */

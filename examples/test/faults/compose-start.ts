@@ -1,6 +1,5 @@
 // A program of the deployment test. It plays `docker compose up --wait`, and prints a report as JSON.
-import { setTimeout as sleep } from 'node:timers/promises';
-import { livenessMs } from '@paxakos/testing';
+import { until } from '@paxakos/testing';
 import { healthCheck, services } from './deploy-files.ts';
 import { PodSet } from './pod-set.ts';
 
@@ -12,12 +11,15 @@ const containers = new PodSet(process.argv[2] ?? '', changed);
 const names = services.map(({ hostName }) => hostName);
 for (const name of names) await containers.start(name);
 for (const name of names) containers.publish(name);
-const limit = performance.now() + livenessMs;
 for (const name of names)
-  while ((await containers.exec(name, healthCheck).catch(() => undefined)) === undefined) {
-    if (performance.now() > limit) throw new Error(`${name} is not healthy: ${containers.errors}`);
-    await sleep(500);
-  }
+  await until(
+    () => `${containers.errors}\nthe health of ${name}`,
+    () =>
+      containers.exec(name, healthCheck).then(
+        () => true,
+        () => false,
+      ),
+  );
 const { members } = JSON.parse(await containers.exec(names[0] ?? '', ['paxakos', 'members', 'list', '--json'])) as {
   members: { id: string }[];
 };

@@ -1,8 +1,6 @@
 // Goal: the samples in the READMEs of the decorations do what the READMEs say. Method: run each sample as a separate program.
-import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-import { withoutSlowness } from '@paxakos/testing';
+import { execute, withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
 
@@ -11,7 +9,7 @@ fewAtOnce(2);
 /** Runs a sample and returns what it prints. */
 async function run(name: string): Promise<string> {
   const path = fileURLToPath(new URL(`../../src/${name}.js`, import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, [path], { timeout: 60_000 });
+  const { stdout } = await execute(process.execPath, [path]);
   return stdout;
 }
 
@@ -99,9 +97,7 @@ test('leadership sample: the leader hands its leadership to the chosen node', as
 });
 
 test('logging sample: logs the discarded state', async (t) => {
-  const { stderr } = await promisify(execFile)(process.execPath, [
-    fileURLToPath(new URL('../../src/logging.js', import.meta.url)),
-  ]);
+  const { stderr } = await execute(process.execPath, [fileURLToPath(new URL('../../src/logging.js', import.meta.url))]);
   t.regex(withoutSlowness(stderr), /^paxakos error \[a\] this node has discarded its state after round 0: a drill/);
 });
 

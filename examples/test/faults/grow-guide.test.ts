@@ -1,6 +1,8 @@
 // Goal: the guide grows one machine of replicas to three, with its data and rising tokens. Method: run its commands in one shell.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { inTime } from '@paxakos/testing';
 import test from 'ava';
 import { commandsOf } from '../stock-folder.ts';
 import { UserFolder } from './user-folder.ts';
@@ -49,7 +51,7 @@ test('grow guide: three machines keep the data and the tokens of one, survive it
   });
   let output = '';
   for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (text) => (output += text));
-  const [code] = await once(shell, 'exit', { signal: AbortSignal.timeout(300_000) }).catch(() => ['no end']);
+  const [code] = await inTime(() => `${output}\nthe end of the commands`, once(shell, 'exit'), 300_000);
   t.is(code, 0, output);
   const visits = [...output.matchAll(/^visit (\d+), exported with token (\d+)$/gm)];
   t.deepEqual(

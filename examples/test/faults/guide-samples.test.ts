@@ -1,5 +1,5 @@
 // Goal: the programs and commands of the README and of the guides do what these pages say. Method: run them in the folder of a user.
-import { until } from '@paxakos/testing';
+import { until, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { commandsOf } from '../stock-folder.ts';
 import { fewAtOnce } from './few-at-once.ts';
@@ -33,6 +33,8 @@ test('lock sample: the others go on with greater tokens while a holder is paused
 
 test('client sample: a client keeps its lock while its member stops', async (t) => {
   const folder = await folderWith(t, 'machines', 'worker-client');
+  // A starved machine cannot extend a lock of 10 s in time.
+  folder.edit('worker-client.js', (text) => text.replace('stopOnSignals', `locks: { durationMs: ${livenessMs} }, $&`));
   const machines = new Map(['a', 'b', 'c'].map((id) => [id, folder.start('machines', id)]));
   for (const machine of machines.values()) await machine.prints(/is ready/);
   const worker = folder.start('worker-client');

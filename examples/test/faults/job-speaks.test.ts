@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, livenessMs, until, withoutSlowness } from '@paxakos/testing';
+import { dataFolder, Starvation, until, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import type { Health } from 'paxakos';
 import { fewAtOnce } from './few-at-once.ts';
@@ -116,14 +116,16 @@ test('job sample: warns if the variable for its storage is not set', async (t) =
 test.serial(
   'job sample: starts that are seconds apart, a rolling restart and a clean stop print nothing',
   async (t) => {
-    const load = await jobs(t);
+    const [load, starvation] = [await jobs(t), new Starvation(t)];
     const ids = ['a', 'b', 'c'];
     const nodes = await Promise.all(ids.map((id) => load(id)));
     const all = [...nodes];
     const untilHealthy = async () => {
       for (const node of nodes)
-        for (const end = performance.now() + livenessMs; !(await node.health()).isHealthy; await sleep(50))
-          if (performance.now() > end) throw new Error(`a node does not become healthy: ${node.err}`);
+        await until(
+          () => `${node.err}\nthe health of a node`,
+          async () => (await node.health()).isHealthy,
+        );
     };
     await Promise.all(nodes.map((node, at) => sleep(at * 2_000).then(() => node.start())));
     await until('the job', () => nodes.some(({ out }) => out !== ''));
@@ -137,6 +139,6 @@ test.serial(
     }
     await untilHealthy();
     t.deepEqual(await Promise.all(nodes.map((node) => node.stop())), [0, 0, 0]);
-    t.is(all.map(({ err }) => err).join(''), '');
+    t.is(starvation.unexcusedLog(all.map(({ err }) => err).join('')), '');
   },
 );

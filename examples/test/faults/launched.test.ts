@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, livenessMs, until } from '@paxakos/testing';
+import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
 
@@ -22,9 +22,10 @@ function launch(t: ExecutionContext, example: string) {
   createInterface(child.stdout).on('line', (line) => lines.push(line));
   const matches = (pattern: RegExp) => lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
   const printed = async (pattern: RegExp, count = 1) => {
-    await until(`${count} of ${pattern}`, () => matches(pattern).length >= count).catch((error: Error) => {
-      throw new Error([error.message, ...lines].join(' | '));
-    });
+    await until(
+      () => [...lines, `${count} of ${pattern}`].join(' | '),
+      () => matches(pattern).length >= count,
+    );
     return matches(pattern);
   };
   const url = async (id: string) => (await printed(new RegExp(`^\\[${id}\\] listens at (.*)`)))[0];
@@ -33,11 +34,13 @@ function launch(t: ExecutionContext, example: string) {
 
 /** Repeats a request while the cluster has no majority, as at its start. */
 async function request(url: string, init: RequestInit = {}) {
-  for (const limit = performance.now() + livenessMs; ; ) {
+  let answer = { status: 503, body: {} as Record<string, unknown> };
+  await until(`another answer than 503 from ${url}`, async () => {
     const response = await fetch(url, init);
-    const body = (await response.json()) as Record<string, unknown>;
-    if (response.status !== 503 || performance.now() > limit) return { status: response.status, body };
-  }
+    answer = { status: response.status, body: (await response.json()) as Record<string, unknown> };
+    return answer.status !== 503;
+  });
+  return answer;
 }
 
 test('chat example: everybody has the same history, also a node that was killed', async (t) => {

@@ -1,6 +1,6 @@
 // A program of the Kubernetes test. It plays the StatefulSet controller, the probes and the Service, and prints a report as JSON.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { livenessMs } from '@paxakos/testing';
+import { livenessMs, until } from '@paxakos/testing';
 import { pods as containers, probes } from './deploy-files.ts';
 import { PodSet, secret } from './pod-set.ts';
 
@@ -32,13 +32,11 @@ async function answerOf(name: string, path: string, init: RequestInit = {}): Pro
 const statusOf = async (name: string, path: string): Promise<number> => (await answerOf(name, path))[0];
 const headers = { authorization: `Bearer ${secret}` };
 
-async function untilStatus(name: string, path: string, status: number): Promise<void> {
-  const limit = performance.now() + livenessMs;
-  while ((await statusOf(name, path)) !== status) {
-    if (performance.now() > limit) throw new Error(`${name} does not answer ${path} with ${status}: ${pods.errors}`);
-    await sleep(50);
-  }
-}
+const untilStatus = (name: string, path: string, status: number): Promise<void> =>
+  until(
+    () => `${pods.errors}\n${name} answers ${path} with ${status}`,
+    async () => (await statusOf(name, path)) === status,
+  );
 
 async function order(name: string): Promise<void> {
   const path = `/${++orders}`;

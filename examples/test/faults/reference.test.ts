@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import test from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
-import { UserFolder } from './user-folder.ts';
+import { UserFolder, withPatientStores } from './user-folder.ts';
 
 fewAtOnce(3);
 
@@ -40,7 +40,7 @@ for (const page of readdirSync(pages).filter((name) => name !== 'limits.md'))
       if (file !== undefined) folder.write(file, block);
       else {
         for (const line of block.match(/^import .*/gm) ?? []) imports.add(line);
-        const code = checked(block.replace(/^import .*/gm, ''));
+        const code = checked(withPatientStores(block).replace(/^import .*/gm, ''));
         // The first example declares the replica. Each later one has its own variables.
         steps.push(steps.length === 0 ? code : `{\n${code}}`);
       }

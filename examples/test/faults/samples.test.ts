@@ -1,8 +1,8 @@
 // Goal: the samples in the READMEs do what the READMEs say. Method: run each sample as a separate program.
-import { execFile } from 'node:child_process';
+
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { natsServer, redisServer } from '@paxakos/servers';
+import { execute } from '@paxakos/testing';
 import test from 'ava';
 import { transportFromUrl } from '../../src/udp-transport.ts';
 import { fewAtOnce } from './few-at-once.ts';
@@ -11,10 +11,7 @@ fewAtOnce(2);
 
 const run = async (name: string, env: Readonly<Record<string, string>> = {}): Promise<string[]> => {
   const path = fileURLToPath(new URL(`../../src/${name}.js`, import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, [path], {
-    env: { ...process.env, ...env },
-    timeout: 60_000,
-  });
+  const { stdout } = await execute(process.execPath, [path], { env: { ...process.env, ...env } });
   return stdout.trim().split('\n');
 };
 

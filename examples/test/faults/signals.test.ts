@@ -1,8 +1,8 @@
 // Goal: with `stopOnSignals`, a signal at any moment stops the node and ends the process cleanly. Method: real processes and real signals.
 // If `unshare` is permitted, each process is PID 1, so the kernel ignores every signal that the process does not handle.
-import { execFile, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, livenessMs, skipUnless, withoutSlowness } from '@paxakos/testing';
+import { dataFolder, execute, skipUnless, withoutSlowness, withoutWaits } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
 
@@ -13,20 +13,15 @@ const draining = fileURLToPath(new URL('./draining-program.js', import.meta.url)
 const unshare = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
 const launcher = spawnSync('unshare', [...unshare, 'true']).status === 0 ? ['unshare', ...unshare] : [];
 
-/** The other members never start. A process that is slow to reach its signal lives long enough to say so. */
-const withoutAbsentPeers = (text: string): string => text.replace(/^paxakos warn \[a\] .*cannot be reached.*\n/gm, '');
-
-function run(t: ExecutionContext, moment: string, signal: string, program = signalled): Promise<object> {
+async function run(t: ExecutionContext, moment: string, signal: string, program = signalled): Promise<object> {
   const [command, ...args] = [...launcher, process.execPath, program, moment, signal, dataFolder(t)];
-  return new Promise((resolve) => {
-    execFile(command, args, { timeout: livenessMs, killSignal: 'SIGKILL' }, (error, stdout, stderr) =>
-      resolve({
-        code: error === null ? 0 : error.code,
-        stdout,
-        error: withoutAbsentPeers(withoutSlowness(stderr)).split('\n')[0],
-      }),
-    );
-  });
+  const { code, stdout, stderr } = await execute(command, args).then(
+    (output) => ({ code: 0, ...output }),
+    (error: Error & { code?: number; stdout: string; stderr: string }) =>
+      error.code === undefined ? Promise.reject(error) : error,
+  );
+  // The other members never start. A process that is slow to reach its signal lives long enough to say so.
+  return { code, stdout, error: withoutWaits(withoutSlowness(stderr)).split('\n')[0] };
 }
 
 skipUnless(

@@ -1,22 +1,12 @@
 // Goal: each store works under its real library in several processes, through a reload, a SIGKILL and a downtime.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
-import { livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { UserFolder } from './user-folder.ts';
+import { UserFolder, withPatientStores } from './user-folder.ts';
 
-/** Saves a sample with a time limit that no slow machine reaches. */
 async function folderWith(t: ExecutionContext, sample: string, edit = (text: string) => text): Promise<UserFolder> {
   const folder = await new UserFolder(t).save(`stores/${sample}`);
-  const text = readFileSync(join(folder.path, `${sample}.js`), 'utf8');
-  const patient = text.replace(
-    /(Store\(replica\.maps\.\w+)(?:, \{ (session) \})?\)/g,
-    `$1, { timeoutMs: ${livenessMs}, $2 })`,
-  );
-  folder.write(`${sample}.js`, edit(patient));
-  return folder;
+  return folder.edit(`${sample}.js`, (text) => edit(withPatientStores(text)));
 }
 
 async function serve(folder: UserFolder, sample: string) {

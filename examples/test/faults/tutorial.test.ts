@@ -2,8 +2,7 @@
 // compare the answers in its comments. The folder has the packages already, so the test skips each `npm` command.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { livenessMs } from '@paxakos/testing';
+import { livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import { pm2Home } from './pm2-daemon.ts';
 import { UserFolder } from './user-folder.ts';
@@ -30,7 +29,8 @@ test('tutorial: its service passes its test, runs under pm2, and returns from a 
     }
     // A reader takes longer to type the next command than the job takes to run.
     const history = line.replace('trigger', 'history');
-    if (history !== line) while (!(await folder.shell(history)).includes('succe')) await sleep(100);
+    if (history !== line)
+      await until('the end of the run', async () => (await folder.shell(history)).includes('succe'));
   }
   t.is(answers.length, 6);
   t.regex(outputs.get('node --test dist/shop.test.js') ?? '', /pass 1\n/);

@@ -1,15 +1,18 @@
-import { type ChildProcessWithoutNullStreams, execFile, spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, livenessMs, until } from '@paxakos/testing';
+import { dataFolder, execute, livenessMs, until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
 
 const modules = fileURLToPath(new URL('../../../node_modules', import.meta.url));
+
+/** Gives the stores of a sample a time limit that no slow machine reaches. */
+export const withPatientStores = (text: string): string =>
+  text.replace(/(Store\(replica\.maps\.\w+)(?:, \{ (session) \})?\)/g, `$1, { timeoutMs: ${livenessMs}, $2 })`);
 
 /** A sample that runs in a terminal of its own. It is killed at the end of the test. */
 export class Terminal {
@@ -75,6 +78,12 @@ export class UserFolder {
     writeFileSync(join(this.path, name), text);
   }
 
+  /** Changes the text of a saved file. */
+  edit(name: string, change: (text: string) => string): this {
+    this.write(name, change(readFileSync(join(this.path, name), 'utf8')));
+    return this;
+  }
+
   async withFreePorts(text: string): Promise<string> {
     let result = text;
     for (const port of new Set(text.match(/\b(3000|7[0-4]0\d)\b/g))) {
@@ -106,8 +115,8 @@ export class UserFolder {
 
   /** Runs a command of the manual, and resolves to its output. `npx` would only find the command, which takes longer than most of them. */
   async shell(line: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
-    const options = { cwd: this.path, env: { ...this.env, ...env }, timeout: 2 * livenessMs };
+    const options = { cwd: this.path, env: { ...this.env, ...env } };
     const patient = line.replace(/^npx paxakos (status|schedules|locks) .*/, `$& --timeout ${livenessMs}ms`);
-    return (await promisify(execFile)('sh', ['-ec', patient.replace(/^npx /, '')], options)).stdout;
+    return (await execute('sh', ['-ec', patient.replace(/^npx /, '')], options, 2 * livenessMs)).stdout;
   }
 }

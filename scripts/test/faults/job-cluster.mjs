@@ -5,15 +5,11 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
-import { until, withoutSlowness } from '@paxakos/testing';
+import { until, withoutSlowness, withoutWaits } from '@paxakos/testing';
 import { root } from '../../bootstrap.mjs';
 
-const livenessMs = 60_000;
 const ids = ['a', 'b', 'c'];
-/** On a slow machine, a process waits for long enough to say so. */
-const patience = /^paxakos warn .*(founders|is starting the member|completes no call|serves this client again)/;
 
 /** Returns the source of the first program, which is also valid JavaScript. */
 export const firstProgram = () => readFileSync(join(root, 'examples/src/report.ts'), 'utf8');
@@ -38,18 +34,17 @@ export async function runJob(cwd, [command, ...args], { hasIds = false, expected
     child.stdout.on('data', (text) => (output += text));
     createInterface(child.stderr).on('line', (line) => {
       if (expected?.test(line)) warned.add(id);
-      else if (!patience.test(line)) errors += withoutSlowness(`${line}\n`);
+      else errors += withoutWaits(withoutSlowness(`${line}\n`));
     });
     return { child, closed: once(child, 'close') };
   });
   /** Resolves to the next node that writes the report. */
   async function nextWriter() {
     const from = output.length;
-    for (const end = performance.now() + livenessMs; errors === '' && performance.now() < end; await sleep(20)) {
-      const writer = nodes.find(({ child }) => output.includes(`process ${child.pid} writes the report`, from));
-      if (writer !== undefined) return writer;
-    }
-    throw new Error(`no node has taken the job: ${errors}`);
+    const writer = () => nodes.find(({ child }) => output.includes(`process ${child.pid} writes the report`, from));
+    await until('a node takes the job', () => errors !== '' || writer() !== undefined);
+    if (errors !== '') throw new Error(`no node has taken the job: ${errors}`);
+    return writer();
   }
   try {
     // A process that has no listener yet would die of the signal.

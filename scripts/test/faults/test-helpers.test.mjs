@@ -22,6 +22,48 @@ test('Starvation: excuses only a timeout during a measured stall, and nothing in
   t.deepEqual(await Promise.all([resultOf(t, program), resultOf(t, program, true)]), [['during'], []]);
 });
 
+test('Starvation: excuses the warnings of a long wait only after a measured stall, and never in verify', async (t) => {
+  const program = `import * as testing from '@paxakos/testing';
+    const ends = [];
+    const starvation = new testing.Starvation({ teardown: (end) => ends.unshift(end), log() {} });
+    const log = 'paxakos warn [a] all founders have met\\npaxakos warn [a] peer "b" is refused\\n';
+    const lineCount = () => starvation.unexcusedLog(log).match(/\\n/g).length;
+    const before = lineCount();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_500);
+    console.log(JSON.stringify([before, lineCount()]));
+    for (const end of ends) await end();`;
+  t.deepEqual(await Promise.all([resultOf(t, program), resultOf(t, program, true)]), [
+    [2, 1],
+    [2, 2],
+  ]);
+});
+
+test('until: does not count the time in which the machine stalls', async (t) => {
+  const program = `import { until, execute, inTime } from '@paxakos/testing';
+    const began = performance.now();
+    let polls = 0;
+    await until('the fourth late poll', () => {
+      if (performance.now() - began > 2_500) polls += 1;
+      if (polls === 2) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 12_000);
+      return polls === 4;
+    }, 12_000);
+    console.log(polls);`;
+  t.is(await resultOf(t, program), 4);
+});
+
+test('until, inTime and execute: name their limit, and execute kills the program', async (t) => {
+  await t.throwsAsync(
+    until('a', async () => false, 50),
+    { message: /^a: not within 50 ms/ },
+  );
+  await t.throwsAsync(
+    inTime(() => 'b', new Promise(() => {}), 50),
+    { message: /^b: not within 50 ms/ },
+  );
+  // This file could not end beside that program.
+  await t.throwsAsync(execute('sleep', ['9999'], {}, 50), { message: /^the end of sleep 9999: not within 50 ms/ });
+});
+
 test('cases: only verify gets the further cases', async (t) => {
   const program = `import { cases, casesOf } from '@paxakos/testing';
     console.log(JSON.stringify([cases([1], [2]), casesOf({ a: 1, b: 2 }, 'b')].join(' ')));`;

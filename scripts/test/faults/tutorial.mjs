@@ -4,21 +4,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
+import { until } from '@paxakos/testing';
 import { root } from '../../bootstrap.mjs';
 
-const livenessMs = 60_000;
 export const tutorialPage = 'docs/tutorial.md';
 export const createNodePage = 'docs/guides/create-node.md';
-
-async function until(isMet, describe) {
-  const limit = performance.now() + livenessMs;
-  while (!(await isMet())) {
-    if (performance.now() > limit) throw new Error(describe());
-    await sleep(10);
-  }
-}
 
 /** Starts a program. `type(line)` resolves to the lines that it prints until its next prompt, or until it ends. */
 async function openTerminal(t, cwd, [program, id, ...args]) {
@@ -30,8 +21,8 @@ async function openTerminal(t, cwd, [program, id, ...args]) {
   const hasEnded = () => child.exitCode !== null || child.signalCode !== null;
   const untilPrompt = () =>
     until(
+      () => `${printed}\nthe prompt of ${id}`,
       () => printed.includes(`${id}> `) || hasEnded(),
-      () => `${id} shows no prompt: ${printed}`,
     );
   await untilPrompt();
   if (hasEnded()) throw new Error(`${id} has ended: ${printed}`);
@@ -46,8 +37,8 @@ async function openTerminal(t, cwd, [program, id, ...args]) {
     type,
     prints: (line, answer) =>
       until(
+        () => `${printed}\n${line} is ${answer} at ${id}`,
         async () => (await type(line)).includes(answer),
-        () => `${line} is not ${answer} at ${id}: ${printed}`,
       ),
     async pressCtrlD() {
       child.stdin.end();

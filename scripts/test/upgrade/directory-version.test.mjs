@@ -198,7 +198,7 @@ test.serial('H115: what remains for the scripts of 0.5 wakes no watcher, and pas
 });
 
 const count = async (t, folder, ...args) =>
-  (await succeeds(t, process.execPath, [join(folder, 'counter.mjs'), ...args], { timeout: livenessMs })).trim();
+  (await succeeds(t, process.execPath, [join(folder, 'counter.mjs'), ...args], { limitMs: livenessMs })).trim();
 
 const filesOf = (directory) =>
   readdirSync(directory).map((name) => [name, readFileSync(join(directory, name)).subarray(0, 4_096)]);

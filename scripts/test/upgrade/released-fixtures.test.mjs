@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
-import { until } from '@paxakos/testing';
+import { inTime, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { binPath, root } from '../../bootstrap.mjs';
@@ -15,7 +15,6 @@ import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 import { isRunning } from './running-releases.mjs';
 
-const livenessMs = 60_000;
 const consumer = mkdtempSync(join(tmpdir(), 'paxakos-fixtures-'));
 /** Most programs wait more than they compute. */
 const fewAtATime = pLimit(3);
@@ -71,8 +70,6 @@ async function assertRuns(t, script, { prints = '', processes = [{}] }, withFree
     const options = {
       cwd,
       env: { ...process.env, PAXAKOS_BUS: undefined, ...env },
-      timeout: livenessMs,
-      killSignal: 'SIGKILL',
     };
     const child = spawn(process.execPath, [file, ...args.map(withFreePorts)], options);
     children.push(child);
@@ -82,7 +79,9 @@ async function assertRuns(t, script, { prints = '', processes = [{}] }, withFree
       if (processes.length > 1 && pattern.test(texts.stdout))
         for (const each of children) if (!each.killed) each.kill();
     });
-    return await once(child, 'close');
+    return await inTime(() => `${texts.stdout}${texts.stderr}\nthe end of ${file}`, once(child, 'close')).finally(() =>
+      child.kill('SIGKILL'),
+    );
   });
   for (const [code, signal] of await Promise.all(ends))
     t.true(code === 0 || signal === 'SIGTERM', `it ends with ${code ?? signal}: ${texts.stderr}`);
@@ -132,7 +131,7 @@ for (const { name, folder, path } of releasesWith('data.tar.br'))
       const copy = mkdtempSync(join(consumer, 'data-'));
       unpackArchive(path, copy);
       cpSync(join(folder, 'data-program.mjs'), join(copy, 'data-program.mjs'));
-      const options = { cwd: join(copy, ending), timeout: livenessMs };
+      const options = { cwd: join(copy, ending), limitMs: livenessMs };
       const output = await fewAtATime(() => succeeds(t, process.execPath, ['../data-program.mjs', mode], options));
       t.regex(output, /^all data is there$/m);
     });

@@ -11,10 +11,11 @@ export {
 export { collect } from './collect.ts';
 export { dataFolder, type TestEnd } from './data-folder.ts';
 export { DecoratedCluster, type DecoratedClusterOptions, type DecoratedNode } from './decorated-cluster.ts';
+export { execute } from './execute.ts';
 export { fakeBlocks } from './fake-blocks.ts';
 export { flushMicrotasks } from './flush-microtasks.ts';
 export { freshId } from './fresh-id.ts';
-export { livenessMs, until, withoutSlowness } from './liveness.ts';
+export { inTime, livenessMs, until, withoutSlowness, withoutWaits } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { assertSoon, type OpenTransport, openTransport, reach } from './open-transport.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';

@@ -1,23 +1,71 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { StarvationProbe } from './starvation-probe.ts';
 
 /** The maximum time that a test waits for something that must happen, in ms. It is long enough for a slow machine. */
 export const livenessMs = 60_000;
+/** Starvation stretches a wait to at most this multiple of its limit, so that it ends before AVA's limit of ten minutes. */
+const stretchMax = 8;
+
+const linesWith = (...parts: readonly string[]): RegExp => new RegExp(`^.*(${parts.join('|')}).*\\n?`, 'gm');
+
+const slowness = linesWith(
+  'the event loop (of this node was|is no longer) blocked',
+  'is (slow|busy): a ',
+  'no recent (write|round trip)',
+  'bytes are waiting to be written',
+  '(They were late|It was slow) for ',
+  'has not loaded the member module after',
+  'this node (is still starting|has started) after ',
+);
+
+const waits = linesWith(
+  'paxakos warn .*(founders|no majority of |a majority of the members answers again)',
+  'paxakos warn .*(is starting the member|completes no call|serves this client again)',
+);
 
 /** Removes the lines in which a node reports that the machine of the test is slow. */
-export function withoutSlowness(text: string): string {
-  return text.replace(
-    /^.*(the event loop (of this node was|is no longer) blocked|is (slow|busy): a |no recent (write|round trip)|has not loaded the member module after).*\n?/gm,
-    '',
-  );
+export const withoutSlowness = (text: string): string => text.replace(slowness, '');
+
+/**
+ * Removes the warnings that a process prints once it has waited some seconds for its peers or its host, and those of the end of that wait.
+ * A wrong address causes them too, so a test that demands silence uses `Starvation`.
+ */
+export const withoutWaits = (text: string): string => text.replace(waits, '');
+
+/**
+ * Resolves when `isSo` returns `true`. Rejects after `limitMs`, with `what` and that limit in the message. The time in which the machine
+ * starves does not count.
+ */
+export async function until(
+  what: string | (() => string),
+  isSo: () => boolean | Promise<boolean>,
+  limitMs: number = livenessMs,
+): Promise<void> {
+  const began = performance.now();
+  let probe: StarvationProbe | undefined;
+  try {
+    while (!(await isSo())) {
+      const waitedMs = performance.now() - began;
+      // A probe costs processor time, and few waits are long.
+      if (waitedMs > limitMs / 6) probe ??= new StarvationProbe();
+      const starvedMs = probe?.starvedMs() ?? 0;
+      if (waitedMs > Math.min(limitMs + starvedMs, stretchMax * limitMs)) {
+        const more = starvedMs === 0 ? '' : `, and ${Math.round(waitedMs - limitMs)} ms more for a starved machine`;
+        throw new Error(`${typeof what === 'string' ? what : what()}: not within ${limitMs} ms${more}`);
+      }
+      // A condition that reads a file would take the processor from the processes that a long wait is for.
+      await sleep(Math.min(5 + waitedMs / 20, 100));
+    }
+  } finally {
+    await probe?.stop();
+  }
 }
 
-/** Resolves when `isSo` returns `true`. Rejects after `livenessMs`, with `what` in the message. */
-export async function until(what: string, isSo: () => boolean): Promise<void> {
-  const began = performance.now();
-  while (!isSo()) {
-    const waitedMs = performance.now() - began;
-    if (waitedMs > livenessMs) throw new Error(`${what}: not within ${livenessMs} ms`);
-    // A condition that reads a file would take the processor from the processes that a long wait is for.
-    await sleep(Math.min(5 + waitedMs / 20, 100));
-  }
+/** Settles as `promise` does, or rejects as `until` does. */
+export function inTime<T>(what: string | (() => string), promise: Promise<T>, limitMs?: number): Promise<T> {
+  let isSettled = false;
+  const settling = promise.finally(() => {
+    isSettled = true;
+  });
+  return Promise.race([settling, until(what, () => isSettled, limitMs).then(() => settling)]);
 }

@@ -8,7 +8,6 @@ import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
 import { fee, member, newer, pay } from '../bank.ts';
-import { eventually } from './eventually.ts';
 import { SteeredReplica } from './steered-replica.ts';
 
 const bank = new URL('../bank.js', import.meta.url).href;
@@ -43,7 +42,7 @@ test('H106: a paused process with an older module holds a new type back, also af
   await script.append(pay('ada', 5));
   await t.throwsAsync(script.append(fee('ada')), refusal);
   await old.end('SIGKILL');
-  await eventually('the type is admitted', () => works(script.append(fee('ada'))));
+  await until('the type is admitted', () => works(script.append(fee('ada'))));
   t.is(cardsIn(storage).length, 2);
 });
 

@@ -1,12 +1,13 @@
 // Edits the code of a state between the lives of real nodes. A crash is a copy of the directory in the turn of the last acknowledgement.
 // The tests of the command line repeat the main cases with SIGKILL, at each entrance.
+
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { until } from '@paxakos/testing';
 import ava, { type ExecutionContext } from 'ava';
 import { digestOf, idDigestOf } from '../../src/edits/value-digest.ts';
 import type { PaxakosNode, StateEditedError } from '../../src/index.ts';
 import { book, booking, type Edit, EditedShop, limited, problemOf, type ShopNode, withList } from './edited-shop.ts';
-import { eventually } from './eventually.ts';
 
 // Side by side, these tests block the event loop for seconds, and would starve each other's nodes.
 const test = ava.serial;
@@ -79,7 +80,7 @@ test('H108 a new version is a way out of a refusal, and its previous can be dele
   const top = `import { member as previous } from '${shop.release({}).href}';`;
   const second = { ...limited, ...withList, parts: 'version: 2' };
   const node = await shop.start({ ...second, top, parts: 'version: 2, previous, migrate: (free) => ({ free })' });
-  await eventually('the switch', async () => typeof (await node.query('all')) === 'object');
+  await until('the switch', async () => typeof (await node.query('all')) === 'object');
   await node.stop();
   await shop.run(second, 5, 'crash');
   await t.throwsAsync(shop.start({ ...second, helper: 'false' }), refused);
@@ -182,7 +183,7 @@ test('H108 a small state is stored soon after its last entry, which makes an edi
   const node = await shop.start();
   await book(node, 60);
   const path = join(shop.directory(), 'outcomes');
-  await eventually('the snapshot', async () => !readFileSync(path, 'utf8').includes('"after":0'));
+  await until('the snapshot', async () => !readFileSync(path, 'utf8').includes('"after":0'));
   const { mtimeMs } = statSync(path);
   await node.query('all');
   await node.setConcurrency(10);
@@ -381,7 +382,7 @@ for (const name of ['a handler', 'an imported helper', 'create', 'a rollback']) 
     const [former, edited] = harmful[name] as readonly [Edit, Edit, RegExp];
     const shop = new EditedShop(t, { members: ids, features: { leadership: false } });
     const [a, b, c] = await Promise.all([shop.start(former, 'a'), shop.start(former, 'b'), shop.start(former, 'c')]);
-    await eventually('the founding', async () => [a, b, c].every((node) => node.participation.type === 'active'));
+    await until('the founding', async () => [a, b, c].every((node) => node.participation.type === 'active'));
     // With b down, c must have each entry on its disk.
     await b.stop();
     shop.holdsSnapshots = true;
@@ -410,7 +411,7 @@ test('H108 a member that dies before it has stored an installed snapshot refuses
   const edit = returning('free');
   const shop = new EditedShop(t, { members: ['a', 'b'], features: { catchUp: false, leadership: false } });
   const [a, b] = await Promise.all([shop.start(edit, 'a'), shop.start(edit, 'b')]);
-  await eventually('the founding', async () => [a, b].every((node) => node.participation.type === 'active'));
+  await until('the founding', async () => [a, b].every((node) => node.participation.type === 'active'));
   shop.holdsSnapshots = true;
   await book(a, 10);
   await b.query('all');

@@ -7,7 +7,6 @@ import { files } from '@paxakos/storage-fs/shared';
 import { dataFolder, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
-import { eventually } from './eventually.ts';
 import { SteeredReplica } from './steered-replica.ts';
 
 test.serial(
@@ -30,7 +29,7 @@ test.serial(
     await Promise.all(heirs.map((heir) => heir.end('SIGKILL')));
     for (const each of next) {
       each.child.kill('SIGCONT');
-      await eventually('a new heir', async () => (await each.call('status')).threads > 0);
+      await until('a new heir', async () => (await each.call('status')).threads > 0);
     }
     last.child.kill('SIGCONT');
     await until('the removal of the dead sockets', () => !places().some((name) => dead.includes(name)));
@@ -39,7 +38,7 @@ test.serial(
     for (const { child } of next) child.kill('SIGSTOP');
     await host.end('SIGKILL');
     t.is(await last.call('count'), 2);
-    await eventually('the new host', async () => (await last.call('status')).isHost);
+    await until('the new host', async () => (await last.call('status')).isHost);
   },
 );
 
@@ -52,7 +51,7 @@ test.serial('H100 startReplica: a reserve fails rather than found a new cluster 
   await Promise.all(loaded.map((each) => each.end('SIGKILL')));
   for (const name of readdirSync(storage)) rmSync(join(storage, name), { recursive: true });
   reserve.child.kill('SIGCONT');
-  await eventually('the failure', async () => (await reserve.call('status')).failure !== undefined);
+  await until('the failure', async () => (await reserve.call('status')).failure !== undefined);
   t.like(await reserve.call('status'), { failure: 'PAXAKOS_STORAGE_POISONED' });
   t.false(readdirSync(storage).some((name) => name.endsWith('.seg')));
 });
@@ -96,7 +95,7 @@ test.serial('H100 startReplica: a reserve that finds the directory free outlasts
   await until('the first attempt', () => triedAt() !== undefined);
   const first = Number(triedAt());
   const failure = async () => (await reserve.call('status')).failure;
-  await eventually('another attempt', async () => Number(triedAt()) > first + 500 || (await failure()) !== undefined);
+  await until('another attempt', async () => Number(triedAt()) > first + 500 || (await failure()) !== undefined);
   t.is(await failure(), undefined);
   await once(rival.close(), 'close');
   t.is(await reserve.call('count'), 1);

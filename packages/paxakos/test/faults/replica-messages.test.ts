@@ -8,7 +8,6 @@ import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
-import { eventually } from './eventually.ts';
 
 async function start(t: ExecutionContext, options: ReplicaOptions) {
   const replica = await startReplica({ logger: false, ...options, maps: { m: true } });
@@ -73,7 +72,7 @@ test('startReplica: names the founders that are missing, and a member that was r
   });
   await Promise.all([starting, script]);
   await other.members.remove('a');
-  await eventually('the removal', () => told(/is not a member of the cluster/));
+  await until('the removal', () => told(/is not a member of the cluster/));
 });
 
 test('startReplica: a script finds its member again if the short way to a long path leads nowhere', async (t) => {

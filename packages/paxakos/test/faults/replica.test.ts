@@ -20,7 +20,6 @@ import {
 import { publish } from '../../src/replica/folder/meeting-place.ts';
 import { MachineBus } from '../../src/replica/machine-bus.ts';
 import type { ThreadMessage } from '../../src/replica/thread/thread-messages.ts';
-import { eventually } from './eventually.ts';
 
 let starts = 0;
 
@@ -254,9 +253,7 @@ for (const [name, broker] of Object.entries({ NATS: natsServer, Redis: redisServ
     t.like(await other.health(), { isHealthy: false });
     const namesBroker = async (replica: typeof host) =>
       String((await replica.health()).problems).includes(`:${server.port}`);
-    await Promise.all(
-      [other, standby, script].map((each) => eventually('the broker in health()', () => namesBroker(each))),
-    );
+    await Promise.all([other, standby, script].map((each) => until('the broker in health()', () => namesBroker(each))));
     t.notRegex(
       JSON.stringify((await other.health()).details.map(({ message, remedy }) => [message, remedy])),
       /majority/,
