@@ -194,7 +194,7 @@ function storesOf({ maps }) {
   );
   for (const limiter of limiters) limiter.init({ windowMs: 3_650 * 86_400_000, limit: 5 });
   const caches = ['prices', undefined].map((namespace) => Object.assign(keyvStore(maps.cache, patient), { namespace }));
-  const [getSession, setSession] = [sessions.get, sessions.set].map((call) => promisify(call.bind(sessions)));
+  const [getSession, setSession] = ['get', 'set'].map((name) => promisify(sessions[name].bind(sessions)));
   return { getSession, setSession, limiters, caches };
 }
 
