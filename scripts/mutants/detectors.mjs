@@ -38,19 +38,22 @@ function seeded(name, program, folder, seeds, ...args) {
 /** Runs some test files of a package. All of them must belong to the same tier: normal tests, `faults` or `campaigns`. */
 const tests = (folder, ...files) => matchingTests([folder, ...files]);
 
-/** With `hint`, only the tests with these words in their titles run. */
-function matchingTests([folder, ...files], hint) {
+/** With `hint`, only the tests with these words in their titles run. `further` is the same detector with the cases of `verify`. */
+function matchingTests([folder, ...files], hint, isVerifying = false) {
   const [tier] = /^(faults|campaigns)(?=\/)/.exec(files[0]) ?? [];
   const config = tier === undefined ? [] : ['--config', `ava.${tier}.config.js`];
   return {
-    name: `tests of ${folder}`,
+    name: `${isVerifying ? 'further ' : ''}tests of ${folder}`,
     folder,
+    further: tier === undefined || isVerifying ? undefined : matchingTests([folder, ...files], hint, true),
     async detect(sandbox) {
       const patterns = files.map((file) => `test/${file}.test.ts`);
       // Concurrent tests would all run to their end, or for ever, although one has already failed.
       const ava = ['node_modules/ava/entrypoints/cli.mjs', '--tap', '--fail-fast', '--serial', ...config, ...patterns];
-      const { code, output } = await sandbox.run(folder, hint === undefined ? ava : [...ava, `--match=*${hint}*`]);
-      if (code === 0) return undefined;
+      const args = hint === undefined ? ava : [...ava, `--match=*${hint}*`];
+      const { code, output } = await sandbox.run(folder, args, { PAXAKOS_VERIFY: `${isVerifying}` });
+      // AVA also fails if no title has the hint, as it happens if that test runs only in `verify`.
+      if (code === 0 || (/^# tests 0$/m.test(output) && !/^not ok/m.test(output))) return undefined;
       const title = /^not ok \d+ - (.*)$/m.exec(output)?.[1];
       return { after: '', rule: title ?? (code === undefined ? 'never ends' : lastLine(output)) };
     },
@@ -137,6 +140,11 @@ function namedTests(folderAndFiles, hint) {
 
 /** Returns the detectors for a mutant, the cheapest first. They run in this order until one of them finds the bug. */
 export function detectorsOf(mutant) {
+  const ofCi = detectorsOfCi(mutant);
+  return [...ofCi, ...ofCi.flatMap(({ further }) => further ?? [])];
+}
+
+function detectorsOfCi(mutant) {
   if (mutant.tests !== undefined)
     return [...new Set([namedTests(mutant.tests, mutant.hint), namedTests(mutant.tests)])];
   if (mutant.file.startsWith('packages/decorations/delegation/')) return ofDelegation;

@@ -75,11 +75,12 @@ export class MutantSandbox {
    * Runs a program with Node.js in a package. Resolves to its output and its exit code, which is `undefined` if it did not end in
    * time.
    */
-  run(name, args) {
+  run(name, args, variables = {}) {
     this.#compile(name);
     const limited = ['-c', `ulimit -t ${this.processorSecondsMax}; exec "$0" "$@"`, process.execPath, ...args];
+    const env = { ...process.env, ...variables };
     return new Promise((resolve) => {
-      const child = spawn('/bin/sh', limited, { cwd: this.path(name), stdio: ['ignore', 'pipe', 'pipe'] });
+      const child = spawn('/bin/sh', limited, { cwd: this.path(name), env, stdio: ['ignore', 'pipe', 'pipe'] });
       this.#children.add(child);
       let output = '';
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += data));

@@ -27,7 +27,7 @@ function inputsOf(mutants) {
 }
 
 /**
- * The tasks run without the switch of `verify`, so a test file must kill its mutants with the cases of CI.
+ * The tasks run without the switch of `verify`. A detector sets it only for a mutant that has survived the cases of CI.
  * @type {(mutants: { title: string, file: string, tests?: string[] }[]) => import('../verify/verification.mjs').Task[]}
  */
 export const mutantTasks = (mutants) =>
