@@ -15,7 +15,7 @@ import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
 import { firstProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
-import { filesIn, UserProject, userEnvironment } from './user-project.mjs';
+import { filesIn, installedBytesMax, UserProject, userEnvironment } from './user-project.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-published-'));
 const host = `127.0.0.1:${await freePort()}`;
@@ -89,7 +89,7 @@ for (const manager of ['npm', 'pnpm'])
       const { manifest } = publicPackages.find((each) => each.manifest.name === 'paxakos');
       unpackArchive(join(await vendorFolder(), tarballNameOf(manifest)), scratch);
       t.deepEqual(codeIn(join(project.folder, 'node_modules/paxakos')), codeIn(join(scratch, 'package')));
-      t.true(project.installed().bytes < 5_000_000);
+      t.true(project.installed().bytes < installedBytesMax);
 
       project.write('report.mjs', firstProgram());
       t.deepEqual(await runJob(project.folder, [process.execPath, 'report.mjs']), { codes: [0, 0, 0], errors: '' });

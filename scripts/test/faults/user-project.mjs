@@ -7,6 +7,9 @@ import { binPath, extraCertificates, root } from '../../bootstrap.mjs';
 import { repositoryPaths } from '../../tidy/files.mjs';
 import { succeeds } from '../workspace.mjs';
 
+/** The only limit of size: the files in `node_modules` after an installation of `paxakos`. It has a quarter of room above release 0.6. */
+export const installedBytesMax = 6_000_000;
+
 /** Returns the lines of the block of shell commands that contains `part`, in the README or another page. */
 export function readmeCommands(part, page = 'README.md') {
   const blocks = [...readFileSync(join(root, page), 'utf8').matchAll(/^```sh\n(.*?)\n```/gms)];
