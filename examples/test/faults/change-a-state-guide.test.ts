@@ -1,6 +1,8 @@
 // Goal: the seats survive each step of the guide to changing a state. Method: real processes with its modules share a directory.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { commandsOf } from '../stock-folder.ts';
 import { type Terminal, UserFolder } from './user-folder.ts';
@@ -88,35 +90,37 @@ test.serial('H109 guide: a changed rule, a new field, rollbacks, and a restore',
   }
 });
 
-test.serial('H109 guide: an old process holds the switch back, and can take over again', async (t) => {
-  const folder = await folderOf(t);
-  const first = await open(folder, 'seats-1.js');
-  t.is(await book(first, 60), 'true 40');
-  const [young, old] = [await open(folder, 'seats-2.js'), await open(folder, 'seats-1.js')];
-  old.signal('SIGSTOP');
-  await first.end('SIGKILL');
-  t.is(await book(young, 11), 'true 29');
-  old.signal('SIGCONT');
-  await statusSays(t, folder, 'version 1 is in force; version 2 is held back');
-  await young.end('SIGKILL');
-  t.is(await book(old, 11), 'true 18');
-  await old.end('SIGKILL');
-  const hasty = folder.start('desk', 'alone-2.js');
-  t.is(await hasty.end(), 1);
-  t.regex(hasty.lines.join(), /previous/);
-  t.is(await book(await open(folder, 'seats-2.js'), 11), 'false 18');
-});
+if (isVerifying)
+  test.serial('H109 guide: an old process holds the switch back, and can take over again', async (t) => {
+    const folder = await folderOf(t);
+    const first = await open(folder, 'seats-1.js');
+    t.is(await book(first, 60), 'true 40');
+    const [young, old] = [await open(folder, 'seats-2.js'), await open(folder, 'seats-1.js')];
+    old.signal('SIGSTOP');
+    await first.end('SIGKILL');
+    t.is(await book(young, 11), 'true 29');
+    old.signal('SIGCONT');
+    await statusSays(t, folder, 'version 1 is in force; version 2 is held back');
+    await young.end('SIGKILL');
+    t.is(await book(old, 11), 'true 18');
+    await old.end('SIGKILL');
+    const hasty = folder.start('desk', 'alone-2.js');
+    t.is(await hasty.end(), 1);
+    t.regex(hasty.lines.join(), /previous/);
+    t.is(await book(await open(folder, 'seats-2.js'), 11), 'false 18');
+  });
 
-test.serial('H109 guide: paxakos serve switches, and its old client goes on', async (t) => {
-  const folder = await folderOf(t);
-  const [address = '', port = ''] = (await folder.withFreePorts('tcp://127.0.0.1:7101 7102')).split(' ');
-  const flags = ['--id', 'a', '--members', `a=${address}`, '--data', 'served', '--admin-port', port, '--member'];
-  const serve = (member: string): Terminal =>
-    folder.start('node_modules/@paxakos/cli/bin/paxakos', 'serve', ...flags, member);
-  const server = serve('seats-1.js');
-  const client = await open(folder, 'seats-1.js', address);
-  t.is(await book(client, 60), 'true 40');
-  await server.end('SIGKILL');
-  serve('seats-3.js');
-  t.is(await book(client, 20), 'false 40');
-});
+if (isVerifying)
+  test.serial('H109 guide: paxakos serve switches, and its old client goes on', async (t) => {
+    const folder = await folderOf(t);
+    const [address = '', port = ''] = (await folder.withFreePorts('tcp://127.0.0.1:7101 7102')).split(' ');
+    const flags = ['--id', 'a', '--members', `a=${address}`, '--data', 'served', '--admin-port', port, '--member'];
+    const serve = (member: string): Terminal =>
+      folder.start('node_modules/@paxakos/cli/bin/paxakos', 'serve', ...flags, member);
+    const server = serve('seats-1.js');
+    const client = await open(folder, 'seats-1.js', address);
+    t.is(await book(client, 60), 'true 40');
+    await server.end('SIGKILL');
+    serve('seats-3.js');
+    t.is(await book(client, 20), 'false 40');
+  });

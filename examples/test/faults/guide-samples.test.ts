@@ -1,5 +1,5 @@
 // Goal: the programs and commands of the README and of the guides do what these pages say. Method: run them in the folder of a user.
-import { until, livenessMs } from '@paxakos/testing';
+import { isVerifying, livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { commandsOf } from '../stock-folder.ts';
 import { fewAtOnce } from './few-at-once.ts';
@@ -15,21 +15,22 @@ async function pressCtrlC(t: ExecutionContext, ...terminals: Terminal[]): Promis
   for (const code of await Promise.all(terminals.map((each) => each.end('SIGINT')))) t.is(code, 0);
 }
 
-test('lock sample: the others go on with greater tokens while a holder is paused, and it returns', async (t) => {
-  const folder = await folderWith(t, 'programs/lock');
-  const a = folder.start('lock', 'a');
-  await a.prints(/^a writes/);
-  const b = folder.start('lock', 'b');
-  await b.prints(/^b reads/);
-  b.signal('SIGSTOP');
-  const c = folder.start('lock', 'c');
-  const [, token] = await c.prints(/^c writes the report with token (\d+)$/);
-  const tokensOfB = (): number[] => b.lines.map((line) => Number(line.split(' ').at(-1)));
-  t.true(tokensOfB().every((each) => each < Number(token)));
-  b.signal('SIGCONT');
-  await until('b has the lock again', () => tokensOfB().some((each) => each > Number(token)));
-  await pressCtrlC(t, a, b, c);
-});
+if (isVerifying)
+  test('lock sample: the others go on with greater tokens while a holder is paused, and it returns', async (t) => {
+    const folder = await folderWith(t, 'programs/lock');
+    const a = folder.start('lock', 'a');
+    await a.prints(/^a writes/);
+    const b = folder.start('lock', 'b');
+    await b.prints(/^b reads/);
+    b.signal('SIGSTOP');
+    const c = folder.start('lock', 'c');
+    const [, token] = await c.prints(/^c writes the report with token (\d+)$/);
+    const tokensOfB = (): number[] => b.lines.map((line) => Number(line.split(' ').at(-1)));
+    t.true(tokensOfB().every((each) => each < Number(token)));
+    b.signal('SIGCONT');
+    await until('b has the lock again', () => tokensOfB().some((each) => each > Number(token)));
+    await pressCtrlC(t, a, b, c);
+  });
 
 test('client sample: a client keeps its lock while its member stops', async (t) => {
   const folder = await folderWith(t, 'machines', 'worker-client');

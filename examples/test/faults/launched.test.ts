@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
 
@@ -60,18 +60,19 @@ test('chat example: everybody has the same history, also a node that was killed'
   t.deepEqual(await chat.end(), [0, null]);
 });
 
-test('chat example: a line waits for a founder that starts late', async (t) => {
-  const chat = launch(t, 'chat');
-  chat.type('kill c');
-  await chat.printed(/^(c) has ended/);
-  // The refusal of this line shows that a has started, and is about to append the next one.
-  chat.type('a: \u001b[2J');
-  chat.type('a: hello');
-  await chat.printed(/^\[a\] not sent: (.*)/);
-  await sleep(3_000);
-  chat.type('start c');
-  t.deepEqual(await chat.printed(/^\[c\] (#.*)/), ['#1 a: hello']);
-});
+if (isVerifying)
+  test('chat example: a line waits for a founder that starts late', async (t) => {
+    const chat = launch(t, 'chat');
+    chat.type('kill c');
+    await chat.printed(/^(c) has ended/);
+    // The refusal of this line shows that a has started, and is about to append the next one.
+    chat.type('a: \u001b[2J');
+    chat.type('a: hello');
+    await chat.printed(/^\[a\] not sent: (.*)/);
+    await sleep(3_000);
+    chat.type('start c');
+    t.deepEqual(await chat.printed(/^\[c\] (#.*)/), ['#1 a: hello']);
+  });
 
 test('Fastify example: the replicas share settings, and build a report one at a time', async (t) => {
   const service = launch(t, 'fastify');

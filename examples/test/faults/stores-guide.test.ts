@@ -1,6 +1,8 @@
 // Goal: each store works under its real library in several processes, through a reload, a SIGKILL and a downtime.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
+import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { UserFolder, withPatientStores } from './user-folder.ts';
 
@@ -39,16 +41,17 @@ for (const sample of ['express-app', 'fastify-app']) {
     t.is((await (await serve(folder, sample)).get(cookie)).text, `visit ${++visits}\n`);
   });
 
-  test.serial(`${sample}: a session and a window that end during a downtime are over afterwards`, async (t) => {
-    const folder = await folderWith(t, sample, (text) =>
-      text.replace(/3_600_000|900_000/g, '4_000').replace('limit: 100', 'limit: 1'),
-    );
-    const old = await serve(folder, sample);
-    const { cookie } = await old.get();
-    await old.terminal.end('SIGKILL');
-    await sleep(4_000);
-    t.like(await (await serve(folder, sample)).get(cookie), { status: 200, text: 'visit 1\n' });
-  });
+  if (isVerifying)
+    test.serial(`${sample}: a session and a window that end during a downtime are over afterwards`, async (t) => {
+      const folder = await folderWith(t, sample, (text) =>
+        text.replace(/3_600_000|900_000/g, '4_000').replace('limit: 100', 'limit: 1'),
+      );
+      const old = await serve(folder, sample);
+      const { cookie } = await old.get();
+      await old.terminal.end('SIGKILL');
+      await sleep(4_000);
+      t.like(await (await serve(folder, sample)).get(cookie), { status: 200, text: 'visit 1\n' });
+    });
 }
 
 test.serial('express-app: exactly 100 requests pass in all processes, although their hosts end', async (t) => {

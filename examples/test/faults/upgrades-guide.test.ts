@@ -30,6 +30,8 @@ test('upgrades guide: nodes restart one at a time, and refuse a new type of entr
   const founders = ['a 7101', 'b 7102', 'c 7103'].map((args) => `node stock.ts ${args}`);
   await Promise.all(founders.map((line) => cluster.restart({ kind: 'sh', line })));
   let apples = 1;
+  // On a starved machine, the first election can take longer than the 30 s of an append.
+  await cluster.nodes.get('a')?.appends();
   t.is(await cluster.nodes.get('a')?.putApples(1), apples);
   const upgrade = async (command: PageCommand): Promise<StockNode> => {
     const node = await cluster.restart(command);

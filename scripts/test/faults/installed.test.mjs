@@ -18,7 +18,14 @@ import { changeBuses, countProgram } from './bus-changes.mjs';
 import { firstProgram, machinesProgram, runJob } from './job-cluster.mjs';
 import { localRegistry } from './local-registry.mjs';
 import { createNodePage, followTutorial, tutorialPage } from './tutorial.mjs';
-import { commitWorkingTree, filesIn, readmeCommands, UserProject, userEnvironment } from './user-project.mjs';
+import {
+  commitWorkingTree,
+  filesIn,
+  installedBytesMax,
+  readmeCommands,
+  UserProject,
+  userEnvironment,
+} from './user-project.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-installed-'));
 const proxy = await localRegistry();
@@ -75,11 +82,11 @@ function codeIn(folder) {
   return new Map(filesIn(dist).map((path) => [relative(dist, path), readFileSync(path, 'utf8')]));
 }
 
-/** Checks that the project has less than 5 MB, no native code, and no install script. */
+/** Checks that the project is small, and has no native code and no install script. */
 function assertIsLean(t, project) {
   const { files, bytes } = project.installed();
   t.log(`${bytes} bytes in ${files.length} files`);
-  t.true(bytes < 5_000_000);
+  t.true(bytes < installedBytesMax, `the installation has ${bytes} bytes, and the limit is ${installedBytesMax}`);
   t.deepEqual(
     files.filter((path) => /\.(node|gyp)$|node_modules.(ioredis|zeromq|@nats-io)/.test(path)),
     [],
@@ -181,10 +188,11 @@ for (const project of cases([projectOf('npm', 'git')], [projectOf('pnpm', 'git')
     t.deepEqual(proxy.asked, []);
   });
 
-  test.serial(`drivers, ${manager}: one program keeps its data on three members over each bus in turn`, async (t) => {
-    project.write('count.js', countProgram);
-    await changeBuses(t, folder, { program: 'count.js', order: ['tcp', 'nats', 'redis', 'zmq'] });
-  });
+  if (isVerifying)
+    test.serial(`drivers, ${manager}: one program keeps its data on three members over each bus in turn`, async (t) => {
+      project.write('count.js', countProgram);
+      await changeBuses(t, folder, { program: 'count.js', order: ['tcp', 'nats', 'redis', 'zmq'] });
+    });
 }
 
 if (isVerifying) {
@@ -301,20 +309,21 @@ test.serial('Jest and Vitest: run the samples of the guide without a configurati
   ]);
 });
 
-test.serial('Jest and Vitest: nothing hangs under fake timers from before or after the import', async (t) => {
-  const [jest, vitest] = ['jest everything', 'vitest run --globals everything'];
-  const runs = cases(
-    [
-      [jest, 'before'],
-      [vitest, 'after'],
-    ],
-    [
-      [jest, 'after'],
-      [vitest, 'before'],
-    ],
-  );
-  await Promise.all(runs.map(([command, fake]) => runTests(t, command, 3, fake)));
-});
+if (isVerifying)
+  test.serial('Jest and Vitest: nothing hangs under fake timers from before or after the import', async (t) => {
+    const [jest, vitest] = ['jest everything', 'vitest run --globals everything'];
+    const runs = cases(
+      [
+        [jest, 'before'],
+        [vitest, 'after'],
+      ],
+      [
+        [jest, 'after'],
+        [vitest, 'before'],
+      ],
+    );
+    await Promise.all(runs.map(([command, fake]) => runTests(t, command, 3, fake)));
+  });
 
 if (isVerifying)
   test.serial('ts-jest: finds the code and the types of paxakos', (t) => runTests(t, 'jest --preset ts-jest typed', 1));
@@ -356,11 +365,15 @@ for (const [name, start] of Object.entries({ NATS: natsServer, Redis: redisServe
       t.deepEqual(await runJob(folder, [process.execPath, 'job.mjs'], { hasIds: true, expected }), cleanRun);
     });
 
-test.serial('esbuild: if a bundle lacks the banner or the package for NATS, the error names the remedy', async (t) => {
-  const outputOf = async (from) => {
-    const cwd = await bundle(t, from, 'nats://127.0.0.1:1');
-    return (await run(process.execPath, ['job.mjs'], { cwd, env: { NODE_PATH: '' } })).output;
-  };
-  t.true((await outputOf(complete)).includes(`: bundle with --banner:js="${banner}"`));
-  t.regex(await outputOf(application), /is not installed: run "npm install @nats-io\/transport-node@3/);
-});
+if (isVerifying)
+  test.serial(
+    'esbuild: if a bundle lacks the banner or the package for NATS, the error names the remedy',
+    async (t) => {
+      const outputOf = async (from) => {
+        const cwd = await bundle(t, from, 'nats://127.0.0.1:1');
+        return (await run(process.execPath, ['job.mjs'], { cwd, env: { NODE_PATH: '' } })).output;
+      };
+      t.true((await outputOf(complete)).includes(`: bundle with --banner:js="${banner}"`));
+      t.regex(await outputOf(application), /is not installed: run "npm install @nats-io\/transport-node@3/);
+    },
+  );

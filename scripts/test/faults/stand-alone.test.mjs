@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
-import { cases, casesOf } from '@paxakos/testing';
+import { cases, casesOf, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
 import { binPath, root } from '../../bootstrap.mjs';
@@ -105,44 +105,45 @@ for (const manager of cases(['npm'], ['pnpm']))
     t.deepEqual(registry.asked, []);
   });
 
-test.serial(
-  'the example recipe installs from its own tarball, and has a flag, operations, metrics and a listing',
-  async (t) => {
-    const sources = repositoryPaths(root).filter((path) => /^packages\/.*\/src\//.test(path));
-    t.deepEqual(
-      sources.filter((path) => /acme.queue|['"]queues\b|queue_/.test(textOf(path))),
-      [],
-    );
-    const guide = 'docs/guides/publish-a-plugin.md';
-    const project = await projectWith(t, 'npm', 'mkdir package');
-    project.write('package/package.json', /## A recipe.*?```json\n(.*?)```/s.exec(textOf(guide))[1]);
-    project.write('queues.ts', textOf('examples/src/queues.ts'));
-    project.write('use.ts', textOf('examples/src/use-queues.ts').replace('./queues.ts', 'acme-queues'));
-    await project.run(
-      t,
-      `${compile} --noCheck --outDir package queues.ts && tar czf acme-queues-1.0.0.tgz package`,
-      ...readmeCommands('acme-queues', guide),
-      install('admin', 'cli'),
-      `${compile} --noEmit use.ts queues.ts`,
-    );
-    t.deepEqual(registry.asked, []);
-    const { table, ...seen } = JSON.parse(
-      await outputOf(t, project, textOf('scripts/test/faults/programs/queue-user.mjs')),
-    );
-    t.regex(table, /^NAME +JOBS\nmail +1\nsecret +1\n$/);
-    t.deepEqual(seen, {
-      calls: ['done', 'done', 'done', 'done', 'PAXAKOS_FORBIDDEN', 'failed', 1, 2, 1, 1],
-      operations: ['queues.push', 'queues.take', 'queues.size'],
-      metrics: ['paxakos_queue_pushes_total 4', 'paxakos_queue_jobs 2'],
-      plain: { items: [{ name: 'mail', summary: { jobs: 1 } }], hasMore: true, isStale: false },
-      withToken: { items: [{ name: 'secret', summary: { jobs: 1 }, value: 4 }], hasMore: false, isStale: false },
-      firstItems: { elections: 'cron', schedules: 'report', presence: 'api', queues: 'mail' },
-    });
-    const off = JSON.parse(await project.run(t, 'PAXAKOS_FLAG_QUEUES=false node program.js'));
-    t.deepEqual([...new Set(off.calls), ...off.metrics], ['PAXAKOS_DECORATION_DISABLED']);
-    t.like(off.plain, { code: 'PAXAKOS_ADMIN_NOT_FOUND' });
-  },
-);
+if (isVerifying)
+  test.serial(
+    'the example recipe installs from its own tarball, and has a flag, operations, metrics and a listing',
+    async (t) => {
+      const sources = repositoryPaths(root).filter((path) => /^packages\/.*\/src\//.test(path));
+      t.deepEqual(
+        sources.filter((path) => /acme.queue|['"]queues\b|queue_/.test(textOf(path))),
+        [],
+      );
+      const guide = 'docs/guides/publish-a-plugin.md';
+      const project = await projectWith(t, 'npm', 'mkdir package');
+      project.write('package/package.json', /## A recipe.*?```json\n(.*?)```/s.exec(textOf(guide))[1]);
+      project.write('queues.ts', textOf('examples/src/queues.ts'));
+      project.write('use.ts', textOf('examples/src/use-queues.ts').replace('./queues.ts', 'acme-queues'));
+      await project.run(
+        t,
+        `${compile} --noCheck --outDir package queues.ts && tar czf acme-queues-1.0.0.tgz package`,
+        ...readmeCommands('acme-queues', guide),
+        install('admin', 'cli'),
+        `${compile} --noEmit use.ts queues.ts`,
+      );
+      t.deepEqual(registry.asked, []);
+      const { table, ...seen } = JSON.parse(
+        await outputOf(t, project, textOf('scripts/test/faults/programs/queue-user.mjs')),
+      );
+      t.regex(table, /^NAME +JOBS\nmail +1\nsecret +1\n$/);
+      t.deepEqual(seen, {
+        calls: ['done', 'done', 'done', 'done', 'PAXAKOS_FORBIDDEN', 'failed', 1, 2, 1, 1],
+        operations: ['queues.push', 'queues.take', 'queues.size'],
+        metrics: ['paxakos_queue_pushes_total 4', 'paxakos_queue_jobs 2'],
+        plain: { items: [{ name: 'mail', summary: { jobs: 1 } }], hasMore: true, isStale: false },
+        withToken: { items: [{ name: 'secret', summary: { jobs: 1 }, value: 4 }], hasMore: false, isStale: false },
+        firstItems: { elections: 'cron', schedules: 'report', presence: 'api', queues: 'mail' },
+      });
+      const off = JSON.parse(await project.run(t, 'PAXAKOS_FLAG_QUEUES=false node program.js'));
+      t.deepEqual([...new Set(off.calls), ...off.metrics], ['PAXAKOS_DECORATION_DISABLED']);
+      t.like(off.plain, { code: 'PAXAKOS_ADMIN_NOT_FOUND' });
+    },
+  );
 
 for (const manager of cases(['npm'], ['pnpm']))
   test.serial(`H104 ${manager}: a newer plugin beside paxakos runs, or each entrance says why not`, async (t) => {

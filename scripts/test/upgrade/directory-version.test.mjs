@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { livenessMs, until } from '@paxakos/testing';
+import { cases, isVerifying, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import { binPath } from '../../bootstrap.mjs';
 import { installRelease, releasesWith } from '../../releases/releases.mjs';
@@ -13,7 +13,7 @@ import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-dir-'));
-const beforeVersion8 = ['e08190f3', 'a4d013c6', '9238eb6e', '9ab94b9a', '3ff7b0b6'];
+const beforeVersion8 = cases(['3ff7b0b6'], ['e08190f3', 'a4d013c6', '9238eb6e', '9ab94b9a']);
 const releases = releasesWith('packages.tar.br').filter(({ name }) => beforeVersion8.includes(name));
 const [present, former] = ['present', '3ff7b0b6'].map((name) => join(scratch, name));
 const cli = (folder) => join(folder, 'node_modules/paxakos/bin/paxakos.js');
@@ -114,88 +114,96 @@ class Machine {
   }
 }
 
-test.serial('H115: four processes upgrade from 0.5 and return to it, one by one, under writes and kills', async (t) => {
-  const machine = new Machine(t);
-  const running = [];
-  while (running.length < 4) running.push(await machine.start(former));
-  const untilAllWrite = async () => {
-    const count = machine.acknowledged.length;
-    await until('a write of each process', () => running.every(({ last }) => last.written > count));
-  };
-  /** Kills the host, and starts its release again, as a supervisor does. */
-  const killHost = async () => {
-    const answers = await Promise.all(running.map(({ ask }) => ask()));
-    const at = answers.findIndex(({ isHost }) => isHost);
-    t.deepEqual(
-      answers.map(({ canHost }) => canHost),
-      [true, true, true, true],
-    );
-    await running[at].end('SIGKILL');
-    running[at] = await machine.start(running[at].folder);
-    await untilAllWrite();
-  };
-  await until('a snapshot', () => machine.formerNames === 'json,snap');
-
-  for (const folder of [present, former]) {
-    for (const [at, signal] of ['SIGTERM', 'SIGKILL', 'SIGTERM', 'SIGKILL'].entries()) {
-      const old = running[at];
-      running[at] = await machine.start(folder);
-      await until('the names of 0.5', () => machine.formerNames === 'json,snap');
-      await old.end(signal);
-      await untilAllWrite();
-      await killHost();
-      await machine.checkData(running[at]);
-    }
-    if (folder === former) break;
-    await until('the new names', () => machine.formerNames === '');
-    await until('the stub', () => statSync(join(machine.storage, 'log-0000000000000001.seg')).size === 512);
-    await killHost();
-  }
-  t.log(`${machine.acknowledged.length} keys were acknowledged, and none was lost`);
-});
+/** How each process ends. From the fourth one on, a process is a reserve behind the host and its two heirs. */
+const signals = cases(['SIGTERM', 'SIGKILL'], ['SIGTERM', 'SIGKILL']);
 
 test.serial(
-  'H115: a host of 0.5 counts a new process, its scripts go on, and formatVersionMax: 7 is the way back',
+  'H115: the processes of a machine upgrade from 0.5 and return to it, one by one, under writes and kills',
   async (t) => {
     const machine = new Machine(t);
-    const host = await machine.start(former);
-    const heir = await machine.start(present);
-    const status = await succeeds(t, process.execPath, [
-      cli(present),
-      'status',
-      '--data',
-      machine.storage,
-      '--timeout',
-      '60s',
-    ]);
-    t.regex(status, new RegExp(`\\b${heir.pid}\\b`));
-    await host.end('SIGTERM');
-    await until('the new names', () => machine.formerNames === '');
-    await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
-    await heir.end('SIGKILL');
+    const running = [];
+    while (running.length < signals.length) running.push(await machine.start(former));
+    const untilAllWrite = async () => {
+      const count = machine.acknowledged.length;
+      await until('a write of each process', () => running.every(({ last }) => last.written > count));
+    };
+    /** Kills the host, and starts its release again, as a supervisor does. */
+    const killHost = async () => {
+      const answers = await Promise.all(running.map(({ ask }) => ask()));
+      const at = answers.findIndex(({ isHost }) => isHost);
+      t.deepEqual(
+        answers.map(({ canHost }) => canHost),
+        signals.map(() => true),
+      );
+      await running[at].end('SIGKILL');
+      running[at] = await machine.start(running[at].folder);
+      await untilAllWrite();
+    };
+    await until('a snapshot', () => machine.formerNames === 'json,snap');
 
-    await machine.start(former, { isIdle: true });
-    t.deepEqual(machine.failures.splice(0), ['PAXAKOS_STORAGE_VERSION']);
-    rmSync(join(machine.storage, 'replicas/member.json'));
-    const capped = await machine.start(present, { formatVersionMax: 7, isIdle: true });
-    await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
-    await capped.end('SIGKILL');
-    await machine.checkData(await machine.start(former, { isIdle: true }));
+    for (const folder of [present, former]) {
+      for (const [at, signal] of signals.entries()) {
+        const old = running[at];
+        running[at] = await machine.start(folder);
+        await until('the names of 0.5', () => machine.formerNames === 'json,snap');
+        await old.end(signal);
+        await untilAllWrite();
+        await killHost();
+        await machine.checkData(running[at]);
+      }
+      if (folder === former) break;
+      await until('the new names', () => machine.formerNames === '');
+      await until('the stub', () => statSync(join(machine.storage, 'log-0000000000000001.seg')).size === 512);
+      await killHost();
+    }
+    t.log(`${machine.acknowledged.length} keys were acknowledged, and none was lost`);
   },
 );
 
-test.serial('H115: what remains for the scripts of 0.5 wakes no watcher, and passes the formatter', async (t) => {
-  const machine = new Machine(t);
-  await (await machine.start(former, { isIdle: true })).end('SIGTERM');
-  const path = join(machine.storage, 'replicas/member.json');
-  const written = [];
-  for (const signal of ['SIGTERM', 'SIGKILL', 'SIGTERM']) {
-    await (await machine.start(present, { isIdle: true })).end(signal);
-    written.push(statSync(path, { bigint: true }).mtimeNs);
-  }
-  t.is(new Set(written).size, 1);
-  await succeeds(t, binPath('biome'), ['format', path], { cwd: machine.storage });
-});
+if (isVerifying)
+  test.serial(
+    'H115: a host of 0.5 counts a new process, its scripts go on, and formatVersionMax: 7 is the way back',
+    async (t) => {
+      const machine = new Machine(t);
+      const host = await machine.start(former);
+      const heir = await machine.start(present);
+      const status = await succeeds(t, process.execPath, [
+        cli(present),
+        'status',
+        '--data',
+        machine.storage,
+        '--timeout',
+        '60s',
+      ]);
+      t.regex(status, new RegExp(`\\b${heir.pid}\\b`));
+      await host.end('SIGTERM');
+      await until('the new names', () => machine.formerNames === '');
+      await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
+      await heir.end('SIGKILL');
+
+      await machine.start(former, { isIdle: true });
+      t.deepEqual(machine.failures.splice(0), ['PAXAKOS_STORAGE_VERSION']);
+      rmSync(join(machine.storage, 'replicas/member.json'));
+      const capped = await machine.start(present, { formatVersionMax: 7, isIdle: true });
+      await machine.checkData(await machine.start(former, { canHost: false, isIdle: true }));
+      await capped.end('SIGKILL');
+      await machine.checkData(await machine.start(former, { isIdle: true }));
+    },
+  );
+
+if (isVerifying)
+  test.serial('H115: what remains for the scripts of 0.5 wakes no watcher, and passes the formatter', async (t) => {
+    const machine = new Machine(t);
+    await (await machine.start(former, { isIdle: true })).end('SIGTERM');
+    const path = join(machine.storage, 'replicas/member.json');
+    const written = [];
+    for (const signal of ['SIGTERM', 'SIGKILL', 'SIGTERM']) {
+      await (await machine.start(present, { isIdle: true })).end(signal);
+      written.push(statSync(path, { bigint: true }).mtimeNs);
+    }
+    t.is(new Set(written).size, 1);
+    await succeeds(t, binPath('biome'), ['format', path], { cwd: machine.storage });
+  });
 
 const count = async (t, folder, ...args) =>
   (await succeeds(t, process.execPath, [join(folder, 'counter.mjs'), ...args], { limitMs: livenessMs })).trim();

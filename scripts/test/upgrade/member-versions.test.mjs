@@ -1,11 +1,13 @@
 // Goal: the release before `previous` holds a switch back, and refuses a switched state (H109). Method: its processes and those of the
 // working tree use the same directories.
+
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { installRelease } from '../../releases/releases.mjs';
 
@@ -76,16 +78,17 @@ test.serial(
   },
 );
 
-test.serial(
-  'H109: a node of 9ab94b9a without locks and maps refuses a switched state, and leaves it whole',
-  async (t) => {
-    const old = await start(t, former, 'node');
-    await old.add();
-    await old.end('SIGKILL');
-    const young = await start(t, present, 'node');
-    t.deepEqual(await young.add(), [2, 2, null]);
-    await young.end('SIGTERM');
-    await start(t, former, 'node', 'PAXAKOS_SNAPSHOT');
-    t.deepEqual(await (await start(t, present, 'node')).add(), [2, 3, null]);
-  },
-);
+if (isVerifying)
+  test.serial(
+    'H109: a node of 9ab94b9a without locks and maps refuses a switched state, and leaves it whole',
+    async (t) => {
+      const old = await start(t, former, 'node');
+      await old.add();
+      await old.end('SIGKILL');
+      const young = await start(t, present, 'node');
+      t.deepEqual(await young.add(), [2, 2, null]);
+      await young.end('SIGTERM');
+      await start(t, former, 'node', 'PAXAKOS_SNAPSHOT');
+      t.deepEqual(await (await start(t, present, 'node')).add(), [2, 3, null]);
+    },
+  );

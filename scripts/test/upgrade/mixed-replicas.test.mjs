@@ -6,7 +6,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { until } from '@paxakos/testing';
+import { isVerifying, until } from '@paxakos/testing';
 import test from 'ava';
 import { installRelease, latestRelease } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
@@ -68,32 +68,33 @@ for (const { name, path } of runningReleases().filter((each) => !withoutReplicas
     }
   });
 
-test.serial('H41: a host, two heirs and a reserve of the latest release are replaced one by one', async (t) => {
-  const former = mkdtempSync(join(scratch, 'r-'));
-  installRelease(runningReleases().find(({ name }) => name === latestRelease).path, former);
-  const heirs = () => readdirSync(join(former, 'data/replicas')).filter((name) => name.startsWith('heir-'));
-  const start = (folder) => startVisitor(t, folder, join(former, 'data'));
-  const running = [];
-  while (running.length < 4) running.push(await start(former));
-  const formerHeirs = heirs();
-  running.push(await start(present));
-  t.deepEqual([heirs(), formerHeirs.length], [formerHeirs, 2], 'the new process is a reserve behind the old heirs');
-  let last = { count: 0, token: 0 };
-  for (const [at, signal] of ['SIGTERM', 'SIGKILL', 'SIGTERM', 'SIGKILL'].entries()) {
-    if (at > 0) running.push(await start(present));
-    const old = running.shift();
-    old.kill(signal);
-    await once(old, 'exit');
-    // The last visitor survives the next step, so that no SIGKILL overtakes the release of its lock.
-    for (const child of running) {
-      child.send('visit');
-      const answer = await answerOf(child);
-      t.deepEqual([answer.count, answer.token > last.token], [last.count + 1, true]);
-      last = answer;
+if (isVerifying)
+  test.serial('H41: a host, two heirs and a reserve of the latest release are replaced one by one', async (t) => {
+    const former = mkdtempSync(join(scratch, 'r-'));
+    installRelease(runningReleases().find(({ name }) => name === latestRelease).path, former);
+    const heirs = () => readdirSync(join(former, 'data/replicas')).filter((name) => name.startsWith('heir-'));
+    const start = (folder) => startVisitor(t, folder, join(former, 'data'));
+    const running = [];
+    while (running.length < 4) running.push(await start(former));
+    const formerHeirs = heirs();
+    running.push(await start(present));
+    t.deepEqual([heirs(), formerHeirs.length], [formerHeirs, 2], 'the new process is a reserve behind the old heirs');
+    let last = { count: 0, token: 0 };
+    for (const [at, signal] of ['SIGTERM', 'SIGKILL', 'SIGTERM', 'SIGKILL'].entries()) {
+      if (at > 0) running.push(await start(present));
+      const old = running.shift();
+      old.kill(signal);
+      await once(old, 'exit');
+      // The last visitor survives the next step, so that no SIGKILL overtakes the release of its lock.
+      for (const child of running) {
+        child.send('visit');
+        const answer = await answerOf(child);
+        t.deepEqual([answer.count, answer.token > last.token], [last.count + 1, true]);
+        last = answer;
+      }
     }
-  }
-  t.true(running.some(({ pid }) => pid === last.host));
-});
+    t.true(running.some(({ pid }) => pid === last.host));
+  });
 
 const keeper = `import { startReplica } from 'paxakos';
 const options = { storage: process.argv[2], canHost: process.argv[3] !== 'script', maps: { m: true }, logger: false };
@@ -137,34 +138,37 @@ test.serial('H106: a standby of 9238eb6e holds keepTtl back, so that it can take
   t.true(await second.untilKept(), 'a script holds nothing back');
 });
 
-test.serial('H106: a standby of 9238eb6e that is paused during a takeover still holds keepTtl back', async (t) => {
-  const start = machineWith(t, '9238eb6e');
-  const host = await start('new');
-  const old = await start('old');
-  const heir = await start('new');
-  old.child.kill('SIGSTOP');
-  await host.end();
-  t.is(await heir.set({ keepTtl: true }), 'PAXAKOS_UPGRADE');
-  await old.end();
-  t.true(await heir.untilKept());
-});
+if (isVerifying)
+  test.serial('H106: a standby of 9238eb6e that is paused during a takeover still holds keepTtl back', async (t) => {
+    const start = machineWith(t, '9238eb6e');
+    const host = await start('new');
+    const old = await start('old');
+    const heir = await start('new');
+    old.child.kill('SIGSTOP');
+    await host.end();
+    t.is(await heir.set({ keepTtl: true }), 'PAXAKOS_UPGRADE');
+    await old.end();
+    t.true(await heir.untilKept());
+  });
 
-test.serial('H106: a standby of 9ab94b9a does not hold keepTtl back, and takes over after it', async (t) => {
-  const start = machineWith(t, '9ab94b9a');
-  const host = await start('new');
-  const old = await start('old');
-  t.true(await host.untilKept());
-  await host.end();
-  t.is(await old.set({ keepTtl: true }), 'done');
-});
+if (isVerifying)
+  test.serial('H106: a standby of 9ab94b9a does not hold keepTtl back, and takes over after it', async (t) => {
+    const start = machineWith(t, '9ab94b9a');
+    const host = await start('new');
+    const old = await start('old');
+    t.true(await host.untilKept());
+    await host.end();
+    t.is(await old.set({ keepTtl: true }), 'done');
+  });
 
-test.serial('H106: a standby of 9238eb6e that has come after keepTtl does not keep the directory', async (t) => {
-  const start = machineWith(t, '9238eb6e');
-  const host = await start('new');
-  t.true(await host.untilKept());
-  const old = await start('old');
-  await until('a snapshot', () => readdirSync(host.data).some((name) => name.endsWith('.snap')));
-  await host.end();
-  t.is(await old.set(), 'PAXAKOS_SNAPSHOT');
-  t.is(await (await start('new')).set({ keepTtl: true }), 'done');
-});
+if (isVerifying)
+  test.serial('H106: a standby of 9238eb6e that has come after keepTtl does not keep the directory', async (t) => {
+    const start = machineWith(t, '9238eb6e');
+    const host = await start('new');
+    t.true(await host.untilKept());
+    const old = await start('old');
+    await until('a snapshot', () => readdirSync(host.data).some((name) => name.endsWith('.snap')));
+    await host.end();
+    t.is(await old.set(), 'PAXAKOS_SNAPSHOT');
+    t.is(await (await start('new')).set({ keepTtl: true }), 'done');
+  });

@@ -56,12 +56,12 @@ async function roll(cluster, from, to) {
   await cluster.everyoneLeads();
   // After a crash, the new release can continue with the disk of the old one.
   await cluster.restart('b', to, { isCrash: true });
-  await cluster.everyoneLeads();
+  if (isVerifying) await cluster.everyoneLeads();
   // The old release can start with a snapshot from the new one.
   await cluster.restart('a', from, { losesDisk: true });
   await cluster.everyoneLeads();
   await cluster.restart('a', to);
-  await cluster.everyoneLeads();
+  if (isVerifying) await cluster.everyoneLeads();
 }
 
 /** Returns each member to a release with its own disk, which the other release has written since. */

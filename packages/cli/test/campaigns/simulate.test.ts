@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { simulate } from '@paxakos/simulator';
-import { ApplicationFolder } from '@paxakos/testing';
+import { ApplicationFolder, isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { DemoRun, program } from '../demo-run.ts';
 import { simulateRun, sumModule } from '../simulate-run.ts';
@@ -36,27 +36,28 @@ function transcriptIn(out: string): string[] {
   return lines.slice(from + 1, lines.indexOf('', from));
 }
 
-test.serial('simulate: the replay command of a failure reproduces the identical run and trace', async (t) => {
-  const { seed, state } = await wrongThaw(t);
-  const first = await simulateRun(t, '--state', state, '--from', seed, '--seeds', '1', ...short);
-  t.is(first.code, 1, first.err);
-  const command = /replay: (paxakos simulate --seed .*)/.exec(first.out)?.[1] ?? '';
-  const runs = ['1', '2'].map((name) => {
-    const trace = join(dirname(state), name);
-    const shell = `"$NODE" "$PROGRAM" ${command.replace('paxakos ', '')} --trace ${trace}`;
-    const env = { ...process.env, NODE: process.execPath, PROGRAM: program };
-    const { status, stdout } = spawnSync('sh', ['-c', shell], { env, encoding: 'utf8' });
-    return { status, stdout, trace: readFileSync(trace, 'utf8') };
+if (isVerifying)
+  test.serial('simulate: the replay command of a failure reproduces the identical run and trace', async (t) => {
+    const { seed, state } = await wrongThaw(t);
+    const first = await simulateRun(t, '--state', state, '--from', seed, '--seeds', '1', ...short);
+    t.is(first.code, 1, first.err);
+    const command = /replay: (paxakos simulate --seed .*)/.exec(first.out)?.[1] ?? '';
+    const runs = ['1', '2'].map((name) => {
+      const trace = join(dirname(state), name);
+      const shell = `"$NODE" "$PROGRAM" ${command.replace('paxakos ', '')} --trace ${trace}`;
+      const env = { ...process.env, NODE: process.execPath, PROGRAM: program };
+      const { status, stdout } = spawnSync('sh', ['-c', shell], { env, encoding: 'utf8' });
+      return { status, stdout, trace: readFileSync(trace, 'utf8') };
+    });
+    const [one, two] = runs;
+    t.deepEqual(one, two);
+    t.is(one?.status, 1);
+    t.true((one?.trace.length ?? 0) > 10_000);
+    t.is(/fingerprint .*/.exec(one?.stdout ?? '')?.[0], /fingerprint .*/.exec(first.out)?.[0]);
+    const last = transcriptIn(first.out);
+    t.is(last.length, 40);
+    t.deepEqual(one?.trace.trimEnd().split('\n').slice(-40), last);
   });
-  const [one, two] = runs;
-  t.deepEqual(one, two);
-  t.is(one?.status, 1);
-  t.true((one?.trace.length ?? 0) > 10_000);
-  t.is(/fingerprint .*/.exec(one?.stdout ?? '')?.[0], /fingerprint .*/.exec(first.out)?.[0]);
-  const last = transcriptIn(first.out);
-  t.is(last.length, 40);
-  t.deepEqual(one?.trace.trimEnd().split('\n').slice(-40), last);
-});
 
 test.serial(
   'simulate: reports a failure with its seed, property, replay command, faults and last events',
@@ -87,34 +88,36 @@ test.serial(
   },
 );
 
-test.serial('simulate: prints the same results for any number of threads', async (t) => {
-  const { seed, state } = await wrongThaw(t);
-  const outputs: { readonly code: unknown; readonly out: string }[] = [];
-  for (const jobs of ['1', '3']) {
-    const args = ['--from', seed, '--seeds', '4', ...short.slice(0, -1), jobs];
-    const { code, out } = await simulateRun(t, '--state', state, ...args);
-    outputs.push({ code, out: out.replace(/ {2}rates.*/, '') });
-  }
-  t.deepEqual(outputs[0], outputs[1]);
-  t.regex(outputs[0]?.out ?? '', / 4 from \d+: \d+ passed, [1-4] failed\n/);
-});
-
-test.serial(
-  'simulate --shrink: minimises the faults behind a failure, and prints a command that reproduces it',
-  async (t) => {
+if (isVerifying)
+  test.serial('simulate: prints the same results for any number of threads', async (t) => {
     const { seed, state } = await wrongThaw(t);
-    const args = ['--state', state, ...short.slice(0, -2)];
-    const { code, out } = await simulateRun(t, ...args, '--from', seed, '--seeds', '1', '--shrink');
-    t.is(code, 1);
-    const [whole = '', least = ''] = out.split('with the fewest faults that were found:');
-    const [, keep = ''] = /--keep (\S+)/.exec(least) ?? [];
-    const countIn = (text: string) => Number(/(\d+) faults?/.exec(text)?.[1]);
-    t.true(countIn(least) < countIn(whole), out);
-    const again = await simulateRun(t, ...args, '--seed', seed, '--keep', keep);
-    t.is(again.code, 1);
-    t.is(/fingerprint .*/.exec(again.out)?.[0], /fingerprint .*/.exec(least)?.[0]);
-  },
-);
+    const outputs: { readonly code: unknown; readonly out: string }[] = [];
+    for (const jobs of ['1', '3']) {
+      const args = ['--from', seed, '--seeds', '4', ...short.slice(0, -1), jobs];
+      const { code, out } = await simulateRun(t, '--state', state, ...args);
+      outputs.push({ code, out: out.replace(/ {2}rates.*/, '') });
+    }
+    t.deepEqual(outputs[0], outputs[1]);
+    t.regex(outputs[0]?.out ?? '', / 4 from \d+: \d+ passed, [1-4] failed\n/);
+  });
+
+if (isVerifying)
+  test.serial(
+    'simulate --shrink: minimises the faults behind a failure, and prints a command that reproduces it',
+    async (t) => {
+      const { seed, state } = await wrongThaw(t);
+      const args = ['--state', state, ...short.slice(0, -2)];
+      const { code, out } = await simulateRun(t, ...args, '--from', seed, '--seeds', '1', '--shrink');
+      t.is(code, 1);
+      const [whole = '', least = ''] = out.split('with the fewest faults that were found:');
+      const [, keep = ''] = /--keep (\S+)/.exec(least) ?? [];
+      const countIn = (text: string) => Number(/(\d+) faults?/.exec(text)?.[1]);
+      t.true(countIn(least) < countIn(whole), out);
+      const again = await simulateRun(t, ...args, '--seed', seed, '--keep', keep);
+      t.is(again.code, 1);
+      t.is(/fingerprint .*/.exec(again.out)?.[0], /fingerprint .*/.exec(least)?.[0]);
+    },
+  );
 
 test.serial('simulate --seed --shrink: removes all faults if the failure occurs without them', async (t) => {
   const state = sumModule(t, {
@@ -128,13 +131,14 @@ test.serial('simulate --seed --shrink: removes all faults if the failure occurs 
   t.regex(least, /\n {2}0 faults\n/);
 });
 
-test.serial('simulate --shrink: reports that a passing run cannot be shrunk', async (t) => {
-  const args = ['--seed', '3', '--horizon-ms', '500', '--nodes', '3'];
-  const { code, out } = await simulateRun(t, ...args, '--shrink');
-  t.is(code, 0);
-  t.regex(out, /^seed 3 passed: [\s\S]*\n {2}there is nothing to shrink, because the run passed\n$/);
-  t.notRegex((await simulateRun(t, ...args)).out, /shrink/);
-});
+if (isVerifying)
+  test.serial('simulate --shrink: reports that a passing run cannot be shrunk', async (t) => {
+    const args = ['--seed', '3', '--horizon-ms', '500', '--nodes', '3'];
+    const { code, out } = await simulateRun(t, ...args, '--shrink');
+    t.is(code, 0);
+    t.regex(out, /^seed 3 passed: [\s\S]*\n {2}there is nothing to shrink, because the run passed\n$/);
+    t.notRegex((await simulateRun(t, ...args)).out, /shrink/);
+  });
 
 test.serial('simulate: explains how to fix repeated options, unknown options and extra arguments', async (t) => {
   const cases: readonly (readonly [readonly string[], string])[] = [
@@ -149,12 +153,13 @@ test.serial('simulate: explains how to fix repeated options, unknown options and
     t.deepEqual(await simulateRun(t, ...args), { code: 2, out: '', err: `paxakos: ${problem}\n` });
 });
 
-test.serial('simulate: reports a failure that does not recur in a second run', async (t) => {
-  const state = sumModule(t, { beside: 'let calls = 0;', applied: '((calls += 1) % 97 === 0 ? 1 : 0)' });
-  const { code, out } = await simulateRun(t, '--state', state, '--seeds', '4', ...short);
-  t.is(code, 1);
-  t.regex(out, /the run does NOT fail in the same way/);
-});
+if (isVerifying)
+  test.serial('simulate: reports a failure that does not recur in a second run', async (t) => {
+    const state = sumModule(t, { beside: 'let calls = 0;', applied: '((calls += 1) % 97 === 0 ? 1 : 0)' });
+    const { code, out } = await simulateRun(t, '--state', state, '--seeds', '4', ...short);
+    t.is(code, 1);
+    t.regex(out, /the run does NOT fail in the same way/);
+  });
 
 test.serial('simulate --seed: summarises a run that passes, and prints its transcript with --trace -', async (t) => {
   const args = ['--seed', '3', '--horizon-ms', '500', '--nodes', '3'];
@@ -192,19 +197,23 @@ test.serial('simulate --endless: runs until it is interrupted, and then prints t
   t.regex(run.out, /only required in campaigns of 250 seeds or more with the default settings and without --state/);
 });
 
-test.serial('simulate: an interrupted campaign dies of the signal, or exits with 1 if a run had failed', async (t) => {
-  const bounded = new DemoRun(t, ['simulate', '--seeds', '100000', '--state', talkative(t), ...short]);
-  await bounded.says(/one run has ended/);
-  bounded.process.kill('SIGTERM');
-  t.is(await bounded.ended(), 'SIGTERM', bounded.err);
-  t.regex(bounded.out, /^interrupted\n {2}seeds {7}[1-9]/);
+if (isVerifying)
+  test.serial(
+    'simulate: an interrupted campaign dies of the signal, or exits with 1 if a run had failed',
+    async (t) => {
+      const bounded = new DemoRun(t, ['simulate', '--seeds', '100000', '--state', talkative(t), ...short]);
+      await bounded.says(/one run has ended/);
+      bounded.process.kill('SIGTERM');
+      t.is(await bounded.ended(), 'SIGTERM', bounded.err);
+      t.regex(bounded.out, /^interrupted\n {2}seeds {7}[1-9]/);
 
-  const state = sumModule(t, { more: "invariant: () => { throw new Error('never right'); }" });
-  const failing = new DemoRun(t, ['simulate', '--endless', '--state', state, '--jobs', '1']);
-  await failing.says(/never right/);
-  failing.process.kill('SIGINT');
-  t.is(await failing.ended(), 1, failing.err);
-});
+      const state = sumModule(t, { more: "invariant: () => { throw new Error('never right'); }" });
+      const failing = new DemoRun(t, ['simulate', '--endless', '--state', state, '--jobs', '1']);
+      await failing.says(/never right/);
+      failing.process.kill('SIGINT');
+      t.is(await failing.ended(), 1, failing.err);
+    },
+  );
 
 test.serial('simulate --time: ends the campaign after the given time, also if garbage is collected', async (t) => {
   const collecting = 'v8.setFlagsFromString(`--expose-gc`);setInterval(vm.runInNewContext(`gc`),300).unref()';
@@ -215,18 +224,19 @@ test.serial('simulate --time: ends the campaign after the given time, also if ga
   t.regex(run.out, /^passed\n {2}seeds {7}\d+ from 0: (\d+) passed, 0 failed\n/);
 });
 
-test.serial(
-  'simulate: exits when interrupted even if a run hangs, and lists the hung seed as unfinished',
-  async (t) => {
-    const state = sumModule(t, { more: 'invariant: () => { for (;;); }' });
-    const run = new DemoRun(t, ['simulate', '--state', state, '--jobs', '1', '--from', '5']);
-    await run.says(/simulating/);
-    run.process.kill('SIGINT');
-    t.is(await run.ended(), 'SIGINT', run.err);
-    t.regex(run.out, /^interrupted\n {2}seeds {7}0 from 5/);
-    t.regex(run.out, /unfinished {2}5: started, but not finished/);
-  },
-);
+if (isVerifying)
+  test.serial(
+    'simulate: exits when interrupted even if a run hangs, and lists the hung seed as unfinished',
+    async (t) => {
+      const state = sumModule(t, { more: 'invariant: () => { for (;;); }' });
+      const run = new DemoRun(t, ['simulate', '--state', state, '--jobs', '1', '--from', '5']);
+      await run.says(/simulating/);
+      run.process.kill('SIGINT');
+      t.is(await run.ended(), 'SIGINT', run.err);
+      t.regex(run.out, /^interrupted\n {2}seeds {7}0 from 5/);
+      t.regex(run.out, /unfinished {2}5: started, but not finished/);
+    },
+  );
 
 test.serial('simulate: exits immediately on a second interruption', async (t) => {
   const run = new DemoRun(t, ['simulate', '--state', sumModule(t, { more: 'invariant: () => { for (;;); }' })]);

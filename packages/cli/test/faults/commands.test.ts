@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { connect } from 'paxakos';
 import { DemoRun } from '../demo-run.ts';
@@ -127,37 +127,39 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   t.like(await cli('jobs', 'cancel', 'mail', '--all', '--state', 'waiting'), { out: '1 waiting job is cancelled\n' });
 });
 
-test('with a member down, no other one can stop or be removed; without a majority, a backup needs --stale', async (t) => {
-  const shell = await GuideShell.start(t);
-  const codeOf = async (command: string): Promise<string | undefined> =>
-    (await shell.run(`paxakos ${command} >/dev/null && echo 0 || echo $?`)).trim();
-  await shell.kill('c');
-  await shell.commits(7401);
-  t.regex(await shell.run('paxakos status || echo $?'), /\nc +\w+ +unreachable .*\n1\n$/s);
-  t.is(await codeOf('status --can-stop b'), '1');
-  await shell.run('until paxakos status --can-stop c; do sleep 1; done');
-  t.is(await codeOf('members remove b --yes'), '6');
-  await shell.kill('b');
-  t.is(await codeOf('map set config key 1'), '3');
-  t.is(await codeOf('backup last'), '3');
-  t.is(await codeOf('backup --stale last'), '0');
-  t.is(await codeOf('backup --stale last'), '6');
-});
+if (isVerifying)
+  test('with a member down, no other one can stop or be removed; without a majority, a backup needs --stale', async (t) => {
+    const shell = await GuideShell.start(t);
+    const codeOf = async (command: string): Promise<string | undefined> =>
+      (await shell.run(`paxakos ${command} >/dev/null && echo 0 || echo $?`)).trim();
+    await shell.kill('c');
+    await shell.commits(7401);
+    t.regex(await shell.run('paxakos status || echo $?'), /\nc +\w+ +unreachable .*\n1\n$/s);
+    t.is(await codeOf('status --can-stop b'), '1');
+    await shell.run('until paxakos status --can-stop c; do sleep 1; done');
+    t.is(await codeOf('members remove b --yes'), '6');
+    await shell.kill('b');
+    t.is(await codeOf('map set config key 1'), '3');
+    t.is(await codeOf('backup last'), '3');
+    t.is(await codeOf('backup --stale last'), '0');
+    t.is(await codeOf('backup --stale last'), '6');
+  });
 
-test('serve: stays alive and unready on an old copy of its directory, so that no restart lets it vote', async (t) => {
-  const shell = await GuideShell.start(t);
-  const startC = 'paxakos serve --id c --data data/c --admin-port 7403 2>c.log & c=$!';
-  await shell.kill('c');
-  await shell.run(`mkdir old; cp data/c/log-* old; ${startC}; paxakos ready --wait 2m; kill -9 $a; wait $a || true`);
-  // Once b knows of this commit, it has seen the vote of c, whichever of them leads.
-  await shell.commits(7402);
-  await shell.lose('c');
-  await shell.run(`mv old data/c; ${startC}; until grep -q operator c.log; do sleep 1; done`);
-  await shell.run('until paxakos ready --url http://127.0.0.1:7403 2>&1 | grep -q conflict; do sleep 1; done');
-  const url = await shell.withPorts('http://127.0.0.1:7403');
-  t.deepEqual([(await fetch(`${url}/livez`)).status, (await fetch(`${url}/readyz`)).status], [200, 503]);
-  t.is(await shell.run('kill $c; wait $c || echo $?'), '1\n');
-});
+if (isVerifying)
+  test('serve: stays alive and unready on an old copy of its directory, so that no restart lets it vote', async (t) => {
+    const shell = await GuideShell.start(t);
+    const startC = 'paxakos serve --id c --data data/c --admin-port 7403 2>c.log & c=$!';
+    await shell.kill('c');
+    await shell.run(`mkdir old; cp data/c/log-* old; ${startC}; paxakos ready --wait 2m; kill -9 $a; wait $a || true`);
+    // Once b knows of this commit, it has seen the vote of c, whichever of them leads.
+    await shell.commits(7402);
+    await shell.lose('c');
+    await shell.run(`mv old data/c; ${startC}; until grep -q operator c.log; do sleep 1; done`);
+    await shell.run('until paxakos ready --url http://127.0.0.1:7403 2>&1 | grep -q conflict; do sleep 1; done');
+    const url = await shell.withPorts('http://127.0.0.1:7403');
+    t.deepEqual([(await fetch(`${url}/livez`)).status, (await fetch(`${url}/readyz`)).status], [200, 503]);
+    t.is(await shell.run('kill $c; wait $c || echo $?'), '1\n');
+  });
 
 /** Reads whether a process runs. A zombie does not, and in a container nothing may reap it. */
 function runs(pid: number): boolean {
@@ -231,6 +233,7 @@ test('locks run: the command and its children have ended before the next holder 
   ]);
   paused.process.kill('SIGCONT');
   t.deepEqual([await revoked.ended(), await paused.ended()], [123, 123]);
+  if (!isVerifying) return;
   await shell.run('kill -CONT $c; paxakos ready --wait 2m');
   const restart = 'kill -9 $c; wait $c || true; paxakos serve --id c --data data/c --admin-port 7403 & c=$!';
   t.is(await (await suffers('restarted member', 7403, () => shell.run(restart))).ended(), 123);

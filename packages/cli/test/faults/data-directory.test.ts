@@ -4,7 +4,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ReplicaOptions, startReplica } from 'paxakos';
 import { DemoRun } from '../demo-run.ts';
@@ -89,22 +89,25 @@ test('--data: ready --wait waits for the first replica of a directory', async (t
   t.is(await run.ended(), 0);
 });
 
-test('--data: replicas without a bus refuse a further member, and so can start again', async (t) => {
-  const data = dataFolder(t);
-  const first = await start(t, data);
-  const { code, err } = await ran(t, ['members', 'add', 'b', '--data', data]);
-  t.is(code, 6);
-  t.regex(err, /have no bus .*restart all of them with .*transport/);
-  await first.stop();
-  t.true((await start(t, data)).isHost);
-});
+if (isVerifying)
+  test('--data: replicas without a bus refuse a further member, and so can start again', async (t) => {
+    const data = dataFolder(t);
+    const first = await start(t, data);
+    const { code, err } = await ran(t, ['members', 'add', 'b', '--data', data]);
+    t.is(code, 6);
+    t.regex(err, /have no bus .*restart all of them with .*transport/);
+    await first.stop();
+    t.true((await start(t, data)).isHost);
+  });
 
-test('--data: reaches the other machines through their members', async (t) => {
-  const folder = dataFolder(t);
-  const members = ['a', 'b', 'c'];
-  const transport = `tcp+unix://${folder}`;
-  await Promise.all(members.map((id) => start(t, join(folder, id), { id, members, transport })));
-  const cli = (...args: string[]) => ran(t, [...args, '--data', join(folder, 'a'), '--timeout', '60s']);
-  t.like(await cli('ready', '--wait', '1m'), { code: 0 });
-  for (const to of ['b', 'c']) t.like(JSON.parse((await cli('leader', 'transfer', to, '--json')).out), { leader: to });
-});
+if (isVerifying)
+  test('--data: reaches the other machines through their members', async (t) => {
+    const folder = dataFolder(t);
+    const members = ['a', 'b', 'c'];
+    const transport = `tcp+unix://${folder}`;
+    await Promise.all(members.map((id) => start(t, join(folder, id), { id, members, transport })));
+    const cli = (...args: string[]) => ran(t, [...args, '--data', join(folder, 'a'), '--timeout', '60s']);
+    t.like(await cli('ready', '--wait', '1m'), { code: 0 });
+    for (const to of ['b', 'c'])
+      t.like(JSON.parse((await cli('leader', 'transfer', to, '--json')).out), { leader: to });
+  });

@@ -33,23 +33,25 @@ test.serial('demo: runs until Ctrl-C, restarts a killed node, and leaves no proc
   t.deepEqual(await survivors(run.pids), []);
 });
 
-test.serial('demo: dies of Ctrl-C and of SIGTERM during appends, and leaves no process behind', async (t) => {
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+if (isVerifying)
+  test.serial('demo: dies of Ctrl-C and of SIGTERM during appends, and leaves no process behind', async (t) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+      const run = new DemoRun(t, ['demo', '--data', dataFolder(t), '--input', '-'], { input: endlessLines });
+      await run.says(/SIGKILL to/);
+      run.process.kill(signal);
+      t.is(await run.ended(), signal);
+      t.deepEqual(await survivors(run.pids), []);
+    }
+  });
+
+if (isVerifying)
+  test.serial('demo: leaves no process behind if its main process is killed during appends', async (t) => {
     const run = new DemoRun(t, ['demo', '--data', dataFolder(t), '--input', '-'], { input: endlessLines });
     await run.says(/SIGKILL to/);
-    run.process.kill(signal);
-    t.is(await run.ended(), signal);
+    run.process.kill('SIGKILL');
+    await run.ended();
     t.deepEqual(await survivors(run.pids), []);
-  }
-});
-
-test.serial('demo: leaves no process behind if its main process is killed during appends', async (t) => {
-  const run = new DemoRun(t, ['demo', '--data', dataFolder(t), '--input', '-'], { input: endlessLines });
-  await run.says(/SIGKILL to/);
-  run.process.kill('SIGKILL');
-  await run.ended();
-  t.deepEqual(await survivors(run.pids), []);
-});
+  });
 
 if (isVerifying)
   test.serial('demo: leaves no process behind if its main process is killed while the nodes start', async (t) => {

@@ -17,12 +17,13 @@ test.serial('demo: kills the leader during appends, and no operation is lost or 
   t.is(run.out.trimEnd().split('\n').length, 1);
   t.is(run.pids.length, 5); // three starts, a kill, and a restart
   t.deepEqual(await survivors(run.pids), []);
+  t.regex(run.err, /contain 6,000 acknowledged operations, each exactly once/);
+  if (!isVerifying) return;
 
   const again = new DemoRun(t, ['demo', '--once', '--data', data, '--operations', '1']);
   t.is(await again.ended(), 0, again.err);
   t.like(again.result, { ...sound, acknowledged: 1 });
   t.is(again.result.acknowledgedBefore, 6_000);
-  t.regex(run.err, /contain 6,000 acknowledged operations, each exactly once/);
   t.regex(again.err, /lost none of 6,000 operations that earlier runs acknowledged/);
 
   const fresh = new DemoRun(t, ['demo', '--once', '--data', data, '--operations', '100', '--fresh']);
@@ -30,25 +31,29 @@ test.serial('demo: kills the leader during appends, and no operation is lost or 
   t.like(fresh.result, { ...sound, acknowledged: 100, acknowledgedBefore: 0 });
 });
 
-test.serial('demo --input: reports the line number and the reason for each invalid line, and continues', async (t) => {
-  const data = dataFolder(t);
-  const lines = Array.from({ length: 3_000 }, (_, index) => `{"id":"${index}","type":"add","value":${index}}`);
-  lines[16] = 'what is this?';
-  lines[2_000] = '{"type":"div","value":"two"}';
-  lines[2_500] = lines[7] as string; // the same operation again
-  lines[2_501] = '{"id":"7","type":"sub","value":1}'; // another operation under the same id
-  const file = join(data, 'input');
-  writeFileSync(file, lines.join('\n'));
-  const run = new DemoRun(t, ['demo', '--once', '--data', join(data, 'data'), '--input', file]);
-  t.is(await run.ended(), 0, run.err);
-  t.like(run.result, { ...sound, acknowledged: 2_997, invalid: 3 });
-  t.regex(run.err, /line 17: it is neither a JSON object/);
-  t.regex(run.err, /line 2001: value is "two": use a finite number/);
-  t.regex(run.err, /line 2502: the id belongs to another operation/);
-  const skipped = new Set([16, 2_000, 2_500, 2_501]);
-  const sum = lines.reduce((total, _, index) => (skipped.has(index) ? total : total + index), 0);
-  t.is(run.result.value, sum);
-});
+if (isVerifying)
+  test.serial(
+    'demo --input: reports the line number and the reason for each invalid line, and continues',
+    async (t) => {
+      const data = dataFolder(t);
+      const lines = Array.from({ length: 3_000 }, (_, index) => `{"id":"${index}","type":"add","value":${index}}`);
+      lines[16] = 'what is this?';
+      lines[2_000] = '{"type":"div","value":"two"}';
+      lines[2_500] = lines[7] as string; // the same operation again
+      lines[2_501] = '{"id":"7","type":"sub","value":1}'; // another operation under the same id
+      const file = join(data, 'input');
+      writeFileSync(file, lines.join('\n'));
+      const run = new DemoRun(t, ['demo', '--once', '--data', join(data, 'data'), '--input', file]);
+      t.is(await run.ended(), 0, run.err);
+      t.like(run.result, { ...sound, acknowledged: 2_997, invalid: 3 });
+      t.regex(run.err, /line 17: it is neither a JSON object/);
+      t.regex(run.err, /line 2001: value is "two": use a finite number/);
+      t.regex(run.err, /line 2502: the id belongs to another operation/);
+      const skipped = new Set([16, 2_000, 2_500, 2_501]);
+      const sum = lines.reduce((total, _, index) => (skipped.has(index) ? total : total + index), 0);
+      t.is(run.result.value, sum);
+    },
+  );
 
 test.serial('demo --kills: refuses a number of operations', async (t) => {
   const both = new DemoRun(t, ['demo', '--once', '--kills', '2', '--operations', '5']);

@@ -2,7 +2,7 @@
 // outage. Method: real directories, sockets and threads, with a faulty and a corrected member module.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { connect, type QueryCalls, type ReplicaOptions, startNode, startReplica } from 'paxakos';
 import { ran } from '../run-command.ts';
@@ -105,34 +105,35 @@ test('H105 a handler throws: replicas and commands name it, a backup works, and 
   t.deepEqual(ends, []);
 });
 
-test('H105 a handler throws on three members: each node and client names it, and one correction serves again', async (t) => {
-  const [folder, member] = [dataFolder(t), seats(t, false)];
-  const cluster = { members: ['a', 'b', 'c'], transport: `tcp+unix://${folder}`, member, logger: false } as const;
-  const node = async (id: string, module = member) => {
-    const started = await startNode({ ...cluster, id, member: module, storage: join(folder, id), locks: true });
-    t.teardown(() => started.stop());
-    return started;
-  };
-  const [a, b, c] = await Promise.all([node('a'), node('b'), node('c')]);
-  await using client = await connect(cluster);
-  t.is(await book(client, 60), 40);
-  t.like(await t.throwsAsync(book(a, 13), fault), { entryType: 'book', cause: { message: 'unlucky' } });
-  await until('all have thrown', () => [b, c].every(({ status }) => status === 'disoriented'));
-  await Promise.all(
-    [a, b, c, client].flatMap((each) => [t.throwsAsync(free(each), fault), t.throwsAsync(book(each, 0), fault)]),
-  );
-  t.regex((await b.health()).problems.join(), told);
-  const { logger, hasTold } = log();
-  const connecting = connect({ ...cluster, logger });
-  await until('the log of a new client', hasTold);
+if (isVerifying)
+  test('H105 a handler throws on three members: each node and client names it, and one correction serves again', async (t) => {
+    const [folder, member] = [dataFolder(t), seats(t, false)];
+    const cluster = { members: ['a', 'b', 'c'], transport: `tcp+unix://${folder}`, member, logger: false } as const;
+    const node = async (id: string, module = member) => {
+      const started = await startNode({ ...cluster, id, member: module, storage: join(folder, id), locks: true });
+      t.teardown(() => started.stop());
+      return started;
+    };
+    const [a, b, c] = await Promise.all([node('a'), node('b'), node('c')]);
+    await using client = await connect(cluster);
+    t.is(await book(client, 60), 40);
+    t.like(await t.throwsAsync(book(a, 13), fault), { entryType: 'book', cause: { message: 'unlucky' } });
+    await until('all have thrown', () => [b, c].every(({ status }) => status === 'disoriented'));
+    await Promise.all(
+      [a, b, c, client].flatMap((each) => [t.throwsAsync(free(each), fault), t.throwsAsync(book(each, 0), fault)]),
+    );
+    t.regex((await b.health()).problems.join(), told);
+    const { logger, hasTold } = log();
+    const connecting = connect({ ...cluster, logger });
+    await until('the log of a new client', hasTold);
 
-  await a.stop();
-  await node('a', seats(t, true));
-  await using late = await connecting;
-  t.is(await free(late), 27);
-  await until('the others have its state', () => [b, c].every(({ status }) => status !== 'disoriented'));
-  t.deepEqual([await free(client), await free(b)], [27, 27]);
-});
+    await a.stop();
+    await node('a', seats(t, true));
+    await using late = await connecting;
+    t.is(await free(late), 27);
+    await until('the others have its state', () => [b, c].every(({ status }) => status !== 'disoriented'));
+    t.deepEqual([await free(client), await free(b)], [27, 27]);
+  });
 
 test('H105 a handler throws: a snapshot has each earlier entry once, also those that only the disk has', async (t) => {
   const member = seats(t, false);

@@ -4,7 +4,7 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { admin } from '@paxakos/admin';
-import { dataFolder, skipUnless } from '@paxakos/testing';
+import { dataFolder, isVerifying, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode } from 'paxakos';
 import { DemoRun, type DemoRunOptions, killHard } from '../demo-run.ts';
@@ -90,43 +90,45 @@ test.serial('locks run: Ctrl-C stops the script that has called it, after the re
   t.deepEqual(await node.locks.holdersOf('job'), []);
 });
 
-test.serial('locks run: dies of each signal that it has passed on and that has ended the command', async (t) => {
-  const { job } = await startMember(t);
-  const through = ['sh', '-c', 'ulimit -c 0; exec "$@"', 'sh'];
-  const endOf = async (signal: NodeJS.Signals, before = '') => {
-    const run = job(`${before}${idle}`, { through, env: { _: '' } }, ['--shared']);
-    await run.says(/^up/m);
-    run.process.kill(signal);
-    return run.ended();
-  };
-  const signals = ['SIGHUP', 'SIGQUIT', 'SIGUSR1'] as const;
-  t.deepEqual(await Promise.all(signals.map((signal) => endOf(signal))), signals);
-  t.is(await endOf('SIGINT', "trap 'exit 130' INT; "), 'SIGINT');
-  t.is(await job('kill -TERM $$').ended(), 143);
-});
+if (isVerifying)
+  test.serial('locks run: dies of each signal that it has passed on and that has ended the command', async (t) => {
+    const { job } = await startMember(t);
+    const through = ['sh', '-c', 'ulimit -c 0; exec "$@"', 'sh'];
+    const endOf = async (signal: NodeJS.Signals, before = '') => {
+      const run = job(`${before}${idle}`, { through, env: { _: '' } }, ['--shared']);
+      await run.says(/^up/m);
+      run.process.kill(signal);
+      return run.ended();
+    };
+    const signals = ['SIGHUP', 'SIGQUIT', 'SIGUSR1'] as const;
+    t.deepEqual(await Promise.all(signals.map((signal) => endOf(signal))), signals);
+    t.is(await endOf('SIGINT', "trap 'exit 130' INT; "), 'SIGINT');
+    t.is(await job('kill -TERM $$').ended(), 143);
+  });
 
-test.serial('locks run: an ignored signal stays ignored, also in the command', async (t) => {
-  const { job } = await startMember(t);
-  const starts: [NodeJS.Signals, string[], string[]][] = [
-    ['SIGHUP', ['bash', '-c', 'nohup "$@"', 'bash'], []],
-    ['SIGHUP', [], ['--ignore-signal', 'hup']],
-  ];
-  if (process.platform === 'linux')
-    starts.push(
-      ['SIGHUP', ['nohup', 'sh', '-c', '"$@"; exit', 'sh'], []],
-      ['SIGINT', ['sh', '-c', 'trap "" INT; "$@"; exit', 'sh'], []],
-      // The parent ignores SIGTERM only for itself, as an interactive shell does.
-      ['SIGUSR2', ['sh', '-c', 'trap "" USR2 TERM; (trap - TERM; exec "$@"); exit', 'sh'], []],
-    );
-  for (const [signal, through, flags] of starts) {
-    const run = job(`trap 'exit 7' TERM; ${idle}`, { through, env: { _: '' } }, flags);
-    const command = Number((await run.says(/up (\d+)\n/))[1]);
-    const program = process.platform === 'linux' ? parentOf(parentOf(command)) : Number(run.process.pid);
-    for (const pid of [command, program]) process.kill(pid, signal);
-    process.kill(program, 'SIGTERM');
-    t.is(await run.ended(), 7, through.join(' '));
-  }
-});
+if (isVerifying)
+  test.serial('locks run: an ignored signal stays ignored, also in the command', async (t) => {
+    const { job } = await startMember(t);
+    const starts: [NodeJS.Signals, string[], string[]][] = [
+      ['SIGHUP', ['bash', '-c', 'nohup "$@"', 'bash'], []],
+      ['SIGHUP', [], ['--ignore-signal', 'hup']],
+    ];
+    if (process.platform === 'linux')
+      starts.push(
+        ['SIGHUP', ['nohup', 'sh', '-c', '"$@"; exit', 'sh'], []],
+        ['SIGINT', ['sh', '-c', 'trap "" INT; "$@"; exit', 'sh'], []],
+        // The parent ignores SIGTERM only for itself, as an interactive shell does.
+        ['SIGUSR2', ['sh', '-c', 'trap "" USR2 TERM; (trap - TERM; exec "$@"); exit', 'sh'], []],
+      );
+    for (const [signal, through, flags] of starts) {
+      const run = job(`trap 'exit 7' TERM; ${idle}`, { through, env: { _: '' } }, flags);
+      const command = Number((await run.says(/up (\d+)\n/))[1]);
+      const program = process.platform === 'linux' ? parentOf(parentOf(command)) : Number(run.process.pid);
+      for (const pid of [command, program]) process.kill(pid, signal);
+      process.kill(program, 'SIGTERM');
+      t.is(await run.ended(), 7, through.join(' '));
+    }
+  });
 
 test.serial('locks run: passes every variable on, and with --hide-token none that has the token', async (t) => {
   const member = await startMember(t);
@@ -140,20 +142,21 @@ test.serial('locks run: passes every variable on, and with --hide-token none tha
   t.false(out.includes(token));
 });
 
-test.serial('locks run: each failure to start has its exit code, and frees the lock', async (t) => {
-  const { node, run } = await startMember(t);
-  const folder = dataFolder(t);
-  writeFileSync(join(folder, 'plain'), '');
-  writeFileSync(join(folder, 'script'), '#!/nonexistent\n', { mode: 0o755 });
-  symlinkSync('loop', join(folder, 'loop'));
-  const codes = { '.': 126, plain: 126, 'plain/x': 126, loop: 126, ['x'.repeat(300)]: 126, script: 127 };
-  for (const [name, expected] of Object.entries(codes)) {
-    const { code, err } = await run('job', '--', join(folder, name));
-    t.is(code, expected, err);
-    t.regex(err, /^paxakos: .* cannot be run \(E[A-Z]+\): .*\n$/);
-    t.deepEqual(await node.locks.list(), []);
-  }
-});
+if (isVerifying)
+  test.serial('locks run: each failure to start has its exit code, and frees the lock', async (t) => {
+    const { node, run } = await startMember(t);
+    const folder = dataFolder(t);
+    writeFileSync(join(folder, 'plain'), '');
+    writeFileSync(join(folder, 'script'), '#!/nonexistent\n', { mode: 0o755 });
+    symlinkSync('loop', join(folder, 'loop'));
+    const codes = { '.': 126, plain: 126, 'plain/x': 126, loop: 126, ['x'.repeat(300)]: 126, script: 127 };
+    for (const [name, expected] of Object.entries(codes)) {
+      const { code, err } = await run('job', '--', join(folder, name));
+      t.is(code, expected, err);
+      t.regex(err, /^paxakos: .* cannot be run \(E[A-Z]+\): .*\n$/);
+      t.deepEqual(await node.locks.list(), []);
+    }
+  });
 
 test.serial('locks run: a timeout names the holder and --wait', async (t) => {
   const { node, run } = await startMember(t);
@@ -166,57 +169,59 @@ test.serial('locks run: a timeout names the holder and --wait', async (t) => {
 const powerless = ['--bounding-set=-kill', '--inh-caps=-kill'];
 const canChangeUser = spawnSync('setpriv', [...powerless, 'setpriv', '--reuid=65534', 'true']).status === 0;
 
-skipUnless(
-  canChangeUser,
-  'root on Linux',
-  test.serial,
-)('locks run: warns at once about a process of another user, and does not call it ended', async (t) => {
-  const { node, job } = await startMember(t);
-  const other = "setpriv --reuid=65534 sh -c 'echo up $$ >&2; exec sleep 120 >&- 2>&-'";
-  for (const isChild of [false, true]) {
-    const run = job(isChild ? `${other}; :` : `exec ${other}`, { through: ['setpriv', ...powerless] }, ['--ttl=5s']);
-    const pid = Number((await run.says(/up (\d+)\n/))[1]);
-    t.teardown(() => killHard(pid));
-    await node.locks.revoke('job');
-    t.regex(run.err, new RegExp(`WARNING: the lock job is lost.* process ${pid} .*another user`));
-    if (!isChild) killHard(pid);
-    t.is(await run.ended(), 123);
-    t.regex(run.err, isChild ? /could not be ended, and still runs/ : /could not be ended, and ran on/);
-  }
-});
+if (isVerifying)
+  skipUnless(
+    canChangeUser,
+    'root on Linux',
+    test.serial,
+  )('locks run: warns at once about a process of another user, and does not call it ended', async (t) => {
+    const { node, job } = await startMember(t);
+    const other = "setpriv --reuid=65534 sh -c 'echo up $$ >&2; exec sleep 120 >&- 2>&-'";
+    for (const isChild of [false, true]) {
+      const run = job(isChild ? `${other}; :` : `exec ${other}`, { through: ['setpriv', ...powerless] }, ['--ttl=5s']);
+      const pid = Number((await run.says(/up (\d+)\n/))[1]);
+      t.teardown(() => killHard(pid));
+      await node.locks.revoke('job');
+      t.regex(run.err, new RegExp(`WARNING: the lock job is lost.* process ${pid} .*another user`));
+      if (!isChild) killHard(pid);
+      t.is(await run.ended(), 123);
+      t.regex(run.err, isChild ? /could not be ended, and still runs/ : /could not be ended, and ran on/);
+    }
+  });
 
-test.serial(
-  'locks run: with three URLs, a holder and a waiter outlast each member, but not the majority',
-  async (t) => {
-    const shell = await GuideShell.start(t);
-    const PAXAKOS_URL = await shell.withPorts('http://127.0.0.1:7401,http://127.0.0.1:7402,http://127.0.0.1:7403');
-    const env = { PAXAKOS_URL, PAXAKOS_TOKEN: await shell.run('echo $PAXAKOS_TOKEN') };
-    // With the default of 10 s, an outage of 5 s ends the command, and a failover on a busy machine can take that long.
-    const ttlMs = 30_000;
-    const job = () => new DemoRun(t, ['locks', 'run', 'job', `--ttl=${ttlMs}ms`, '--', 'sh', '-c', idle], { env });
-    const holder = job();
-    await holder.says(/^up/m);
-    const waiter = job();
-    await waiter.says(/waiting/);
-    for (const signal of ['TERM', 'KILL'])
-      for (const [at, id] of ['a', 'b', 'c'].entries()) {
-        const start = `paxakos serve --id ${id} --data data/${id} --admin-port ${7401 + at} & ${id}=$!`;
-        await shell.run(
-          `kill -${signal} $${id}; wait $${id} || true; ${start}; paxakos ready --wait 2m --url http://127.0.0.1:${7401 + at}`,
-        );
-      }
-    // The lock must outlast the renewals from before the restarts.
-    await sleep(ttlMs);
-    t.regex(holder.err, /^up \d+\n$/);
-    t.notRegex(waiter.err, /^up/m);
-    await shell.run('paxakos locks revoke job --yes');
-    t.is(await holder.ended(), 123);
-    t.regex(holder.err, /so the command was ended: it was revoked/);
-    await waiter.says(/^up/m);
-    await shell.kill('a', 'b');
-    const refused = await ran(t, ['locks', 'run', 'other', '--wait', '0', 'true'], { env });
-    t.is(refused.code, 125);
-    t.regex(refused.err, /no majority/);
-    t.is(await waiter.ended(), 123);
-  },
-);
+if (isVerifying)
+  test.serial(
+    'locks run: with three URLs, a holder and a waiter outlast each member, but not the majority',
+    async (t) => {
+      const shell = await GuideShell.start(t);
+      const PAXAKOS_URL = await shell.withPorts('http://127.0.0.1:7401,http://127.0.0.1:7402,http://127.0.0.1:7403');
+      const env = { PAXAKOS_URL, PAXAKOS_TOKEN: await shell.run('echo $PAXAKOS_TOKEN') };
+      // With the default of 10 s, an outage of 5 s ends the command, and a failover on a busy machine can take that long.
+      const ttlMs = 30_000;
+      const job = () => new DemoRun(t, ['locks', 'run', 'job', `--ttl=${ttlMs}ms`, '--', 'sh', '-c', idle], { env });
+      const holder = job();
+      await holder.says(/^up/m);
+      const waiter = job();
+      await waiter.says(/waiting/);
+      for (const signal of ['TERM', 'KILL'])
+        for (const [at, id] of ['a', 'b', 'c'].entries()) {
+          const start = `paxakos serve --id ${id} --data data/${id} --admin-port ${7401 + at} & ${id}=$!`;
+          await shell.run(
+            `kill -${signal} $${id}; wait $${id} || true; ${start}; paxakos ready --wait 2m --url http://127.0.0.1:${7401 + at}`,
+          );
+        }
+      // The lock must outlast the renewals from before the restarts.
+      await sleep(ttlMs);
+      t.regex(holder.err, /^up \d+\n$/);
+      t.notRegex(waiter.err, /^up/m);
+      await shell.run('paxakos locks revoke job --yes');
+      t.is(await holder.ended(), 123);
+      t.regex(holder.err, /so the command was ended: it was revoked/);
+      await waiter.says(/^up/m);
+      await shell.kill('a', 'b');
+      const refused = await ran(t, ['locks', 'run', 'other', '--wait', '0', 'true'], { env });
+      t.is(refused.code, 125);
+      t.regex(refused.err, /no majority/);
+      t.is(await waiter.ended(), 123);
+    },
+  );

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { admin } from '@paxakos/admin';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, skipUnless } from '@paxakos/testing';
+import { dataFolder, isVerifying, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode } from 'paxakos';
 import { program } from '../demo-run.ts';
@@ -46,37 +46,39 @@ async function startShell(t: ExecutionContext) {
   return { cwd, node, sh };
 }
 
-test.serial('a command fails with a message if its output does not fit, even by one byte', async (t) => {
-  const { cwd, sh } = await startShell(t);
-  t.like(await sh('paxakos backup - > whole'), { code: 0 });
-  writeFileSync(join(cwd, 'tight'), Buffer.alloc(2_000 * 512 - readFileSync(join(cwd, 'whole')).length + 1));
-  for (const [line, target] of [
-    ['ulimit -f 2000; paxakos backup - >> tight', 'standard output'],
-    ['ulimit -f 1; paxakos backup - > out', 'standard output'],
-    ['ulimit -f 1; paxakos map get m long > out', 'standard output'],
-    ['ulimit -f 1; paxakos --help > out', 'standard output'],
-    ['ulimit -f 1; paxakos backup cut', 'cut'],
-    ['ulimit -f 1; paxakos restore - --to cut --yes < whole', 'a copy .*TMPDIR.*'],
-    ['ulimit -f 1; paxakos simulate --seed 1 --nodes 1 --horizon-ms 100 --trace out', 'out'],
-  ] as const) {
-    const { code, err } = await sh(line);
-    t.is(code, 1, line);
-    t.regex(err, new RegExp(`^paxakos: writing ${target} has failed \\(EFBIG.*more free space\n$`, 'm'));
-    t.notRegex(err, /wrote/);
-  }
-  t.deepEqual(readdirSync(cwd), ['old', 'out', 'paxakos', 'tight', 'whole']);
-});
+if (isVerifying)
+  test.serial('a command fails with a message if its output does not fit, even by one byte', async (t) => {
+    const { cwd, sh } = await startShell(t);
+    t.like(await sh('paxakos backup - > whole'), { code: 0 });
+    writeFileSync(join(cwd, 'tight'), Buffer.alloc(2_000 * 512 - readFileSync(join(cwd, 'whole')).length + 1));
+    for (const [line, target] of [
+      ['ulimit -f 2000; paxakos backup - >> tight', 'standard output'],
+      ['ulimit -f 1; paxakos backup - > out', 'standard output'],
+      ['ulimit -f 1; paxakos map get m long > out', 'standard output'],
+      ['ulimit -f 1; paxakos --help > out', 'standard output'],
+      ['ulimit -f 1; paxakos backup cut', 'cut'],
+      ['ulimit -f 1; paxakos restore - --to cut --yes < whole', 'a copy .*TMPDIR.*'],
+      ['ulimit -f 1; paxakos simulate --seed 1 --nodes 1 --horizon-ms 100 --trace out', 'out'],
+    ] as const) {
+      const { code, err } = await sh(line);
+      t.is(code, 1, line);
+      t.regex(err, new RegExp(`^paxakos: writing ${target} has failed \\(EFBIG.*more free space\n$`, 'm'));
+      t.notRegex(err, /wrote/);
+    }
+    t.deepEqual(readdirSync(cwd), ['old', 'out', 'paxakos', 'tight', 'whole']);
+  });
 
-test.serial('demo: skips blank lines, and fails if it cannot print its result', async (t) => {
-  const { sh } = await startShell(t);
-  const demo = String.raw`printf 'add 1\n\n \r\nwrong\nadd 2\n\n' > in; paxakos demo --once --fast --input in`;
-  const { out, err } = await sh(demo);
-  t.like(JSON.parse(out), { acknowledged: 2, invalid: 1, value: 3 });
-  t.regex(err, /line 4/);
-  const unwritable = await sh(`${demo} 1< in`);
-  t.is(unwritable.code, 1);
-  t.regex(unwritable.err, /writing standard output has failed/);
-});
+if (isVerifying)
+  test.serial('demo: skips blank lines, and fails if it cannot print its result', async (t) => {
+    const { sh } = await startShell(t);
+    const demo = String.raw`printf 'add 1\n\n \r\nwrong\nadd 2\n\n' > in; paxakos demo --once --fast --input in`;
+    const { out, err } = await sh(demo);
+    t.like(JSON.parse(out), { acknowledged: 2, invalid: 1, value: 3 });
+    t.regex(err, /line 4/);
+    const unwritable = await sh(`${demo} 1< in`);
+    t.is(unwritable.code, 1);
+    t.regex(unwritable.err, /writing standard output has failed/);
+  });
 
 test.serial('map: --raw carries any text there and back, and without it each change gets a warning', async (t) => {
   const { cwd, node, sh } = await startShell(t);

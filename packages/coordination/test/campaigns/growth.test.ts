@@ -1,13 +1,13 @@
 // Goal: an operation costs at most 1.5 times as much beside 10,000 unrelated keys, watches or waiting queries as beside 100. Method: count
 // the steps of this package and of the maps, in all processes, while no time passes.
-import { stepCounter } from '@paxakos/testing';
+import { casesOf, stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { collect, mapUsers, startedCluster } from '../client-cluster.ts';
 
 const stepsOf = stepCounter(['/packages/link/', '/packages/coordination/build/src/']);
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at);
 
-for (const [user, mapsOf] of Object.entries(mapUsers))
+for (const [user, mapsOf] of casesOf(mapUsers, 'member'))
   test.serial(`growth: on a ${user}, no operation of maps depends on unrelated keys and watches`, async (t) => {
     const cluster = await startedCluster();
     const { clock } = cluster;

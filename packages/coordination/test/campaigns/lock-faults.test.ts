@@ -1,7 +1,7 @@
 // Goal: the locks of members and clients keep their guarantees under faults, in both formats. Method: workers take, await, withdraw, revoke
 // and release locks while messages are lost, repeated and reordered, and processes are cut off or paused. `SEEDS` sets the number of runs.
 
-import { seeded } from '@paxakos/testing';
+import { seedCount, seeded } from '@paxakos/testing';
 import test from 'ava';
 import type { Lock, ManagedLocks } from '../../src/index.ts';
 import { durationMs, startedCluster } from '../client-cluster.ts';
@@ -70,7 +70,7 @@ async function run(seed: number): Promise<{ violations: readonly string[]; holds
   return { violations, holds };
 }
 
-for (let seed = 0; seed < Number(process.env.SEEDS ?? 4); seed += 1)
+for (let seed = 0; seed < seedCount(4, 2); seed += 1)
   test.serial(`H26: no lock has two holders, tokens increase, and every call ends (seed ${seed})`, async (t) => {
     const { violations, holds } = await run(seed);
     t.deepEqual(violations, []);

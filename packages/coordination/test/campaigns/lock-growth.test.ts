@@ -1,7 +1,7 @@
 // Goal: a lock operation costs at most 1.5 times as much beside 10,000 unrelated locks, waiters or watches as beside 100. Method: count
 // the steps of all members and of the client, including the queries that follow the operation.
 
-import { stepCounter } from '@paxakos/testing';
+import { casesOf, stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import type { Lock } from '../../src/index.ts';
 import { collect, entryTypesAt } from '../client-cluster.ts';
@@ -60,8 +60,13 @@ const cases: Record<string, (user: LockUser, count: number) => Promise<() => Pro
   },
 };
 
+const ofCi = {
+  member: ['a hand-over ahead of waiters, of which the last has onPlace'],
+  client: ['a free lock beside held locks'],
+};
+
 for (const kind of kinds) {
-  for (const [what, prepare] of Object.entries(cases))
+  for (const [what, prepare] of casesOf(cases, ...ofCi[kind]))
     test.serial(`${kind}: the cost of ${what} does not grow with their number`, async (t) => {
       const stepsBeside = async (count: number): Promise<number> => {
         const user = await lockUser(kind);

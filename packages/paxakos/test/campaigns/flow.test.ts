@@ -1,6 +1,6 @@
 // Goal: answers and requests wait their turn, identical watches share a request, and a limit refuses only the newcomer (H113). Method: a
 // member and its clients on a virtual clock, whose time counts round trips and timers. A dropped block causes a warning.
-import { cases } from '@paxakos/testing';
+import { cases, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { flawsOf, type LoadName, loads, tally, times } from '../heavy/loads.ts';
 import { beside, settle } from '../heavy/resident.ts';
@@ -138,43 +138,48 @@ test.serial(
   },
 );
 
-test.serial('H113: past the limit of a client, only the youngest watches fail, and health says so', async (t) => {
-  const { clock, heavy, warnings } = await started();
-  await clock.run(heavy.maps.goods.set('k', 0));
-  // These have no request while the newcomers arrive.
-  const resting = times(200, (at) => heavy.locks.watch(`old/${at}`));
-  await clock.run(Promise.all(resting.map((watch) => watch.next())));
-  const failed: string[] = [];
-  const follow = (watch: AsyncIterable<unknown>, age: string) =>
-    collect(watch).end.then((error) => failed.push(`${age} ${Object(error).code}`));
-  for (let at = 0; at < 16_500; at += 1) void follow(heavy.locks.watch(`new/${at}`), at < 15_900 ? 'early' : 'late');
-  await clock.pass(500);
-  for (const watch of resting) void follow(watch, 'old');
-  await clock.pass(500);
-  t.deepEqual([failed.length, [...new Set(failed)]], [572, ['late PAXAKOS_OVERLOADED']]);
-  t.like(await clock.run(heavy.health()), { isHealthy: false, details: [{ code: 'overloaded' }] });
-  const [first, second] = [heavy.locks.take('door'), heavy.locks.take('door')];
-  await clock.run(first.then((held) => held.release()));
-  const lock = await clock.run(second);
-  t.deepEqual(await clock.run(tally(1_000, () => heavy.append(turn()))), { ok: 1_000 });
-  await clock.pass(12_000);
-  t.false(lock.signal.aborted);
-  t.like(await clock.run(heavy.health()), { isHealthy: true });
-  t.is(warnings.filter((line) => line.includes('16,000 different watches')).length, 1);
-});
+if (isVerifying)
+  test.serial('H113: past the limit of a client, only the youngest watches fail, and health says so', async (t) => {
+    const { clock, heavy, warnings } = await started();
+    await clock.run(heavy.maps.goods.set('k', 0));
+    // These have no request while the newcomers arrive.
+    const resting = times(200, (at) => heavy.locks.watch(`old/${at}`));
+    await clock.run(Promise.all(resting.map((watch) => watch.next())));
+    const failed: string[] = [];
+    const follow = (watch: AsyncIterable<unknown>, age: string) =>
+      collect(watch).end.then((error) => failed.push(`${age} ${Object(error).code}`));
+    for (let at = 0; at < 16_500; at += 1) void follow(heavy.locks.watch(`new/${at}`), at < 15_900 ? 'early' : 'late');
+    await clock.pass(500);
+    for (const watch of resting) void follow(watch, 'old');
+    await clock.pass(500);
+    t.deepEqual([failed.length, [...new Set(failed)]], [572, ['late PAXAKOS_OVERLOADED']]);
+    t.like(await clock.run(heavy.health()), { isHealthy: false, details: [{ code: 'overloaded' }] });
+    const [first, second] = [heavy.locks.take('door'), heavy.locks.take('door')];
+    await clock.run(first.then((held) => held.release()));
+    const lock = await clock.run(second);
+    t.deepEqual(await clock.run(tally(1_000, () => heavy.append(turn()))), { ok: 1_000 });
+    await clock.pass(12_000);
+    t.false(lock.signal.aborted);
+    t.like(await clock.run(heavy.health()), { isHealthy: true });
+    t.is(warnings.filter((line) => line.includes('16,000 different watches')).length, 1);
+  });
 
-test.serial('H113: a watch of a query returns to a member that newcomers have filled', async (t) => {
-  const { clock, heavy, node } = await started();
-  const old = heavy.watch('page', {});
-  const change = () => clock.run(Promise.all([old.next(), heavy.append(turn())]));
-  await clock.run(old.next());
-  await change();
-  for (let key = 0; key < 10_000; key += 1) collect(node.watch('page', { key }));
-  await clock.pass(100);
-  t.like(await clock.run(collect(heavy.watch('page', { key: 'new' })).end), { code: 'PAXAKOS_QUERY', reason: 'limit' });
-  t.like(await clock.run(heavy.health()), { details: [{ code: 'watchesFull' }] });
-  t.like(await change(), [{ value: { turns: 2 } }]);
-});
+if (isVerifying)
+  test.serial('H113: a watch of a query returns to a member that newcomers have filled', async (t) => {
+    const { clock, heavy, node } = await started();
+    const old = heavy.watch('page', {});
+    const change = () => clock.run(Promise.all([old.next(), heavy.append(turn())]));
+    await clock.run(old.next());
+    await change();
+    for (let key = 0; key < 10_000; key += 1) collect(node.watch('page', { key }));
+    await clock.pass(100);
+    t.like(await clock.run(collect(heavy.watch('page', { key: 'new' })).end), {
+      code: 'PAXAKOS_QUERY',
+      reason: 'limit',
+    });
+    t.like(await clock.run(heavy.health()), { details: [{ code: 'watchesFull' }] });
+    t.like(await change(), [{ value: { turns: 2 } }]);
+  });
 
 test.serial('H113: the queries of a client that fetches nothing do not run', async (t) => {
   const { clock, heavy, network } = await started();
@@ -185,27 +190,28 @@ test.serial('H113: the queries of a client that fetches nothing do not run', asy
   t.true(runs.count < 100, `${runs.count} runs`);
 });
 
-test.serial('H113: clients that fetch nothing hold up nobody, and get their answers later', async (t) => {
-  const { clock, connect, heavy, network, node } = await started();
-  await clock.run(node.maps.goods.set('k', 'x'.repeat(750_000)));
-  const ids = times(24, (at) => `stopped${at}`);
-  const stopped: Caller[] = [];
-  for (const id of ids) stopped.push(await connect(id));
-  const reading = tally(72, async (at) => stopped[at % 24]?.maps.goods.entries({ prefix: 'k' }));
-  await clock.pass(1);
-  for (const id of ids) network.link(id, 'a').set({ isCut: true });
-  await clock.pass(20);
-  await clock.run(heavy.maps.goods.get('small'), 200);
-  t.deepEqual(
-    await clock.run(
-      tally(30, () => heavy.maps.goods.get('k')),
-      3_000,
-    ),
-    { ok: 30 },
-  );
-  for (const id of ids) network.link(id, 'a').set({ isCut: false });
-  t.deepEqual(await clock.run(reading, 10_000), { ok: 72 });
-});
+if (isVerifying)
+  test.serial('H113: clients that fetch nothing hold up nobody, and get their answers later', async (t) => {
+    const { clock, connect, heavy, network, node } = await started();
+    await clock.run(node.maps.goods.set('k', 'x'.repeat(750_000)));
+    const ids = times(24, (at) => `stopped${at}`);
+    const stopped: Caller[] = [];
+    for (const id of ids) stopped.push(await connect(id));
+    const reading = tally(72, async (at) => stopped[at % 24]?.maps.goods.entries({ prefix: 'k' }));
+    await clock.pass(1);
+    for (const id of ids) network.link(id, 'a').set({ isCut: true });
+    await clock.pass(20);
+    await clock.run(heavy.maps.goods.get('small'), 200);
+    t.deepEqual(
+      await clock.run(
+        tally(30, () => heavy.maps.goods.get('k')),
+        3_000,
+      ),
+      { ok: 30 },
+    );
+    for (const id of ids) network.link(id, 'a').set({ isCut: false });
+    t.deepEqual(await clock.run(reading, 10_000), { ok: 72 });
+  });
 
 test.serial('H113: a window of lost answers is sent again, although others wait behind it', async (t) => {
   const { clock, heavy, network, node } = await started();
@@ -219,23 +225,24 @@ test.serial('H113: a window of lost answers is sent again, although others wait 
   t.deepEqual(await clock.run(reading, 1_000), { ok: 100 });
 });
 
-test.serial('H113: a query whose answer was discarded runs again, although others wait behind it', async (t) => {
-  const { clock, connect, network, node } = await started();
-  await clock.run(node.maps.goods.set('k', 'x'.repeat(1_000_000)));
-  const ids = times(30, (at) => `far${at}`);
-  const clients: Caller[] = [];
-  for (const id of ids) clients.push(await connect(id));
-  for (const id of ids) network.link('a', id).set({ delayMs: 100 });
-  const readings: Promise<unknown>[] = [];
-  for (const { maps } of clients) {
-    readings.push(tally(3, () => maps.goods.entries({ prefix: 'k' })));
-    await clock.pass(12);
-  }
-  t.deepEqual(
-    await clock.run(Promise.all(readings), 4_500),
-    ids.map(() => ({ ok: 3 })),
-  );
-});
+if (isVerifying)
+  test.serial('H113: a query whose answer was discarded runs again, although others wait behind it', async (t) => {
+    const { clock, connect, network, node } = await started();
+    await clock.run(node.maps.goods.set('k', 'x'.repeat(1_000_000)));
+    const ids = times(30, (at) => `far${at}`);
+    const clients: Caller[] = [];
+    for (const id of ids) clients.push(await connect(id));
+    for (const id of ids) network.link('a', id).set({ delayMs: 100 });
+    const readings: Promise<unknown>[] = [];
+    for (const { maps } of clients) {
+      readings.push(tally(3, () => maps.goods.entries({ prefix: 'k' })));
+      await clock.pass(12);
+    }
+    t.deepEqual(
+      await clock.run(Promise.all(readings), 4_500),
+      ids.map(() => ({ ok: 3 })),
+    );
+  });
 
 test.serial('H113: large outcomes wait their turn, and their entries wait on the client', async (t) => {
   const { clock, heavy, node, warnings } = await started();
@@ -325,26 +332,28 @@ for (const status of ['leading', 'following']) {
   });
 }
 
-test.serial('H113: the large entries of many clients wait their turn, and no block is dropped', async (t) => {
-  const { clock, connect, network, warnings } = await started();
-  const clients: Caller[] = [];
-  for (const id of times(24, (at) => `writer${at}`)) clients.push(await connect(id));
-  network.setAll({ delayMs: 10 });
-  const appending = tally(384, async (at) => clients[at % 24]?.append(turn(0, 140_000)));
-  t.deepEqual([await clock.run(appending), warnings], [{ ok: 384 }, []]);
-});
+if (isVerifying)
+  test.serial('H113: the large entries of many clients wait their turn, and no block is dropped', async (t) => {
+    const { clock, connect, network, warnings } = await started();
+    const clients: Caller[] = [];
+    for (const id of times(24, (at) => `writer${at}`)) clients.push(await connect(id));
+    network.setAll({ delayMs: 10 });
+    const appending = tally(384, async (at) => clients[at % 24]?.append(turn(0, 140_000)));
+    t.deepEqual([await clock.run(appending), warnings], [{ ok: 384 }, []]);
+  });
 
-test.serial('H113: clients that announce blocks and send none hold up nobody', async (t) => {
-  const { clock, connect, heavy, network } = await started();
-  const ids = times(20, (at) => `stopped${at}`);
-  const stopped: Caller[] = [];
-  for (const id of ids) stopped.push(await connect(id));
-  for (const client of stopped) await clock.run(client.append(turn()));
-  for (const id of ids) network.link('a', id).set({ isCut: true });
-  const appending = tally(320, async (at) => stopped[at % 20]?.append(turn(0, 140_000)));
-  await clock.pass(20);
-  const own = tally(16, () => heavy.append(turn(0, 140_000)));
-  t.deepEqual(await clock.run(own, 500), { ok: 16 });
-  for (const id of ids) network.link('a', id).set({ isCut: false });
-  t.deepEqual(await clock.run(appending), { ok: 320 });
-});
+if (isVerifying)
+  test.serial('H113: clients that announce blocks and send none hold up nobody', async (t) => {
+    const { clock, connect, heavy, network } = await started();
+    const ids = times(20, (at) => `stopped${at}`);
+    const stopped: Caller[] = [];
+    for (const id of ids) stopped.push(await connect(id));
+    for (const client of stopped) await clock.run(client.append(turn()));
+    for (const id of ids) network.link('a', id).set({ isCut: true });
+    const appending = tally(320, async (at) => stopped[at % 20]?.append(turn(0, 140_000)));
+    await clock.pass(20);
+    const own = tally(16, () => heavy.append(turn(0, 140_000)));
+    t.deepEqual(await clock.run(own, 500), { ok: 16 });
+    for (const id of ids) network.link('a', id).set({ isCut: false });
+    t.deepEqual(await clock.run(appending), { ok: 320 });
+  });

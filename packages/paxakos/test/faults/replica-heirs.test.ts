@@ -4,7 +4,7 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { files } from '@paxakos/storage-fs/shared';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
 import { SteeredReplica } from './steered-replica.ts';
@@ -42,64 +42,70 @@ test.serial(
   },
 );
 
-test.serial('H100 startReplica: a reserve fails rather than found a new cluster in an emptied directory', async (t) => {
-  const storage = dataFolder(t);
-  const start = () => SteeredReplica.start(t, { storage });
-  const loaded = [await start(), ...(await Promise.all([start(), start()]))];
-  const reserve = await start();
-  for (const { child } of [reserve, ...loaded]) child.kill('SIGSTOP');
-  await Promise.all(loaded.map((each) => each.end('SIGKILL')));
-  for (const name of readdirSync(storage)) rmSync(join(storage, name), { recursive: true });
-  reserve.child.kill('SIGCONT');
-  await until('the failure', async () => (await reserve.call('status')).failure !== undefined);
-  t.like(await reserve.call('status'), { failure: 'PAXAKOS_STORAGE_POISONED' });
-  t.false(readdirSync(storage).some((name) => name.endsWith('.seg')));
-});
+if (isVerifying)
+  test.serial(
+    'H100 startReplica: a reserve fails rather than found a new cluster in an emptied directory',
+    async (t) => {
+      const storage = dataFolder(t);
+      const start = () => SteeredReplica.start(t, { storage });
+      const loaded = [await start(), ...(await Promise.all([start(), start()]))];
+      const reserve = await start();
+      for (const { child } of [reserve, ...loaded]) child.kill('SIGSTOP');
+      await Promise.all(loaded.map((each) => each.end('SIGKILL')));
+      for (const name of readdirSync(storage)) rmSync(join(storage, name), { recursive: true });
+      reserve.child.kill('SIGCONT');
+      await until('the failure', async () => (await reserve.call('status')).failure !== undefined);
+      t.like(await reserve.call('status'), { failure: 'PAXAKOS_STORAGE_POISONED' });
+      t.false(readdirSync(storage).some((name) => name.endsWith('.seg')));
+    },
+  );
 
-test.serial(
-  "startReplica: an heir takes over while libuv's pool is blocked, also after a cleaner has deleted the sockets",
-  async (t) => {
+if (isVerifying)
+  test.serial(
+    "startReplica: an heir takes over while libuv's pool is blocked, also after a cleaner has deleted the sockets",
+    async (t) => {
+      const storage = dataFolder(t);
+      const host = await SteeredReplica.start(t, { storage });
+      const heir = await SteeredReplica.start(t, { storage });
+      rmSync(join(storage, 'replicas'), { recursive: true });
+      rmSync(join(storage, 'holder.sock'));
+      const script = await SteeredReplica.start(t, { storage, canHost: false });
+      t.is(await script.call('count'), 1);
+      await until('a new socket of the holder', () =>
+        readdirSync(storage).some((name) => /^candidate-.*sock$/.test(name)),
+      );
+      await heir.call('fillPool', dataFolder(t));
+      await host.end('SIGKILL');
+      t.is(await script.call('count'), 2);
+      t.is(await heir.call('count'), 3);
+    },
+  );
+
+if (isVerifying)
+  test.serial('H100 startReplica: a reserve that finds the directory free outlasts a port that is taken', async (t) => {
     const storage = dataFolder(t);
-    const host = await SteeredReplica.start(t, { storage });
-    const heir = await SteeredReplica.start(t, { storage });
-    rmSync(join(storage, 'replicas'), { recursive: true });
-    rmSync(join(storage, 'holder.sock'));
-    const script = await SteeredReplica.start(t, { storage, canHost: false });
-    t.is(await script.call('count'), 1);
-    await until('a new socket of the holder', () =>
-      readdirSync(storage).some((name) => /^candidate-.*sock$/.test(name)),
-    );
-    await heir.call('fillPool', dataFolder(t));
-    await host.end('SIGKILL');
-    t.is(await script.call('count'), 2);
-    t.is(await heir.call('count'), 3);
-  },
-);
-
-test.serial('H100 startReplica: a reserve that finds the directory free outlasts a port that is taken', async (t) => {
-  const storage = dataFolder(t);
-  const rival = createServer().listen(0, '127.0.0.1');
-  t.teardown(() => void rival.close());
-  await once(rival, 'listening');
-  const { port } = rival.address() as AddressInfo;
-  await once(rival.close(), 'close');
-  const start = () => SteeredReplica.start(t, { storage, id: 'a', members: ['a'], admin: { port } });
-  const loaded = [await start(), ...(await Promise.all([start(), start()]))];
-  const reserve = await start();
-  for (const { child } of [reserve, ...loaded]) child.kill('SIGSTOP');
-  await Promise.all(loaded.map((each) => each.end('SIGKILL')));
-  await once(rival.listen(port, '127.0.0.1'), 'listening');
-  reserve.child.kill('SIGCONT');
-  // Each attempt writes this file, and a second lies between two attempts.
-  const triedAt = () => statSync(join(storage, 'replicas', 'starting.pid'), { throwIfNoEntry: false })?.mtimeMs;
-  await until('the first attempt', () => triedAt() !== undefined);
-  const first = Number(triedAt());
-  const failure = async () => (await reserve.call('status')).failure;
-  await until('another attempt', async () => Number(triedAt()) > first + 500 || (await failure()) !== undefined);
-  t.is(await failure(), undefined);
-  await once(rival.close(), 'close');
-  t.is(await reserve.call('count'), 1);
-});
+    const rival = createServer().listen(0, '127.0.0.1');
+    t.teardown(() => void rival.close());
+    await once(rival, 'listening');
+    const { port } = rival.address() as AddressInfo;
+    await once(rival.close(), 'close');
+    const start = () => SteeredReplica.start(t, { storage, id: 'a', members: ['a'], admin: { port } });
+    const loaded = [await start(), ...(await Promise.all([start(), start()]))];
+    const reserve = await start();
+    for (const { child } of [reserve, ...loaded]) child.kill('SIGSTOP');
+    await Promise.all(loaded.map((each) => each.end('SIGKILL')));
+    await once(rival.listen(port, '127.0.0.1'), 'listening');
+    reserve.child.kill('SIGCONT');
+    // Each attempt writes this file, and a second lies between two attempts.
+    const triedAt = () => statSync(join(storage, 'replicas', 'starting.pid'), { throwIfNoEntry: false })?.mtimeMs;
+    await until('the first attempt', () => triedAt() !== undefined);
+    const first = Number(triedAt());
+    const failure = async () => (await reserve.call('status')).failure;
+    await until('another attempt', async () => Number(triedAt()) > first + 500 || (await failure()) !== undefined);
+    t.is(await failure(), undefined);
+    await once(rival.close(), 'close');
+    t.is(await reserve.call('count'), 1);
+  });
 
 test.serial('startReplica: a host keeps its socket if it lacks a descriptor to list the folder', async (t) => {
   const storage = dataFolder(t);

@@ -9,7 +9,7 @@ import test from 'ava';
 
 const program = fileURLToPath(new URL('./short-life.js', import.meta.url));
 
-for (const entrance of cases(['createNode', 'startReplica'], ['startNode', 'startNode with locks']))
+for (const entrance of cases(['startReplica'], ['createNode', 'startNode', 'startNode with locks']))
   test(`H102, H103: ${entrance}: after each kill -9, the state is right, and old log files go away`, async (t) => {
     const directory = dataFolder(t);
     for (let life = 0; life < 3; life += 1) {

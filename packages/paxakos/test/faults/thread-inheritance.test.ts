@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { dataFolder, livenessMs, skipUnless } from '@paxakos/testing';
+import { dataFolder, isVerifying, livenessMs, skipUnless } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 
 const paxakos = new URL('../../src/index.js', import.meta.url).href;
@@ -141,21 +141,22 @@ onNewNode(
   },
 );
 
-skipUnless(
-  process.platform === 'linux',
-  'Linux',
-  test.serial,
-)('H107 the thread ignores a later change of NODE_OPTIONS, as its process does', async (t) => {
-  const program = { files: fees, seen: fee };
-  const added = await run(t, { ...program, before: "process.env.NODE_OPTIONS = '-C paid'" });
-  t.like(added, { seen: 0, own: 0, isMainThread: false });
-  const removed = await run(t, {
-    ...program,
-    env: { NODE_OPTIONS: '-C paid' },
-    before: 'delete process.env.NODE_OPTIONS',
+if (isVerifying)
+  skipUnless(
+    process.platform === 'linux',
+    'Linux',
+    test.serial,
+  )('H107 the thread ignores a later change of NODE_OPTIONS, as its process does', async (t) => {
+    const program = { files: fees, seen: fee };
+    const added = await run(t, { ...program, before: "process.env.NODE_OPTIONS = '-C paid'" });
+    t.like(added, { seen: 0, own: 0, isMainThread: false });
+    const removed = await run(t, {
+      ...program,
+      env: { NODE_OPTIONS: '-C paid' },
+      before: 'delete process.env.NODE_OPTIONS',
+    });
+    t.like(removed, { seen: 5, own: 5, isMainThread: false });
   });
-  t.like(removed, { seen: 5, own: 5, isMainThread: false });
-});
 
 /** A package map replaces `node_modules`, so it must list the library and all that it imports. */
 function installedPackages(folder: string, packages: Record<string, object> = {}): Record<string, object> {
@@ -202,14 +203,15 @@ test.serial(
   },
 );
 
-test.serial('H107 a reserve loads the module with the variables of its start', async (t) => {
-  const program = { env: { FEE: '5' }, seen: 'process.env.FEE', asked: 'process.env.FEE' };
-  t.like(await run(t, { ...program, asReserve: "process.env.FEE = '0'" }), {
-    seen: '5',
-    asked: '0',
-    isMainThread: false,
+if (isVerifying)
+  test.serial('H107 a reserve loads the module with the variables of its start', async (t) => {
+    const program = { env: { FEE: '5' }, seen: 'process.env.FEE', asked: 'process.env.FEE' };
+    t.like(await run(t, { ...program, asReserve: "process.env.FEE = '0'" }), {
+      seen: '5',
+      asked: '0',
+      isMainThread: false,
+    });
   });
-});
 
 test.serial(
   'H107 a reserve runs the code that it has loaded, although a deployment has replaced an import',

@@ -13,9 +13,9 @@ function report(failures: readonly SimulationResult[]): string {
     .join('\n\n');
 }
 
-/** These reach the branches that the first 32 seeds miss. If a change moves a branch, `SEEDS=250` logs the seeds that reach it now. */
-const rareSeeds = [53, 93, 109, 125, 237];
-const firstSeeds = seedCount(250, 32);
+/** These reach the branches that the first 8 seeds miss. If a change moves a branch, `SEEDS=250` logs the seeds that reach it now. */
+const rareSeeds = [11, 13, 14, 18, 25, 27, 29, 31, 53, 93, 125, 237];
+const firstSeeds = seedCount(250, 8);
 const ranges = rareSeeds.filter((seed) => seed >= firstSeeds).map((from) => ({ from, count: 1 }));
 const seeds = firstSeeds + ranges.length;
 for (let from = 0; from < firstSeeds; from += 50) ranges.push({ from, count: Math.min(50, firstSeeds - from) });
@@ -32,7 +32,7 @@ for (const { from, count } of ranges.toSorted((one, other) => one.from - other.f
       requires: [],
       onResult({ coverage, levelAfterMs, passed, seed }) {
         for (const branch of coverage.keys())
-          if (unreached.delete(branch) && seed >= 32) t.log(`seed ${seed} is the first to reach ${branch}`);
+          if (unreached.delete(branch) && seed >= 8) t.log(`seed ${seed} is the first to reach ${branch}`);
         if (passed && levelAfterMs !== undefined) healingTimes.add(levelAfterMs);
         return true;
       },

@@ -1,5 +1,6 @@
 // Goal: the nemesis, which causes the planned faults of a run, counts only faults that happened. Faults that overlap do not affect
 // one another. Method: a cluster of three whose faults are planned by hand.
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import type { Fault } from '../../src/faults/fault.ts';
 import { founded, worldOf } from './faulty-world.ts';
@@ -182,31 +183,32 @@ test('coverage: ignores snapshots that a node sends to itself, and snapshots tha
   t.is(late.counts()['fault: snapshot'], undefined);
 });
 
-test('a bit flip while a node is starting may go unnoticed until the next start, without a violation', async (t) => {
-  const restarted = async (at: number) => {
-    const { world } = await founded([{ at: at - 100, kind: 'diskSlow', node: 'c', forMs: 1_000, slowness: 20 }], at);
-    const host = world.host('c');
-    host.crash(false);
-    host.start();
-    return { world, host };
-  };
-  let unread = 0;
-  // A node reads its log while it starts. So a flipped bit goes unnoticed only if the node has already read that part of the log.
-  for (let at = 2_800; at < 4_000; at += 100) {
-    const { world: measured, host: c } = await restarted(at);
-    let endsAt = at;
-    for (; c.processStatus === 'starting'; endsAt += 0.1) await measured.scheduler.runUntil(endsAt);
-    const { world, host } = await restarted(at);
-    await world.scheduler.runUntil(endsAt - 1);
-    t.is(host.processStatus, 'starting');
-    t.true(host.disk.flip());
-    host.isMemoryAtRisk = true;
-    await world.scheduler.runUntil(at + 500);
-    if (host.isMemoryAtRisk) unread += 1;
-    host.crash(false);
-    host.start();
-    await world.scheduler.runUntil(at + 1_000);
-    t.is(world.violation?.problem, undefined, `started at ${at} ms`);
-  }
-  t.true(unread > 0);
-});
+if (isVerifying)
+  test('a bit flip while a node is starting may go unnoticed until the next start, without a violation', async (t) => {
+    const restarted = async (at: number) => {
+      const { world } = await founded([{ at: at - 100, kind: 'diskSlow', node: 'c', forMs: 1_000, slowness: 20 }], at);
+      const host = world.host('c');
+      host.crash(false);
+      host.start();
+      return { world, host };
+    };
+    let unread = 0;
+    // A node reads its log while it starts. So a flipped bit goes unnoticed only if the node has already read that part of the log.
+    for (let at = 2_800; at < 4_000; at += 100) {
+      const { world: measured, host: c } = await restarted(at);
+      let endsAt = at;
+      for (; c.processStatus === 'starting'; endsAt += 0.1) await measured.scheduler.runUntil(endsAt);
+      const { world, host } = await restarted(at);
+      await world.scheduler.runUntil(endsAt - 1);
+      t.is(host.processStatus, 'starting');
+      t.true(host.disk.flip());
+      host.isMemoryAtRisk = true;
+      await world.scheduler.runUntil(at + 500);
+      if (host.isMemoryAtRisk) unread += 1;
+      host.crash(false);
+      host.start();
+      await world.scheduler.runUntil(at + 1_000);
+      t.is(world.violation?.problem, undefined, `started at ${at} ms`);
+    }
+    t.true(unread > 0);
+  });

@@ -1,6 +1,7 @@
 // Goal: the storage returns everything that it acknowledged, and nothing that was not appended, whenever the power fails and
 // whichever unsynced bytes and file names reach the disk. Method: a simulated disk that can lose unsynced changes, and a model
 // that records what the storage acknowledged.
+import { casesOf } from '@paxakos/testing';
 import test from 'ava';
 import fc from 'fast-check';
 import { Model, randomOf, storageOver } from '../model.ts';
@@ -30,7 +31,7 @@ const subsets: Record<string, (seed: number) => () => boolean> = {
   },
 };
 
-for (const [name, subset] of Object.entries(subsets)) {
+for (const [name, subset] of casesOf(subsets, 'a random part of the unsynced data')) {
   test(`H2 H3 H8 H48 a power cut at any moment loses no acknowledged data if ${name} reaches the disk`, async (t) => {
     const whole = new SimulatedDisk();
     await new Model(1).work(await opened(whole), 60);

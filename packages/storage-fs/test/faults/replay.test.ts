@@ -2,8 +2,10 @@
 // whichever unsynced sectors and file names survive it (H2, H3, H8, H44, H48). Method: record a run on real files. For each prefix
 // of the run and each subset of its unsynced changes (a sample if there are many), write the directory that the crash would leave,
 // and open it.
+
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import type { FileSystem } from '../../src/files/file-system.ts';
 import { StableStorage } from '../../src/stable-storage.ts';
@@ -109,21 +111,22 @@ test('H2 H3 H8 H48 real files: a crash after any step loses no acknowledged data
   t.true(wholly > steps.length / 2);
 });
 
-test('H44 real files: a process that is killed during a write loses no acknowledged data', async (t) => {
-  t.timeout(600_000);
-  const parent = await temporaryDirectory(t);
-  const { steps, moments } = await record(join(parent, 'origin'), 11, 12);
-  let count = 0;
-  for (const [end, step] of steps.entries()) {
-    if (step.type !== 'write') continue;
-    const { bytes } = step;
-    for (let length = 1; length < bytes.length; length += bytes.length < 256 ? 3 : 61) {
-      const cut = [...steps.slice(0, end), { ...step, bytes: bytes.subarray(0, length) }];
-      count += 1;
-      const left = leftAfter(cut, () => true);
-      const checked = check(join(parent, `${count}`), left, (moments[end] as Model).copy(), false);
-      await t.notThrowsAsync(checked, `${length} of ${bytes.length} bytes of step ${end}`);
+if (isVerifying)
+  test('H44 real files: a process that is killed during a write loses no acknowledged data', async (t) => {
+    t.timeout(600_000);
+    const parent = await temporaryDirectory(t);
+    const { steps, moments } = await record(join(parent, 'origin'), 11, 12);
+    let count = 0;
+    for (const [end, step] of steps.entries()) {
+      if (step.type !== 'write') continue;
+      const { bytes } = step;
+      for (let length = 1; length < bytes.length; length += bytes.length < 256 ? 3 : 61) {
+        const cut = [...steps.slice(0, end), { ...step, bytes: bytes.subarray(0, length) }];
+        count += 1;
+        const left = leftAfter(cut, () => true);
+        const checked = check(join(parent, `${count}`), left, (moments[end] as Model).copy(), false);
+        await t.notThrowsAsync(checked, `${length} of ${bytes.length} bytes of step ${end}`);
+      }
     }
-  }
-  t.true(count > 500, `${count}`);
-});
+    t.true(count > 500, `${count}`);
+  });

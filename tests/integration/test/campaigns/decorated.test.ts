@@ -35,31 +35,33 @@ test.serial('all decorations together keep their guarantees under every fault', 
   t.deepEqual(unmet, []);
 });
 
-test.serial('a newer format may be used once an operator has replaced the older member', async (t) => {
-  t.timeout(600_000);
-  const options = { from: 880_163, seeds: 1, profile: 'rough', requires: ['fault: replace'] } as const;
-  const { failures, unmet } = await campaign({ ...(await decoratedSimulation()), ...options });
-  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
-});
+if (isVerifying)
+  test.serial('a newer format may be used once an operator has replaced the older member', async (t) => {
+    t.timeout(600_000);
+    const options = { from: 880_163, seeds: 1, profile: 'rough', requires: ['fault: replace'] } as const;
+    const { failures, unmet } = await campaign({ ...(await decoratedSimulation()), ...options });
+    t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+  });
 
 // A long campaign requires these branches, and only every 32nd or 16th seed plans what they need.
 for (const [branch, first, step] of [
   ['fault: rollBack', 46, 32],
   ['append: PAXAKOS_UNKNOWN_ENTRY', 29, 16],
 ] as const)
-  test.serial(`decorated nodes reach "${branch}", and keep their guarantees`, async (t) => {
-    t.timeout(600_000);
-    const options = { ...(await decoratedSimulation()), seeds: 1, nodes: 3, requires: [branch] };
-    for (let from = first; from < 150; from += step) {
-      const { failures, unmet } = await campaign({ ...options, from });
-      t.deepEqual(
-        failures.map(({ seed, violation }) => [seed, violation]),
-        [],
-      );
-      if (unmet.length === 0) return;
-    }
-    t.fail('no seed below 150 reaches it');
-  });
+  if (isVerifying)
+    test.serial(`decorated nodes reach "${branch}", and keep their guarantees`, async (t) => {
+      t.timeout(600_000);
+      const options = { ...(await decoratedSimulation()), seeds: 1, nodes: 3, requires: [branch] };
+      for (let from = first; from < 150; from += step) {
+        const { failures, unmet } = await campaign({ ...options, from });
+        t.deepEqual(
+          failures.map(({ seed, violation }) => [seed, violation]),
+          [],
+        );
+        if (unmet.length === 0) return;
+      }
+      t.fail('no seed below 150 reaches it');
+    });
 
 /** Runs the program of `npm run simulate`. */
 function simulateRun(...args: readonly string[]) {
@@ -68,17 +70,18 @@ function simulateRun(...args: readonly string[]) {
   return { code: status, out: stdout, err: stderr };
 }
 
-test.serial('simulate --decorated: repeats a seed exactly, and runs campaigns', (t) => {
-  const args = ['--decorated', '--nodes', '3', '--horizon-ms', '500'];
-  const first = simulateRun(...args, '--seed', '3');
-  t.is(first.code, 0, first.out);
-  t.deepEqual(simulateRun(...args, '--seed', '3').out, first.out);
-  const many = simulateRun(...args, '--seeds', '1', '--from', '3', '--jobs', '1');
-  t.is(many.code, 0, many.out);
-  t.regex(many.err, /simulating dist\/decorated\/simulation\.js/);
-  t.regex(many.out, new RegExp(`of ${decoratedBranches.length} branches`));
-  t.like(simulateRun(...args, '--state', './x.mjs'), { code: 2, out: '' });
-});
+if (isVerifying)
+  test.serial('simulate --decorated: repeats a seed exactly, and runs campaigns', (t) => {
+    const args = ['--decorated', '--nodes', '3', '--horizon-ms', '500'];
+    const first = simulateRun(...args, '--seed', '3');
+    t.is(first.code, 0, first.out);
+    t.deepEqual(simulateRun(...args, '--seed', '3').out, first.out);
+    const many = simulateRun(...args, '--seeds', '1', '--from', '3', '--jobs', '1');
+    t.is(many.code, 0, many.out);
+    t.regex(many.err, /simulating dist\/decorated\/simulation\.js/);
+    t.regex(many.out, new RegExp(`of ${decoratedBranches.length} branches`));
+    t.like(simulateRun(...args, '--state', './x.mjs'), { code: 2, out: '' });
+  });
 
 test.serial('a short simulation runs one workload, and few other appends', async (t) => {
   const { failures, coverage, appends } = await campaign({

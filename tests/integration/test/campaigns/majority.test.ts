@@ -1,7 +1,7 @@
 // Goal: with the defaults of `startNode`, a connected majority commits and keeps its leader. Method: a fixed campaign in which only a
 // majority heals. Its seeds have slow disks and links, cut links of the leader, and majorities that need a snapshot.
 import { campaign } from '@paxakos/simulator';
-import { isVerifying } from '@paxakos/testing';
+import { casesOf, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { simulation as lagging } from '../../src/decorated/laggard-simulation.ts';
 import { simulation as leased } from '../../src/decorated/leased-majority-simulation.ts';
@@ -28,21 +28,23 @@ test('a connected majority commits, with at most 4 elections a minute', async (t
   t.deepEqual({ beyondHealing, unmet }, { beyondHealing: 0, unmet: [] });
 });
 
-test('a lossy leader stays away while its slow successors wait for its snapshot', async (t) => {
-  t.timeout(600_000);
-  const requires = ['majority: the leader has lossy links', 'majority: slow round trips'];
-  const { failures, unmet } = await campaign({ ...simulation, heals: 'majority', from: 740_059, seeds: 1, requires });
-  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
-});
+if (isVerifying)
+  test('a lossy leader stays away while its slow successors wait for its snapshot', async (t) => {
+    t.timeout(600_000);
+    const requires = ['majority: the leader has lossy links', 'majority: slow round trips'];
+    const { failures, unmet } = await campaign({ ...simulation, heals: 'majority', from: 740_059, seeds: 1, requires });
+    t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+  });
 
-test('slow voters do not depose each other to let two members with lost disks rejoin', async (t) => {
-  t.timeout(600_000);
-  const requires = ['majority: slow syncs', 'majority: slow round trips'];
-  const { failures, unmet } = await campaign({ ...simulation, heals: 'majority', from: 760_139, seeds: 1, requires });
-  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
-});
+if (isVerifying)
+  test('slow voters do not depose each other to let two members with lost disks rejoin', async (t) => {
+    t.timeout(600_000);
+    const requires = ['majority: slow syncs', 'majority: slow round trips'];
+    const { failures, unmet } = await campaign({ ...simulation, heals: 'majority', from: 760_139, seeds: 1, requires });
+    t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+  });
 
-for (const [name, options] of Object.entries({ without: simulation, with: leased }))
+for (const [name, options] of casesOf({ without: simulation, with: leased }, 'with'))
   test(`a leader with lossy links gives way, and a lossy network commits, ${name} master leases`, async (t) => {
     t.timeout(600_000);
     const requires = ['majority: the leader has lossy links', 'majority: all links are lossy'];
@@ -58,7 +60,7 @@ for (const [name, options] of Object.entries({ without: simulation, with: leased
   });
 
 test('H119: members that stay behind do not keep a majority from a lock', async (t) => {
-  const seeds = isVerifying ? 24 : 3;
+  const seeds = isVerifying ? 24 : 1;
   // The limit only ends a hang, so it grows with the work: 24 seeds take over ten minutes on a busy machine.
   t.timeout(seeds * 200_000);
   const { failures, unmet } = await campaign({ ...lagging, heals: 'majority', seeds });

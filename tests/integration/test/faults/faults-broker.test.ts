@@ -23,7 +23,7 @@ for (const [name, broker] of Object.entries(brokers)) {
   });
 }
 
-for (const [name, broker] of casesOf(brokers, 'NATS')) {
+for (const [name, broker] of casesOf(brokers)) {
   test.serial(`${name}: appends resume by themselves after the broker is suspended for 5 s`, async (t) => {
     const server = await broker.start(t);
     const cluster = await FaultCluster.start(t, [server.url]);
@@ -35,7 +35,7 @@ for (const [name, broker] of casesOf(brokers, 'NATS')) {
   });
 }
 
-for (const [name, broker] of casesOf(brokers, 'Redis')) {
+for (const [name, broker] of casesOf(brokers)) {
   test.serial(`${name}: a node that restarts while the broker is down is ready once the broker is back`, async (t) => {
     const server = await broker.start(t);
     const cluster = await FaultCluster.start(t, [server.url]);
@@ -52,7 +52,7 @@ for (const [name, broker] of casesOf(brokers, 'Redis')) {
   });
 }
 
-for (const [name, broker] of casesOf(brokers, 'NATS')) {
+for (const [name, broker] of casesOf(brokers)) {
   test.serial(
     `${name}: a node that finds no broker exits and reports why, and can be started again once the broker is back`,
     async (t) => {

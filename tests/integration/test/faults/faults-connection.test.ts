@@ -8,13 +8,11 @@ import { brokers, proxies, urlsOf } from './fault-brokers.ts';
 import { FaultCluster } from './fault-cluster.ts';
 
 const downMs = 4_000;
-/** Each broker, role and fault occurs once. */
-const ofCi = ['NATS leader cut', 'Redis follower hold'];
 
 for (const [name, broker] of Object.entries(brokers)) {
   for (const role of ['leader', 'follower'] as const) {
     for (const how of ['cut', 'hold'] as const) {
-      if (!isVerifying && !ofCi.includes(`${name} ${role} ${how}`)) continue;
+      if (!isVerifying && `${name} ${role} ${how}` !== 'NATS leader cut') continue;
       const fault = how === 'cut' ? 'is cut' : 'silently loses all data';
       test.serial(
         `${name}: if the ${role}'s connection ${fault}, the other nodes continue, and the ${role} catches up later`,
@@ -37,7 +35,7 @@ for (const [name, broker] of Object.entries(brokers)) {
   }
 }
 
-for (const [name, broker] of casesOf(brokers, 'Redis')) {
+for (const [name, broker] of casesOf(brokers)) {
   test.serial(`${name}: appends resume after the leader's connection is cut every 300 ms for 10 s`, async (t) => {
     const ways = await proxies(t, (await broker.start(t)).port);
     const cluster = await FaultCluster.start(t, urlsOf(broker, ways));

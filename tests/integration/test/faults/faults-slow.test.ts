@@ -10,7 +10,7 @@ import { FaultCluster } from './fault-cluster.ts';
 /** More appends than fit into all buffers between the broker and a suspended node. */
 const cutOffAppendsMax = 100_000;
 
-for (const [name, broker] of casesOf(brokers, 'NATS')) {
+for (const [name, broker] of casesOf(brokers)) {
   test.serial(
     `${name}: appends continue over a slow connection to the broker, and speed up once it is fast again`,
     async (t) => {

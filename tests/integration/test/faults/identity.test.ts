@@ -4,7 +4,7 @@
 import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { brokers } from './fault-brokers.ts';
 import { type IdentityOptions, IdentityProcess } from './identity-process.ts';
@@ -30,59 +30,61 @@ async function areOneLog(t: ExecutionContext, nodes: readonly IdentityProcess[])
   t.is(owners.size, acknowledged.length, 'no round was acknowledged for two entries');
 }
 
-test('H75: changing the members and window options has no effect once a cluster is founded', async (t) => {
-  const { url } = await brokers.NATS.start(t);
-  const start = launcher(t, url);
-  const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
-  await a.commit('first');
-  await a.kill();
-  const edited = { members: ['a', 'b', 'c', 'd', 'e'], concurrency: 4 };
-  const rest = [await start('a', edited), await start('d', edited), await start('e', edited)] as const;
-  await rest[0].commit('second');
-  await until('the edited node reports the difference', () =>
-    rest[0].troubles.some((text) => text.includes('members')),
-  );
-  // First, only a, d and e run. They are three of the five members in the edited options, but only a is one of the three members
-  // in the log. Then, only b and c run. So the two groups cannot communicate.
-  for (const node of [b, c]) node.pause();
-  for (const node of rest) node.append('A');
-  await sleep(3_000);
-  t.deepEqual(
-    rest.map((node) => node.acknowledged.has('A')),
-    [false, false, false],
-  );
-  for (const node of rest) node.pause();
-  for (const node of [b, c]) node.resume();
-  await b.commit('B');
-  for (const node of rest) node.resume();
-  await until('the append of A ends', () => rest[0].hasAnswered('A'));
-  await rest[0].commit('last');
-  t.deepEqual((await b.look()).members, founders);
-  await areOneLog(t, [rest[0], b, c]);
-});
-
-test('H71: two clusters with the same name and members ignore each other and report the clash', async (t) => {
-  const buses = [await brokers.NATS.start(t), await brokers.NATS.start(t)] as const;
-  const folders = [dataFolder(t), dataFolder(t)] as const;
-  const clusters = await Promise.all(
-    buses.map(({ url }, index) => Promise.all(founders.map((id) => launcher(t, url, folders[index])(id)))),
-  );
-  await Promise.all(clusters.map((nodes, index) => nodes[0]?.commit(`${index}`)));
-  await Promise.all((clusters[1] ?? []).map((node) => node.kill()));
-  const ours = clusters[0] as IdentityProcess[];
-  const theirs = await Promise.all(founders.map((id) => launcher(t, buses[0].url, folders[1])(id)));
-  for (let count = 0; count < 6; count += 1)
-    await Promise.all([ours[count % 3]?.commit(`0.${count}`), theirs[count % 3]?.commit(`1.${count}`)]);
-  for (const [index, nodes] of [ours, theirs].entries()) {
-    await areOneLog(t, nodes);
-    const { texts } = await (nodes[0] as IdentityProcess).look();
-    t.true(texts.every((text) => text.startsWith(`${index}`)));
-  }
-  for (const node of [...ours, ...theirs])
-    await until('each node reports the other cluster', () =>
-      node.troubles.some((text) => text.includes('another cluster')),
+if (isVerifying)
+  test('H75: changing the members and window options has no effect once a cluster is founded', async (t) => {
+    const { url } = await brokers.NATS.start(t);
+    const start = launcher(t, url);
+    const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
+    await a.commit('first');
+    await a.kill();
+    const edited = { members: ['a', 'b', 'c', 'd', 'e'], concurrency: 4 };
+    const rest = [await start('a', edited), await start('d', edited), await start('e', edited)] as const;
+    await rest[0].commit('second');
+    await until('the edited node reports the difference', () =>
+      rest[0].troubles.some((text) => text.includes('members')),
     );
-});
+    // First, only a, d and e run. They are three of the five members in the edited options, but only a is one of the three members
+    // in the log. Then, only b and c run. So the two groups cannot communicate.
+    for (const node of [b, c]) node.pause();
+    for (const node of rest) node.append('A');
+    await sleep(3_000);
+    t.deepEqual(
+      rest.map((node) => node.acknowledged.has('A')),
+      [false, false, false],
+    );
+    for (const node of rest) node.pause();
+    for (const node of [b, c]) node.resume();
+    await b.commit('B');
+    for (const node of rest) node.resume();
+    await until('the append of A ends', () => rest[0].hasAnswered('A'));
+    await rest[0].commit('last');
+    t.deepEqual((await b.look()).members, founders);
+    await areOneLog(t, [rest[0], b, c]);
+  });
+
+if (isVerifying)
+  test('H71: two clusters with the same name and members ignore each other and report the clash', async (t) => {
+    const buses = [await brokers.NATS.start(t), await brokers.NATS.start(t)] as const;
+    const folders = [dataFolder(t), dataFolder(t)] as const;
+    const clusters = await Promise.all(
+      buses.map(({ url }, index) => Promise.all(founders.map((id) => launcher(t, url, folders[index])(id)))),
+    );
+    await Promise.all(clusters.map((nodes, index) => nodes[0]?.commit(`${index}`)));
+    await Promise.all((clusters[1] ?? []).map((node) => node.kill()));
+    const ours = clusters[0] as IdentityProcess[];
+    const theirs = await Promise.all(founders.map((id) => launcher(t, buses[0].url, folders[1])(id)));
+    for (let count = 0; count < 6; count += 1)
+      await Promise.all([ours[count % 3]?.commit(`0.${count}`), theirs[count % 3]?.commit(`1.${count}`)]);
+    for (const [index, nodes] of [ours, theirs].entries()) {
+      await areOneLog(t, nodes);
+      const { texts } = await (nodes[0] as IdentityProcess).look();
+      t.true(texts.every((text) => text.startsWith(`${index}`)));
+    }
+    for (const node of [...ours, ...theirs])
+      await until('each node reports the other cluster', () =>
+        node.troubles.some((text) => text.includes('another cluster')),
+      );
+  });
 
 test('H72: a second set of processes with the same ids and empty disks fails, and the first set continues to vote', async (t) => {
   const { url } = await brokers.NATS.start(t);
@@ -102,18 +104,19 @@ test('H72: a second set of processes with the same ids and empty disks fails, an
   await areOneLog(t, first);
 });
 
-test('H74: the second of two processes with the same id fails, and the first one continues to vote', async (t) => {
-  const { url } = await brokers.NATS.start(t);
-  const start = launcher(t, url);
-  const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
-  await a.commit('before');
-  const second = await launcher(t, url, dataFolder(t))('c');
-  await until('the second process fails', () => second.failure !== undefined);
-  t.is(second.failure, 'PAXAKOS_OCCUPIED');
-  await c.commit('after');
-  t.is((await c.look()).participation, 'active');
-  await areOneLog(t, [a, b, c]);
-});
+if (isVerifying)
+  test('H74: the second of two processes with the same id fails, and the first one continues to vote', async (t) => {
+    const { url } = await brokers.NATS.start(t);
+    const start = launcher(t, url);
+    const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
+    await a.commit('before');
+    const second = await launcher(t, url, dataFolder(t))('c');
+    await until('the second process fails', () => second.failure !== undefined);
+    t.is(second.failure, 'PAXAKOS_OCCUPIED');
+    await c.commit('after');
+    t.is((await c.look()).participation, 'active');
+    await areOneLog(t, [a, b, c]);
+  });
 
 test('H73: a node that runs on a copied disk alongside the original is detected, and no log diverges', async (t) => {
   const { url } = await brokers.NATS.start(t);

@@ -1,6 +1,8 @@
 // Goal: under every fault, all nodes catch up without an operator who installs snapshots. Method: simulated clusters, whose nodes
 // must be up to date soon after the faults end; in many runs, they retain only a small part of the log.
+
 import { campaign } from '@paxakos/simulator';
+import { cases } from '@paxakos/testing';
 import test from 'ava';
 import { catchUp } from '../../src/index.ts';
 
@@ -56,7 +58,7 @@ const run = (from: number, seeds = 4, ejects = true) =>
     },
   });
 
-for (const from of [0, 4, 8])
+for (const from of cases([0], [4, 8]))
   test.serial(
     `catchUp: stranded nodes and nodes without a state recover without an operator (seeds from ${from})`,
     async (t) => {

@@ -9,7 +9,7 @@ import { delegation } from '../../src/index.ts';
 test('H51-H54: under faults, delegated appends are durable and linearizable, and report the correct effect', async (t) => {
   let most = 0;
   const { failures, unmet } = await campaign({
-    seeds: seedCount(15, 3),
+    seeds: seedCount(15, 2),
     from: Number(process.env.FROM ?? 1),
     sessions: 'lasting',
     requires: ['fault: crash', 'read: linearizable', 'skipped: a repeated ticket', 'a repeated append succeeds'],

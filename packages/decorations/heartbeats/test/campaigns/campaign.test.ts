@@ -38,7 +38,7 @@ test('heartbeats: under all faults, a node notices within two intervals that it 
   const { failures } = await campaign({
     // With the seeds 234, 237 and 243, a leader is replaced during a heartbeat.
     from: 234,
-    seeds: seedCount(10, 4),
+    seeds: seedCount(10, 3),
     requires: [],
     decorate: (builder) => builder.with(voterProbe).with(heartbeats({ intervalMs, leaderIntervalMs: 100 })),
     drive(node, { clock, id, reportViolation, signal }) {

@@ -12,7 +12,7 @@ test('H23: masterLeases: lease reads are served under all faults, and none is st
   const seen = { served: 0, refused: 0 };
   let nodes = new Set<PaxakosNode>();
   const { failures, coverage } = await campaign({
-    seeds: seedCount(12, 3),
+    seeds: seedCount(12, 2),
     requires: [],
     consistencies: ['lease', 'laxLease', 'linearizable'],
     onResult() {
