@@ -37,7 +37,9 @@ export async function readResults(input) {
   const { plan, count } = await results;
   if (failures.length === 0 && (plan.end === null || plan.end !== count || count === 0))
     failures.push({ title: `the output ends after ${count} results`, diagnostics: { output: tail(text, 40) } });
-  const times = [...text.matchAll(/^# (\S+) took (\d+ s)\r?$/gm)].map(([, file, time]) => `${file} ${time}`);
+  const times = [...text.matchAll(/^# (\S+) took (\d+ s(?: \(CPU \d+ s\))?)\r?$/gm)].map(
+    ([, file, time]) => `${file} ${time}`,
+  );
   return { passed, failed: failures.length, skipped: skips.length, failures, skips, times };
 }
 
